@@ -11,7 +11,7 @@ import type { Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
 import { isOtherDump, keyOf } from "../src/labs/parts/mutation_table.ts";
 import { GroupedSights } from "./support/grouped_sights.ts";
-import { Examined, protocolReadings } from "./support/mutant_runs.ts";
+import { Examined, protocolVariants } from "./support/mutant_runs.ts";
 import { rareScenarios } from "./support/rare_scenarios.ts";
 
 const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
@@ -26,7 +26,7 @@ const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
 const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
 const changes = (await mutations.describe()).filter((one) => keys.has(keyOf(one.id)));
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
-const bugs = protocolReadings(lab).filter(({ bug }) => hidden.has(bug));
+const bugs = protocolVariants(lab).filter(({ bug }) => hidden.has(bug));
 
 const groups = new GroupedSights(
   changes.map(({ number }) => number),

@@ -22,7 +22,7 @@ import type { Lab, Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
 import type { SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
-import { ambiguousScenarios, readingsOf } from "./support/mutation.ts";
+import { ambiguousScenarios, bugVariantsOf } from "./support/mutation.ts";
 import {
   foundBefore,
   killsOfScenarios,
@@ -95,7 +95,12 @@ function rareOf(lab: Lab, others: readonly Scenario[]): Scenario[] {
 }
 
 function search(lab: Lab): readonly Scenario[] {
-  const { scenarios, candidates, confused } = searchSuite(lab, readingsOf(lab), givenTo(lab), SEED);
+  const { scenarios, candidates, confused } = searchSuite(
+    lab,
+    bugVariantsOf(lab),
+    givenTo(lab),
+    SEED,
+  );
   console.log(
     `${lab.id}: ${scenarios.length} scenarios of ${candidates} kill every bug; ${confused} pairs of bugs look alike on all`,
   );

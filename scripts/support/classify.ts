@@ -10,7 +10,7 @@ import {
 } from "../../src/labs/parts/mutation_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
 import { GroupedSights } from "./grouped_sights.ts";
-import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
+import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_runs.ts";
 import { Records } from "./records.ts";
 
 export interface ClassifyOptions {
@@ -94,7 +94,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
       signatures: [],
     }),
   );
-  const bugs = protocolReadings(lab).map((bug) => ({ bug, signatures: [] as string[] }));
+  const bugs = protocolVariants(lab).map((bug) => ({ bug, signatures: [] as string[] }));
   const scenarios = listedScenarios(lab)
     .slice(0, options.listed)
     .map((scenario) => scenarioOfSuite(lab, scenario));

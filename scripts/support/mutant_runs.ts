@@ -152,6 +152,6 @@ function mixedNumber(hash: number, number: number): number {
 }
 
 /** Every variant of the lab's known protocol bugs. */
-export function protocolReadings({ bugs }: Lab): BugVariant[] {
+export function protocolVariants({ bugs }: Lab): BugVariant[] {
   return bugsOf(bugs, "protocol").flatMap(variantsOf);
 }

@@ -8,13 +8,13 @@ import { type Kills, SURVIVES, type SuiteScenario } from "../../src/labs/parts/s
 /** Measures what known bugs do in scenarios by running every one, without any table. */
 
 /** One variant of a bug. */
-export interface Reading {
+export interface VariantOfBug {
   readonly bug: Bug;
   readonly variant: BugVariant;
 }
 
 /** Every variant of a lab's bugs, in the order of its catalogue. */
-export function readingsOf({ bugs }: Lab): Reading[] {
+export function bugVariantsOf({ bugs }: Lab): VariantOfBug[] {
   return bugs.flatMap((bug) => variantsOf(bug).map((variant) => ({ bug, variant })));
 }
 
@@ -28,13 +28,13 @@ const LABELS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 export function columnOf(
   right: Run,
   scenario: Scenario,
-  readings: readonly Reading[],
+  variants: readonly VariantOfBug[],
   limits: Pick<RunOptions, "message_limit"> = {},
 ): string {
   const labels = new Map([[keyOf(right.dump()), SURVIVES]]);
   let column = "";
-  for (const reading of readings) {
-    const key = keyOf(dumpWithBug(right, scenario, reading, limits));
+  for (const variant of variants) {
+    const key = keyOf(dumpWithBug(right, scenario, variant, limits));
     const label = labels.get(key) ?? LABELS[labels.size - 1];
     if (label === undefined) throw new Error("more wrong dumps than there are labels for them");
     labels.set(key, label);
@@ -46,7 +46,7 @@ export function columnOf(
 function dumpWithBug(
   correct: Run,
   scenario: Scenario,
-  { bug, variant }: Reading,
+  { bug, variant }: VariantOfBug,
   limits: RunOptions = {},
 ): Uint8Array {
   return bug.kind === "protocol"
@@ -68,7 +68,7 @@ export async function ambiguousScenarios(
       if (sha256 !== published.sha256) wrongHashes.add(sha256);
     };
     await add(scenario.start().dump());
-    for (const reading of readingsOf(lab)) await add(dumpWithBug(correct, scenario, reading));
+    for (const variant of bugVariantsOf(lab)) await add(dumpWithBug(correct, scenario, variant));
   }
   return scenarios.filter(({ sha256 }) => wrongHashes.has(sha256)).map(({ id }) => id);
 }
@@ -81,9 +81,9 @@ function keyOf(dump: Uint8Array): string {
 }
 
 /** Converts the columns of a suite's scenarios to rows by bug. */
-export function killsOf(readings: readonly Reading[], columns: readonly string[]): Kills {
+export function killsOf(variants: readonly VariantOfBug[], columns: readonly string[]): Kills {
   const kills: Record<string, string[]> = {};
-  readings.forEach(({ bug }, index) => {
+  variants.forEach(({ bug }, index) => {
     kills[bug.id] ??= [];
     kills[bug.id]?.push(columns.map((column) => column[index]).join(""));
   });

@@ -15,8 +15,8 @@ export function writeTable({ id }: Lab, table: MutationTable): void {
 export function dataOf(table: MutationTable): MutationData {
   const { scenarios, random, seed, unseen, broken, classes } = table;
   const bugs = classes.flatMap((one, i) => {
-    const readings = one.bugs.map(({ bug, variant }) => `${bug}:${variant}`);
-    return readings.length === 0 ? [] : [[i, readings.join(" ")] as const];
+    const variants = one.bugs.map(({ bug, variant }) => `${bug}:${variant}`);
+    return variants.length === 0 ? [] : [[i, variants.join(" ")] as const];
   });
   return {
     scenarios: scenarios.join(" "),

@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { MutationClassRow, MutationTable } from "../../src/labs/parts/mutation_table.ts";
 import { LETTERS } from "./classify.ts";
-import { Examined, type Made, protocolReadings } from "./mutant_runs.ts";
+import { Examined, type Made, protocolVariants } from "./mutant_runs.ts";
 
 /**
  * Adds a column to the table for each new listed scenario. All changes in the table must still exist; `numberOf` returns their
@@ -27,7 +27,7 @@ export function withNewScenarios(
   // Another crash is no news. Such a change would be tried again in hundreds of random scenarios, each time until its fuel is spent.
   const isStillBroken = (key: string): boolean =>
     examined.every((one) => !["dump", "listing"].includes(one.sight(numberOf(key))));
-  const ofBugs = protocolReadings(lab).map(({ bug, variant }) => ({
+  const ofBugs = protocolVariants(lab).map(({ bug, variant }) => ({
     name: `${bug}:${variant}`,
     signature: signatureOf(examined.map((one) => one.bug({ bug, variant }))),
   }));

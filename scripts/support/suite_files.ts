@@ -20,7 +20,7 @@ import {
   type SuiteData,
 } from "../../src/labs/parts/suite_data.ts";
 import { listingSha256 } from "../../test/support/listing_hash.ts";
-import { columnOf, killsOf, readingsOf } from "./mutation.ts";
+import { bugVariantsOf, columnOf, killsOf } from "./mutation.ts";
 import { titleOf } from "./suite_search.ts";
 
 /** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants.ts classify`. */
@@ -178,10 +178,10 @@ export async function listingsOf(lab: Lab): Promise<FoundSuites["listings"]> {
 /** Runs every known bug of the lab in the scenarios. Returns nothing if there are no scenarios. */
 export function killsOfScenarios(lab: Lab, scenarios: readonly SuiteScenario[]): Kills {
   if (scenarios.length === 0) return {};
-  const readings = readingsOf(lab);
+  const variants = bugVariantsOf(lab);
   const columns = scenarios.map((one) => {
     const scenario = scenarioOfSuite(lab, one);
-    return columnOf(runOf(scenario), scenario, readings);
+    return columnOf(runOf(scenario), scenario, variants);
   });
-  return killsOf(readings, columns);
+  return killsOf(variants, columns);
 }

@@ -5,7 +5,7 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { SURVIVES } from "../../src/labs/parts/suite.ts";
 import { smallestCovers } from "./cover.ts";
-import { columnOf, type Reading } from "./mutation.ts";
+import { columnOf, type VariantOfBug } from "./mutation.ts";
 
 /**
  * Searches for a lab's suite `catalogue`: as few and small scenarios as possible, so that every variant of every bug fails one. The
@@ -49,11 +49,11 @@ export interface Found {
 /** Throws if no candidate reveals a variant that is supposed to be visible. */
 export function searchSuite(
   lab: Lab,
-  readings: readonly Reading[],
+  variants: readonly VariantOfBug[],
   given: readonly Scenario[],
   seed: number,
 ): Found {
-  const search = new Search(readings.filter(({ bug }) => bug.is_observable));
+  const search = new Search(variants.filter(({ bug }) => bug.is_observable));
   const draws = new Draws({ hi: 0, lo: seed });
   for (const scenario of given) search.add(scenario);
   for (let i = 0; i < RANDOM_SCENARIOS; i++) search.add(lab.scenario(lab.random(draws)));
@@ -69,11 +69,11 @@ export function searchSuite(
 
 class Search {
   readonly candidates: Candidate[] = [];
-  private readonly targets: readonly Reading[];
+  private readonly targets: readonly VariantOfBug[];
   private readonly everything: bigint;
   private readonly seen = new Set<string>();
 
-  constructor(targets: readonly Reading[]) {
+  constructor(targets: readonly VariantOfBug[]) {
     this.targets = targets;
     this.everything = (1n << BigInt(targets.length)) - 1n;
   }
@@ -94,7 +94,7 @@ class Search {
     const limits = { message_limit: MESSAGE_LIMIT };
     try {
       const right = runOf(scenario, limits);
-      const required = must.map((index) => this.targets[index] as Reading);
+      const required = must.map((index) => this.targets[index] as VariantOfBug);
       if (columnOf(right, scenario, required, limits).includes(SURVIVES)) return null;
       const column = columnOf(right, scenario, this.targets, limits);
       const work = right.messages + scenario.steps + right.dump().length;
@@ -113,7 +113,7 @@ class Search {
     const rare = killers.flatMap(({ length }, index) => (length <= RARE ? [index] : []));
     const rareOf = ({ mask }: Candidate): number[] => rare.filter((index) => has(mask, index));
     for (const index of rare) {
-      const { variant } = this.targets[index] as Reading;
+      const { variant } = this.targets[index] as VariantOfBug;
       const ofIt = (killers[index] ?? []).toSorted((a, b) => a.cost - b.cost);
       if (ofIt.length === 0) {
         throw new Error(`${variant.bug}, reading ${variant.variant}: no scenario found shows it`);

@@ -9,7 +9,7 @@ import {
   type MutationTable,
 } from "../../src/labs/parts/mutation_table.ts";
 import { type ClassifyOptions, LETTERS, ONE_BY_ONE, randomScenarios } from "./classify.ts";
-import { Examined, type Made, type Outcome, protocolReadings } from "./mutant_runs.ts";
+import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_runs.ts";
 import { withNewScenarios } from "./new_scenarios.ts";
 
 /** A change that isn't in the table yet, and its results in the listed scenarios. */
@@ -148,7 +148,7 @@ function bugsIn(
   mutations: Mutations,
   { scenarios }: MutationTable,
 ): { bug: BugVariant; outcomes: string; signature: string }[] {
-  const bugs = protocolReadings(lab).map((bug) => ({ bug, made: [] as Made[] }));
+  const bugs = protocolVariants(lab).map((bug) => ({ bug, made: [] as Made[] }));
   for (const id of scenarios) {
     const examined = new Examined(scenarioById(lab, id), mutations);
     for (const { bug, made } of bugs) made.push(examined.bug(bug));

@@ -72,10 +72,10 @@ function damaged(scenario: Scenario): Uint8Array {
 
 /** The dump of a program with a known bug. */
 function dumpWith({ id, kind }: Bug, scenario: Scenario): Uint8Array {
-  const reading = { bug: id, variant: 0 };
+  const variant = { bug: id, variant: 0 };
   return kind === "protocol"
-    ? runOf(scenario, { bugs: [reading] }).dump()
-    : runOf(scenario).dump(reading);
+    ? runOf(scenario, { bugs: [variant] }).dump()
+    : runOf(scenario).dump(variant);
 }
 
 /** The first scenario that reveals the bug, with the wrong dump; null if none does. */

@@ -85,37 +85,37 @@ function changed(
 }
 
 function withBugs(scenario: Scenario, name: string): NamedChange[] {
-  const parts = name.split("+").map((part) => readingsOf(scenario, part));
+  const parts = name.split("+").map((part) => bugVariantsOf(scenario, part));
   const [first = [], second] = parts;
   if (parts.length > 2) return [];
   if (second === undefined) return first.flatMap((one) => withReadings([one]));
   return first.flatMap((one) => second.flatMap((other) => withReadings([one, other])));
 }
 
-interface Reading extends BugVariant {
+interface VariantWithBug extends BugVariant {
   readonly of: Bug;
 }
 
-function readingsOf({ lab }: Scenario, name: string): Reading[] {
-  const [id, reading] = name.split(":");
+function bugVariantsOf({ lab }: Scenario, name: string): VariantWithBug[] {
+  const [id, bugVariant] = name.split(":");
   const of = lab.bugs.find((one) => one.id === id);
   if (of === undefined) return [];
   return variantsOf(of)
-    .filter(({ variant }) => reading === undefined || reading === String(variant))
+    .filter(({ variant }) => bugVariant === undefined || bugVariant === String(variant))
     .map((one) => ({ ...one, of }));
 }
 
-function withReadings(readings: readonly Reading[]): NamedChange[] {
+function withReadings(variants: readonly VariantWithBug[]): NamedChange[] {
   // Two encoding bugs can't be combined.
-  if (readings.filter(({ of }) => of.kind !== "protocol").length > 1) return [];
+  if (variants.filter(({ of }) => of.kind !== "protocol").length > 1) return [];
   const told = (text: (bug: Bug) => string): string =>
-    readings.map((one) => text(one.of)).join(" And: ");
+    variants.map((one) => text(one.of)).join(" And: ");
   return [
     {
-      name: readings.map(({ bug, variant }) => `${bug}:${variant}`).join("+"),
+      name: variants.map(({ bug, variant }) => `${bug}:${variant}`).join("+"),
       title: told(({ title }) => title),
       explanation: told(({ description }) => description),
-      parts: readings.map(({ of, ...reading }) => {
+      parts: variants.map(({ of, ...reading }) => {
         return { of: of.kind === "protocol" ? "rules" : "encoding", reading };
       }),
     },

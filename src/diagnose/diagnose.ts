@@ -192,9 +192,9 @@ class Diagnosing {
     const [known = null] = this.tellingApart();
     if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
     const { listed } = this.expected.scenario;
-    const { bugs: readings } = await hypothesesOf(this.lab);
+    const { bugs: variants } = await hypothesesOf(this.lab);
     const rivals = classes.map(({ bugs, hypotheses }) =>
-      hypotheses.length > 0 ? hypotheses : readings.filter((one) => one.bugs[0] === bugs[0]),
+      hypotheses.length > 0 ? hypotheses : variants.filter((one) => one.bugs[0] === bugs[0]),
     );
     return bestScenario(
       this.lab,

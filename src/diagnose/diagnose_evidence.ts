@@ -31,8 +31,8 @@ export async function diagnoseEvidence(
   if (messages === "other")
     return similar(evidence, classes, { tried, left_out, seen: all.cases.length });
   const candidates = classes.map((one): Candidate => {
-    const reading = found.find(({ changes, bugs }) => changes === 0 && bugs[0] === one.bugs[0]);
-    return [reading ?? (one.hypotheses[0] as Hypothesis)];
+    const variant = found.find(({ changes, bugs }) => changes === 0 && bugs[0] === one.bugs[0]);
+    return [variant ?? (one.hypotheses[0] as Hypothesis)];
   });
   const [candidate] = candidates;
   const foretold =

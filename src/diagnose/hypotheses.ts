@@ -120,7 +120,7 @@ function make(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses 
     .map((one) => new SimulationChange(runs, mutations as Mutations, one))
     .toSorted((a, b) => a.rank - b.rank);
   return {
-    bugs: lab.bugs.filter((bug) => bug.is_observable).flatMap((bug) => readingsOf(runs, bug)),
+    bugs: lab.bugs.filter((bug) => bug.is_observable).flatMap((bug) => bugVariantsOf(runs, bug)),
     changes: [
       ...parameterChangesOf(lab.parameters).map((one) => parameterChange(runs, one)),
       ...layoutChangesOf(lab).map((one) => layoutChange(runs, one)),
@@ -158,7 +158,7 @@ function startAlone(
   return runs.start([part], scenario, { patience: 1, ...options });
 }
 
-function readingsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
+function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
   const of = bug.kind === "protocol" ? "rules" : "encoding";
   return variantsOf(bug).map((reading) =>
     hypothesis(runs, `bug:${bug.id}/${reading.variant}`, { of, reading }, { bugs: [bug] }),

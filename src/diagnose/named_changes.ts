@@ -13,7 +13,7 @@ interface State {
   readonly dumps: Map<BugVariant, Uint8Array>;
 }
 
-interface Reading {
+interface EncodingVariant {
   readonly bug: Bug;
   readonly encoding: BugVariant;
 }
@@ -24,7 +24,7 @@ interface Reading {
  * have varied states: uncommitted history, deleted keys, ten items of a kind.
  */
 export class NamedChanges {
-  private readonly readings: readonly Reading[];
+  private readonly readings: readonly EncodingVariant[];
   private readonly scenarios: readonly Scenario[];
   private readonly states: State[] = [];
   private readonly names = new Map<ByteChange, Bug | null>();

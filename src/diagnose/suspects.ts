@@ -198,12 +198,12 @@ export class Suspects {
     const found: BuggyRun[] = [];
     for (let variant = 0; variant < bug.variants; variant++) {
       const what = { bugs: [bug.id], reading: bug.variants === 1 ? null : variant };
-      const reading = { bug: bug.id, variant };
-      if (this.isKnownToPass(reading)) {
+      const bugVariant = { bug: bug.id, variant };
+      if (this.isKnownToPass(bugVariant)) {
         this.ran.add(bug);
         continue;
       }
-      const options = { bugs: [reading] };
+      const options = { bugs: [bugVariant] };
       const run = yield* this.run(what, this.expected.scenario, options);
       const bytes = run && this.attempt(what, () => run.dump());
       if (bytes !== null) this.ran.add(bug);
@@ -217,9 +217,9 @@ export class Suspects {
   }
 
   /** The suites' tables say which bugs don't change a scenario's dump. Those aren't run. */
-  private isKnownToPass(reading: BugVariant): boolean {
+  private isKnownToPass(variant: BugVariant): boolean {
     const { lab, listed, after } = this.expected.scenario;
-    return listed !== null && after === null && isKnownToPass(lab.suites, listed.id, reading);
+    return listed !== null && after === null && isKnownToPass(lab.suites, listed.id, variant);
   }
 
   /** Whether a run of so much work can be kept too. If not, that is noted as left out. */

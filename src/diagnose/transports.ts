@@ -229,9 +229,9 @@ export interface Carrier {
 
 /** All transport bugs that a program may have inside. The id contains the reading. */
 export const CARRIERS: readonly Carrier[] = carried.flatMap(({ bug, readings }) =>
-  readings.flatMap((carry, reading) =>
+  readings.flatMap((carry, variant) =>
     [false, true].map((isOfStates) => ({
-      id: `${bug.id}/${reading}${isOfStates ? "/states" : ""}`,
+      id: `${bug.id}/${variant}${isOfStates ? "/states" : ""}`,
       bug,
       carry,
       isOfStates,
@@ -264,8 +264,8 @@ function* printedByPowerShell7(dump: Uint8Array): Generator<Uint8Array> {
 export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
   for (const bytes of printedByPowerShell7(dump)) yield { bug: POWERSHELL, bytes };
   for (const { bug, readings } of carried) {
-    for (const reading of readings) {
-      const bytes = reading(dump);
+    for (const variant of readings) {
+      const bytes = variant(dump);
       // For example, a dump without newlines stays the same.
       if (!areEqual(bytes, dump)) yield { bug, bytes };
       if (bytes !== dump) releaseLarge(bytes);
@@ -276,7 +276,7 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
 /** What is hashed instead of the dump with each bug that only a submitted hash can show. */
 export function* hashedInstead(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
   for (const { bug, readings } of hashed) {
-    for (const reading of readings) yield { bug, bytes: reading(dump, sha256) };
+    for (const variant of readings) yield { bug, bytes: variant(dump, sha256) };
   }
 }
 

@@ -4,7 +4,7 @@ import { excerpt } from "../base/text/excerpt.ts";
 import { countLines } from "../base/text/given_text.ts";
 import type { Work } from "../base/work.ts";
 import { writeDecimal } from "./decimal.ts";
-import type { Format, Reading } from "./format.ts";
+import type { Format, ParseOptions } from "./format.ts";
 import { type Dialect, dialectOf, numberedColumn } from "./lines/dialect.ts";
 import { closingQuote, MAX_COLUMNS, readRow } from "./lines/rows.ts";
 import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_value.ts";
@@ -36,8 +36,8 @@ const CELL: About = {};
  * or a cut last line, is one value.
  */
 export const CSV: Format = {
-  *open([one, other], reading) {
-    const { selection, isNamed, linesBefore, fileNames } = reading;
+  *open([one, other], options) {
+    const { selection, isNamed, linesBefore, fileNames } = options;
     const [expected, actual] = withCommonHeader(
       dialectOf(one, fileNames?.[0]),
       dialectOf(other, fileNames?.[1]),
@@ -56,8 +56,8 @@ export const CSV: Format = {
       selection.ignored.some(({ text }) => text === "line[1]");
     const { columns } = isLikeExpected ? expected : actual;
     const trees = [
-      yield* treeOf(one, expected, reading),
-      yield* treeOf(other, { ...actual, columns }, reading),
+      yield* treeOf(one, expected, options),
+      yield* treeOf(other, { ...actual, columns }, options),
     ] as const;
     const inTable = (rule: Rule) => ({
       ...rule,
@@ -116,7 +116,11 @@ function shownPath(path: Path): Path {
   return first !== undefined && "key" in first ? path : [ALL_LINES, ...path];
 }
 
-function* treeOf(bytes: Uint8Array, dialect: Dialect, { masks, counter }: Reading): Work<Tree> {
+function* treeOf(
+  bytes: Uint8Array,
+  dialect: Dialect,
+  { masks, counter }: ParseOptions,
+): Work<Tree> {
   const [starts, lines, widths] = [new GrowingRow(), new GrowingRow(), new GrowingRow()];
   const edges: number[] = [];
   for (let at = 0, line = 1; at < bytes.length; ) {

@@ -7,10 +7,10 @@ import type { Tree } from "./tree.ts";
 /** Turns bytes into trees. A format knows nothing about pairing or sentences. Its row in formats/index.ts says when it is tried. */
 export interface Format {
   /** Reads both files, because one may decide how the other is read. Does all that takes long, with pauses, and never throws. */
-  open(files: readonly [Uint8Array, Uint8Array], reading: Reading): Work<Opened>;
+  open(files: readonly [Uint8Array, Uint8Array], options: ParseOptions): Work<Opened>;
 }
 
-export interface Reading {
+export interface ParseOptions {
   readonly selection: Selection;
   /** The parts of lines that are no part of their meaning, such as `timestamps`. */
   readonly masks: readonly string[];

@@ -8,12 +8,12 @@ import { ofToday } from "./older_answer.ts";
  */
 
 /** An answer that was read, or the first thing that is wrong with it. */
-export type AnswerReading<T> =
+export type ParsedResponse<T> =
   | { readonly isRead: true; readonly value: T }
   | { readonly isRead: false; readonly fault: string };
 
 /** Reads an answer. One without `schema_version` is converted to today's form first. */
-export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): AnswerReading<T> {
+export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResponse<T> {
   const result = lenient(schema).safeParse(ofToday(answer));
   if (result.success) return { isRead: true, value: result.data as T };
   const version = (answer as { schema_version?: unknown } | null)?.schema_version;

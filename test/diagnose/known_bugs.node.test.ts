@@ -6,7 +6,7 @@ import { type Submission, submissionOf } from "../../src/diagnose/check/submissi
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { dumpWith, readings } from "../support/bugs.ts";
+import { dumpWith, variants } from "../support/bugs.ts";
 import { expectedOf, ofDump, ofHash, reproducing, SCENARIOS } from "../support/diagnoses.ts";
 
 /** Every third scenario of the small suites. Only the first of each lab is tested at every change. */
@@ -29,7 +29,7 @@ const inScenario = (scenario: Scenario) => {
     const expected = await expectedOf(scenario);
     const missed: string[] = [];
     let shown = 0;
-    for (const variant of readings(scenario.lab)) {
+    for (const variant of variants(scenario.lab)) {
       const dump = dumpWith(scenario, variant);
       if (areEqual(dump, expected.dump)) continue;
       shown++;

@@ -6,7 +6,7 @@ import { sha256Hex } from "../../src/base/sha256.ts";
 import { TRANSPORT_BUGS } from "../../src/diagnose/transports.ts";
 import type { Expected } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { dumpWith, readings } from "../support/bugs.ts";
+import { dumpWith, variants } from "../support/bugs.ts";
 import { DEEP_SEED } from "../support/deep.ts";
 import {
   crlf,
@@ -24,7 +24,7 @@ test("the findings for a damaged dump really reproduce it", { tags: "deep" }, as
   expect(subjects.length).toBeGreaterThan(8);
   const starts = subjects.map(({ scenario, dump }) => [
     dump,
-    ...readings(scenario.lab, "encoding").map((variant) => dumpWith(scenario, variant)),
+    ...variants(scenario.lab, "encoding").map((variant) => dumpWith(scenario, variant)),
   ]);
   const edit = fc.record({
     kind: fc.constantFrom("change", "insert", "remove", "cut", "append"),
@@ -89,7 +89,7 @@ const withoutReturns = (digits: string): string =>
   digits.replace(/../g, "$& ").replaceAll("0d 0a", "0a");
 
 function combinations(scenario: Scenario, ids: readonly string[]): Uint8Array[] {
-  const all = readings(scenario.lab).filter(({ bug }) => ids.includes(bug));
+  const all = variants(scenario.lab).filter(({ bug }) => ids.includes(bug));
   const [first = [], second = []] = ids.map((id) => all.filter(({ bug }) => bug === id));
   if (ids.length === 1) return first.map((one) => dumpWith(scenario, one));
   return first.flatMap((one) => second.map((other) => dumpWith(scenario, one, other)));

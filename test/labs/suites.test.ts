@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import {
   ambiguousScenarios,
+  bugVariantsOf,
   columnOf,
   killsOf,
-  readingsOf,
 } from "../../scripts/support/mutation.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { magic } from "../../src/formats/dump/layout.ts";
@@ -61,7 +61,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
   });
 
   test("fails exactly the bugs in its table, in every variant", () => {
-    const readings = readingsOf(lab);
+    const readings = bugVariantsOf(lab);
     // The thorough suite includes the others, so only a sample of it runs.
     const isLarge = suite.id === "thorough";
     const indices = [...suite.scenarios.keys()].filter((i) => !isLarge || i % 6 === 5);
@@ -154,7 +154,7 @@ test("an unknown id finds no suite", () => {
 test("an invisible bug changes neither dumps nor digests", () => {
   const draws = new Draws({ hi: 0, lo: 19 });
   for (const lab of LABS) {
-    const unseen = readingsOf(lab).filter(({ bug }) => !bug.is_observable);
+    const unseen = bugVariantsOf(lab).filter(({ bug }) => !bug.is_observable);
     const scenarios: Scenario[] = [];
     while (unseen.length > 0 && scenarios.length < 10) {
       const scenario = lab.scenario(lab.random(draws));

@@ -18,7 +18,7 @@ import { shownDivergence } from "../../src/report/exam/summary.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
 import { renderText } from "../../src/report/text.ts";
-import { dumpWith, readings } from "../support/bugs.ts";
+import { dumpWith, variants } from "../support/bugs.ts";
 import { expectedOf } from "../support/diagnoses.ts";
 
 /** What a program writes for a field, by the field's path or kind. */
@@ -97,7 +97,7 @@ describe.each(LABS)("$id", (lab) => {
 
   test("a wrong state with a newline after it is no shift", async () => {
     const expected = await scenarioA(lab.id);
-    for (const variant of readings(lab, "protocol")) {
+    for (const variant of variants(lab, "protocol")) {
       const dump = Uint8Array.of(...dumpWith(expected.scenario, variant), 10);
       expect(describeShift(await reportOn(expected, dump, "alignment")), variant.bug).toBeNull();
     }

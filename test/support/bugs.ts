@@ -12,7 +12,7 @@ export function dumpWith(scenario: Scenario, ...variants: readonly BugVariant[])
 }
 
 /** All variants of the lab's observable bugs. */
-export function readings(lab: Lab, kind?: Bug["kind"]): BugVariant[] {
+export function variants(lab: Lab, kind?: Bug["kind"]): BugVariant[] {
   return lab.bugs
     .filter((bug) => bug.is_observable && (kind === undefined || bug.kind === kind))
     .flatMap(variantsOf);

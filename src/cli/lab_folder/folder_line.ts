@@ -15,7 +15,7 @@ import { compareOptionsIn } from "../compare_flags.ts";
 import { readText } from "../files.ts";
 import {
   type CommandLine,
-  type LineReading,
+  type LineSyntax,
   type OptionName,
   readCommandLine,
   timeoutOf,
@@ -82,12 +82,12 @@ export async function readFolderLine(
   folder: string,
   call: Invocation,
   takes: readonly OptionName[],
-  reading: LineReading = {},
+  syntax: LineSyntax = {},
 ): Promise<FolderLine> {
   const { args } = call;
   const end = endOfOptions(args);
   const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...takes] as const;
-  const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, reading);
+  const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
   // The URL of a served lab already names the oracle.
   if (line.text("endpoint") !== undefined && !isServedLab(folder)) {
     throw new UsageError(

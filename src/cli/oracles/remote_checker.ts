@@ -60,11 +60,11 @@ export async function askOnLab<T>(
 ): Promise<T> {
   const headers = { "Content-Type": type, Accept: "application/json" };
   const text = await postTo(endpoint, `${endpoint}/v1/labs/${lab.id}/${path}`, { body, headers });
-  const reading = readAnswer(schema, asJson(text));
-  if (reading.isRead) return reading.value;
+  const parsed = readAnswer(schema, asJson(text));
+  if (parsed.isRead) return parsed.value;
   const shown = JSON.stringify(text.slice(0, 80));
   throw new OracleError(
-    `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${reading.fault})`,
+    `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${parsed.fault})`,
   );
 }
 

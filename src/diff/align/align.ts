@@ -5,8 +5,8 @@ import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_sou
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
 import { type Edit, type EditPattern, recurring } from "./edits.ts";
+import { type Interpretation, interpreting, readChanges, type Skipped } from "./interpretation.ts";
 import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
-import { type Interpretation, interpreting, readChanges, type Skipped } from "./reading.ts";
 import type { Meter } from "./wavefront.ts";
 
 /**
@@ -85,8 +85,8 @@ export function* aligningBy(
   expected: Uint8Array,
   actual: Uint8Array,
 ): Work<Alignment> {
-  const reading = yield* readChanges({ map, expected, actual }, found, true);
-  return yield* alignmentOf({ ...reading, order: null }, map, expected, actual);
+  const explained = yield* readChanges({ map, expected, actual }, found, true);
+  return yield* alignmentOf({ ...explained, order: null }, map, expected, actual);
 }
 
 function* alignmentOf(

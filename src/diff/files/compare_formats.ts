@@ -3,7 +3,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { areSavedAlike, type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
-import type { Format, Opened, Reading, TwoTrees } from "../../formats/format.ts";
+import type { Format, Opened, ParseOptions, TwoTrees } from "../../formats/format.ts";
 import { type FormatRow, type Kind, kindOfFiles, TEXT_ROW } from "../../formats/index.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { shownForm } from "../../formats/lines/text_value.ts";
@@ -49,7 +49,7 @@ export async function compareFormats(
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const masks = fields.filter(isMaskName);
   const selection = selectionOf(parts);
-  const reading = {
+  const options = {
     selection,
     masks,
     linesBefore: start?.line,
@@ -57,12 +57,12 @@ export async function compareFormats(
     fileNames: parts.fileNames,
     counter,
   };
-  const { read, refusals } = await firstReading(contents, kind.rows(), reading, runContext);
+  const { read, refusals } = await firstReading(contents, kind.rows(), options, runContext);
   if (read === null) return null;
   const { row, format } = read;
   const plain = read;
   function* compare(grouped: readonly string[]): Work<Pass> {
-    const again = { ...reading, masks: [...masks, ...grouped] };
+    const again = { ...options, masks: [...masks, ...grouped] };
     const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
     return yield* passOver({ ...(opened as Read), row }, grouped, listed, counter);
   }
@@ -79,7 +79,7 @@ export async function compareFormats(
     ...(parts.as !== undefined && parts.as !== row.name
       ? [{ why: "other-format", name: parts.as } as const]
       : []),
-    ...(await runInSlices(unappliedNames(read, reading), runContext)),
+    ...(await runInSlices(unappliedNames(read, options), runContext)),
     ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
     ...refusals.flatMap(({ separators }) =>
       separators ? [{ why: "ambiguous-table", separators } as const] : [],
@@ -141,7 +141,7 @@ export async function absentNames(
 ): Promise<readonly string[]> {
   const counter = runContext?.counter ?? new YieldCounter();
   const { contents, rows } = kindOfFiles([bytes, bytes], parts);
-  const reading = {
+  const options = {
     selection: selectionOf(parts),
     masks: [],
     fileNames: parts.fileNames,
@@ -149,7 +149,7 @@ export async function absentNames(
     counter,
   };
   const named = [...rows()].filter((row) => row !== TEXT_ROW);
-  const { read } = await firstReading([contents[0], contents[0]], named, reading, runContext);
+  const { read } = await firstReading([contents[0], contents[0]], named, options, runContext);
   if (read === null) return parts.only ?? [];
   const absent = await runInSlices(read.selection.uncompared([read.trees[0]], counter), runContext);
   return absent.map(({ text }) => text);
@@ -159,14 +159,14 @@ export async function absentNames(
 async function firstReading(
   contents: Contents,
   rows: Iterable<FormatRow>,
-  reading: Reading,
+  options: ParseOptions,
   runContext: RunContext | undefined,
 ): Promise<{ read: Read | null; refusals: Opened[] }> {
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const refusals: Opened[] = [];
   for (const row of rows) {
     const format = await row.load();
-    const opened = await runInSlices(format.open(both, reading), runContext);
+    const opened = await runInSlices(format.open(both, options), runContext);
     const { trees } = opened;
     if (trees !== null) return { read: { ...opened, trees, row, format }, refusals };
     refusals.push(opened);
@@ -205,13 +205,13 @@ async function linesOf(
 ) {
   const isLarge = files.some(({ length }) => length > LIMITS.ordered_bytes);
   if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
-  const reading = { selection: selectionOf({ fields: [] }), masks: [], counter };
-  const opened = await runInSlices((await TEXT_ROW.load()).open(files, reading), runContext);
+  const options = { selection: selectionOf({ fields: [] }), masks: [], counter };
+  const opened = await runInSlices((await TEXT_ROW.load()).open(files, options), runContext);
   return runInSlices(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter), runContext);
 }
 
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
-function* unappliedNames({ trees, selection, row }: Read, given: Reading): Work<FormatNote[]> {
+function* unappliedNames({ trees, selection, row }: Read, given: ParseOptions): Work<FormatNote[]> {
   if (row === TEXT_ROW) {
     const { ignored, only } = given.selection;
     const isApplied = (name: string) =>

@@ -10,7 +10,7 @@ import {
   type NoAlignment,
 } from "../align/align.ts";
 import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
-import type { Alignable } from "../align/reading.ts";
+import type { Alignable } from "../align/interpretation.ts";
 import { findDigestLines, findDigests } from "../raw/digests.ts";
 import { movedBytes } from "../raw/moved_bytes.ts";
 import type { Digests, RawObservation } from "../raw/observation.ts";

@@ -20,7 +20,7 @@ import { aligningByLayout, aligningMisread } from "./layout_alignment.ts";
 import { byteChanges, rangeOf } from "./layout_changes.ts";
 import { comparingFields } from "./layout_diff.ts";
 import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
-import type { LayoutFindings, LayoutReading } from "./layout_findings.ts";
+import type { LayoutFindings, LayoutParseResult } from "./layout_findings.ts";
 import { readingBoth } from "./read_both.ts";
 import { resizedField } from "./resized_field.ts";
 import { toldFields } from "./told_fields.ts";
@@ -213,7 +213,7 @@ function comparisonOf(
   };
 }
 
-function readingOf(fields: ReadFields): LayoutReading {
+function readingOf(fields: ReadFields): LayoutParseResult {
   const { shortness, fault, unread, breaches } = fields;
   return {
     shortness,

@@ -5,7 +5,7 @@ import type { WrittenOtherwise } from "./written_otherwise.ts";
 import type { WrongField } from "./wrong_field.ts";
 
 /** The result of reading a dump with a layout. */
-export interface LayoutReading {
+export interface LayoutParseResult {
   /** A message if the layout ends before the dump; otherwise null. */
   readonly shortness: string | null;
   /** What was passed over in the layout itself. */
@@ -37,5 +37,5 @@ export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index: readonly string[];
   /** How the layout fits each file. */
-  readonly readings: readonly [LayoutReading, LayoutReading];
+  readonly readings: readonly [LayoutParseResult, LayoutParseResult];
 }

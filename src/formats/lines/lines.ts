@@ -1,7 +1,7 @@
 import { firstOf } from "../../base/search.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
-import type { Format, Reading } from "../format.ts";
+import type { Format, ParseOptions } from "../format.ts";
 import { inLines } from "../path.ts";
 import type { About, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import { NO_PARTS } from "./line_mask.ts";
@@ -15,30 +15,30 @@ const CHUNK_BYTES = 1 << 16;
 
 /** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
 export const LINES: Format = {
-  *open([one, other], reading) {
-    const { selection } = reading;
+  *open([one, other], options) {
+    const { selection } = options;
     const rules = selection.ignored.map((rule) =>
       /^line\[\d+\]$/.test(rule.text) ? rule : { ...rule, path: null },
     );
-    const trees = [yield* treeOf(one, reading), yield* treeOf(other, reading)] as const;
+    const trees = [yield* treeOf(one, options), yield* treeOf(other, options)] as const;
     return { trees, selection: selection.withRules(rules, []), shownPath: inLines };
   },
 };
 
 /** Counts first, because a file may have as many lines as bytes, and a growing array would take twice the room. */
-function* treeOf(bytes: Uint8Array, reading: Reading): Work<Tree> {
+function* treeOf(bytes: Uint8Array, options: ParseOptions): Work<Tree> {
   const last = bytes.length - 1;
   let count = bytes.length === 0 ? 0 : 1;
   for (let at = 0; at < last; at += CHUNK_BYTES) {
     count += countLines(bytes, at, Math.min(last, at + CHUNK_BYTES));
-    if (reading.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
+    if (options.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
   }
   const starts = new Int32Array(count);
   for (let at = 0, line = 1; at < last; at += CHUNK_BYTES) {
     line = noteStarts(bytes, at, Math.min(last, at + CHUNK_BYTES), starts, line);
-    if (reading.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
+    if (options.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
   }
-  return new LineTree(bytes, starts, reading);
+  return new LineTree(bytes, starts, options);
 }
 
 function noteStarts(
@@ -67,12 +67,12 @@ class LineTree implements Tree {
   private line = 0;
   private lastText: MaskedText | null = null;
 
-  constructor(bytes: Uint8Array, starts: Int32Array, reading: Reading) {
+  constructor(bytes: Uint8Array, starts: Int32Array, options: ParseOptions) {
     this.bytes = bytes;
     this.starts = starts;
-    this.values = new TextValues(reading.masks);
+    this.values = new TextValues(options.masks);
     this.masked = this.values.mask && new MaskedLines(bytes, this.values.mask);
-    this.linesBefore = reading.linesBefore ?? 0;
+    this.linesBefore = options.linesBefore ?? 0;
   }
 
   shape(node: number): Shape {

@@ -22,7 +22,7 @@ import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 
 /** A reading of docs/specification/kernel.md, "Ticks and messages", right or wrong. */
-export interface NetworkReading {
+export interface NetworkVariant {
   /** Whether `seq` counts the messages of the whole cluster, of each sender or of each link. */
   readonly counts: "cluster" | "sender" | "link";
   /** The keys by which the messages that arrive in a tick are sorted. */
@@ -40,7 +40,7 @@ export interface NetworkReading {
 /** The number of different delays. */
 const DELAYS = 3;
 
-export const RIGHT_NETWORK: NetworkReading = {
+export const RIGHT_NETWORK: NetworkVariant = {
   counts: "cluster",
   order: ["src", "seq"],
   loses: "arriving",
@@ -61,7 +61,7 @@ interface Message {
 
 /** A network that misreads the specification. It is simple rather than fast, because it only runs to test hypotheses. */
 export class MisreadNetwork extends SimulatedNetwork {
-  private readonly reading: NetworkReading;
+  private readonly variant: NetworkVariant;
   private readonly rules: NetworkRules;
   private readonly seed: U64;
   private readonly size: number;
@@ -81,10 +81,10 @@ export class MisreadNetwork extends SimulatedNetwork {
   /** The tick in which the message that is being delivered was sent. */
   private told = 0;
 
-  constructor(parameters: NetworkParameters, options: NetworkOptions, reading: NetworkReading) {
+  constructor(parameters: NetworkParameters, options: NetworkOptions, variant: NetworkVariant) {
     super(parameters, options);
     const { seed, nodes, partition, outage } = parameters;
-    this.reading = reading;
+    this.variant = variant;
     this.rules = options.rules ?? NETWORK_RULES;
     this.seed = seed;
     this.size = nodes;
@@ -104,7 +104,7 @@ export class MisreadNetwork extends SimulatedNetwork {
   }
 
   override send(src: number, dst: number, type: number): Lane {
-    const { reading, now } = this;
+    const { variant, now } = this;
     const lane = new Lane(this.message_words);
     lane.extend();
     if (this.isSilent(src, dst)) return lane;
@@ -116,7 +116,7 @@ export class MisreadNetwork extends SimulatedNetwork {
       throw new WorkLimitError(what, LIMITS.messages_under_way, `tick ${now}`);
     }
     const seq = this.numbered(src, dst);
-    const is_lost = reading.loses === "sent" && this.cut.loses(src, dst);
+    const is_lost = variant.loses === "sent" && this.cut.loses(src, dst);
     this.put(this.arrival(src, dst, seq), { src, dst, seq, sent: now, is_lost, lane });
     lane.words[RECEIVER] = dst;
     lane.words[SEQUENCE] = seq;
@@ -142,7 +142,7 @@ export class MisreadNetwork extends SimulatedNetwork {
   }
 
   private arrivals(): Message[] {
-    const { order } = this.reading;
+    const { order } = this.variant;
     const arrivals = this.arriving.get(this.now) ?? [];
     return arrivals.toSorted((a, b) => {
       for (const by of order) if (a[by] !== b[by]) return a[by] - b[by];
@@ -152,7 +152,7 @@ export class MisreadNetwork extends SimulatedNetwork {
 
   private hand(message: Message, receiver: Receiver, watcher: ArrivalWatcher | null): void {
     const { src, dst, sent, lane } = message;
-    const isLost = this.reading.loses === "sent" ? message.is_lost : this.cut.loses(src, dst);
+    const isLost = this.variant.loses === "sent" ? message.is_lost : this.cut.loses(src, dst);
     this.under_way--;
     this.told = sent;
     watcher?.arrived(src, lane.words, 0, isLost);
@@ -160,13 +160,13 @@ export class MisreadNetwork extends SimulatedNetwork {
   }
 
   private isSilent(src: number, dst: number): boolean {
-    const { silent } = this.reading;
+    const { silent } = this.variant;
     if (silent === "none") return false;
     return (silent === "all" ? this.cut : this.partition).loses(src, dst);
   }
 
   private numbered(src: number, dst: number): number {
-    const { counts } = this.reading;
+    const { counts } = this.variant;
     const of = { cluster: 0, sender: src, link: src * this.size + dst }[counts];
     const seq = this.next.get(of) ?? 0;
     this.next.set(of, seq + 1);
@@ -174,14 +174,14 @@ export class MisreadNetwork extends SimulatedNetwork {
   }
 
   private arrival(src: number, dst: number, seq: number): number {
-    const { seed, halves, now, reading, size } = this;
+    const { seed, halves, now, variant, size } = this;
     const { delayKey, firstMultiplierLow, linksAreFifo } = this.rules;
     const key = delayKey === "sequence" ? seq : now;
     splitmix64(seed.hi, seed.lo ^ src ^ dst ^ key, halves, firstMultiplierLow);
-    const drawn = now + 1 + reading.delay(halves[HI] as number, halves[LO] as number, DELAYS);
-    if (!linksAreFifo && reading.apart === 0) return drawn;
+    const drawn = now + 1 + variant.delay(halves[HI] as number, halves[LO] as number, DELAYS);
+    if (!linksAreFifo && variant.apart === 0) return drawn;
     const link = src * size + dst;
-    const at = Math.max(drawn, (this.previous.get(link) ?? 0) + reading.apart);
+    const at = Math.max(drawn, (this.previous.get(link) ?? 0) + variant.apart);
     this.previous.set(link, at);
     return at;
   }

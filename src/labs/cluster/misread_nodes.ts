@@ -6,7 +6,7 @@ import type { Remainder } from "../parts/remainders.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
 /** A misreading of the rules that all nodes share. Missing members are right. */
-export interface NodeReading {
+export interface NodeVariant {
   /** The size of a quorum. */
   readonly quorum?: (nodes: number) => number;
   /** Converts a random number to the ticks that are added to an election timer. */
@@ -27,7 +27,7 @@ export interface MisreadableNode {
 /** Makes new nodes misread the specification. */
 export function misread(
   nodes: readonly MisreadableNode[],
-  { quorum, spread }: NodeReading,
+  { quorum, spread }: NodeVariant,
   seed: U64,
   firstMultiplierLow: number,
 ): void {

@@ -13,7 +13,7 @@ type Draw = "kind" | "key" | "value";
 type Part = "cut" | "heal" | "operation";
 
 /** A reading of docs/specification/kv.md, "Workload", right or wrong. Draws are u64. */
-export interface WorkloadReading {
+export interface WorkloadVariant {
   /** The purposes of an operation's three draws, in order. */
   readonly draws: readonly Draw[];
   /** The kind of an operation, 0 .. 3. */
@@ -33,7 +33,7 @@ export interface WorkloadReading {
 const ABOVE_KEYS = 0xffff_ffff;
 const MODULUS = BigInt(VALUES);
 
-export const RIGHT_WORKLOAD: WorkloadReading = {
+export const RIGHT_WORKLOAD: WorkloadVariant = {
   draws: ["kind", "key", "value"],
   kind: (draw) => draw >> 62n,
   deletes: (kind) => kind === 3,
@@ -44,7 +44,7 @@ export const RIGHT_WORKLOAD: WorkloadReading = {
 };
 
 /** The workload with the rules of a cluster, so that known bugs can be combined with misreadings. */
-function workloadOf({ kindIsHighBits, firstDeletingKind, valueIsReduced }: Rules): WorkloadReading {
+function workloadOf({ kindIsHighBits, firstDeletingKind, valueIsReduced }: Rules): WorkloadVariant {
   return {
     ...RIGHT_WORKLOAD,
     ...(kindIsHighBits ? {} : { kind: (draw) => draw & 3n }),
@@ -61,7 +61,7 @@ interface Operation {
 
 /** A cluster that misreads the workload. It is simple rather than fast, because it only runs to test hypotheses. */
 export class MisreadCluster extends Cluster {
-  private readonly reading: WorkloadReading;
+  private readonly variant: WorkloadVariant;
   /** The operation to propose again. */
   private failed: Operation | null = null;
   /** The negative numbers of keys, by the number that stands for each. Slots can't have negative numbers. */
@@ -70,10 +70,10 @@ export class MisreadCluster extends Cluster {
   constructor(
     parameters: KvParameters,
     options: { rules?: Rules; observer?: Observer | undefined },
-    reading: Partial<WorkloadReading>,
+    variant: Partial<WorkloadVariant>,
   ) {
     super(parameters, options);
-    this.reading = { ...workloadOf(this.rules), ...reading };
+    this.variant = { ...workloadOf(this.rules), ...variant };
   }
 
   /** The layout of snapshots. It writes negative numbers in the names of keys. */
@@ -88,7 +88,7 @@ export class MisreadCluster extends Cluster {
   }
 
   override step(): void {
-    for (const part of this.reading.parts) this.run(part);
+    for (const part of this.variant.parts) this.run(part);
     this.op_index++;
   }
 
@@ -115,7 +115,7 @@ export class MisreadCluster extends Cluster {
       value: is_put ? formatU64(value) : null,
       committed,
     });
-    const { failed } = this.reading;
+    const { failed } = this.variant;
     this.failed = failed === "is-proposed-again" && !committed ? operation : null;
     if (failed === "is-withdrawn" && !committed) this.withdraw();
   }
@@ -128,7 +128,7 @@ export class MisreadCluster extends Cluster {
   }
 
   private drawn(): Operation {
-    const { draws, kind, deletes, key, value } = this.reading;
+    const { draws, kind, deletes, key, value } = this.variant;
     const drawn = { kind: 0n, key: 0n, value: 0n };
     const isPut = (): boolean => !deletes(Number(kind(drawn.kind)));
     for (const what of draws) {

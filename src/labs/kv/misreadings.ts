@@ -1,24 +1,24 @@
 import type { Misreading } from "../parts/bug.ts";
 import { REMAINDERS, type Remainder, signedRemainder } from "../parts/remainders.ts";
 import { VALUES } from "./cluster.ts";
-import { RIGHT_WORKLOAD, scaled, type WorkloadReading } from "./misread_cluster.ts";
+import { RIGHT_WORKLOAD, scaled, type WorkloadVariant } from "./misread_cluster.ts";
 
 export interface WorkloadMisreading extends Misreading {
-  readonly reading: Partial<WorkloadReading>;
+  readonly variant: Partial<WorkloadVariant>;
 }
 
 type Row = readonly [
   id: string,
   where: string,
   sentence: string,
-  reading: Partial<WorkloadReading>,
+  variant: Partial<WorkloadVariant>,
 ];
 
 /** Wrong ways to compute a remainder of a draw. `how` completes "the remainder of r2 …". */
 const OF_NUMBERS: readonly (readonly [
   id: string,
   how: string,
-  remainder: WorkloadReading["key"],
+  remainder: WorkloadVariant["key"],
 ])[] = [
   ["of-signed", "read as signed, which may be negative", remainderBy(signedRemainder)],
   ...REMAINDERS.map(
@@ -28,7 +28,7 @@ const OF_NUMBERS: readonly (readonly [
 ];
 
 /** Converts a remainder on two halves to one on a bigint. */
-function remainderBy(remainder: Remainder): WorkloadReading["key"] {
+function remainderBy(remainder: Remainder): WorkloadVariant["key"] {
   return (draw, divisor) =>
     BigInt(remainder(Number(draw >> 32n), Number(draw & 0xffff_ffffn), Number(divisor)));
 }
@@ -141,12 +141,12 @@ const OF_FAILURES: readonly Row[] = [
 
 const of =
   (section: string) =>
-  ([id, where, sentence, reading]: Row): WorkloadMisreading => ({
+  ([id, where, sentence, variant]: Row): WorkloadMisreading => ({
     id,
     sentence,
     where,
     section: `kv.md, "${section}"`,
-    reading,
+    variant,
   });
 
 /** Misreadings of docs/specification/kv.md that no mutation of our sources can simulate. */

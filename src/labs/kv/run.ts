@@ -41,7 +41,7 @@ class KvRun implements Run {
     this.misread =
       misreading === undefined
         ? null
-        : new MisreadCluster(parameters, options, misreadingOf(misreadings, misreading).reading);
+        : new MisreadCluster(parameters, options, misreadingOf(misreadings, misreading).variant);
     this.cluster = this.misread ?? new Cluster(parameters, options);
     this.states = new ReplicaStates(this.cluster);
   }

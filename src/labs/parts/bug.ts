@@ -97,19 +97,19 @@ export function withChanges<R extends object>(right: R) {
 
 /** The rules or layout of a variant. Throws an Error if it doesn't exist, since ids come from the catalogue. */
 export function readingOf<R>(bugs: readonly BugWith<R>[], { bug, variant }: BugVariant): R {
-  const reading = bugs.find(({ id }) => id === bug)?.readings[variant];
-  if (reading === undefined) throw new Error(`${bug} has no reading ${variant} here`);
-  return reading;
+  const bugVariant = bugs.find(({ id }) => id === bug)?.readings[variant];
+  if (bugVariant === undefined) throw new Error(`${bug} has no reading ${variant} here`);
+  return bugVariant;
 }
 
 /** The rules of a program that has several bugs. If two change the same rule, the later one wins. */
 export function rulesWith<R extends object>(
   right: R,
   bugs: readonly BugWith<R>[],
-  readings: readonly BugVariant[],
+  variants: readonly BugVariant[],
 ): R {
-  const changes = readings.map((reading) =>
-    Object.entries(readingOf(bugs, reading)).filter(
+  const changes = variants.map((variant) =>
+    Object.entries(readingOf(bugs, variant)).filter(
       ([rule, value]) => value !== (right as Readonly<Record<string, unknown>>)[rule],
     ),
   );

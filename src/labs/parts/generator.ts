@@ -1,7 +1,7 @@
 import { formatU64, type U64 } from "../../base/u64.ts";
 
 /** Reads splitmix64 in one of the ways in which programs get it wrong. `x` and the result are u64. */
-interface GeneratorReading {
+interface GeneratorVariant {
   /** Whether one use of the numbers may make this mistake by itself. */
   readonly isCast?: true;
   /** What the program does. It completes "splitmix64 …". */
@@ -47,7 +47,7 @@ function withSign(x: bigint): bigint {
   return BigInt.asUintN(64, z ^ shifted(z, 31n));
 }
 
-const READINGS: readonly GeneratorReading[] = [
+const READINGS: readonly GeneratorVariant[] = [
   {
     does: "multiplies by its two constants in the wrong order",
     of: mixer({ multipliers: [SECOND, FIRST] }),
@@ -126,11 +126,11 @@ export function generatorFault(all: readonly Drawing[], seed: bigint): Generator
     1,
   );
   const wrongUses = uses.filter((own) => !own.every(isRight)).length;
-  const readings = READINGS.filter(({ isCast }) => !isCast || wrongUses > 1);
+  const variants = READINGS.filter(({ isCast }) => !isCast || wrongUses > 1);
   const found =
     odds < UNLIKELY
       ? undefined
-      : readings.find(({ of }) => all.every(({ x, fits }) => fits(of(x))));
+      : variants.find(({ of }) => all.every(({ x, fits }) => fits(of(x))));
   // If all numbers have one use, its rule may be wrong instead. And the right generator would have to stand out.
   const isSure =
     seed < LARGE_SEED &&

@@ -164,7 +164,7 @@ export function isKnownToPass(
 }
 
 /** For each variant of a bug, the ids of the scenarios that detect it; empty if unknown. */
-function failingByReading(suite: Suite, bug: string): readonly string[][] {
+function failingByVariant(suite: Suite, bug: string): readonly string[][] {
   return rowsOf(suite, bug).map((row) =>
     suite.scenarios.flatMap(({ id }, column) => (row[column] === SURVIVES ? [] : [id])),
   );
@@ -199,8 +199,8 @@ export function tellingApart(suite: Suite, bugs: readonly string[]): readonly st
 
 /** Whether a program that passes these scenarios can't have any variant of the bug. */
 export function isRuledOut(suite: Suite, { id }: Bug, passed: ReadonlySet<string>): boolean {
-  const readings = failingByReading(suite, id);
-  return readings.length > 0 && readings.every((failing) => failing.some((one) => passed.has(one)));
+  const variants = failingByVariant(suite, id);
+  return variants.length > 0 && variants.every((failing) => failing.some((one) => passed.has(one)));
 }
 
 /** The first suite that detects all variants of the bug; null if there is none. */

@@ -18,7 +18,7 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { reportOf } from "../../../src/report/build.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { readings } from "../../support/bugs.ts";
+import { variants } from "../../support/bugs.ts";
 import { sampled } from "../../support/deep.ts";
 import { anyScenario, kvScenario, zabWithFaults } from "../../support/random.ts";
 import { ring } from "../../support/ring/index.ts";
@@ -486,7 +486,7 @@ describe("checking invariants doesn't fail", () => {
     for (const listed of lab.suites[0].scenarios) {
       const scenario = scenarioOfSuite(lab, listed);
       const right = runOf(scenario);
-      for (const bug of readings(lab)) {
+      for (const bug of variants(lab)) {
         const kind = lab.bugs.find(({ id }) => id === bug.bug)?.kind;
         const dump =
           kind === "encoding" ? right.dump(bug) : runOf(scenario, { bugs: [bug] }).dump();

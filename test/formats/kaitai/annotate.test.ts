@@ -5,13 +5,13 @@ import {
   annotatedText,
   namesAndValues,
 } from "../../../src/formats/kaitai/naming/annotate_dump.ts";
-import type { DumpReading } from "../../../src/formats/kaitai/walk/list_fields.ts";
+import type { DumpParseResult } from "../../../src/formats/kaitai/walk/list_fields.ts";
 
 type Rendering = typeof annotatedText;
 
 function written(render: Rendering, layout: string, dump: string) {
   const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (pair) => Number(`0x${pair}`));
-  const reading: DumpReading = { fault: null, end: 0, breaches: [] };
+  const reading: DumpParseResult = { fault: null, end: 0, breaches: [] };
   const text = [
     ...render(
       readLayout("t.ksy", layout, () => null),

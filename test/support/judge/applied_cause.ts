@@ -2,7 +2,7 @@ import type { FilesCause } from "../../../src/diff/layout/causes/files_cause.ts"
 import { isOfOtherOrder } from "./applied_order.ts";
 import type { Pair } from "./file_check.ts";
 import { typeName } from "./model.ts";
-import type { Leaf, Reading } from "./read_values.ts";
+import type { Leaf, ParseResult } from "./read_values.ts";
 import { bytesOfFloat, bytesOfWhole, NO_HABITS, writePattern } from "./write_values.ts";
 
 /** A cause that changes single fields, wherever they stand. */
@@ -12,24 +12,24 @@ type FieldCause = Exclude<FilesCause, { kind: "padding" | "element-order" }>;
 export function isCausedBy(
   cause: FilesCause,
   { layout, values, files: [expected, actual] }: Pair,
-  readings: readonly [Reading, Reading],
+  parsedFiles: readonly [ParseResult, ParseResult],
 ): boolean {
-  if (cause.kind === "element-order") return isOfOtherOrder(cause, readings);
+  if (cause.kind === "element-order") return isOfOtherOrder(cause, parsedFiles);
   if (cause.kind === "padding") {
     const habits = { ...NO_HABITS, padded: cause.fields };
     return isWritten(writePattern(layout, values, habits, true), actual);
   }
-  const [reading] = readings;
+  const [parsed] = parsedFiles;
   // A switch may have the same path in several types, and only one of them is meant.
-  const holders = new Set(reading.leaves.map(({ holder }) => holder));
+  const holders = new Set(parsed.leaves.map(({ holder }) => holder));
   return [null, ...holders].some((holder) =>
-    isWritten(withCause(reading, expected, cause, holder), actual),
+    isWritten(withCause(parsed, expected, cause, holder), actual),
   );
 }
 
 /** null stands for bytes that may differ. */
 function withCause(
-  { leaves }: Reading,
+  { leaves }: ParseResult,
   file: Uint8Array,
   cause: FieldCause,
   holder: string | null,

@@ -1,6 +1,6 @@
 import type { FilesCause } from "../../../src/diff/layout/causes/files_cause.ts";
 import type { OrderName } from "../../../src/diff/layout/causes/named_orders.ts";
-import type { Leaf, Reading } from "./read_values.ts";
+import type { Leaf, ParseResult } from "./read_values.ts";
 
 type Key = bigint | string;
 /** Keys by the path of their list. */
@@ -10,10 +10,10 @@ type OrderCause = Extract<FilesCause, { kind: "element-order" }>;
 /** Whether only the order of some lists differs, and whether both files have them in the orders that the cause names. */
 export function isOfOtherOrder(
   { fields: [list = ""], key, expected, actual }: OrderCause,
-  readings: readonly [Reading, Reading],
+  parsedFiles: readonly [ParseResult, ParseResult],
 ): boolean {
-  const [inExpected, inActual] = readings.map(({ leaves }) => withoutIndexes(leaves, list));
-  const lists = readings.map(({ leaves }) => keysIn(leaves, list, key)) as [Lists, Lists];
+  const [inExpected, inActual] = parsedFiles.map(({ leaves }) => withoutIndexes(leaves, list));
+  const lists = parsedFiles.map(({ leaves }) => keysIn(leaves, list, key)) as [Lists, Lists];
   // Other lists may have the same name. Those inside moved elements were only carried along.
   const differing = [...lists[0]].filter(
     ([path, keys]) => String(keys) !== String(lists[1].get(path)),

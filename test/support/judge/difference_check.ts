@@ -1,7 +1,7 @@
 import type { Report } from "../../../src/report/schema.ts";
 import { kindPath } from "./applied_cause.ts";
 import type { Doubts, TwoFiles } from "./examined.ts";
-import type { Leaf, Reading } from "./read_values.ts";
+import type { Leaf, ParseResult } from "./read_values.ts";
 import type { RightAnswer } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
 
@@ -57,14 +57,17 @@ export function checkDifferences(
   }
 }
 
-function wrongConstants({ leaves }: Reading): number {
+function wrongConstants({ leaves }: ParseResult): number {
   return leaves.filter(
     ({ kind, raw }) => kind?.is === "constant" && raw !== Buffer.from(kind.bytes).toString("hex"),
   ).length;
 }
 
 /** The paths of the expected fields at whose places the files have different bytes. */
-function differingInPlace({ leaves }: Reading, [expected, actual]: TwoFiles): (string | null)[] {
+function differingInPlace(
+  { leaves }: ParseResult,
+  [expected, actual]: TwoFiles,
+): (string | null)[] {
   const differs = ({ start, end }: Leaf) =>
     expected.subarray(start, end).some((byte, i) => byte !== actual[start + i]);
   // Neither cause changes a bit field, but an ignored one may differ in the same byte.
@@ -75,7 +78,7 @@ function differingInPlace({ leaves }: Reading, [expected, actual]: TwoFiles): (s
 
 type Kinds = ReadonlyMap<string, readonly Leaf[]>;
 
-function fieldsByKind({ leaves }: Reading): Kinds {
+function fieldsByKind({ leaves }: ParseResult): Kinds {
   return Map.groupBy(
     leaves.filter(({ ignored }) => ignored === null),
     kindPath,

@@ -1,15 +1,15 @@
 import type { Edit } from "../../../src/diff/align/edits.ts";
-import type { Reading } from "./read_values.ts";
+import type { ParseResult } from "./read_values.ts";
 import { isIn } from "./right_answer.ts";
 
 /** Whether the expected file has the bytes of an edit where its sentence places them. */
 export function isAtSite(
   { root, site, detail }: Edit,
-  reading: Reading,
+  parsed: ParseResult,
   edits: readonly Edit[],
 ): boolean {
   const { expected_offset: start, expected_size: size } = root;
-  const place = placeOf(reading, site.path);
+  const place = placeOf(parsed, site.path);
   // A switch without a case has no bytes, and neighbouring bit fields are one.
   if (place === null) return true;
   const { end } = place;
@@ -18,7 +18,7 @@ export function isAtSite(
       if (detail.relation === "before") return start === place.start;
       // What was lost, or may differ, may have stood between them.
       return (
-        reading.leaves.every(
+        parsed.leaves.every(
           (one) => one.ignored !== null || one.end <= end || one.start >= start,
         ) || edits.some(({ root: { expected_offset: from } }) => from === end)
       );
@@ -29,7 +29,7 @@ export function isAtSite(
     case "elements-missing":
       return (
         start === place.start &&
-        start + size === reading.leaves.findLast(({ path }) => isIn(path ?? "", detail.last))?.end
+        start + size === parsed.leaves.findLast(({ path }) => isIn(path ?? "", detail.last))?.end
       );
     default:
       return place.start <= start && start <= place.end;
@@ -38,7 +38,7 @@ export function isAtSite(
 
 /** The bytes of a field or structure; null if the file has none of this name. */
 function placeOf(
-  { leaves }: Reading,
+  { leaves }: ParseResult,
   path: string,
 ): { readonly start: number; readonly end: number } | null {
   const inside = leaves.filter((leaf) => isIn(leaf.path ?? "", path));

@@ -20,7 +20,13 @@ import {
   leafNamed,
   unnamedIn,
 } from "./named_elements.ts";
-import { LEFTOVER, type Leaf, type Reading, readValues, withoutLeftovers } from "./read_values.ts";
+import {
+  LEFTOVER,
+  type Leaf,
+  type ParseResult,
+  readValues,
+  withoutLeftovers,
+} from "./read_values.ts";
 import { isIn, type RightAnswer, rightAnswer, type WrongField } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
 import { isLonger, isPlace, isTrue } from "./true_statement.ts";
@@ -100,7 +106,7 @@ function checkLead(
   { expected, actual, first }: RightAnswer,
   doubts: Doubts,
 ): void {
-  const at = ({ leaves }: Reading, offset: number) =>
+  const at = ({ leaves }: ParseResult, offset: number) =>
     leaves.filter(({ start }) => start === offset);
   const [inExpected, inActual] = [
     at(expected, lead.expected_offset),
@@ -220,7 +226,7 @@ function checkFindings(
 function isExchanged(
   told: KeyedDifference,
   all: readonly KeyedDifference[],
-  has: Reading,
+  has: ParseResult,
 ): boolean {
   const list = ({ path }: KeyedDifference) => /^(.*)\[\d+\]$/s.exec(path)?.[1];
   const opposite = { added: "missing", missing: "added", different: null }[told.what];
@@ -232,7 +238,11 @@ function isExchanged(
 }
 
 /** `ships[id=7].body.@0x0c` are the bytes behind the last field of `body`. The offset is that of the first file that has them. */
-function isTrueOfUnnamed(told: KeyedDifference, expected: Reading, actual: Reading): boolean {
+function isTrueOfUnnamed(
+  told: KeyedDifference,
+  expected: ParseResult,
+  actual: ParseResult,
+): boolean {
   const [structure = "", offset] = told.path.split(".@");
   const [one, other] = [unnamedIn(expected, structure), unnamedIn(actual, structure)];
   const isShown = (leaf: Leaf | null, value: string | null) =>
@@ -247,10 +257,10 @@ function isTrueOfUnnamed(told: KeyedDifference, expected: Reading, actual: Readi
 }
 
 /** Whether the element around a path such as `fleets[1].ships[id=7]` is another one: it may have been inserted. */
-function isOtherAround(path: string, readings: readonly Reading[]): boolean {
+function isOtherAround(path: string, parsedFiles: readonly ParseResult[]): boolean {
   const [, list = "", index] = /^([^[]*)\[(\d+)\]./.exec(path) ?? [];
   if (index === undefined) return false;
-  const [one, other] = readings.map((reading) => elementsOf(reading, list)[Number(index)]);
+  const [one, other] = parsedFiles.map((parsed) => elementsOf(parsed, list)[Number(index)]);
   return one !== other;
 }
 

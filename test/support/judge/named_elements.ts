@@ -1,4 +1,4 @@
-import type { Leaf, Reading } from "./read_values.ts";
+import type { Leaf, ParseResult } from "./read_values.ts";
 import { isIn, leafAt } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
 
@@ -8,7 +8,7 @@ export function listOf(path: string): string | null {
 }
 
 /** `ships[id=7]` as `ships[3]`, where this file has it; once for each such element. */
-export function placesIn({ leaves, fault }: Reading, path: string): string[] {
+export function placesIn({ leaves, fault }: ParseResult, path: string): string[] {
   const [, list, key, quoted, plain, rest = ""] =
     /^(.*?)\[(\w+)=(?:=("(?:[^"\\]|\\.)*")|([^\]]*))\](.*)$/.exec(path) ?? [];
   const value: string | undefined = quoted === undefined ? plain : JSON.parse(quoted);
@@ -33,31 +33,31 @@ function isOtherValue({ value }: Leaf, shown: string): boolean {
 }
 
 /** The same in all elements of the outermost list: if one of them is missing, the next ones have other indexes. */
-export function countIn(reading: Reading, path: string): number {
+export function countIn(parsed: ParseResult, path: string): number {
   const [, list, rest = ""] = /^([^[]*)\[\d+\](.+)$/s.exec(path) ?? [];
-  if (list === undefined) return countOf(reading, path);
-  return elementsOf(reading, list).reduce(
-    (sum, _, i) => sum + countOf(reading, `${list}[${i}]${rest}`),
+  if (list === undefined) return countOf(parsed, path);
+  return elementsOf(parsed, list).reduce(
+    (sum, _, i) => sum + countOf(parsed, `${list}[${i}]${rest}`),
     0,
   );
 }
 
 /** How many elements with this key a file has, or how many elements the list has in which the path ends. */
-export function countOf(reading: Reading, path: string): number {
+export function countOf(parsed: ParseResult, path: string): number {
   const list = /^(.*)\[\d+\]$/s.exec(path)?.[1];
-  const [place] = list === undefined ? [] : placesIn(reading, list);
-  return place === undefined ? placesIn(reading, path).length : elementsOf(reading, place).length;
+  const [place] = list === undefined ? [] : placesIn(parsed, list);
+  return place === undefined ? placesIn(parsed, path).length : elementsOf(parsed, place).length;
 }
 
-export function leafNamed(reading: Reading, path: string): Leaf | null {
-  const [place] = placesIn(reading, path);
-  return place === undefined ? null : leafAt(reading, place);
+export function leafNamed(parsed: ParseResult, path: string): Leaf | null {
+  const [place] = placesIn(parsed, path);
+  return place === undefined ? null : leafAt(parsed, place);
 }
 
 /** The bytes without a name at the end of a structure. */
-export function unnamedIn(reading: Reading, structure: string): Leaf | null {
-  const [place] = placesIn(reading, structure);
-  return reading.leaves.find(({ around }) => place !== undefined && around === place) ?? null;
+export function unnamedIn(parsed: ParseResult, structure: string): Leaf | null {
+  const [place] = placesIn(parsed, structure);
+  return parsed.leaves.find(({ around }) => place !== undefined && around === place) ?? null;
 }
 
 export function isCompared({ ignored }: Leaf): boolean {
@@ -65,7 +65,7 @@ export function isCompared({ ignored }: Leaf): boolean {
 }
 
 /** The elements of a list as text, with some of their fields. */
-export function elementsOf({ leaves }: Reading, list: string, isShown = isCompared): string[] {
+export function elementsOf({ leaves }: ParseResult, list: string, isShown = isCompared): string[] {
   const elements = new Map<string, string>();
   for (const leaf of leaves) {
     const { path, raw } = leaf;
@@ -78,12 +78,12 @@ export function elementsOf({ leaves }: Reading, list: string, isShown = isCompar
 }
 
 /** Whether a name is that of a field, a structure or a list in one file, and of another of these in the other: a switch has both. */
-export function isOfOtherShape(path: string, has: Reading, lacks: Reading): boolean {
-  const [one, other] = [has, lacks].map((reading) => {
-    const [place] = placesIn(reading, path);
+export function isOfOtherShape(path: string, has: ParseResult, lacks: ParseResult): boolean {
+  const [one, other] = [has, lacks].map((parsed) => {
+    const [place] = placesIn(parsed, path);
     if (place === undefined) return null;
     // Nothing, a dot or a bracket.
-    return reading.leaves.find((leaf) => isIn(leaf.path ?? "", place))?.path?.charAt(place.length);
+    return parsed.leaves.find((leaf) => isIn(leaf.path ?? "", place))?.path?.charAt(place.length);
   });
   return one !== null && other !== null && one !== other;
 }

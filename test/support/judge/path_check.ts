@@ -6,7 +6,7 @@ import type { Choices } from "./choices.ts";
 import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { layoutFile, type Pair } from "./file_check.ts";
 import { placesIn } from "./named_elements.ts";
-import { type Leaf, type Reading, readValues } from "./read_values.ts";
+import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 import { isIn, rightAnswer } from "./right_answer.ts";
 
 /** Two dumps, and a path that names an element by its key. */
@@ -41,8 +41,8 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   const doubts = new Doubts(line, "a path stands for its fields");
   const printed = printedIn(report);
   for (const one of printed) doubts.check("refused path", unknownField(layout, one) === null, one);
-  const readings = files.map((file) => readValues(pair.layout, file));
-  if (readings.some(({ fault }) => fault !== null)) return doubts.wrong;
+  const parsedFiles = files.map((file) => readValues(pair.layout, file));
+  if (parsedFiles.some(({ fault }) => fault !== null)) return doubts.wrong;
   // An index may be another one in the other file.
   const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
   if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {
@@ -50,12 +50,12 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
     doubts.check("ignored path is told", !printedIn(again.report).includes(keyed), keyed);
   }
   if (path === null) return doubts.wrong;
-  const [expected = [], actual = []] = readings.map((reading) => placesIn(reading, path));
+  const [expected = [], actual = []] = parsedFiles.map((parsed) => placesIn(parsed, path));
   const isNamed = (leaf: Leaf, places: readonly string[]) =>
     places.some((place) => isIn(leaf.path ?? leaf.around ?? "", place));
   const agree = (isChosen: boolean) => {
     const [one, other] = [expected, actual].map((places, i) =>
-      valuesOf(readings[i] as Reading, (leaf) => isNamed(leaf, places) === isChosen),
+      valuesOf(parsedFiles[i] as ParseResult, (leaf) => isNamed(leaf, places) === isChosen),
     );
     return one === other;
   };
@@ -78,7 +78,7 @@ function printedIn({ files }: Report): string[] {
 }
 
 /** The compared fields in their order, without their indexes. */
-function valuesOf({ leaves }: Reading, isWanted: (leaf: Leaf) => boolean): string {
+function valuesOf({ leaves }: ParseResult, isWanted: (leaf: Leaf) => boolean): string {
   return leaves
     .filter((leaf) => leaf.ignored === null && !leaf.isUnused && isWanted(leaf))
     .map(({ path, raw }) => `${path?.replaceAll(/\[\d+\]/g, "[]")}=${raw}`)

@@ -31,7 +31,7 @@ export interface Leaf extends Place {
   readonly value: bigint | number | string | Uint8Array | boolean;
 }
 
-export interface Reading {
+export interface ParseResult {
   readonly leaves: readonly Leaf[];
   /** The path of the field that can't be read; null if all can. */
   readonly fault: string | null;
@@ -41,7 +41,7 @@ export interface Reading {
 export const LEFTOVER = "behind the end";
 
 /** The file with zeros in these places. */
-export function withoutLeftovers({ leaves }: Reading, file: Uint8Array): Uint8Array {
+export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uint8Array {
   const cleared = Uint8Array.from(file);
   for (const { ignored, start, end } of leaves)
     if (ignored === LEFTOVER) cleared.fill(0, start, end);
@@ -70,7 +70,7 @@ export function readValues(
   layout: Layout,
   file: Uint8Array,
   unit: CountedUnit | null = null,
-): Reading {
+): ParseResult {
   const reader = new Reader(layout.areBitsLittle, file, unit);
   let fault: Place | null = null;
   try {

@@ -1,10 +1,10 @@
 import type { Layout } from "./model.ts";
-import { type Leaf, type Reading, readValues } from "./read_values.ts";
+import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 
 /** What is right to say about two files. */
 export interface RightAnswer {
-  readonly expected: Reading;
-  readonly actual: Reading;
+  readonly expected: ParseResult;
+  readonly actual: ParseResult;
   /** The first field that differs; null if only ignored fields do. */
   readonly first: WrongField | null;
   /** The paths of ignored fields that differ: those in front of the first wrong field, and all. */
@@ -32,25 +32,26 @@ export function rightAnswer(
   [expected, actual]: readonly [Uint8Array, Uint8Array],
   names: readonly string[] = [],
 ): RightAnswer {
-  const readings = [expected, actual].map((file) => ignoring(readValues(layout, file), names)) as [
-    Reading,
-    Reading,
-  ];
+  const parsedFiles = [expected, actual].map((file) =>
+    ignoring(readValues(layout, file), names),
+  ) as [ParseResult, ParseResult];
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
   // Unused bits are only compared with equally many at the same place.
   const isLone = ({ isUnused, path, raw }: Leaf) =>
-    isUnused && readings.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
-  const [inExpected, inActual] = readings.map(({ leaves }) =>
+    isUnused && parsedFiles.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
+  const [inExpected, inActual] = parsedFiles.map(({ leaves }) =>
     leaves.filter((leaf) => !mayDiffer(leaf) && !isLone(leaf)),
   ) as [Leaf[], Leaf[]];
   let at = 0;
   while (at < inExpected.length && isSame(inExpected[at], inActual[at])) at++;
   const [one = null, other = null] = [inExpected[at], inActual[at]];
   const first =
-    one === null && other === null ? null : wrongField(readings, [expected, actual], [one, other]);
+    one === null && other === null
+      ? null
+      : wrongField(parsedFiles, [expected, actual], [one, other]);
   // Elements of a list may be paired in another way than by index.
   const list = first?.path?.replace(/[.[].*/s, "") ?? null;
-  const before = readings.map(({ leaves }, i) =>
+  const before = parsedFiles.map(({ leaves }, i) =>
     leaves.filter(
       (leaf) =>
         mayDiffer(leaf) &&
@@ -58,10 +59,10 @@ export function rightAnswer(
         !(list !== null && isIn(leaf.path ?? "", list)),
     ),
   );
-  const all = readings.map(({ leaves }) => leaves.filter(mayDiffer));
+  const all = parsedFiles.map(({ leaves }) => leaves.filter(mayDiffer));
   return {
-    expected: readings[0],
-    actual: readings[1],
+    expected: parsedFiles[0],
+    actual: parsedFiles[1],
     first,
     ignored: { before: differing(before, true), all: differing(all, false) },
     isSameElsewhere:
@@ -72,7 +73,7 @@ export function rightAnswer(
 
 /** `next` are the first fields that differ. */
 function wrongField(
-  readings: readonly [Reading, Reading],
+  parsedFiles: readonly [ParseResult, ParseResult],
   files: readonly [Uint8Array, Uint8Array],
   next: readonly [Leaf | null, Leaf | null],
 ): WrongField {
@@ -82,9 +83,9 @@ function wrongField(
   const [expected, actual] =
     path === null
       ? next
-      : [fieldLike(readings[0], path, next, one), fieldLike(readings[1], path, next, other)];
+      : [fieldLike(parsedFiles[0], path, next, one), fieldLike(parsedFiles[1], path, next, other)];
   // A whole structure may be unreadable.
-  const inside = readings[0].leaves.find(
+  const inside = parsedFiles[0].leaves.find(
     (leaf) => leaf.path !== path && isIn(leaf.path ?? "", path ?? "?"),
   );
   const whole = inside && actual?.kind === null ? { ...inside, end: files[0].length } : null;
@@ -97,7 +98,7 @@ function wrongField(
   const isUnnamed = one?.path === null || other?.path === null;
   const right = offset ?? files[1].length;
   // Ignored fields may follow the place where a missing field would stand.
-  const following = readings[1].leaves.find((leaf) =>
+  const following = parsedFiles[1].leaves.find((leaf) =>
     isBefore((isFirst ? one : other) as Leaf, leaf),
   );
   const isBeforeIgnored = path !== null && actual === null && following?.ignored != null;
@@ -112,13 +113,13 @@ function wrongField(
  * files have different fields there, unless these are the next ones to compare.
  */
 function fieldLike(
-  reading: Reading,
+  parsed: ParseResult,
   path: string,
   next: readonly (Leaf | null)[],
   own: Leaf | null,
 ): Leaf | null {
   if (own?.path === path) return own;
-  const found = leafAt(reading, path);
+  const found = leafAt(parsed, path);
   const isOther = next.some((leaf) => leaf?.path === path && leaf.holder !== found?.holder);
   return isOther || found?.ignored != null ? null : found;
 }
@@ -129,7 +130,7 @@ function isBefore({ order: one }: Leaf, { order: other }: Leaf): boolean {
   return at < 0 || (one[at] as number) < (other[at] ?? -1);
 }
 
-export function leafAt({ leaves }: Reading, path: string): Leaf | null {
+export function leafAt({ leaves }: ParseResult, path: string): Leaf | null {
   return leaves.find((leaf) => leaf.path === path) ?? null;
 }
 
@@ -176,7 +177,7 @@ function nameOf({ path, around }: Leaf): string {
 export const GIVEN = "--ignore";
 
 /** Marks the fields that `names` lets differ. What can't be read is never ignored. */
-function ignoring({ leaves, fault }: Reading, names: readonly string[]): Reading {
+function ignoring({ leaves, fault }: ParseResult, names: readonly string[]): ParseResult {
   const isFree = (leaf: Leaf, i: number) =>
     isNamed(leaf.path ?? leaf.around ?? "", names) && !(fault !== null && i === leaves.length - 1);
   const marked = leaves.map((leaf, i) =>

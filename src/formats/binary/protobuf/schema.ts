@@ -39,16 +39,25 @@ export interface Kind {
   readonly read?: (wire: Wire, from: number, until: number) => number | bigint;
 }
 
-type Reading = Omit<Kind, "name">;
+type WireDecoding = Omit<Kind, "name">;
 
-function reading(wireType: number, noun: string, type: NodeType, read?: Kind["read"]): Reading {
+function decoding(
+  wireType: number,
+  noun: string,
+  type: NodeType,
+  read?: Kind["read"],
+): WireDecoding {
   const style = `${noun} in its shortest form`;
   return { wireType, noun, type: { ...type, style }, ...(read && { read }) };
 }
 
 /** Every parser drops the bits that a type has no room for. */
-function varint(bits: 32 | 64, convert: (unsigned: bigint) => bigint, isPlain = true): Reading {
-  return reading(VARINT, "a varint", {}, (wire, from, until) => {
+function varint(
+  bits: 32 | 64,
+  convert: (unsigned: bigint) => bigint,
+  isPlain = true,
+): WireDecoding {
+  return decoding(VARINT, "a varint", {}, (wire, from, until) => {
     const value = wire.varint(from, until);
     if (isPlain && value < 2 ** 31) return value;
     return narrowed(convert(BigInt.asUintN(bits, BigInt(value))));
@@ -56,7 +65,7 @@ function varint(bits: 32 | 64, convert: (unsigned: bigint) => bigint, isPlain = 
 }
 
 function fixed(bits: 32 | 64, read: (view: DataView, at: number) => number | bigint, type = {}) {
-  return reading(bits === 32 ? I32 : I64, `${bits} bits`, type, ({ view }, at) => read(view, at));
+  return decoding(bits === 32 ? I32 : I64, `${bits} bits`, type, ({ view }, at) => read(view, at));
 }
 
 const zigzag = (value: bigint) => (value >> 1n) ^ -(value & 1n);
@@ -75,10 +84,10 @@ const READINGS = {
   sfixed64: fixed(64, (view, at) => narrowed(view.getBigInt64(at, true))),
   float: fixed(32, (view, at) => view.getFloat32(at, true), { float: "f4" }),
   double: fixed(64, (view, at) => view.getFloat64(at, true), { float: "f8" }),
-  string: reading(LEN, "a text", { isText: true }),
-  bytes: reading(LEN, "a string of bytes", {}),
-  message: reading(LEN, "a message", { shape: "record" }),
-  group: reading(GROUP, "a group", { shape: "record" }),
+  string: decoding(LEN, "a text", { isText: true }),
+  bytes: decoding(LEN, "a string of bytes", {}),
+  message: decoding(LEN, "a message", { shape: "record" }),
+  group: decoding(GROUP, "a group", { shape: "record" }),
 };
 
 /** By their names in .proto files. An enum is an int32 with words. */

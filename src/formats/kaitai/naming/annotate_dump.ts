@@ -4,7 +4,7 @@ import { FieldLines } from "../../dump/annotate.ts";
 import { EnumValue } from "../expressions/layout_value.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import type { FoundField } from "../walk/found_field.ts";
-import { type DumpReading, listed } from "../walk/list_fields.ts";
+import { type DumpParseResult, listed } from "../walk/list_fields.ts";
 import { DumpWalk } from "../walk/walk_dump.ts";
 import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
 import { NamedBytes } from "./named_bytes.ts";
@@ -14,13 +14,13 @@ import { jsonOf, shownField, shownFound } from "./shown_field.ts";
 export function* annotatedText(
   layout: LayoutFile,
   dump: Uint8Array,
-  reading: DumpReading,
+  parsed: DumpParseResult,
 ): Generator<string> {
   const lines = new FieldLines(dump);
   const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
     lines.add(start, end, `@${hexOffset(start)}`);
   });
-  yield* listed(walkFor(layout, dump).withValues(), reading, lines.text, (found, ...path) => {
+  yield* listed(walkFor(layout, dump).withValues(), parsed, lines.text, (found, ...path) => {
     unnamed.name(found.start, found.end);
     lines.add(found.start, found.end, ...path, " = ", shownValue(found));
   });
@@ -38,7 +38,7 @@ const PART_BYTES = 32;
 export function* namesAndValues(
   layout: LayoutFile,
   dump: Uint8Array,
-  reading: DumpReading,
+  parsed: DumpParseResult,
 ): Generator<string> {
   const text = new TextBuffer();
   const add = (...words: readonly string[]): void => {
@@ -55,7 +55,7 @@ export function* namesAndValues(
     addParts(start, end, (at) => `@${hexOffset(at)}`);
   });
   const unused = new UnusedBitLines(dump, (path, bits) => add(path, " = ", bits));
-  yield* listed(walkFor(layout, dump).withValues(), reading, text, (found, ...path) => {
+  yield* listed(walkFor(layout, dump).withValues(), parsed, text, (found, ...path) => {
     const { start, end, type } = found;
     unused.take(found);
     unnamed.name(start, end);
@@ -65,7 +65,7 @@ export function* namesAndValues(
     } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
   });
   unused.end();
-  if (reading.fault !== null) add("The layout reads no further: ", reading.fault);
+  if (parsed.fault !== null) add("The layout reads no further: ", parsed.fault);
   unnamed.end();
   yield text.take();
 }
@@ -92,13 +92,13 @@ const PRINTABLE = /^[\x20-\x7e]+$/;
 export function* annotatedJson(
   layout: LayoutFile,
   dump: Uint8Array,
-  reading: DumpReading,
+  parsed: DumpParseResult,
 ): Generator<string> {
   const text = new TextBuffer();
   let separator = "\n";
   text.add('{"fields":[');
   // Programs get the fields of all structures.
-  yield* listed(walkFor(layout, dump), reading, text, (found, ...path) => {
+  yield* listed(walkFor(layout, dump), parsed, text, (found, ...path) => {
     const value = found.value();
     const name = value instanceof EnumValue ? `,"name":${JSON.stringify(value.name)}` : "";
     const members = [
@@ -111,8 +111,8 @@ export function* annotatedJson(
     text.add(`${separator}{${members.join(",")}}`);
     separator = ",\n";
   });
-  text.add(`\n],"fault":${JSON.stringify(reading.fault)},`);
-  text.add(`"breaches":${JSON.stringify(reading.breaches)}}\n`);
+  text.add(`\n],"fault":${JSON.stringify(parsed.fault)},`);
+  text.add(`"breaches":${JSON.stringify(parsed.breaches)}}\n`);
   yield text.take();
 }
 

@@ -6,7 +6,7 @@ import type { FoundField } from "./found_field.ts";
 import type { DumpWalk } from "./walk_dump.ts";
 
 /** How reading a dump ended. */
-export interface DumpReading {
+export interface DumpParseResult {
   /** Why the dump can't be read any further; null if all fields were read. */
   fault: string | null;
   /** The end of the last field, in bytes. */
@@ -23,10 +23,10 @@ type WriteField = (found: FoundField, ...path: readonly string[]) => void;
 /** Text is passed on in pieces of this many bytes. */
 const PIECE = 1 << 16;
 
-/** Writes the fields of a walk, and yields the text whenever there is enough. `reading` is complete when the generator ends. */
+/** Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete when the generator ends. */
 export function* listed(
   walk: DumpWalk,
-  reading: DumpReading,
+  parsed: DumpParseResult,
   text: TextBuffer,
   write: WriteField,
 ): Generator<string> {
@@ -42,15 +42,15 @@ export function* listed(
       }
       if (found.index < 0) write(found, prefix, id);
       else write(found, prefix, id, `[${found.index}]`);
-      reading.end = Math.max(reading.end, found.end);
+      parsed.end = Math.max(parsed.end, found.end);
       if (text.length >= PIECE) yield text.take();
     }
   } catch (error) {
     if (!(error instanceof DumpFault)) throw error;
-    reading.fault = error.message;
+    parsed.fault = error.message;
   }
-  reading.unreadable = walk.unreadable;
-  reading.breaches = walk.breaches.map(
+  parsed.unreadable = walk.unreadable;
+  parsed.breaches = walk.breaches.map(
     ({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`,
   );
 }

@@ -67,7 +67,7 @@ export interface Alignable {
 }
 
 /** An explanation of the differences: the changes, moved to where they make most sense, and the edits of fields. */
-export interface Reading {
+export interface ExplainedChanges {
   /** The fields around the changes. */
   readonly table: FieldTable;
   readonly changes: readonly Change[];
@@ -76,7 +76,7 @@ export interface Reading {
 }
 
 /** An explanation that may include another order. The rest of it then compares the restored order. */
-export interface Interpretation extends Reading {
+export interface Interpretation extends ExplainedChanges {
   /** Includes the table of the whole dump. Null if nothing is in another order. */
   readonly order: (Order & { readonly whole: FieldTable }) | null;
 }
@@ -119,7 +119,7 @@ export function* readChanges(
   { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
   found: readonly Change[],
   isPlaced = false,
-): Work<Reading> {
+): Work<ExplainedChanges> {
   const table = yield* FieldTable.of(map, expected, extentsOf(expected, actual, found));
   const isRaw = map.leaves.every(({ kind }) => isUnnamed(kind));
   const changes = isPlaced ? found : (isRaw ? slideGapsRight : slideGaps)(table, actual, found);
@@ -128,13 +128,13 @@ export function* readChanges(
 }
 
 /** Compares by offset after the order of elements was restored; null if there is no such order or too much differs. */
-function* readingByOffset(given: Alignable, { repeats }: Order): Work<Reading | null> {
+function* readingByOffset(given: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
   const { expected, actual, limits } = given;
   if (repeats.length === 0 || costByOffset(expected, actual, FEW_GAPS) > limits.cost) return null;
   return yield* readChanges(given, scriptByOffset(expected, actual));
 }
 
-function isOneGap({ changes }: Pick<Reading, "changes">): boolean {
+function isOneGap({ changes }: Pick<ExplainedChanges, "changes">): boolean {
   return changes.length === 1 && changes[0]?.kind !== "replaced";
 }
 
@@ -143,7 +143,7 @@ function isOneGap({ changes }: Pick<Reading, "changes">): boolean {
  * each element is one mistake, plus penalties for what is unlikely. One is for each non-zero byte that an edit adds or
  * changes. The other is for each end of a removal inside a field, because programs rarely stop in the middle of one.
  */
-function lengthOf({ table, patterns }: Reading, actual: Uint8Array): number {
+function lengthOf({ table, patterns }: ExplainedChanges, actual: Uint8Array): number {
   let length = patterns.length;
   for (const { edit } of patterns) {
     const { expected_offset: start, expected_size, actual_offset, actual_size } = edit.root;
@@ -159,12 +159,16 @@ function lengthOf({ table, patterns }: Reading, actual: Uint8Array): number {
 }
 
 /** Whether a reading is shorter than another, or as short with fewer unaligned bytes. */
-function isBetter(reading: Reading, than: Reading, actual: Uint8Array): boolean {
-  const [inExpected, inActual] = [lengthOf(reading, actual), lengthOf(than, actual)];
-  return inExpected !== inActual ? inExpected < inActual : unaligned(reading) < unaligned(than);
+function isBetter(
+  explained: ExplainedChanges,
+  than: ExplainedChanges,
+  actual: Uint8Array,
+): boolean {
+  const [inExpected, inActual] = [lengthOf(explained, actual), lengthOf(than, actual)];
+  return inExpected !== inActual ? inExpected < inActual : unaligned(explained) < unaligned(than);
 }
 
-function unaligned({ changes }: Reading): number {
+function unaligned({ changes }: ExplainedChanges): number {
   return changes.reduce((sum, change) => sum + change.expected_size + change.actual_size, 0);
 }
 
@@ -174,7 +178,7 @@ function unaligned({ changes }: Reading): number {
  * dump is rejected: it merely spells out the submission, for example the dump of another scenario. A single gap is always
  * accepted, whatever it contains, for example a banner before the dump.
  */
-function* bestReading(given: Alignable): Work<Reading | Skipped> {
+function* bestReading(given: Alignable): Work<ExplainedChanges | Skipped> {
   const { map, expected, actual, limits, isReadable } = given;
   const isSmall = Math.max(expected.length, actual.length) <= limits.paired_bytes;
   const isPaired = isSmall && !areEqual(expected, actual) && isReadable(actual);
@@ -183,7 +187,7 @@ function* bestReading(given: Alignable): Work<Reading | Skipped> {
     const { changes } = yield* pairingFields([map, expected], [map, actual]);
     return yield* readChanges(given, changes, true);
   }
-  let best: Reading | null = null;
+  let best: ExplainedChanges | null = null;
   let reason: Skipped = areSameFields ? "by-offset-is-as-good" : "too-different";
   for (const costs of [FEW_GAPS, MANY_GAPS]) {
     const script = yield* usefulScript(given, costs);
