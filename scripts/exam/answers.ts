@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 /** The most CPU seconds that a program may take for one answer. */
 const CPU_SECONDS = 60;
 
-export interface Answer {
+export interface CommandResult {
   readonly printed: string;
   readonly exitCode: number;
 }
@@ -12,7 +12,10 @@ export interface Answer {
  * Runs a program with each command line and returns its answers. All runs share one shell, because there are thousands, and
  * starting a process from a shell takes a third of the time that it takes from Node.
  */
-export async function answersOf(program: string, lines: readonly string[]): Promise<Answer[]> {
+export async function answersOf(
+  program: string,
+  lines: readonly string[],
+): Promise<CommandResult[]> {
   // The output may contain newlines, and may lack one at the end.
   const commands = lines.map((line) => `'${program}' ${line}; printf '\\0%s\\0' $?\n`);
   const printed = await shell(`ulimit -t ${CPU_SECONDS}\n${commands.join("")}`);

@@ -28,7 +28,7 @@ import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
 import { isRising } from "./walk/pairing.ts";
-import { Kind, memberPlace, type Place, pathOf } from "./walk/place.ts";
+import { Kind, memberPlace, pathOf, type TreePosition } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isCutShort, isOfBytes, leadOf, spanOf } from "./walk/spans.ts";
 import { Values } from "./walk/values.ts";
@@ -54,7 +54,7 @@ export function diff(
 interface Pair {
   readonly one: number;
   readonly other: number;
-  readonly place: Place;
+  readonly place: TreePosition;
   readonly scope: Scope;
 }
 

@@ -3,7 +3,7 @@ import type { Path } from "../formats/path.ts";
 import type { Scope } from "../formats/selection.ts";
 import type { Distance } from "../formats/tolerance.ts";
 import type { Span } from "../formats/tree.ts";
-import type { Among, Place } from "./walk/place.ts";
+import type { Among, TreePosition } from "./walk/place.ts";
 
 /** "moved" is said of a list or record whose parts are in another order; "respelled" of other bytes that mean the same. */
 export type What = "changed" | "missing" | "added" | "moved" | "respelled";
@@ -166,7 +166,7 @@ export interface Found {
   /** If one file lacks the node, it would stand between these parts there. Each may be NONE. */
   readonly beside: readonly [before: number, after: number];
   /** It stays valid, and leads to the nodes around it. */
-  readonly place: Place;
+  readonly place: TreePosition;
   path(): Path;
 }
 

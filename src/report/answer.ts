@@ -13,7 +13,7 @@ import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
  * Why a program is wrong, as data; blocks.ts words it. It is made from the JSON of a report, so a saved report and one of a remote
  * oracle print like a fresh one.
  */
-export interface Answer {
+export interface ReportSummary {
   /** The first wrong state or event. Null if only a dump was seen: the verdict has its first wrong field. */
   readonly wrong: Fault | null;
   /** The rule that the program breaks, quoted. */
@@ -60,7 +60,13 @@ export interface Next {
   readonly scenario?: string;
 }
 
-export const NO_ANSWER: Answer = { wrong: null, rule: null, causes: [], seen: null, next: null };
+export const NO_ANSWER: ReportSummary = {
+  wrong: null,
+  rule: null,
+  causes: [],
+  seen: null,
+  next: null,
+};
 
 /** A cause that was seen in the output, with nothing more to say than its title. */
 export function plainCause(id: string, title: string, certainty: Certainty = "likely"): Cause {
@@ -120,12 +126,12 @@ export function closestCauses(diagnosis: DiagnosisDocument | null): Cause[] {
 }
 
 /** Whether the likeliest cause reproduces the program's whole output. */
-export function isExplained({ causes: [first] }: Pick<Answer, "causes">): boolean {
+export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">): boolean {
   return first !== undefined && isReproducing(first);
 }
 
 /** Whether all causes are encoding or transport bugs, for which ticks and protocol rules are irrelevant. */
-export function isOfWriting({ causes }: Pick<Answer, "causes">): boolean {
+export function isOfWriting({ causes }: Pick<ReportSummary, "causes">): boolean {
   const isWriting = ({ kind, certainty, findings }: Cause): boolean =>
     (kind === "encoding" || kind === "transport") &&
     certainty !== "consistent" &&
@@ -134,7 +140,7 @@ export function isOfWriting({ causes }: Pick<Answer, "causes">): boolean {
 }
 
 /** The answer on a dump or a hash, without the next step, which depends on who asks. */
-export function answerOf(report: Report): Answer {
+export function answerOf(report: Report): ReportSummary {
   if (report.verdict === "match") return NO_ANSWER;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const seen = report.diagnosis === null ? null : what;

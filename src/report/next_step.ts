@@ -1,12 +1,12 @@
 import { plural } from "../base/text/plural.ts";
 import { shellWord } from "../base/text/shell_word.ts";
 import {
-  type Answer,
   closestCauses,
   isExplained,
   isOfWriting,
   type Next,
   NO_ANSWER,
+  type ReportSummary,
   untriedOf,
 } from "./answer.ts";
 import { isSure } from "./blocks.ts";
@@ -32,7 +32,7 @@ export type Need =
   | "command";
 
 /** Null if the report can't suggest anything, as for two files of the user's own. */
-export function needOf(report: Report, answer: Answer): Need | null {
+export function needOf(report: Report, answer: ReportSummary): Need | null {
   const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
   const { causes } = answer;
   if (verdict === "match") return null;
@@ -63,12 +63,12 @@ function said(text: string): Next {
 export const CHECK_COMMAND = said("Check that this is the command that wrote the file.");
 export const FIX_FOUNDATION = said("Fix this first: all other rules build on it.");
 
-function fixOf({ causes: [first] }: Answer): string {
+function fixOf({ causes: [first] }: ReportSummary): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
 /** The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl. */
-export function nextOfDump(report: Report, answer: Answer, isWeb = false): Next | null {
+export function nextOfDump(report: Report, answer: ReportSummary, isWeb = false): Next | null {
   switch (needOf(report, answer)) {
     case null:
       return nextOfMatch(report);
@@ -178,7 +178,7 @@ export function answerOfDiagnosis(
   diagnosis: DiagnosisDocument | null,
   seen: string,
   hasAssay: boolean,
-): Answer {
+): ReportSummary {
   if (diagnosis === null) return NO_ANSWER;
   const answer = {
     ...NO_ANSWER,
@@ -203,7 +203,7 @@ export function answerOfListing(
   { lab, diagnosis, reproduce }: Listed,
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
-): Answer {
+): ReportSummary {
   const answer = answerOfDiagnosis(diagnosis, `these ${of}`, hasAssay);
   if (diagnosis === null || isExplained(answer)) return answer;
   if (answer.causes.length > 0) {
@@ -217,7 +217,7 @@ export function answerOfListing(
 }
 
 /** What would leave fewer causes, or prove the only one; null if it just has to be fixed. */
-function moreEvidence(diagnosis: DiagnosisDocument, answer: Answer, hasAssay: boolean) {
+function moreEvidence(diagnosis: DiagnosisDocument, answer: ReportSummary, hasAssay: boolean) {
   const { next } = diagnosis;
   const [first] = answer.causes;
   const isDone = first !== undefined && isSure(first) && next?.ask !== "events";

@@ -8,7 +8,7 @@ const LARGEST_KEPT = 32 * 1024;
 /** Counted in addition to each answer's body and key: its headers. */
 const HEADERS_BYTES = 2 * 1024;
 
-interface Answer {
+interface CachedResponse {
   readonly status: number;
   readonly headers: Headers;
   readonly body: ArrayBuffer;
@@ -33,7 +33,7 @@ const MAX_BODIES = 16;
  */
 export class HotAnswers {
   /** By key, the latest first. */
-  private readonly answers = new RecentlyUsed<readonly Answer[]>(KEPT_BYTES);
+  private readonly answers = new RecentlyUsed<readonly CachedResponse[]>(KEPT_BYTES);
   /** Answers that may be kept, each with the submitted dump it belongs to, if there is one. */
   private readonly keepable = new WeakMap<Response, Uint8Array | null>();
 
@@ -78,7 +78,7 @@ export class HotAnswers {
   }
 
   /** Makes an answer the latest of its key, in place of another to the same body. */
-  private use(key: string, answer: Answer): void {
+  private use(key: string, answer: CachedResponse): void {
     const others = (this.answers.peek(key) ?? []).filter(
       ({ to }) => to && answer.to && !areEqual(to.dump, answer.to.dump),
     );
@@ -87,7 +87,7 @@ export class HotAnswers {
     this.answers.use(key, kept, bytes);
   }
 
-  private given(key: string, answer: Answer): Response {
+  private given(key: string, answer: CachedResponse): Response {
     this.use(key, answer);
     const { status, headers, body } = answer;
     return new Response(body, { status, headers });

@@ -52,7 +52,7 @@ export type RpcBody = Arguments | Arguments[];
 /** Gives the result of a request, or throws an RpcError. */
 type ResultOf = (request: RpcRequest) => Promise<object>;
 
-interface Answer {
+interface RpcResponse {
   readonly message: object;
   readonly status: number;
 }
@@ -84,7 +84,7 @@ export async function answerBody(
   });
 }
 
-async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<Answer> {
+async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<RpcResponse> {
   const { id } = request;
   try {
     return { message: { result: await resultOf(request), jsonrpc: "2.0", id }, status: 200 };
@@ -94,14 +94,14 @@ async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<Answer
 }
 
 /** The answer for an RpcError. Throws any other error again. */
-function refusal(error: unknown, id: RpcRequest["id"] | null): Answer {
+function refusal(error: unknown, id: RpcRequest["id"] | null): RpcResponse {
   if (!(error instanceof RpcError)) throw error;
   const [code, status] = ERRORS[error.kind];
   const { message, data } = error;
   return { message: { error: { code, message, data }, jsonrpc: "2.0", id }, status };
 }
 
-function asJson({ message, status }: Answer): Response {
+function asJson({ message, status }: RpcResponse): Response {
   return Response.json(message, { status });
 }
 

@@ -99,12 +99,12 @@ export function commandOf(program: string, scenario: Scenario): string {
   return `${program} ${scenario.flags}`;
 }
 
-type Answer =
+type RunOutcome =
   | (Pick<CheckedRun, "report" | "dump"> & Pick<Case, "note" | "dump_fault">)
   | { readonly trouble: Trouble };
 
 /** Asks for the hash first, as the contract prescribes, and for the dump only if the hash is wrong, to find the first wrong field. */
-async function ask(exam: Examination, scenario: Scenario): Promise<Answer> {
+async function ask(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
   const { checker } = exam;
   const { flags } = scenario;
   const printed = await runProgram(exam, flags);
@@ -136,9 +136,9 @@ async function askForDump(
   scenario: Scenario,
   byHash: Report,
   triesLeft = COMPARED_RUNS,
-): Promise<Answer> {
+): Promise<RunOutcome> {
   const hash = byHash.actual.sha256;
-  const withoutDump = (why: string, dump_fault?: Case["dump_fault"]): Answer => ({
+  const withoutDump = (why: string, dump_fault?: Case["dump_fault"]): RunOutcome => ({
     report: byHash,
     note: `the wrong field is unknown: with --dump, ${why}`,
     dump: null,

@@ -1,6 +1,6 @@
 import { INTEGERS, isIntegerType } from "../../formats/dump/numbers.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
-import type { Lab, Place, RunbookRow } from "../../labs/lab.ts";
+import type { DivergenceSite, Lab, RunbookRow } from "../../labs/lab.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 
 /** Rows look at the values too: zero, a certain member of an enumeration, or a number that is a little or far off. */
@@ -30,13 +30,17 @@ function hintOf(runbook: readonly RunbookRow[], leaf: Leaf): string {
 }
 
 /** A report names the first matching row, and the first matching published one. */
-function isReported(runbook: readonly RunbookRow[], row: RunbookRow, place: Place): boolean {
+function isReported(
+  runbook: readonly RunbookRow[],
+  row: RunbookRow,
+  place: DivergenceSite,
+): boolean {
   const matching = runbook.filter((one) => one.matches(place));
   return row === matching[0] || row === matching.find(({ source }) => source === "published");
 }
 
 /** Ways in which a field can be wrong in a dump of the correct size. */
-function wrongValuesIn({ kind, type }: Leaf): Place[] {
+function wrongValuesIn({ kind, type }: Leaf): DivergenceSite[] {
   const size = isIntegerType(type) ? INTEGERS[type].bytes : 1;
   const bytesOf = (value: number) => new Uint8Array(size).with(0, value);
   return PROBED_VALUES.flatMap((expected) =>

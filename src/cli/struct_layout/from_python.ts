@@ -98,7 +98,7 @@ except Exception as error:
 print(MARK + json.dumps(answer))
 `;
 
-type Answer = { readonly struct: ProgramStruct | null } | { readonly error: string };
+type GdbReply = { readonly struct: ProgramStruct | null } | { readonly error: string };
 
 /** Asks gdb's Python API for a struct. null if the program has none of this name. */
 export function structFromPython(
@@ -111,7 +111,7 @@ export function structFromPython(
   const lines = askGdb(gdbArguments(program, [command]))?.split("\n");
   const line = lines?.find((one) => one.startsWith(MARK));
   if (line === undefined) return "no Python";
-  const answer = JSON.parse(line.slice(MARK.length)) as Answer;
+  const answer = JSON.parse(line.slice(MARK.length)) as GdbReply;
   if ("error" in answer) throw new UsageError(`gdb can't describe ${name}: ${answer.error}`);
   return answer.struct;
 }

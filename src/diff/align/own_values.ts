@@ -2,7 +2,7 @@ import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import { decodeValue, type FieldValue } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
-import type { Comparison, Difference } from "../stream/comparator.ts";
+import type { Comparison, FieldDifference } from "../stream/comparator.ts";
 import type { Alignment, NoAlignment } from "./align.ts";
 import type { Change } from "./edit_script.ts";
 
@@ -34,7 +34,7 @@ export function withOwnValues(comparison: Comparison, dumps: Dumps): Comparison 
 
 type Values = Map<string, FieldValue | null>;
 
-function ownValues(listed: readonly Difference[], dumps: Dumps): Values {
+function ownValues(listed: readonly FieldDifference[], dumps: Dumps): Values {
   const { map, expected, actual, alignment } = dumps;
   if (actual === null) return new Map();
   if (isReadable(map, actual)) return valuesByPath(listed, map, actual);
@@ -55,14 +55,18 @@ function ownValues(listed: readonly Difference[], dumps: Dumps): Values {
 }
 
 /** Reads the submission by its own counts and lengths. */
-function valuesByPath(listed: readonly Difference[], map: FieldMap, actual: Uint8Array): Values {
+function valuesByPath(
+  listed: readonly FieldDifference[],
+  map: FieldMap,
+  actual: Uint8Array,
+): Values {
   const wanted = new Set(listed.map(({ path }) => path));
   const values: Values = new Map();
   const cursor = map.cursor(actual);
   while (values.size < wanted.size && cursor.next()) {
     const { leaf, offset, size } = cursor;
     // The dumps are equal before the first wrong field.
-    const path = offset < (listed[0] as Difference).offset ? "" : cursor.path();
+    const path = offset < (listed[0] as FieldDifference).offset ? "" : cursor.path();
     if (!wanted.has(path)) continue;
     values.set(path, decodeValue(leaf as Leaf, actual.subarray(offset, offset + size), size));
   }
@@ -71,7 +75,7 @@ function valuesByPath(listed: readonly Difference[], map: FieldMap, actual: Uint
 
 /** Reads each field where the changes moved it. One that lost or gained bytes has no value. */
 function valuesByChanges(
-  listed: readonly Difference[],
+  listed: readonly FieldDifference[],
   { map, expected }: Dumps,
   actual: Uint8Array,
   changes: readonly Change[],

@@ -8,7 +8,7 @@ import {
   pathOfRun,
   shownRun,
 } from "../stream/block_parts.ts";
-import type { DifferenceGroup, Difference as ListedValue } from "../stream/comparator.ts";
+import type { DifferenceGroup, FieldDifference as ListedValue } from "../stream/comparator.ts";
 import { pathOf } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 

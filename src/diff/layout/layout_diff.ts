@@ -8,7 +8,7 @@ import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fie
 import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import type { Found } from "../difference.ts";
-import type { Place } from "../walk/place.ts";
+import type { TreePosition } from "../walk/place.ts";
 import { partOf, type Step } from "./field_paths.ts";
 import {
   type LayoutDifference,
@@ -43,7 +43,7 @@ export function* comparingInOrder(
 }
 
 /** Fields that only one dump has. */
-type Lone = LayoutDifference & { readonly list: Place | null };
+type Lone = LayoutDifference & { readonly list: TreePosition | null };
 
 /** Runs the differ on two dumps, and translates its nodes into their fields. */
 class LayoutDiff {
@@ -54,9 +54,9 @@ class LayoutDiff {
   /** Missing or added elements, which the next one may continue. */
   private lone: Lone | null = null;
   /** The lists in another order, by their places. */
-  private readonly moved = new Map<Place, MovedList>();
+  private readonly moved = new Map<TreePosition, MovedList>();
   /** The last structure that differs or is ignored as a whole. Nothing is told of its parts. */
-  private replaced: Place | null = null;
+  private replaced: TreePosition | null = null;
 
   constructor(expected: ReadFields, actual: ReadFields, excused: readonly LayoutDifference[]) {
     const hidden = rowsOf(excused);
@@ -112,9 +112,9 @@ class LayoutDiff {
   }
 
   /** The outermost place at or around this one that a rule for certain elements leaves out in both dumps; null if there is none. */
-  private leftOutAround(place: Place): Place | null {
+  private leftOutAround(place: TreePosition): TreePosition | null {
     const { expected, actual } = this.found;
-    let found: Place | null = null;
+    let found: TreePosition | null = null;
     for (let at = place; at.above !== null; at = at.above) {
       if (at.one === NONE || at.other === NONE) continue;
       const [one, other] = [this.expected.rows(at.one), this.actual.rows(at.other)];
@@ -128,7 +128,7 @@ class LayoutDiff {
     return found;
   }
 
-  private takePair(place: Place, ignoredBy: string | null): void {
+  private takePair(place: TreePosition, ignoredBy: string | null): void {
     const { expected, actual } = this.found;
     const one = this.expected.rows(place.one);
     const other = this.actual.rows(place.other);
@@ -157,7 +157,7 @@ class LayoutDiff {
   }
 
   /** Nodes of different types are different fields: one is missing, and the other was added. */
-  private replace(place: Place): void {
+  private replace(place: TreePosition): void {
     const [expected, actual] = [this.expected.rows(place.one), this.actual.rows(place.other)];
     const both = { way: this.wayTo(place), key: place.key, before: -1 };
     this.add({ ...both, what: "missing", expected, actual: [actual[0], actual[0]] }, place);
@@ -166,7 +166,7 @@ class LayoutDiff {
 
   private takeLone({ place, expected, actual, beside: [before, after] }: Found): void {
     const isMissing = actual === NONE;
-    const above = place.above as Place;
+    const above = place.above as TreePosition;
     const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
     const [lacking, around] = isMissing ? [this.actual, above.other] : [this.expected, above.one];
     const at = after === NONE ? lacking.rows(around)[1] : lacking.rows(after)[0];
@@ -234,7 +234,7 @@ class LayoutDiff {
   }
 
   /** Notes that more than the order differs in the lists around a place. */
-  private markChanged(place: Place | null): void {
+  private markChanged(place: TreePosition | null): void {
     for (let at = place; at !== null && this.moved.size > 0; at = at.above) {
       const list = this.moved.get(at);
       if (list === undefined) continue;
@@ -243,7 +243,7 @@ class LayoutDiff {
     }
   }
 
-  private add(difference: LayoutDifference, place: Place | null): void {
+  private add(difference: LayoutDifference, place: TreePosition | null): void {
     const { found } = this;
     const { what, way, expected, actual } = difference;
     const isLone = what !== "different";
@@ -260,7 +260,7 @@ class LayoutDiff {
     } else found.ignore(way, expected, actual);
   }
 
-  private noteByIndex(place: Place): void {
+  private noteByIndex(place: TreePosition): void {
     for (let at = place; at.above !== null; at = at.above) {
       if (!at.isTooLong) continue;
       const { path } = this.found.expected.kind(this.expected.rows(at.above.one)[0]);
@@ -269,7 +269,7 @@ class LayoutDiff {
   }
 
   /** The structures around a place, the outermost first. */
-  private wayTo(place: Place): Step[] {
+  private wayTo(place: TreePosition): Step[] {
     const way: Step[] = [];
     for (let at = place.above; at !== null; at = at.above) {
       if (at.one >= 0) way.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
@@ -278,7 +278,7 @@ class LayoutDiff {
   }
 
   /** The key that names an element in both dumps. One that the differ has found may itself be what is wrong. */
-  private keyOf({ key, one, other }: Place): string | null {
+  private keyOf({ key, one, other }: TreePosition): string | null {
     const { expected, actual } = this.found;
     if (key === null || key === expected.kind(one).field?.key) return key;
     const [i, j] = [partOf(expected, one, key), partOf(actual, other, key)];
@@ -294,8 +294,8 @@ class LayoutDiff {
   }
 }
 
-function isInside(place: Place, outer: Place): boolean {
-  let at: Place | null = place;
+function isInside(place: TreePosition, outer: TreePosition): boolean {
+  let at: TreePosition | null = place;
   while (at !== null && at.depth > outer.depth) at = at.above;
   return at === outer;
 }

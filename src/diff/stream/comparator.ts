@@ -43,7 +43,7 @@ export interface Divergence {
 }
 
 /** A wrong field, as reports list it. */
-export interface Difference {
+export interface FieldDifference {
   readonly offset: number;
   readonly path: string;
   readonly expected_value: FieldValue | null;
@@ -57,7 +57,7 @@ export interface DifferenceGroup {
   /** How many there are; `fields` holds only the first few. */
   count: number;
   readonly first_offset: number;
-  readonly fields: Difference[];
+  readonly fields: FieldDifference[];
 }
 
 export interface Comparison {
@@ -77,7 +77,7 @@ export interface Comparison {
 interface OpenField {
   readonly end: number;
   /** Where the report will list the field; null if it is only counted. */
-  readonly listing: { readonly into: Difference[]; readonly actual: Uint8Array } | null;
+  readonly listing: { readonly into: FieldDifference[]; readonly actual: Uint8Array } | null;
 }
 
 /**

@@ -17,12 +17,12 @@ import {
   withPaths,
 } from "../difference.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
-import { type Place, pathOf } from "./place.ts";
+import { pathOf, type TreePosition } from "./place.ts";
 
 /** A place that differs. */
 export interface Finding {
   readonly what: What;
-  readonly place: Place;
+  readonly place: TreePosition;
   /** NONE if that file lacks the node. */
   readonly one: number;
   readonly other: number;
@@ -99,7 +99,7 @@ export class Findings {
   }
 
   /** Adds the diff of two packed files, which begin at `offsets`. */
-  include(given: Diff, place: Place, offsets: Difference["offsets"]): void {
+  include(given: Diff, place: TreePosition, offsets: Difference["offsets"]): void {
     const above = pathOf(place);
     const inner = withPaths(given, (path) => [...above, ...path]);
     this.total += inner.total;
@@ -137,7 +137,7 @@ export class Findings {
     }
   }
 
-  measure(distance: Distance, place: Place, which: "floats" | "tolerated"): void {
+  measure(distance: Distance, place: TreePosition, which: "floats" | "tolerated"): void {
     if (!Number.isFinite(distance.absolute)) return;
     this.addFloats(which, 1, distance, () => pathOf(place));
   }

@@ -42,9 +42,9 @@ export class Kind {
 }
 
 /** Where the differ is. The path is only made when it is shown. */
-export interface Place {
+export interface TreePosition {
   readonly kind: Kind;
-  readonly above: Place | null;
+  readonly above: TreePosition | null;
   readonly depth: number;
   readonly isElement: boolean;
   /** The expected and the actual node; NONE if that file lacks it. */
@@ -59,12 +59,12 @@ export interface Place {
 
 /** The place of a member. `repeat` counts the earlier ones of the same name. */
 export function memberPlace(
-  above: Place,
+  above: TreePosition,
   name: string,
   repeat: () => number,
   one: number,
   other: number,
-): Place {
+): TreePosition {
   return {
     kind: above.kind.member(name, repeat),
     above,
@@ -78,7 +78,7 @@ export function memberPlace(
   };
 }
 
-export function pathOf(place: Place): Path {
+export function pathOf(place: TreePosition): Path {
   const steps: Step[] = [];
   for (let at = place; at.above !== null; at = at.above) steps.push(at.step());
   return steps.reverse();

@@ -192,7 +192,7 @@ function compileField<T>(field: Exclude<Field<T>, { kind: "group" }>): Encode<T>
 }
 
 /** How much of a sequence has been written. */
-interface Place {
+interface SequenceCursor {
   /** Where the first element begins. */
   readonly start: number;
   next: number;
@@ -202,7 +202,7 @@ interface Place {
   readonly offsets: Uint32Array | null;
 }
 
-function placeOf(start: number): Place {
+function placeOf(start: number): SequenceCursor {
   return { start, next: 0, offset: start, offsets: null };
 }
 
@@ -210,7 +210,7 @@ function placeOf(start: number): Place {
  * Where to go on writing elements that have ids. Those that the previous sequence also began with are copied rather than
  * encoded: the nodes of a cluster mostly hold the same log.
  */
-function placeByIds(writer: Writer, start: number, field: object, ids: Int32Array): Place {
+function placeByIds(writer: Writer, start: number, field: object, ids: Int32Array): SequenceCursor {
   const before = writer.written.get(field);
   if (before?.ids === ids) {
     const offset = writer.repeat(start, before.start, before.offsets[ids.length] as number);
@@ -233,7 +233,7 @@ function placeByIds(writer: Writer, start: number, field: object, ids: Int32Arra
 function encodeUntil<T>(
   writer: Writer,
   items: Sequence<T>,
-  place: Place,
+  place: SequenceCursor,
   until: number,
   { one, many }: ElementEncoder<T | undefined>,
 ): void {

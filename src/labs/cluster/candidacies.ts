@@ -6,7 +6,7 @@ import { type Candidacy, type CandidacyTexts, describeElections } from "./descri
 
 type Row = Rows[number];
 
-interface Answer {
+interface VoteReply {
   readonly number: string;
   readonly isYes: boolean;
 }
@@ -20,7 +20,7 @@ export interface CandidacyWords extends CandidacyTexts {
   /** The number for which a message asks for support; null for other messages. */
   requestIn(message: MessageArrival): string | null;
   /** The answer to such a request: support or a refusal; null for other messages. */
-  answerIn(message: MessageArrival): Answer | null;
+  answerIn(message: MessageArrival): VoteReply | null;
   /** The sender's number in a message. A higher one ends the receiver's candidacy. */
   toldIn(message: MessageArrival): string | null;
   /** Whether only a leader sends a message. Absent if no two nodes stand with the same number. */

@@ -1,10 +1,10 @@
-import type { Place, RunbookRow } from "../lab.ts";
+import type { DivergenceSite, RunbookRow } from "../lab.ts";
 
 /** Runbook rows for labs whose dump is a list of nodes. */
 
 /** Returns a function that tells whether a place has one of these kinds. */
 export function kinds(...list: readonly string[]) {
-  return ({ kind }: Place): boolean => list.includes(kind);
+  return ({ kind }: DivergenceSite): boolean => list.includes(kind);
 }
 
 /** Only zab has published this row. */

@@ -1,6 +1,6 @@
 import { isIntegerType } from "../../formats/dump/numbers.ts";
 import { ascii } from "../../formats/dump/value.ts";
-import type { Place, RunbookRow } from "../lab.ts";
+import type { DivergenceSite, RunbookRow } from "../lab.ts";
 
 /** Rows that all labs share, before their own: submissions that aren't dumps, and integers in the wrong byte order. */
 
@@ -32,7 +32,7 @@ function beginningOf(head: Uint8Array): string {
 }
 
 /** Whether an integer has the right bytes in reverse order. */
-function isReversed({ type, expected, actual }: Place): boolean {
+function isReversed({ type, expected, actual }: DivergenceSite): boolean {
   if (type === null || !isIntegerType(type) || !type.endsWith("le")) return false;
   return (
     expected.length === actual.length &&
@@ -41,13 +41,13 @@ function isReversed({ type, expected, actual }: Place): boolean {
 }
 
 /** Whether a text is the expected one with a few wrong characters. */
-function isMisspelt({ expected, actual }: Place): boolean {
+function isMisspelt({ expected, actual }: DivergenceSite): boolean {
   const agreeing = expected.filter((byte, i) => byte === actual[i]).length;
   return agreeing * 2 >= expected.length;
 }
 
 /** Whether the magic comes at the beginning of a later line. */
-function hasLineBeforeMagic({ kind, head, expected }: Place): boolean {
+function hasLineBeforeMagic({ kind, head, expected }: DivergenceSite): boolean {
   return kind === "magic" && ascii(head).includes(`\\x0a${ascii(expected)}`);
 }
 

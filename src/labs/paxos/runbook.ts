@@ -1,9 +1,9 @@
 import { afterEnd, kinds, nodeCountRow, nodeIdRow } from "../cluster/cluster_runbook.ts";
-import type { Place, RunbookRow } from "../lab.ts";
+import type { DivergenceSite, RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
 /** How much higher the submitted u32 is. Negative if it is lower, 0 for other fields. */
-function excess({ type, expected, actual }: Place): number {
+function excess({ type, expected, actual }: DivergenceSite): number {
   if (type !== "u32le" || expected.length !== 4 || actual.length !== 4) return 0;
   return numberOf(actual) - numberOf(expected);
 }

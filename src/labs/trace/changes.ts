@@ -35,7 +35,7 @@ export function changesBetween(
         total++;
         if (listed.length === cap) return;
         listed.push({
-          field: prefix + (b ?? (a as Place)).path(),
+          field: prefix + (b ?? (a as RecordField)).path(),
           before: a?.value() ?? null,
           after: b?.value() ?? null,
         });
@@ -46,7 +46,7 @@ export function changesBetween(
 }
 
 /** A field of the current record. */
-interface Place {
+interface RecordField {
   path(): string;
   value(): FieldValue | null;
 }
@@ -112,7 +112,7 @@ class Records {
     return this.dump.subarray(offset, offset + (this.sizes[place] as number));
   }
 
-  place(place: number): Place {
+  place(place: number): RecordField {
     const leaf = this.leaves[place] as Leaf;
     return {
       path: () => {
@@ -165,7 +165,7 @@ class Records {
 function merge(
   before: Records,
   after: Records,
-  tell: (before: Place | null, after: Place | null) => void,
+  tell: (before: RecordField | null, after: RecordField | null) => void,
 ): void {
   while (!before.isEnded || !after.isEnded) {
     const order = orderOf(before, after);

@@ -1,5 +1,5 @@
 import { listed } from "../../labs/parts/narration.ts";
-import { type Answer, answerOf, isOfWriting } from "../answer.ts";
+import { answerOf, isOfWriting, type ReportSummary } from "../answer.ts";
 import { examineAll } from "../next_step.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
@@ -46,7 +46,7 @@ export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your pr
  * The cause that a dump's bytes show without a simulation, such as unsorted keys or a misread flag; null if there is none. It holds
  * even if the program is random, or no simulated bug gives all its output.
  */
-export function answerSeenInDump(report: Report | null = null): Answer | null {
+export function answerSeenInDump(report: Report | null = null): ReportSummary | null {
   if (report === null) return null;
   const answer = answerOf(report);
   const [first] = answer.causes;
@@ -56,7 +56,7 @@ export function answerSeenInDump(report: Report | null = null): Answer | null {
 }
 
 /** Puts the cause that a dump shows before the partial causes of a search. The first wrong event then only follows from it. */
-export function withDumpCause(found: Answer, ofDump: Answer | null): Answer {
+export function withDumpCause(found: ReportSummary, ofDump: ReportSummary | null): ReportSummary {
   return ofDump === null ? found : { ...ofDump, causes: [...ofDump.causes, ...found.causes] };
 }
 

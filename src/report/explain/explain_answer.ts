@@ -1,11 +1,11 @@
 import { plural } from "../../base/text/plural.ts";
 import { withoutStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
-import { type Answer, type Cause, NO_ANSWER } from "../answer.ts";
+import { type Cause, NO_ANSWER, type ReportSummary } from "../answer.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 
 /** What `explain` has found, as an answer. `report` is null for the API, which doesn't run the program. */
-export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | null): Answer {
+export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | null): ReportSummary {
   const { status, explanations, explanations_total, closest, seen } = found;
   const isOnly = explanations_total === 1;
   const evidence = `This gives everything your program printed in ${plural(seen.scenarios, "scenario")}`;

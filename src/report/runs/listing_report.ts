@@ -6,7 +6,7 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
-import { type Answer, isExplained } from "../answer.ts";
+import { isExplained, type ReportSummary } from "../answer.ts";
 import { blocksOf } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
@@ -172,7 +172,7 @@ export function renderListingReport(
 export function listingBlocks(
   scenario: Scenario,
   report: ListingReport,
-  answer: Answer,
+  answer: ReportSummary,
 ): Block[][] {
   const { lab } = scenario;
   const { verdict, account, diagnosis, reproduce } = report;

@@ -3,7 +3,7 @@ import type { Extent, Field, Kind, Layout, Structure } from "./model.ts";
 import { unitOf } from "./write_values.ts";
 
 /** Where a field is, and whether it may differ. */
-interface Place {
+interface FieldPosition {
   /** `units[3].hp`; null for bytes behind the last field. */
   readonly path: string | null;
   /** The positions of the field and of all around it, to sort fields by the layout. */
@@ -19,7 +19,7 @@ interface Place {
 }
 
 /** A field that holds bytes itself, as a file has it. */
-export interface Leaf extends Place {
+export interface Leaf extends FieldPosition {
   /** null for what can't be read. */
   readonly kind: Kind | null;
   /** Hex digits, or single bits for bit fields: two leaves are equal if these are. */
@@ -52,15 +52,20 @@ export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uin
 type Known = Map<string, number>;
 
 class Fault extends Error {
-  readonly place: Place;
+  readonly place: FieldPosition;
 
-  constructor(place: Place) {
+  constructor(place: FieldPosition) {
     super("this field doesn't fit");
     this.place = place;
   }
 }
 
-const BEHIND: Place = { path: null, order: [Number.POSITIVE_INFINITY], ignored: null, holder: "" };
+const BEHIND: FieldPosition = {
+  path: null,
+  order: [Number.POSITIVE_INFINITY],
+  ignored: null,
+  holder: "",
+};
 
 /**
  * Reads a file field by field, up to the first that doesn't fit. What follows belongs to that field. `unit` is what the lengths of
@@ -72,7 +77,7 @@ export function readValues(
   unit: CountedUnit | null = null,
 ): ParseResult {
   const reader = new Reader(layout.areBitsLittle, file, unit);
-  let fault: Place | null = null;
+  let fault: FieldPosition | null = null;
   try {
     reader.structure(layout.main, { path: "", order: [], ignored: null, holder: "" });
     reader.skipBits();
@@ -101,7 +106,7 @@ class Reader {
     this.end = file.length;
   }
 
-  structure({ name, fields }: Structure, outer: Place): void {
+  structure({ name, fields }: Structure, outer: FieldPosition): void {
     const known: Known = new Map();
     for (const [i, field] of fields.entries()) {
       const { id, kind, onlyIf, repeat } = field;
@@ -118,7 +123,12 @@ class Reader {
     }
   }
 
-  private list(kind: Kind, repeat: NonNullable<Field["repeat"]>, list: Place, known: Known): void {
+  private list(
+    kind: Kind,
+    repeat: NonNullable<Field["repeat"]>,
+    list: FieldPosition,
+    known: Known,
+  ): void {
     const isOver = (i: number): boolean => {
       if (repeat.by === "end") return this.at === this.end && this.bits.length === 0;
       return i === (repeat.by === "number" ? repeat.count : known.get(repeat.of));
@@ -129,7 +139,7 @@ class Reader {
     }
   }
 
-  private value(kind: Kind, place: Place, known: Known): void {
+  private value(kind: Kind, place: FieldPosition, known: Known): void {
     if (kind.is !== "bits") this.skipBits();
     switch (kind.is) {
       case "whole": {
@@ -191,7 +201,7 @@ class Reader {
   }
 
   /** A structure that has its own size. */
-  private part(type: Structure, size: number, place: Place): void {
+  private part(type: Structure, size: number, place: FieldPosition): void {
     const start = this.take(size, place);
     const [next, outerEnd] = [this.at, this.end];
     [this.at, this.end] = [start, next];
@@ -208,7 +218,7 @@ class Reader {
   private extent(
     extent: Extent,
     unit: 0 | 1 | 2,
-    place: Place,
+    place: FieldPosition,
     known: Known,
   ): [start: number, end: number] {
     const start = this.at;
@@ -255,19 +265,19 @@ class Reader {
   }
 
   /** Moves behind `size` bytes, and returns where they begin. */
-  private take(size: number, place: Place): number {
+  private take(size: number, place: FieldPosition): number {
     if (size < 0 || this.at + size > this.end) throw new Fault(place);
     this.at += size;
     return this.at - size;
   }
 
-  private add(place: Place, kind: Kind | null, start: number, value: Leaf["value"]): void {
+  private add(place: FieldPosition, kind: Kind | null, start: number, value: Leaf["value"]): void {
     const bytes = Buffer.from(this.file.subarray(start, this.at)).toString("hex");
     const raw = place.ignored === LEFTOVER ? bytes.replace(/^0+$/, "") : bytes;
     this.leaves.push({ ...place, kind, raw, start, end: this.at, value });
   }
 
-  private readBits(kind: Extract<Kind, { is: "bits" }>, place: Place): void {
+  private readBits(kind: Extract<Kind, { is: "bits" }>, place: FieldPosition): void {
     const missing = Math.max(0, kind.bits - this.bits.length);
     const next = this.take(Math.ceil(missing / 8), place);
     const start = this.bits.length > 0 ? next - 1 : next;
@@ -300,13 +310,13 @@ class Reader {
     this.bits = [];
   }
 
-  private unnamed(until: number, place: Place): void {
+  private unnamed(until: number, place: FieldPosition): void {
     const start = this.at;
     this.at = until;
     this.add(place, null, start, this.file.slice(start, until));
   }
 
-  rest(fault: Place | null): void {
+  rest(fault: FieldPosition | null): void {
     if (this.at < this.file.length || fault !== null) {
       this.unnamed(this.file.length, fault ?? BEHIND);
     }

@@ -1,6 +1,6 @@
 import { plural } from "../../../base/text/plural.ts";
 import { capital } from "../../../labs/parts/narration.ts";
-import type { Answer, Cause } from "../../../report/answer.ts";
+import type { Cause, ReportSummary } from "../../../report/answer.ts";
 import { causeBlocks, describeNotFound, surenessOf } from "../../../report/blocks.ts";
 import { type Block, shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
@@ -13,7 +13,7 @@ export function Causes({
   lab,
   isWorking,
 }: {
-  answer: Pick<Answer, "causes" | "seen" | "untried">;
+  answer: Pick<ReportSummary, "causes" | "seen" | "untried">;
   lab: LabSummary;
   isWorking: boolean;
 }) {
