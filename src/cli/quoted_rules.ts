@@ -1,10 +1,14 @@
 import type { Lab } from "../labs/lab.ts";
 import { quoteOfCause, quoteOfSection } from "../report/diagnosis/rule_quote.ts";
-import type { ExplainAnswer, ExplainReport, Fault } from "../report/explain/explain_schema.ts";
+import type {
+  ExplainAnswer,
+  ExplainReport,
+  RunDivergence,
+} from "../report/explain/explain_schema.ts";
 
 /** Quotes the sections of the specification that a report names, if they are short. */
 export function quotedSections(
-  faults: readonly Fault[],
+  faults: readonly RunDivergence[],
   { explanations, closest }: ExplainAnswer,
 ): ExplainReport["rules"] {
   const changes = [...explanations, ...(closest === null ? [] : [closest])].flatMap(
@@ -18,7 +22,7 @@ export function quotedSections(
 /** The rule that the cause breaks, if a cause was found; else the rule for what goes wrong first. */
 export function brokenRuleOf(
   lab: Lab,
-  [fault]: readonly Fault[],
+  [fault]: readonly RunDivergence[],
   answer: ExplainAnswer,
 ): ExplainReport["rule"] {
   const cause = answer.explanations[0]?.changes[0];
@@ -29,7 +33,7 @@ export function brokenRuleOf(
   return cause?.bug === null && isSame ? shown : broken;
 }
 
-export function firstEventOf(faults: readonly Fault[]): ExplainReport["first_event"] {
+export function firstEventOf(faults: readonly RunDivergence[]): ExplainReport["first_event"] {
   const found = faults.find(({ section }) => section !== null);
   if (found === undefined) return null;
   const { sentence, section, lines, around } = found;

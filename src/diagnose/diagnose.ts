@@ -4,7 +4,7 @@ import { LIMITS } from "../base/limits.ts";
 import { lightRunContext, type RunContext, runInSlices } from "../base/run_context.ts";
 import { unitsOfDump, type Work } from "../base/work.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
-import { readingFault } from "../formats/dump/fields.ts";
+import { dumpParseError } from "../formats/dump/fields.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
@@ -166,7 +166,7 @@ class Diagnosing {
     }
     const diagnosis = await this.concluded(findings, classes);
     const { bytes } = this.mismatch;
-    const unreadable = this.isUnexplained && bytes && readingFault(this.lab.field_map, bytes);
+    const unreadable = this.isUnexplained && bytes && dumpParseError(this.lab.field_map, bytes);
     return unreadable ? { ...diagnosis, unreadable } : diagnosis;
   }
 

@@ -2,7 +2,7 @@ import { hex } from "../base/hex.ts";
 import type { Alignment } from "../diff/align/align.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import type { FieldMap, Leaf } from "../formats/dump/field_map.ts";
-import { readingFault } from "../formats/dump/fields.ts";
+import { dumpParseError } from "../formats/dump/fields.ts";
 import { type IntegerType, isIntegerType, readInteger } from "../formats/dump/numbers.ts";
 import { isTextType } from "../formats/dump/value.ts";
 import type { KindDifferences, RunbookRow, Scenario } from "../labs/lab.ts";
@@ -74,10 +74,10 @@ export function impossibleNumber(
 ): DifferenceShape | null {
   if (first?.leaf == null || first.actual.length !== first.leaf.size) return null;
   const { type } = first.leaf;
-  if (!isIntegerType(type) || readingFault(map, dump) === null) return null;
+  if (!isIntegerType(type) || dumpParseError(map, dump) === null) return null;
   const fixed = Uint8Array.from(dump);
   fixed.set(first.expected, first.field_offset);
-  if (readingFault(map, fixed) !== null) return null;
+  if (dumpParseError(map, fixed) !== null) return null;
   const shown = (bytes: Uint8Array): string => String(readInteger(type, viewOf(bytes), 0));
   const [expected, actual] = [shown(first.expected), shown(first.actual)];
   return { kind: "impossible", field: first.path, expected, actual };

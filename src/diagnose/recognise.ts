@@ -4,7 +4,7 @@ import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
-import { endsEarly, readingFault } from "../formats/dump/fields.ts";
+import { dumpParseError, endsEarly } from "../formats/dump/fields.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { running, simulating } from "../labs/expected.ts";
 import type { Lab, Run } from "../labs/lab.ts";
@@ -115,7 +115,7 @@ async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | nu
     if (magic === null || dump.length <= magic.length) continue;
     const lab = await load();
     const mended = concatenated([utf8Bytes(magic), dump.subarray(magic.length)]);
-    if (readingFault(lab.field_map, mended) !== null) continue;
+    if (dumpParseError(lab.field_map, mended) !== null) continue;
     const sha256 = await sha256Hex(mended);
     if (listedScenarios(lab).some((one) => one.sha256 === sha256)) return lab;
     found.push({ lab, faults: faultsIn(magic, dump) });

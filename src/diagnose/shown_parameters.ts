@@ -1,4 +1,4 @@
-import { readingFault } from "../formats/dump/fields.ts";
+import { dumpParseError } from "../formats/dump/fields.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
@@ -18,7 +18,7 @@ export function shownIn(
   { shown_parameters = [], parameters, field_map }: Lab,
   dump: Uint8Array,
 ): ShownValue[] {
-  const isReadable = readingFault(field_map, dump) === null;
+  const isReadable = dumpParseError(field_map, dump) === null;
   const view = new DataView(dump.buffer, dump.byteOffset, dump.byteLength);
   return shown_parameters.flatMap((one) => {
     const { name, is_least } = one;

@@ -1,5 +1,5 @@
 import type { Work, YieldCounter } from "../base/work.ts";
-import type { BrokenJson } from "./json/json_fault.ts";
+import type { BrokenJson } from "./json/json_parse_error.ts";
 import type { Path } from "./path.ts";
 import type { Selection } from "./selection.ts";
 import type { Tree } from "./tree.ts";

@@ -10,7 +10,7 @@ export interface Span {
 }
 
 /** Where reading stopped. Everything before it is still a tree. */
-export interface Fault {
+export interface ParseError {
   readonly offset: number;
   readonly message: string;
   /** The file may be valid, but is too large. */
@@ -29,7 +29,7 @@ export const NONE = -1;
 export interface Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
-  readonly fault: Fault | null;
+  readonly fault: ParseError | null;
   /** There are no bytes between parts, or only such as commas and white space, which needn't be compared. */
   readonly hasFreeGaps?: true;
   shape(node: number): Shape;

@@ -38,8 +38,8 @@ export function ignoringOf(
     else refuse("ignore", text, "ends before it begins; expected FROM..TO");
   }
   const check = (option: Choice, text: string): void => {
-    const fault = nameFault(option, text, namedBy, hasFormat);
-    if (fault !== null) refuse(option, text, rangeFault(option, text) ?? fault);
+    const fault = nameError(option, text, namedBy, hasFormat);
+    if (fault !== null) refuse(option, text, rangeError(option, text) ?? fault);
   };
   for (const text of fields) check("ignore", text);
   for (const text of only) check("only", text);
@@ -98,7 +98,7 @@ function toleranceOf(
 }
 
 /** Says why a text names nothing in the files; null if it may. */
-function nameFault(
+function nameError(
   option: Choice,
   text: string,
   namedBy: LayoutFile | Lab | null,
@@ -115,7 +115,7 @@ function nameFault(
 }
 
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
-function rangeFault(option: Choice, text: string): string | null {
+function rangeError(option: Choice, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
   if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";
   const fault = text.endsWith("..")

@@ -5,7 +5,7 @@ import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_words.ts";
 import { describeLeftOut } from "./diagnosis/tried_words.ts";
-import type { Fault, QuotedRule } from "./explain/explain_schema.ts";
+import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
 import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
 
@@ -15,7 +15,7 @@ import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
  */
 export interface ReportSummary {
   /** The first wrong state or event. Null if only a dump was seen: the verdict has its first wrong field. */
-  readonly wrong: Fault | null;
+  readonly wrong: RunDivergence | null;
   /** The rule that the program breaks, quoted. */
   readonly rule: QuotedRule | null;
   /** The likeliest first. */

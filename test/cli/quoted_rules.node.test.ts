@@ -20,7 +20,7 @@ import { quoteOf, quoteOfCause } from "../../src/report/diagnosis/rule_quote.ts"
 import type {
   ExplainAnswer,
   ExplainedChange,
-  Fault,
+  RunDivergence,
 } from "../../src/report/explain/explain_schema.ts";
 import { linesOf } from "../../src/report/words/block.ts";
 
@@ -206,7 +206,9 @@ test("a mutation leaves the quote to the fault if both are in one rule", () => {
   const rule = ruleWith(leading('zab.md, "on_tick"', "zab#on_tick.Leading.2.a"));
   const quoteFor = (section: string, word: string) => {
     const changes = [cause({ changes: [{ section, word }] as ExplainedChange["changes"] })];
-    return brokenRuleOf(zab, [{ rule } as Fault], { explanations: [{ changes }] } as ExplainAnswer);
+    return brokenRuleOf(zab, [{ rule } as RunDivergence], {
+      explanations: [{ changes }],
+    } as ExplainAnswer);
   };
   expect(quoteFor('zab.md, "on_tick"', "Leading")).toBe(rule);
   expect(quoteFor('zab.md, "Node state"', "try_commit")?.place).toMatch(/: try_commit$/);

@@ -9,7 +9,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
-import { eventFault } from "../../src/report/exam/fault_words.ts";
+import { eventDivergence } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
@@ -25,7 +25,7 @@ async function placeOf(lab: Lab, bug: string): Promise<string | null> {
     const bytes = new TextEncoder().encode(listing);
     const found = await checkEvents(scenario, whole(scenario), async (push) => push(bytes));
     const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
-    return first && (quoteOf(eventFault(lab, first).rule.paths[0])?.place ?? null);
+    return first && (quoteOf(eventDivergence(lab, first).rule.paths[0])?.place ?? null);
   }
   return null;
 }

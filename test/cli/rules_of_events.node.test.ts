@@ -8,7 +8,7 @@ import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
-import { eventFault } from "../../src/report/exam/fault_words.ts";
+import { eventDivergence } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
 /** The quote for a program that prints the right events, edited. */
@@ -20,7 +20,7 @@ async function quoteFor(id: string, edit: (listing: string) => string, areStates
   const found = await checkEvents(scenario, range, async (push) => push(bytes));
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
-  return quoteOf(eventFault(lab, first, areStatesRight).rule.paths[0])
+  return quoteOf(eventDivergence(lab, first, areStatesRight).rule.paths[0])
     ?.lines.join(" ")
     .replace(/ +/g, " ");
 }
@@ -96,7 +96,7 @@ test.each([
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (!first?.expected) throw new Error("the edit changes nothing");
   const interval = finished(intervalBefore(scenario, first.expected, "next_index"));
-  const fault = eventFault(lab, first, true, interval);
+  const fault = eventDivergence(lab, first, true, interval);
   expect(fault.sentence).toMatch(sentence);
   expect(quoteOf(fault.rule.paths[0])?.path.at(-1)).toBe(name);
 });

@@ -6,7 +6,7 @@ import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
-import { eventFault, stateFault } from "../../src/report/exam/fault_words.ts";
+import { eventDivergence, stateDivergence } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 import { checkedDump, expectedOf } from "../support/diagnoses.ts";
 
@@ -21,7 +21,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const untold = (step: number) => lab.event_rules.untold?.(scenario.values, step) ?? null;
   expect(untold(2)).toBeNull();
   const behind = { causes: [], timer: null, untold: untold(3), before: null };
-  expect(stateFault(lab, report, "replica 1", behind)).toMatchObject({
+  expect(stateDivergence(lab, report, "replica 1", behind)).toMatchObject({
     sentence: expect.stringMatching(/^After operation 3 \(heal\(\)\) .* of replica 1 is /),
     rule: { paths: [{ rules: ["kv#heal", "kv#truncate_and_replay"] }] },
   });
@@ -38,7 +38,7 @@ async function faultOf(id: string, flags: string, edit: (lines: string[]) => voi
   const found = await checkEvents(scenario, range, async (push) => push(bytes));
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
-  return eventFault(lab, first);
+  return eventDivergence(lab, first);
 }
 
 test("two messages to one node in the wrong order are told apart, and lead to the sender's rule", async () => {

@@ -13,7 +13,7 @@ import { answerOf } from "../../src/report/answer.ts";
 import { reportOf, reportOfGiven } from "../../src/report/build.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { describeShift } from "../../src/report/diagnosis/shift_words.ts";
-import { stateFault } from "../../src/report/exam/fault_words.ts";
+import { stateDivergence } from "../../src/report/exam/fault_words.ts";
 import { shownDivergence } from "../../src/report/exam/summary.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
@@ -161,7 +161,7 @@ test.each<[string, string, Writers]>([
   expect(text).not.toMatch(/suggests: (?!The magic)/);
   expect(sentenceOf(report, { actual: "It", right: "right" })).toContain(phrase);
   expect(shownDivergence(report)?.actual).toBe(phrase);
-  const fault = stateFault(lab, report);
+  const fault = stateDivergence(lab, report);
   expect(fault?.sentence).toContain(phrase);
   expect(quoteOf(fault?.rule.paths[0])?.section).toBe(lab.layout_section);
 });
@@ -213,5 +213,5 @@ test("a wrong value in kv's final dump leads to the step that computes it", asyn
     expected,
     written(expected, { "entries[].value": (bytes) => bytes.with(1, 0) }),
   );
-  expect(stateFault(findLab("kv"), report)?.rule.paths[0]?.steps).toContain("kv#Workload.5");
+  expect(stateDivergence(findLab("kv"), report)?.rule.paths[0]?.steps).toContain("kv#Workload.5");
 });

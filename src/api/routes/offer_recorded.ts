@@ -18,7 +18,7 @@ import {
   goldenDigestsOf,
   goldenFile,
   goldenOf,
-  inputFault,
+  inputError,
   type RecordedLab,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
@@ -142,7 +142,7 @@ function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
   const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES, "flags"];
   const fault =
-    missing.map((one) => inputFault(lab, one)).find((text) => text !== null) ??
+    missing.map((one) => inputError(lab, one)).find((text) => text !== null) ??
     `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`;
   const detail = `${lab.id}/${fault}`;
   throw new Problem("lab-file", [{ detail }]);

@@ -15,7 +15,7 @@ import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { wholeNumber } from "../options.ts";
 import { type OwnProgram, outputFlag } from "../program/own_program.ts";
-import { badOutput, faultWith, ProgramFault } from "../program/program_feed.ts";
+import { badOutput, faultWith, ProgramFailure } from "../program/program_feed.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
   allRight,
@@ -137,7 +137,7 @@ class StepsOfReference implements SteppedCase {
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
     const printed = await new ProgramDigests(program).of(one);
     if (printed !== null && "kind" in printed && printed.kind === "bad-output") {
-      throw new ProgramFault(printed);
+      throw new ProgramFailure(printed);
     }
     const actual = printed !== null && "words" in printed ? printed : null;
     const run = this.stepsOf(expected ?? actual);
@@ -175,7 +175,7 @@ class StepsOfReference implements SteppedCase {
   async checkEnd() {
     const { asked, program, one, digests } = this;
     const dump = await program.dump(one);
-    if (!Buffer.isBuffer(dump)) throw new ProgramFault(dump);
+    if (!Buffer.isBuffer(dump)) throw new ProgramFailure(dump);
     const report = await checkRecordedDump(
       asked,
       program,
@@ -244,11 +244,11 @@ class StepsOfReference implements SteppedCase {
     const isStillByDigests = words.length > 0 && words.every((word) => word === words[0]);
     const why = "it ignores --dump-after, or its state never changes";
     if (isRightStill && !isStillByDigests)
-      throw new ProgramFault(badOutput(`the reference writes ${same}: ${why}`));
+      throw new ProgramFailure(badOutput(`the reference writes ${same}: ${why}`));
     if (!isStill || isRightStill) return null;
     const doubt = `the program writes ${same}: ${why}`;
     if (await this.isWrong(end)) return doubt;
-    throw new ProgramFault(badOutput(doubt));
+    throw new ProgramFailure(badOutput(doubt));
   }
 
   private async statesAfter(step: number): Promise<BothStates> {

@@ -18,7 +18,7 @@ import type { Checker } from "../oracles/oracles.ts";
 import { COMPARED_RUNS, differingListings } from "../program/differing_runs.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
-import { badOutput, faultWith, fedBy, ProgramFault } from "../program/program_feed.ts";
+import { badOutput, faultWith, fedBy, ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import { type SearchedStep, type SteppedCase, type ToldCase, wrongState } from "./bisection.ts";
 
@@ -96,7 +96,7 @@ export class SimulatedSteps implements SteppedCase {
     try {
       dumped = await this.reportAfter(scenario, step);
     } catch (error) {
-      if (!(error instanceof ProgramFault)) throw error;
+      if (!(error instanceof ProgramFailure)) throw error;
       return {
         ...inTrouble(command, error.trouble),
         note: `${place}; the program gave no dump of it`,
@@ -148,7 +148,7 @@ export class SimulatedSteps implements SteppedCase {
         true,
       );
     } catch (error) {
-      if (error instanceof ProgramFault) {
+      if (error instanceof ProgramFailure) {
         if (error.trouble.kind === "refused") return null;
         throw faultWith("--digests", error.trouble);
       }
@@ -191,7 +191,7 @@ export class SimulatedSteps implements SteppedCase {
     const { program, checker } = this.examined;
     const flags = `${scenario.flags} --dump-after ${step}`;
     const dumped = await runProgram(this.examined, flags);
-    if (dumped.kind === "trouble") throw new ProgramFault(dumped.trouble);
+    if (dumped.kind === "trouble") throw new ProgramFailure(dumped.trouble);
     const report = await checker.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
     return ofProgram(report, commandOf(program, scenario));
   }
@@ -222,7 +222,7 @@ export class SimulatedSteps implements SteppedCase {
 }
 
 function refuse(message: string): never {
-  throw new ProgramFault(badOutput(message));
+  throw new ProgramFailure(badOutput(message));
 }
 
 /**

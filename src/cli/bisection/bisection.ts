@@ -4,12 +4,12 @@ import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import type { Paint } from "../../report/words/labelled.ts";
 import { type CaseVerdict, inTrouble } from "../exam/examine.ts";
-import { ProgramFault } from "../program/program_feed.ts";
+import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
 /** The search for a program's first wrong step, and what it asks of a lab. bisect_simulated.ts and bisect_in_folder.ts offer that. */
 
-/** One program in one case. Methods throw a ProgramFault if the program gives no usable answer. */
+/** One program in one case. Methods throw a ProgramFailure if the program gives no usable answer. */
 export interface SteppedCase {
   readonly step_name: string;
   /** The command that runs the case. */
@@ -111,7 +111,7 @@ export function allRight(found: CaseVerdict, note: string): ToldCase {
 }
 
 function troubleOf(error: unknown): Trouble {
-  if (error instanceof ProgramFault) return error.trouble;
+  if (error instanceof ProgramFailure) return error.trouble;
   if (!(error instanceof OracleError)) throw error;
   return { kind: "oracle", message: `the oracle gave no answer: ${error.message}`, stderr: "" };
 }

@@ -14,13 +14,13 @@ import type { Scenario } from "../../labs/lab.ts";
 import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import {
   type BehindState,
-  eventFault,
+  eventDivergence,
   type FaultDescription,
   leftAlone,
-  stateFault,
+  stateDivergence,
 } from "../../report/exam/fault_words.ts";
 import { valuesOfRule } from "../../report/exam/rule_values.ts";
-import type { ExplainReport, Fault } from "../../report/explain/explain_schema.ts";
+import type { ExplainReport, RunDivergence } from "../../report/explain/explain_schema.ts";
 import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
 import type { Report } from "../../report/schema.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
@@ -86,7 +86,7 @@ export class Faults {
   }
 
   /** The faults found so far: proven ones first, then those whose rule may explain the most scenarios. */
-  get known(): readonly Fault[] {
+  get known(): readonly RunDivergence[] {
     const found = [...this.found.values()];
     // Every other account of a timer assumes the expected constants.
     const isRetimed = found.some(({ timer }) => timer?.constants);
@@ -168,7 +168,7 @@ export class Faults {
     const step = await firstWrongStep();
     if (event !== null) {
       const areStatesRight = step === null ? hasDigests : event.tick < step;
-      const fault = eventFault(
+      const fault = eventDivergence(
         scenario.lab,
         event,
         areStatesRight,
@@ -205,7 +205,7 @@ export class Faults {
   }
 
   private finalState(scenario: Scenario, report: Report): Shown | null {
-    const fault = stateFault(scenario.lab, report, "", this.behind(scenario, report));
+    const fault = stateDivergence(scenario.lab, report, "", this.behind(scenario, report));
     const command = `${commandOf(this.examination.program, scenario)} --dump`;
     return fault && { fault, command };
   }
@@ -239,7 +239,7 @@ export class Faults {
       const whole = await checker.onDump(scenario, printed.stdout, until);
       const report = field === undefined ? whole : reportOnField(whole, field);
       const fault =
-        report && stateFault(scenario.lab, report, place, this.behind(scenario, report));
+        report && stateDivergence(scenario.lab, report, place, this.behind(scenario, report));
       return fault && { fault, command };
     };
     try {

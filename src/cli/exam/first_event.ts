@@ -6,7 +6,7 @@ import type { Trouble } from "../../report/exam/exam.ts";
 import type { EventDifferenceDocument, EventsReport } from "../../report/runs/events_report.ts";
 import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
-import { fedBy, ProgramFault } from "../program/program_feed.ts";
+import { fedBy, ProgramFailure } from "../program/program_feed.ts";
 
 /**
  * Compares a program's --events with the right run while the program prints them. Throws a Problem for a line that isn't an
@@ -29,7 +29,7 @@ export async function checkProgramEvents(
       program: timed.program,
     });
   } catch (error) {
-    if (error instanceof ProgramFault) return error;
+    if (error instanceof ProgramFailure) return error;
     throw error;
   }
 }

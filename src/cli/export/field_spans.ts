@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { isText } from "../../formats/contents.ts";
-import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
+import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
@@ -49,7 +49,7 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
     }
   } catch (error) {
     // `assay record --update` takes a dump that the layout doesn't fit. The rest of it has no names.
-    if (!(error instanceof DumpFault)) throw error;
+    if (!(error instanceof DumpParseError)) throw error;
   }
   return spans.filter(({ start, end }) => start < end);
 }

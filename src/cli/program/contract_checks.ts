@@ -7,7 +7,7 @@ import type { ContractCheck } from "../../report/contract.ts";
 import { differingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";
 import { eventFlags } from "./event_range.ts";
-import { EventsForm, ListingForm, lengthFault } from "./listing_form.ts";
+import { EventsForm, ListingForm, lengthError } from "./listing_form.ts";
 import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
 import { otherEnd } from "./program_failure.ts";
@@ -158,7 +158,7 @@ async function checkDigests(examined: Examined, hasDumpAfter: boolean): Promise<
     examined.note("digests", formPromise, listing, finding);
     return;
   }
-  const fault = form.fault ?? lengthFault(form, steps);
+  const fault = form.fault ?? lengthError(form, steps);
   examined.note("digests", formPromise, listing, fault === null ? KEPT : broken(fault));
   if (fault !== null || !hasDumpAfter) return;
   for (const [step, digest] of form.digests) {

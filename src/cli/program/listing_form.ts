@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
-import { LineFault, readEvent } from "../../diagnose/events/read_event.ts";
+import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { PrintedLines } from "./program_feed.ts";
 
@@ -49,10 +49,10 @@ export class ListingForm {
 export function faultOfListing(listing: Buffer, steps: number): string | null {
   const form = new ListingForm();
   form.push(listing);
-  return form.fault ?? lengthFault(form, steps);
+  return form.fault ?? lengthError(form, steps);
 }
 
-export function lengthFault({ lines }: ListingForm, steps: number): string | null {
+export function lengthError({ lines }: ListingForm, steps: number): string | null {
   return lines === steps ? null : `it has ${lines} lines; expected ${steps}`;
 }
 
@@ -111,7 +111,7 @@ export class EventsForm {
       if (tick >= before) return tick;
       return refuse(`${found}; expected ${before}, as the line before, or a later one`);
     } catch (error) {
-      if (error instanceof LineFault) return refuse(error.message);
+      if (error instanceof LineParseError) return refuse(error.message);
       throw error;
     }
   }

@@ -10,7 +10,7 @@ import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
 import { NoAnswerError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
-import { fedBy, PrintedLines, ProgramFault } from "./program_feed.ts";
+import { fedBy, PrintedLines, ProgramFailure } from "./program_feed.ts";
 
 /** All members are null if the program has no listing. */
 export interface ComparedListing extends ComparedDigests {
@@ -69,7 +69,7 @@ export class Listings {
 
   /** The result if a listing couldn't be compared. */
   private uncompared(error: unknown, { fault, isListing }: PrintedListing): ComparedListing {
-    if (error instanceof ProgramFault) {
+    if (error instanceof ProgramFailure) {
       const { kind, message } = error.trouble;
       this.isRefused ??= kind === "refused";
       return kind === "refused" ? NOTHING : notCompared(`with --digests, ${message}`);

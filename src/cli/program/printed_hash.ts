@@ -1,5 +1,5 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import { readingFault } from "../../formats/dump/fields.ts";
+import { dumpParseError } from "../../formats/dump/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { labBegunIn, registryOf } from "../../labs/lab_entry.ts";
 
@@ -68,5 +68,5 @@ function isDump(scenario: Scenario, bytes: Uint8Array): boolean {
   if (bytes.length === 0) return false;
   const { lab } = scenario;
   const isBegun = labBegunIn(registryOf([lab]), bytes) !== null;
-  return isBegun || readingFault(lab.field_map, bytes) === null;
+  return isBegun || dumpParseError(lab.field_map, bytes) === null;
 }

@@ -1,6 +1,6 @@
 import { constants } from "node:os";
 import type { Trouble } from "../../report/exam/exam.ts";
-import { remedyOfMissing, remedyOfRefused, syntaxFault } from "./program_word.ts";
+import { remedyOfMissing, remedyOfRefused, shellSyntaxError } from "./program_word.ts";
 
 /** The exit code with which a program refuses a flag (conformance/README.md). */
 const REFUSED = 2;
@@ -71,7 +71,7 @@ const faults = new Map<string, string | null>();
 function faultOf(command: string, args: string): string | null {
   const known = faults.get(command);
   if (known !== undefined) return known;
-  const fault = syntaxFault(`${command} ${args}`);
+  const fault = shellSyntaxError(`${command} ${args}`);
   faults.set(command, fault);
   return fault;
 }

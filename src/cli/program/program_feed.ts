@@ -3,12 +3,12 @@ import type { Trouble } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A program failed before it had printed everything. */
-export class ProgramFault extends Error {
+export class ProgramFailure extends Error {
   readonly trouble: Trouble;
 
   constructor(trouble: Trouble) {
     super(trouble.message);
-    this.name = "ProgramFault";
+    this.name = "ProgramFailure";
     this.trouble = trouble;
   }
 }
@@ -19,15 +19,15 @@ export function badOutput(message: string, stderr = ""): Trouble {
 }
 
 /** The trouble of a run with `flag`. */
-export function faultWith(flag: string, trouble: Trouble): ProgramFault {
-  return new ProgramFault({ ...trouble, message: `with ${flag}, ${trouble.message}` });
+export function faultWith(flag: string, trouble: Trouble): ProgramFailure {
+  return new ProgramFailure({ ...trouble, message: `with ${flag}, ${trouble.message}` });
 }
 
-/** Passes on a program's output of any length while it runs. Throws a ProgramFault if the program fails. */
+/** Passes on a program's output of any length while it runs. Throws a ProgramFailure if the program fails. */
 export function fedBy(timed: TimedProgram, args: string): Feed {
   return async (push) => {
     const result = await runProgram(timed, args, push);
-    if (result.kind === "trouble") throw new ProgramFault(result.trouble);
+    if (result.kind === "trouble") throw new ProgramFailure(result.trouble);
   };
 }
 

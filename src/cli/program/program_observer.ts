@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { LineFault, readEvent } from "../../diagnose/events/read_event.ts";
+import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Trouble } from "../../report/exam/exam.ts";
@@ -164,7 +164,7 @@ async function printedEvents(
     const text = lines.map((line) => `${form.of(line)}\n`).join("");
     return await sha256Hex(Buffer.from(text, "latin1"));
   } catch (error) {
-    if (!(error instanceof LineFault)) throw error;
+    if (!(error instanceof LineParseError)) throw error;
     return "none";
   }
 }

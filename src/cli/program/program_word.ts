@@ -32,7 +32,7 @@ export function plainWords(line: string): string[] | null {
 }
 
 /** A shell's message on a syntax error in a command line; null if there is none. */
-export function syntaxFault(commandLine: string): string | null {
+export function shellSyntaxError(commandLine: string): string | null {
   if (process.platform === "win32") return null;
   const { status, stderr } = spawnSync("/bin/sh", ["-n", "-c", commandLine], { encoding: "utf8" });
   return status === 0 ? null : (stderr.trim().split("\n")[0] ?? "");

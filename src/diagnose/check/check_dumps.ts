@@ -10,7 +10,7 @@ import {
 import { findShift, type Shift, shiftOfAlignment } from "../../diff/align/shift.ts";
 import type { GivenDump } from "../../diff/files/files_findings.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
-import { readingFault } from "../../formats/dump/fields.ts";
+import { dumpParseError } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { type LabEntry, labBegunIn, type Registry } from "../../labs/lab_entry.ts";
@@ -46,7 +46,7 @@ export class UnreadableDumps extends Error {
 
 /** Whether bytes can be read with the lab's layout, whatever the values. */
 export function isDumpOf({ field_map }: Lab, bytes: Uint8Array): boolean {
-  return readingFault(field_map, bytes) === null;
+  return dumpParseError(field_map, bytes) === null;
 }
 
 /**
@@ -60,7 +60,7 @@ export async function checkDumps(
   runContext?: RunContext,
 ): Promise<GivenFindings> {
   const [first, second] = [await given(a), await given(b)];
-  const faults = [readingFault(lab.field_map, a), readingFault(lab.field_map, b)] as const;
+  const faults = [dumpParseError(lab.field_map, a), dumpParseError(lab.field_map, b)] as const;
   if (faults[0] !== null && faults[1] !== null) {
     throw new UnreadableDumps(lab, faults as readonly [string, string]);
   }

@@ -8,7 +8,7 @@ import { CauseFollower, type EventCause, isArrival } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
 import { type DifferingMember, differingMembers, withoutNumber } from "./event_lines.ts";
 import type { EventRange } from "./events_of_run.ts";
-import { LineFault, readEvent } from "./read_event.ts";
+import { LineParseError, readEvent } from "./read_event.ts";
 import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";
 import { RightEvents } from "./right_events.ts";
 
@@ -253,7 +253,8 @@ export class EventComparator {
     try {
       return readEvent(this.lab, text);
     } catch (error) {
-      if (error instanceof LineFault) throw this.submitted.malformed(error.found, error.expected);
+      if (error instanceof LineParseError)
+        throw this.submitted.malformed(error.found, error.expected);
       throw error;
     }
   }

@@ -5,13 +5,13 @@ import type { ValueForm } from "../../labs/parts/message_shapes.ts";
 import { type EventRecord, LISTED_MESSAGES } from "./event_lines.ts";
 
 /** What is wrong with a line of a listing. The message completes a sentence that begins with the line's number. */
-export class LineFault extends Error {
+export class LineParseError extends Error {
   readonly found: string;
   readonly expected: string;
 
   constructor(found: string, expected: string) {
     super(`${found}; expected ${expected}`);
-    this.name = "LineFault";
+    this.name = "LineParseError";
     this.found = found;
     this.expected = expected;
   }
@@ -25,7 +25,7 @@ const LARGEST = 2 ** 64;
 const SHOWN = 80;
 
 /**
- * Reads an event of a lab from a line, with its members in order. Throws a LineFault if the line isn't a JSON object, has an
+ * Reads an event of a lab from a line, with its members in order. Throws a LineParseError if the line isn't a JSON object, has an
  * unknown kind or type, lacks a member, has an additional one, or has a value of the wrong type.
  */
 export function readEvent(lab: Lab, line: string): EventRecord {
@@ -33,9 +33,10 @@ export function readEvent(lab: Lab, line: string): EventRecord {
   try {
     value = JSON.parse(line);
   } catch {
-    throw new LineFault(`is ${shown(line)}`, "an event as one JSON object");
+    throw new LineParseError(`is ${shown(line)}`, "an event as one JSON object");
   }
-  if (!isObject(value)) throw new LineFault(`is ${shown(line)}`, "an event as one JSON object");
+  if (!isObject(value))
+    throw new LineParseError(`is ${shown(line)}`, "an event as one JSON object");
   const members = membersOf(lab, value);
   return readMembers(members, value, "");
 }
@@ -48,7 +49,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
     const form = messages.find(({ name }) => name === value["type"]);
     if (form === undefined) {
       const known = messages.map(({ name }) => name).join(", ");
-      throw new LineFault(`has the type ${valueShown(value["type"])}`, `one of ${known}`);
+      throw new LineParseError(`has the type ${valueShown(value["type"])}`, `one of ${known}`);
     }
     const { name, contents } = form;
     return { ...base, seq: "id", from: "id", to: "id", type: [name], contents };
@@ -61,7 +62,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
     const shared = messages.length > 0 ? LISTED_MESSAGES : [];
     const timer = timers.length > 0 ? ["timer"] : [];
     const known = [...shared, ...timer, ...events.map((one) => one.kind)].join(", ");
-    throw new LineFault(`is of the kind ${valueShown(kind)}`, `one of ${known}`);
+    throw new LineParseError(`is of the kind ${valueShown(kind)}`, `one of ${known}`);
   }
   return { ...base, node: "id", ...Object.fromEntries(own.members.map(formOfMember)) };
 }
@@ -73,13 +74,13 @@ function formOfMember({ name, type, isNullable = false }: EventMember) {
 function readMembers(members: Members, value: EventRecord, path: string): EventRecord {
   const read: Record<string, unknown> = {};
   for (const [name, form] of Object.entries(members)) {
-    if (!Object.hasOwn(value, name)) throw new LineFault(`has no ${path}${name}`, words(form));
+    if (!Object.hasOwn(value, name)) throw new LineParseError(`has no ${path}${name}`, words(form));
     read[name] = readValue(form, value[name], path + name);
   }
   for (const name of Object.keys(value)) {
     if (!Object.hasOwn(members, name)) {
       const known = Object.keys(members).join(", ");
-      throw new LineFault(`has a member ${shown(path + name)}`, `${known} and no other`);
+      throw new LineParseError(`has a member ${shown(path + name)}`, `${known} and no other`);
     }
   }
   return read;
@@ -91,7 +92,7 @@ function readValue(form: Members[string], value: unknown, path: string): unknown
   } else if (Array.isArray(form)) {
     if (form.includes(value)) return value;
   } else if (isOf(form as string, value)) return value;
-  throw new LineFault(`has ${path} ${valueShown(value)}`, words(form));
+  throw new LineParseError(`has ${path} ${valueShown(value)}`, words(form));
 }
 
 function isOf(form: string, value: unknown): boolean {

@@ -140,7 +140,7 @@ export function needsRecording({ expected, isRejected }: RecordedCase): boolean 
 }
 
 /** Says that the dump of a case was recorded from another input; null if it wasn't. */
-export function inputFault({ manifest }: RecordedLab, one: RecordedCase): string | null {
+export function inputError({ manifest }: RecordedLab, one: RecordedCase): string | null {
   const known = needsRecording(one) ? manifest?.cases.get(one.name) : undefined;
   if (known === undefined || one.input === undefined || known.input_sha256 === one.input.sha256)
     return null;
@@ -172,7 +172,7 @@ export async function goldenOf(lab: RecordedLab, one: RecordedCase): Promise<Rig
       provenance: "recorded",
     };
   }
-  const fault = inputFault(lab, one);
+  const fault = inputError(lab, one);
   if (fault !== null) throw new LabFileError(fault);
   const file = goldenFile(name);
   const refuse = (message: string): never => {

@@ -1,11 +1,11 @@
-import type { BinaryFault } from "../../formats/binary/binary_tree.ts";
+import type { BinaryParseError } from "../../formats/binary/binary_tree.ts";
 import type { Sign } from "../../formats/index.ts";
 import type { Path } from "../../formats/path.ts";
 import type { Diff } from "../difference.ts";
 import type { FormatNote } from "../files/format_diff.ts";
 
 /** Where a file can't be read. If that is inside a packed file, `offset` is where that one begins. */
-export interface FileFault extends BinaryFault {
+export interface FileParseError extends BinaryParseError {
   readonly file: "expected" | "actual";
   readonly format: string;
   /** The path of the packed file; null if the fault is in the file itself. */
@@ -20,7 +20,7 @@ export interface BinaryDiff {
   /** The formats in which packed files were compared. */
   readonly inner: readonly string[];
   readonly diff: Diff;
-  readonly faults: readonly FileFault[];
+  readonly faults: readonly FileParseError[];
   /** Whether everything agrees that is compared. Never without something ignored: the bytes differ. */
   readonly isSame: boolean;
   /** If the files are wrappers around equal contents, the size of those; otherwise null. */

@@ -37,7 +37,7 @@ import {
   selectionOf,
 } from "../files/format_diff.ts";
 import { recogniseFiles } from "../files/recognise_files.ts";
-import type { BinaryDiff, BinaryFindings, FileFault } from "./binary_diff.ts";
+import type { BinaryDiff, BinaryFindings, FileParseError } from "./binary_diff.ts";
 import { withFieldNumbers } from "./field_numbers.ts";
 import {
   namesInside,
@@ -131,7 +131,7 @@ class Comparison {
   private readonly shared: Shared;
   private readonly wrapped: ReturnType<typeof wrappedIn>;
   private readonly selection: Selection;
-  private readonly faults: FileFault[];
+  private readonly faults: FileParseError[];
   private readonly notes = new Map<string, FormatNote>();
   private readonly inner = new Set<string>();
   /** The names of `--only` that a packed file has. */
@@ -274,7 +274,7 @@ class Comparison {
     const { trees } = this;
     const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as Packed);
     const starts = trees.map((tree, i) => tree.start(nodes[i] as number));
-    const addFault = (fault: Omit<FileFault, "offset">) => {
+    const addFault = (fault: Omit<FileParseError, "offset">) => {
       const offset = starts[SIDES.indexOf(fault.file)] as number;
       const whole = [...this.shown(path), ...(fault.path ?? [])];
       // Once a limit is reached, every later file would repeat it.
@@ -328,7 +328,7 @@ class Comparison {
     files: TwoFiles,
     parts: NamedParts,
     givenAs: (name: string) => string,
-    addFault: (fault: FileFault) => void,
+    addFault: (fault: FileParseError) => void,
   ): Promise<Diff> {
     const { found, text, binary, doubts } = await compareContents(files, parts, this.shared);
     // In an archive, a name that one entry lacks may be meant for another.

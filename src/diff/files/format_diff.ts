@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
 import { type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
-import type { BrokenJson } from "../../formats/json/json_fault.ts";
+import type { BrokenJson } from "../../formats/json/json_parse_error.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import {
   KEY_TYPES,
@@ -11,7 +11,7 @@ import {
   VALUE_SPELLING,
 } from "../../formats/selection.ts";
 import type { Tolerance } from "../../formats/tolerance.ts";
-import type { Fault } from "../../formats/tree.ts";
+import type { ParseError } from "../../formats/tree.ts";
 import type { Change } from "../align/edit_script.ts";
 import type { Diff, Ignored } from "../difference.ts";
 import type { LinePlaces } from "./line_places.ts";
@@ -55,7 +55,7 @@ export type FormatNote =
   /** The files aren't both of the format that the user has named. */
   | { readonly why: "other-format"; readonly name: string }
   /** The magic or the file name promises a format, but neither file can be read in it. The fault is that of the expected one. */
-  | { readonly why: "unread"; readonly name: string; readonly fault: Fault }
+  | { readonly why: "unread"; readonly name: string; readonly fault: ParseError }
   /** Both files parse in these formats, but that may be chance. */
   | { readonly why: "possible"; readonly names: readonly string[] }
   /** A name could not be applied, because plain text has none. */

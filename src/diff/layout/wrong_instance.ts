@@ -1,5 +1,5 @@
 import type { Work } from "../../base/work.ts";
-import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
+import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { shownFound } from "../../formats/kaitai/naming/shown_field.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
@@ -68,7 +68,7 @@ export function* placedField(
     }
   } catch (error) {
     // Then no instance is read any more.
-    if (!(error instanceof DumpFault)) throw error;
+    if (!(error instanceof DumpParseError)) throw error;
   }
   return null;
 }

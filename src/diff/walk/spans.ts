@@ -4,10 +4,10 @@ import type { Span, Tree } from "../../formats/tree.ts";
 
 /** Whether a limit may have kept some parts of a node from being read. */
 export function isCutShort(tree: Tree, node: number): boolean {
-  return tree.fault?.isLimit === true && reachesFault(tree, node);
+  return tree.fault?.isLimit === true && reachesParseError(tree, node);
 }
 
-function reachesFault(tree: Tree, node: number): boolean {
+function reachesParseError(tree: Tree, node: number): boolean {
   const { fault } = tree;
   return fault !== null && (tree.end(node) >= fault.offset || !!tree.about?.(node).isScattered);
 }
@@ -26,7 +26,7 @@ export function leadOf(tree: Tree, part: number): number {
 
 /** Where another part would stand. null after a fault: nobody knows what follows it. */
 export function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
-  if (reachesFault(tree, whole)) return null;
+  if (reachesParseError(tree, whole)) return null;
   const last = parts[parts.length - 1];
   return last === undefined ? tree.start(whole) : tree.end(last);
 }

@@ -5,7 +5,7 @@ import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Work } from "../../base/work.ts";
 import { KEY_TYPES, MEMBER_ORDER, VALUE_SPELLING } from "../selection.ts";
-import type { About, Fault, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import type { About, ParseError, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken, TooLarge } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
@@ -17,14 +17,14 @@ const [A_WORD, A_TEXT, SOME_BYTES] = [-3, -4, -5];
 /** A record or list is shown with about so many characters. */
 const SHOWN_OF_PARTS = 120;
 
-export interface BinaryFault extends Fault {
+export interface BinaryParseError extends ParseError {
   readonly isLimit: boolean;
 }
 
 /** A file that a reader has read, up to its end or its fault. */
 export interface ReadFile {
   readonly table: NodeTable;
-  readonly fault: BinaryFault | null;
+  readonly fault: BinaryParseError | null;
 }
 
 export function* readingFile(
@@ -34,7 +34,7 @@ export function* readingFile(
   maxNodes: number,
 ): Work<ReadFile> {
   const table = new NodeTable(bytes, maxNodes);
-  let fault: BinaryFault | null = null;
+  let fault: BinaryParseError | null = null;
   try {
     yield* format.read(new Cursor(bytes), table, known) ?? [];
   } catch (error) {
@@ -45,7 +45,7 @@ export function* readingFile(
   return { table, fault };
 }
 
-export function faultOf(error: Broken, offset: number): BinaryFault {
+export function faultOf(error: Broken, offset: number): BinaryParseError {
   return { offset, message: error.message, isLimit: error instanceof TooLarge };
 }
 
@@ -59,7 +59,7 @@ export function treesOf(files: readonly ReadFile[]): BinaryTree[] {
 export class BinaryTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
-  readonly fault: BinaryFault | null;
+  readonly fault: BinaryParseError | null;
   /** What stands between parts follows from them and from the style. */
   readonly hasFreeGaps = true;
   private readonly table: NodeTable;

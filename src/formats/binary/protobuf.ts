@@ -6,7 +6,7 @@ import type { NodeType } from "./node_type.ts";
 import { type Guess, guessSchema } from "./protobuf/guess_schema.ts";
 import { fieldOf, hasKeyTwice, type Member, membersOf } from "./protobuf/members.ts";
 import { type Field, KINDS, type Message } from "./protobuf/schema.ts";
-import { LEN, VARINT, Wire, type WireFault, type WireRecord } from "./protobuf/wire.ts";
+import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./protobuf/wire.ts";
 
 type Known = Guess & { readonly maxNodes: number };
 
@@ -21,8 +21,8 @@ export function protobufBy(declared?: Message): BinaryFormat<Known> {
       const reader = new Reader(new Wire(bytes), out, maxNodes, isPartial);
       out.evidence += evidence;
       out.open(KINDS.message.type, 0);
-      const fault = reader.readFields(message, { from: 0, until: bytes.length }, false);
-      if (fault !== null) throw errorOf(fault);
+      const error = reader.readFields(message, { from: 0, until: bytes.length }, false);
+      if (error !== null) throw errorOf(error);
       out.close(bytes.length);
     },
   };
@@ -53,7 +53,7 @@ class Reader {
     message: Message,
     payload: Pick<WireRecord, "from" | "until">,
     isMerged: boolean,
-  ): WireFault | null {
+  ): WireParseError | null {
     const { members, fault } = membersOf(this.wire, message, payload, this.maxNodes);
     for (const member of members) {
       const { field, fate, starts } = member;
@@ -153,11 +153,11 @@ class Reader {
       return;
     }
     out.open(this.typeOf(field, record, from === until && role === "member"), start);
-    const fault = this.readFields(message, record, role === "explicit");
-    if (fault !== null) {
-      if (!field.isGuessed) throw errorOf(fault);
-      const rest = wire.bytes.subarray(fault.offset, until);
-      out.member("unreadable").value(KINDS.bytes.type, fault.offset, until, rest);
+    const error = this.readFields(message, record, role === "explicit");
+    if (error !== null) {
+      if (!field.isGuessed) throw errorOf(error);
+      const rest = wire.bytes.subarray(error.offset, until);
+      out.member("unreadable").value(KINDS.bytes.type, error.offset, until, rest);
     }
     out.close(end);
   }
@@ -201,6 +201,6 @@ class Reader {
   }
 }
 
-function errorOf({ offset, message, isLimit }: WireFault): Broken {
+function errorOf({ offset, message, isLimit }: WireParseError): Broken {
   return isLimit ? new TooLarge(offset, message) : new Broken(offset, message);
 }

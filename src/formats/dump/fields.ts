@@ -32,11 +32,11 @@ export function fieldsOf(map: FieldMap, dump: Uint8Array): ReadField[] | null {
 
 /** Whether `dump` can be read by the counts and lengths in it. */
 export function isReadable(map: FieldMap, dump: Uint8Array): boolean {
-  return map.isReadable && readingFault(map, dump) === null;
+  return map.isReadable && dumpParseError(map, dump) === null;
 }
 
 /** Why bytes can't be read as a dump of this layout; null if they can. */
-export function readingFault(map: FieldMap, dump: Uint8Array): string | null {
+export function dumpParseError(map: FieldMap, dump: Uint8Array): string | null {
   return mismatchIn(map, dump)?.message ?? null;
 }
 

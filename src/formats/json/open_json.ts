@@ -3,7 +3,7 @@ import { LINE_FEED } from "../lines/text_value.ts";
 import { inLines, type Step } from "../path.ts";
 import { hasKey, memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
 import { NONE } from "../tree.ts";
-import { type BrokenJson, jsonFault } from "./json_fault.ts";
+import { type BrokenJson, jsonParseError } from "./json_parse_error.ts";
 import { JsonScan } from "./json_scan.ts";
 import { JsonTree, LINE } from "./json_tree.ts";
 
@@ -30,7 +30,7 @@ export const JSON_FORMAT: Format = {
     const broken: BrokenJson | null =
       unfit === undefined || second !== undefined || isTooDeep
         ? null
-        : { file: unfit === expected ? "expected" : "actual", ...jsonFault(unfit) };
+        : { file: unfit === expected ? "expected" : "actual", ...jsonParseError(unfit) };
     const hasText = unfit !== undefined;
     // Timestamps are parts of text, so a log with some lines of JSON stays a log.
     const isLog = hasText && masks.length > 0 && !isNamed;

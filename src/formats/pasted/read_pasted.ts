@@ -94,14 +94,14 @@ function inOneBase(
 }
 
 /** Where and why a text can't be decoded. Lines and columns count from 1. */
-export interface PasteFault {
+export interface PasteError {
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
 /** Decodes a text. A listing may repeat its rows up to `maxBytes`. */
-export function readPasted(text: string, form: Form, maxBytes: number): Uint8Array | PasteFault {
+export function readPasted(text: string, form: Form, maxBytes: number): Uint8Array | PasteError {
   try {
     return form.read(text, maxBytes);
   } catch (error) {

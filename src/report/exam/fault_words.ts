@@ -54,7 +54,7 @@ export interface FaultDescription {
 const LISTED_EDITS = 4;
 
 /** A wrong event of a program that prints its events. See {@link ruleOfEvent} for the last two parameters. */
-export function eventFault(
+export function eventDivergence(
   lab: Lab,
   first: EventDifferenceDocument,
   areStatesRight = false,
@@ -155,7 +155,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
     isAlike ? `${told(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})` : told(one);
   const wrong = wrongEvent(first);
   if (timer !== null) {
-    return timerFault(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
+    return timerDivergence(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
   }
   const when = cause.event === null ? "" : `, when ${describeEventCause(lab, cause, wrong)}`;
   const [member] = members;
@@ -177,7 +177,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
   }
 }
 
-function timerFault(lab: Lab, { event, isMissing, cause }: StateTimer): string {
+function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): string {
   const fault = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
   // A timer that only one role looks at may also stand still because the node has another role.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
@@ -205,7 +205,7 @@ export interface BehindState {
 const NOTHING: BehindState = { causes: [], timer: null, untold: null, before: null };
 
 /** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
-export function stateFault(
+export function stateDivergence(
   lab: Lab,
   report: Report,
   place: string = "",
@@ -217,7 +217,7 @@ export function stateFault(
   const expected = shownExpected(type, first.expected_value, first.expected_bytes);
   const actual = shownValue(type, first.actual_value, first.actual_bytes);
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
-  const ofLayout = layoutFault(lab, report, when, place);
+  const ofLayout = layoutDivergence(lab, report, when, place);
   if (ofLayout !== null) return ofLayout;
   const edits = alignment === null ? [] : toldOf(alignment).slice(0, LISTED_EDITS);
   const changing = causes.filter(({ isChanging }) => isChanging);
@@ -235,7 +235,7 @@ export function stateFault(
   const likely = changing.length > 0 ? changing : causes;
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
-  const why = timer === null ? "" : `: ${timerFault(lab, timer)}`;
+  const why = timer === null ? "" : `: ${timerDivergence(lab, timer)}`;
   const told = timer !== null ? null : event === null ? arrivals(likely) : eventInShort(lab, event);
   const acts = [untold, told].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
@@ -259,7 +259,7 @@ export function stateFault(
 }
 
 /** A dump with a new or lost field, or one of another width. No step of the run is to blame for that. */
-function layoutFault(
+function layoutDivergence(
   lab: Lab,
   report: Report,
   when: string,

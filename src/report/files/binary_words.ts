@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import type { BinaryDiff, FileFault } from "../../diff/binary/binary_diff.ts";
+import type { BinaryDiff, FileParseError } from "../../diff/binary/binary_diff.ts";
 import type { Difference } from "../../diff/difference.ts";
 import { pathText } from "../../formats/path.ts";
 import type { Report } from "../schema.ts";
@@ -24,7 +24,7 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
 }
 
 /** The faults of the files themselves. A limit is no finding, so it only gets a note. */
-function damageIn({ faults }: BinaryDiff): FileFault[] {
+function damageIn({ faults }: BinaryDiff): FileParseError[] {
   return faults.filter(({ isLimit }) => !isLimit);
 }
 
@@ -53,11 +53,11 @@ export function describeBinary(found: BinaryDiff): string[] {
   return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];
 }
 
-function faultDocument({ file, format, offset, path, message, isLimit }: FileFault) {
+function faultDocument({ file, format, offset, path, message, isLimit }: FileParseError) {
   return { file, format, offset, path: path && pathText(path), message, is_limit: isLimit };
 }
 
-function describeFault({ file, format, offset, path, message, isLimit }: FileFault): string {
+function describeFault({ file, format, offset, path, message, isLimit }: FileParseError): string {
   const whole = file === "expected" ? "the expected file" : "the file";
   const subject = path === null ? whole : `${pathText(path) || "the content"} of ${whole}`;
   const from = path === null ? ` from byte ${offset} on` : "";

@@ -2,12 +2,12 @@ import { quoted } from "../../base/text/quoted.ts";
 import type { Diff } from "../../diff/difference.ts";
 import type { FormatDiff, FormatNote } from "../../diff/files/format_diff.ts";
 import type { Content } from "../../formats/contents.ts";
-import type { BrokenJson } from "../../formats/json/json_fault.ts";
+import type { BrokenJson } from "../../formats/json/json_parse_error.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Report } from "../schema.ts";
 import { diffDocument, orderOfDiff } from "./diff_document.ts";
 import { describeDiff, floatNotes, formNotes } from "./difference_words.ts";
-import { leadingFault, lineNumberAt } from "./format_place.ts";
+import { leadingParseError, lineNumberAt } from "./format_place.ts";
 
 /** What a report says about two files of one format, around the sentences of their differences. */
 
@@ -31,7 +31,7 @@ export function formatDocument(
     const finding = "only white space between the values of the JSON differs";
     return { format, finding, besides: [], besides_total: 0, only_space: true };
   }
-  const broken = leadingFault(found);
+  const broken = leadingParseError(found);
   const told = [
     ...(broken === null ? [] : [describeBroken(broken)]),
     ...describeDiff(toldOf(found)),
@@ -100,7 +100,7 @@ export function formatNotes(found: FormatDiff | null): string[] {
   if (found === null) return [];
   const { format, diff, notes, broken } = found;
   const isJson = format === "json";
-  const isNoted = broken !== null && leadingFault(found) === null;
+  const isNoted = broken !== null && leadingParseError(found) === null;
   return [
     ...formNotes(diff),
     ...floatNotes(diff),

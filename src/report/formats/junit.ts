@@ -3,7 +3,7 @@ import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import {
   caseLines,
   caseSummary,
-  type ExamFault,
+  type ExamFailure,
   faultsOf,
   isBad,
   isListingFailure,
@@ -105,7 +105,7 @@ function result(one: Case): string | null {
   return `<${element}${attributes({ message, type: type ?? outcome })}>${content(body)}</${element}>`;
 }
 
-function faultCase(className: string, { kind, name, message }: ExamFault): string {
+function faultCase(className: string, { kind, name, message }: ExamFailure): string {
   const failure = `<failure${attributes({ message, type: kind })}>${content(message)}</failure>`;
   return `    <testcase${attributes({ name, classname: className })}>\n      ${failure}\n    </testcase>`;
 }

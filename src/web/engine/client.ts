@@ -1,5 +1,5 @@
 import type { HANDLERS } from "./engine.ts";
-import type { JobAnswer, JobFault, Tell } from "./protocol.ts";
+import type { JobAnswer, JobError, Tell } from "./protocol.ts";
 import { isGone, renew } from "./renewal.ts";
 
 type Handlers = typeof HANDLERS;
@@ -10,9 +10,9 @@ export type Result<N extends JobName> = Awaited<ReturnType<Handlers[N]>>;
 
 /** A job failed. */
 export class EngineError extends Error {
-  readonly fault: JobFault;
+  readonly fault: JobError;
 
-  constructor(fault: JobFault) {
+  constructor(fault: JobError) {
     super(fault.items.map(({ detail }) => detail).join("; "));
     this.fault = fault;
   }

@@ -1,6 +1,6 @@
 import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
-import { DumpFault } from "../../formats/kaitai/expressions/dump_expressions.ts";
+import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 
@@ -40,7 +40,7 @@ function bytesOfPiece(layout: LayoutFile, dump: Uint8Array): number {
       else end = Math.max(end, walk.found.end);
     }
   } catch (error) {
-    if (error instanceof DumpFault) return 0;
+    if (error instanceof DumpParseError) return 0;
     throw error;
   }
   return end / SAMPLED;

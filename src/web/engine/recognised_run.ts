@@ -1,6 +1,6 @@
 import { type Recognised, recognise, recogniseHash } from "../../diagnose/recognise.ts";
 import { isPossible } from "../../diagnose/shown_parameters.ts";
-import { endsEarly, readingFault } from "../../formats/dump/fields.ts";
+import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
@@ -22,7 +22,7 @@ export async function recognisedRun(given: Given): Promise<RecognisedSubject | n
   return {
     ...rest,
     subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
-    fault: given.dump && readingFault(lab.field_map, given.dump),
+    fault: given.dump && dumpParseError(lab.field_map, given.dump),
     isCut: given.dump !== null && endsEarly(lab.field_map, given.dump),
     others: others.map(({ id }) => id),
     possible: possible.map(({ id }) => id),

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { HANDLERS } from "./engine.ts";
-import type { JobFault, Tell } from "./protocol.ts";
+import type { JobError, Tell } from "./protocol.ts";
 
 /** The engine's thread. Answers the jobs in order. A long one may tell its progress first. */
 
@@ -25,7 +25,7 @@ async function answer({ id, name, given }: JobRequest): Promise<void> {
   } catch (error) {
     // A Problem has an item for each fault.
     const detail = error instanceof Error ? error.message : String(error);
-    const fault: JobFault = { items: error instanceof Problem ? error.items : [{ detail }] };
+    const fault: JobError = { items: error instanceof Problem ? error.items : [{ detail }] };
     self.postMessage({ id, fault });
   }
 }

@@ -2,7 +2,7 @@ import { wholeRun } from "../../diagnose/digests/listing_comparator.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
 import { NO_ANSWER } from "../../report/answer.ts";
-import { eventFault } from "../../report/exam/fault_words.ts";
+import { eventDivergence } from "../../report/exam/fault_words.ts";
 import { answerOfListing } from "../../report/next_step.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
 import {
@@ -39,7 +39,7 @@ export async function toldEventListing({
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
   // A listing that only ends early or goes on has no wrong event.
-  const fault = first && verdict === "mismatch" ? eventFault(scenario.lab, first) : null;
+  const fault = first && verdict === "mismatch" ? eventDivergence(scenario.lab, first) : null;
   const answer = answerOfListing(report, "events", false);
   return {
     verdict,

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
-import { readingFault } from "../../../src/formats/dump/fields.ts";
+import { dumpParseError } from "../../../src/formats/dump/fields.ts";
 import {
   edited,
   enum8,
@@ -332,7 +332,7 @@ describe("says why a dump can't be read:", () => {
   ])("%s", (_, of, digits, message) => {
     const bytes = digits.replaceAll(" ", "").match(/../g) ?? [];
     const dump = Uint8Array.from(bytes, (byte) => Number.parseInt(byte, 16));
-    expect(readingFault(new FieldMap(of as Layout<never>), dump)).toBe(message);
+    expect(dumpParseError(new FieldMap(of as Layout<never>), dump)).toBe(message);
   });
 
   test("a negative count", () => {
@@ -345,7 +345,7 @@ describe("says why a dump can't be read:", () => {
         u8("a", () => 0),
       ),
     ];
-    const fault = readingFault(new FieldMap(counted), encode(counted, -(2 ** 40)));
+    const fault = dumpParseError(new FieldMap(counted), encode(counted, -(2 ** 40)));
     expect(fault).toBe("items at 8 has -1099511627776 elements");
   });
 
@@ -359,7 +359,7 @@ describe("says why a dump can't be read:", () => {
         u8("a", (a: number) => a),
       ),
     ];
-    const fault = readingFault(new FieldMap(counted), encode(counted, 0));
+    const fault = dumpParseError(new FieldMap(counted), encode(counted, 0));
     expect(fault).toBe("items[].a at 11 reaches beyond the dump");
   });
 });

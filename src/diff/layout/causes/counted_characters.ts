@@ -1,6 +1,6 @@
 import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
-import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
+import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import {
   COUNTED_UNITS,
@@ -152,7 +152,7 @@ export function* readingByCharacters(
         counts.set(kind, (counts.get(kind) ?? 0) + 1);
       }
     } catch (error) {
-      if (!(error instanceof DumpFault)) throw error;
+      if (!(error instanceof DumpParseError)) throw error;
       continue;
     }
     if (counts.size === 0 || !(yield* havingTexts(expected, texts))) continue;

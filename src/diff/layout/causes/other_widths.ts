@@ -1,7 +1,7 @@
 import { enlarged } from "../../../base/memory.ts";
 import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
-import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
+import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import { readingDump } from "../../../formats/kaitai/read_dump.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
@@ -97,7 +97,7 @@ function* rewritten(
       done = end;
     }
   } catch (error) {
-    if (!(error instanceof DumpFault)) throw error;
+    if (!(error instanceof DumpParseError)) throw error;
     return null;
   }
   write(dump.subarray(done));

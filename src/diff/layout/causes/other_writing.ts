@@ -1,7 +1,7 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
-import { DumpFault } from "../../../formats/kaitai/expressions/dump_expressions.ts";
+import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
 import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
@@ -47,7 +47,7 @@ export function* findingWriting(fields: ReadFields, actual: Uint8Array): Work<Fi
       done = Math.max(done, end);
     }
   } catch (error) {
-    if (!(error instanceof DumpFault)) throw error;
+    if (!(error instanceof DumpParseError)) throw error;
   }
   keep((guess) => guess.copies(done, expected.length));
   return guesses.map((guess) => guess.cause()).find((cause) => cause !== null) ?? null;

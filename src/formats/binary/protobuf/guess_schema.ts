@@ -234,8 +234,8 @@ const isPlainText: Test = (wire, from, until) =>
 /** It begins with one of the first fields, and has no number that needs a tag of three bytes. */
 const isUsualMessage: Test = (wire, from, until) => {
   let isUsual = from < until && (wire.bytes[from] as number) < tagOf(8, 0);
-  const fault = wire.each(from, until, ({ start, tagEnd }) => {
+  const error = wire.each(from, until, ({ start, tagEnd }) => {
     isUsual &&= tagEnd - start < 3;
   });
-  return isUsual && fault === null && !isPlainText(wire, from, until);
+  return isUsual && error === null && !isPlainText(wire, from, until);
 };

@@ -1,6 +1,14 @@
 import { TooLarge } from "../broken.ts";
 import { type Field, KINDS, type Message } from "./schema.ts";
-import { GROUP, I32, I64, VARINT, type Wire, type WireFault, type WireRecord } from "./wire.ts";
+import {
+  GROUP,
+  I32,
+  I64,
+  VARINT,
+  type Wire,
+  type WireParseError,
+  type WireRecord,
+} from "./wire.ts";
 
 /** A record of a message, or all records of a repeated field. */
 export interface Member {
@@ -21,7 +29,7 @@ export function membersOf(
   message: Message,
   { from, until }: Pick<WireRecord, "from" | "until">,
   maxNodes: number,
-): { members: Member[]; fault: WireFault | null } {
+): { members: Member[]; fault: WireParseError | null } {
   const members: Member[] = [];
   const lastOf = new Map<string, Member>();
   let previous: Member | undefined;

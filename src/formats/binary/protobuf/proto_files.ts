@@ -149,8 +149,10 @@ function guarded<Result>(name: string, work: () => Result): Result {
   } catch (error) {
     const { message } = error as Error;
     const place = /^(.*) \(line (\d+)\)$/s.exec(message.replace(`(${name}, `, "("));
-    const [, fault = message, line] = place ?? [];
-    const told = fault.includes("'null'") ? "the file ends too early" : fault.slice(0, 200);
+    const [, parseError = message, line] = place ?? [];
+    const told = parseError.includes("'null'")
+      ? "the file ends too early"
+      : parseError.slice(0, 200);
     throw new ProtoError(`${name}${line === undefined ? "" : `:${line}`}: ${told}`);
   }
 }

@@ -1,7 +1,7 @@
 import { viewOf } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { plural } from "../../../base/text/plural.ts";
-import type { Fault } from "../../tree.ts";
+import type { ParseError } from "../../tree.ts";
 import { narrowed } from "../cursor.ts";
 
 /** The wire types: the low three bits of a tag. The others are the field's number. */
@@ -23,7 +23,7 @@ export interface WireRecord {
   readonly end: number;
 }
 
-export interface WireFault extends Fault {
+export interface WireParseError extends ParseError {
   readonly isLimit?: true;
 }
 
@@ -44,7 +44,7 @@ export class Wire {
   }
 
   /** Visits the records of a message, up to its fault. */
-  each(from: number, until: number, visit: (record: WireRecord) => void): WireFault | null {
+  each(from: number, until: number, visit: (record: WireRecord) => void): WireParseError | null {
     for (let at = from; at < until; ) {
       const record = this.recordAt(at, until);
       if ("message" in record) return record;
@@ -55,7 +55,7 @@ export class Wire {
     return null;
   }
 
-  recordAt(start: number, limit = this.bytes.length, depth = 0): WireRecord | WireFault {
+  recordAt(start: number, limit = this.bytes.length, depth = 0): WireRecord | WireParseError {
     const tagEnd = this.scalarEnd(VARINT, start, limit);
     const tag = tagEnd < 0 ? 0 : Number(this.varint(start, tagEnd));
     const wireType = tag & 7;

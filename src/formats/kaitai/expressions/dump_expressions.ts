@@ -10,7 +10,7 @@ import type { Expression } from "./parse_expression.ts";
 import { isStackFull } from "./parse_expression.ts";
 
 /** The dump can't be read any further. */
-export class DumpFault extends Error {
+export class DumpParseError extends Error {
   /** The field that can't be read; null if there is none. */
   readonly place: FaultPlace | null;
 
@@ -21,7 +21,7 @@ export class DumpFault extends Error {
 }
 
 /** The dump may be valid, but reading it exceeds a limit. */
-export class LimitFault extends DumpFault {}
+export class DumpLimitError extends DumpParseError {}
 
 interface FaultPlace {
   readonly holder: ReadStruct;
@@ -35,10 +35,10 @@ export function faultAt(
   index: number,
   words: string,
   at = struct.io.at,
-): DumpFault {
+): DumpParseError {
   const path = pathIn(struct, field.id, index);
   const message = `${path} at byte ${at} ${words} (${field.file}:${field.line})`;
-  return new DumpFault(message, { holder: struct, field, index });
+  return new DumpParseError(message, { holder: struct, field, index });
 }
 
 /** An expression needs an instance that has a position and isn't read yet. Read it, then evaluate the expression again. */
@@ -214,7 +214,7 @@ export class DumpExpressions implements ExpressionHost {
 
 /** What is wrong with an expression; null if the error has another cause. */
 function faultOfLayout(error: unknown): string | null {
-  if (error instanceof DumpFault || !(error instanceof Error)) return null;
+  if (error instanceof DumpParseError || !(error instanceof Error)) return null;
   if (error instanceof LayoutError || error.name === "Error") return error.message;
   return isStackFull(error) ? "too many operators and instances need each other" : null;
 }

@@ -1,4 +1,4 @@
-import { DumpFault } from "../expressions/dump_expressions.ts";
+import { DumpParseError } from "../expressions/dump_expressions.ts";
 import { EnumValue, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 
@@ -38,7 +38,7 @@ export class KnownResults<Result> {
       if (this.size < MAX_RESULTS) this.keep(result);
       return result;
     } catch (error) {
-      if (error instanceof DumpFault) return undefined;
+      if (error instanceof DumpParseError) return undefined;
       throw error;
     }
   }

@@ -1,5 +1,5 @@
 import type { TextBuffer } from "../../../base/text_buffer.ts";
-import { DumpFault } from "../expressions/dump_expressions.ts";
+import { DumpParseError } from "../expressions/dump_expressions.ts";
 import { pathIn, type ReadStruct } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
 import type { FoundField } from "./found_field.ts";
@@ -46,7 +46,7 @@ export function* listed(
       if (text.length >= PIECE) yield text.take();
     }
   } catch (error) {
-    if (!(error instanceof DumpFault)) throw error;
+    if (!(error instanceof DumpParseError)) throw error;
     parsed.fault = error.message;
   }
   parsed.unreadable = walk.unreadable;

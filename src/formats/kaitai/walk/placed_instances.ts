@@ -1,5 +1,5 @@
 import { truth } from "../expressions/arithmetic.ts";
-import { DumpFault, rangeOf, UnreadInstance } from "../expressions/dump_expressions.ts";
+import { DumpParseError, rangeOf, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { type ByteRange, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
@@ -78,7 +78,7 @@ export class PlacedInstances {
         // This one is asked for again when the other is known.
         if (error instanceof UnreadInstance) return error;
         this.instance++;
-        if (error instanceof DumpFault || !(error instanceof Error)) throw error;
+        if (error instanceof DumpParseError || !(error instanceof Error)) throw error;
         this.addFault(`${pathIn(of, name, -1)} can't be read: ${error.message}`);
       } finally {
         host.effort.endExpression();

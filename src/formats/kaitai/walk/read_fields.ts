@@ -3,7 +3,7 @@ import { releaseLarge } from "../../../base/memory.ts";
 import type { Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
-import { DumpFault, LimitFault } from "../expressions/dump_expressions.ts";
+import { DumpLimitError, DumpParseError } from "../expressions/dump_expressions.ts";
 import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
 import {
   type FieldKind,
@@ -116,9 +116,9 @@ export class ReadFields {
         else fields.take(walk.found);
       }
     } catch (error) {
-      if (!(error instanceof DumpFault)) throw error;
+      if (!(error instanceof DumpParseError)) throw error;
       fields.fault = error.message;
-      fields.isCutShort = error instanceof LimitFault;
+      fields.isCutShort = error instanceof DumpLimitError;
       fields.addUnread(error.place);
     }
     fields.breaches = walk.breaches;
@@ -404,7 +404,7 @@ export class ReadFields {
   }
 
   /** Adds all that can't be read as one field: the one at which the reading stopped. */
-  private addUnread(place: DumpFault["place"]): void {
+  private addUnread(place: DumpParseError["place"]): void {
     if (place !== null) this.endParts(place.holder);
     const { kinds } = this;
     if (place === null) {

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { kindOf } from "../expressions/arithmetic.ts";
-import { type DumpExpressions, faultAt, LimitFault } from "../expressions/dump_expressions.ts";
+import { type DumpExpressions, DumpLimitError, faultAt } from "../expressions/dump_expressions.ts";
 import { evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
@@ -54,7 +54,7 @@ export class StructReader {
     if (struct.depth === LIMITS.layout_levels) {
       const words = `stands in more than ${LIMITS.layout_levels} structures (layout_levels)`;
       const { message, place } = faultAt(struct, field, index, words);
-      throw new LimitFault(message, place);
+      throw new DumpLimitError(message, place);
     }
     const values = this.hasValues(type) ? new Map<string, LayoutValue>() : NO_VALUES;
     let parent: ReadStruct | null = struct;

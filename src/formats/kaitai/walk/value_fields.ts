@@ -1,5 +1,5 @@
 import { isWhole } from "../expressions/arithmetic.ts";
-import { DumpFault, UnreadInstance } from "../expressions/dump_expressions.ts";
+import { DumpParseError, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
 import type { LayoutType, ShownPart } from "../layout/field_type.ts";
@@ -65,7 +65,7 @@ function readIn(walk: Walk, given: ReadStruct): ReadStruct | null {
     const struct = walk.readAlone(given);
     return walk.valueOfStruct(struct) === null ? null : struct;
   } catch (error) {
-    if (error instanceof DumpFault) return null;
+    if (error instanceof DumpParseError) return null;
     throw error;
   }
 }

@@ -1,8 +1,8 @@
 import {
   DumpExpressions,
-  DumpFault,
+  DumpLimitError,
+  DumpParseError,
   faultAt,
-  LimitFault,
   UnreadInstance,
 } from "../expressions/dump_expressions.ts";
 import { type LayoutValue, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
@@ -133,7 +133,7 @@ export class DumpWalk {
     return valueOfStruct(struct, this.expressions);
   }
 
-  /** Moves to the next field; false after the last one. Throws a DumpFault if the dump can't be read any further. */
+  /** Moves to the next field; false after the last one. Throws a DumpParseError if the dump can't be read any further. */
   next(): boolean {
     for (;;) {
       const reached = this.step();
@@ -171,7 +171,8 @@ export class DumpWalk {
 
   /** Whether only one instance can't be read. Then the next one follows. */
   private isOfInstance(error: unknown): boolean {
-    if (!(error instanceof DumpFault) || !this.isInInstance || this.effort.isSpent) return false;
+    if (!(error instanceof DumpParseError) || !this.isInInstance || this.effort.isSpent)
+      return false;
     this.placed?.addFault(error.message);
     this.depth = -1;
     this.asides = 0;
@@ -258,8 +259,8 @@ export class DumpWalk {
       this.placed?.add(child);
       return false;
     }
-    const fault = this.plain.read(this.found, struct, field, io, index, type);
-    if (fault !== null) this.breach(frame, field, fault);
+    const error = this.plain.read(this.found, struct, field, io, index, type);
+    if (error !== null) this.breach(frame, field, error);
     frame.isRead = true;
     return this.isNewField();
   }
@@ -335,7 +336,7 @@ export class DumpWalk {
   private refuse(): never {
     const { found, effort, layout } = this;
     const last = found.field === null ? "" : `; it stopped at ${found.path()}, byte ${found.start}`;
-    throw new LimitFault(
+    throw new DumpLimitError(
       effort.isCapped
         ? `the dump takes more than ${layout.max_steps} steps to read${last}. Only that many are made here (served_layout_steps)`
         : `the layout asks for far more than the dump has bytes${last} (layout_steps). Is a count read from the wrong place?`,

@@ -31,7 +31,7 @@ export function CompareView(view: ViewProps) {
   const [folders, setFolders] = useState<Folders | null>(null);
   const [peers, setPeers] = useState<readonly GivenFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
-  const { compared, percent, fault: jobFault } = useCompared(set);
+  const { compared, percent, fault: jobError } = useCompared(set);
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
@@ -83,7 +83,7 @@ export function CompareView(view: ViewProps) {
     fault: compared?.layout_fault,
     onChange: (next: readonly GivenLayout[]) => put((before) => ({ ...before, layouts: next })),
   };
-  const fault = held.fault ?? jobFault;
+  const fault = held.fault ?? jobError;
   return (
     <div class="compare">
       <h1 class={a !== null && b !== null && !hasPasted ? "unseen" : undefined}>
@@ -174,7 +174,7 @@ export function CompareView(view: ViewProps) {
       )}
       {isOver && <Veil>Drop two files or folders, and a layout if you have one</Veil>}
       {isEmpty && <TwoFiles onClick={() => put(exampleFiles)} />}
-      {a !== null && b !== null && (compared === null || percent !== null) && jobFault === null && (
+      {a !== null && b !== null && (compared === null || percent !== null) && jobError === null && (
         <Progress {...view} {...{ a, b, percent }} isDecoded={hasPasted || set.as !== undefined} />
       )}
       <ComparedResult {...{ view, held, compared }} arePeers={peers !== null}>

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import type { Given, JobName, Result } from "../../engine/client.ts";
 import { abandon, ask, type EngineError } from "../../engine/client.ts";
-import type { JobFault } from "../../engine/protocol.ts";
+import type { JobError } from "../../engine/protocol.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
@@ -24,7 +24,7 @@ export interface RunOf {
  * lab, so that the controls on the page stay in place.
  */
 export function useTimeline(subject: Subject, unplugged: string | null) {
-  type Found = { run: RunOf | null; fault: JobFault | null };
+  type Found = { run: RunOf | null; fault: JobError | null };
   const [found, setFound] = useState<Found>({ run: null, fault: null });
   useEffect(() => {
     let isWanted = true;

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { firstOf, type Subject } from "../../../report/page_url.ts";
-import type { JobFault, LabName, LabSummary, ParameterSummary } from "../../engine/protocol.ts";
+import type { JobError, LabName, LabSummary, ParameterSummary } from "../../engine/protocol.ts";
 
 const BY_PARAMETERS = "";
 
@@ -24,7 +24,7 @@ export function SubjectForm({
   /** The lab of the subject. */
   lab: LabSummary;
   subject: Subject;
-  fault: JobFault | null;
+  fault: JobError | null;
   /** Whether the user can choose a step before the end of the run. */
   hasAfter?: boolean;
   /** Whether to show the command of a listed scenario. */
@@ -156,7 +156,7 @@ function isShown(lab: LabSummary, { scenario }: Subject, parameter?: string): bo
   return scenario === null && lab.parameters.some(({ name }) => name === parameter);
 }
 
-function detailOf(fault: JobFault | null, name: string): string | null {
+function detailOf(fault: JobError | null, name: string): string | null {
   return fault?.items.find(({ parameter }) => parameter === name)?.detail ?? null;
 }
 

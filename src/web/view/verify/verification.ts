@@ -4,7 +4,7 @@ import { abandon, ask, type EngineError } from "../../engine/client.ts";
 import type {
   Explained,
   HeldListing,
-  JobFault,
+  JobError,
   ToldListing,
   Verified,
 } from "../../engine/protocol.ts";
@@ -13,7 +13,7 @@ import type { HeldDump } from "../parts/props.ts";
 
 interface Verification extends Omit<Explained, "report"> {
   readonly verified: Verified | null;
-  readonly fault: JobFault | null;
+  readonly fault: JobError | null;
   /** Whether the search for causes still goes on. */
   readonly isDiagnosing: boolean;
   /** The report after the search for causes. Rejected if the submission changes before. */
@@ -88,7 +88,7 @@ export function useVerification(
 interface ToldOfListing {
   readonly told: ToldListing | null;
   readonly isDiagnosing: boolean;
-  readonly fault: JobFault | null;
+  readonly fault: JobError | null;
 }
 
 /** Compares a listing whenever it or the subject changes. Then diagnoses it if it is wrong. */
@@ -96,7 +96,7 @@ export function useListing(subject: Subject, held: HeldListing | null): ToldOfLi
   const question = [subject, held];
   const [told, setTold] = useAnswer<ToldListing | null>(null, question);
   const [isDiagnosing, setDiagnosing] = useAnswer(false, question);
-  const [fault, setFault] = useAnswer<JobFault | null>(null, question);
+  const [fault, setFault] = useAnswer<JobError | null>(null, question);
   useEffect(() => {
     let isWanted = true;
     const compare = async ({ of, listing }: HeldListing) => {

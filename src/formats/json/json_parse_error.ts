@@ -3,7 +3,7 @@ import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
 import { firstToken, type JsonScan } from "./json_scan.ts";
 
 /** The place at which a text stops being JSON. */
-export interface JsonFault {
+export interface JsonParseError {
   readonly offset: number;
   /** Where its line begins. */
   readonly start: number;
@@ -20,7 +20,7 @@ export interface JsonFault {
 }
 
 /** The file that isn't all JSON, though the other is. */
-export interface BrokenJson extends JsonFault {
+export interface BrokenJson extends JsonParseError {
   readonly file: "expected" | "actual";
 }
 
@@ -30,7 +30,7 @@ const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
 const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
 
 /** Describes the first fault of a file that isn't all JSON. */
-export function jsonFault({ bytes, unfit }: JsonScan): JsonFault {
+export function jsonParseError({ bytes, unfit }: JsonScan): JsonParseError {
   const first = firstToken(bytes);
   const { token: offset, text } = unfit ?? { token: first, text: first };
   const start = bytes.subarray(0, offset).lastIndexOf(0x0a) + 1;
