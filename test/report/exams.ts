@@ -5,7 +5,7 @@ import { registryOf } from "../../src/labs/lab_entry.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { reportOf } from "../../src/report/build.ts";
-import { type Case, type Exam, examSchema, type Trouble } from "../../src/report/exam/exam.ts";
+import { type Case, type Exam, examSchema, type RunFailure } from "../../src/report/exam/exam.ts";
 import { type Report, reportSchema } from "../../src/report/schema.ts";
 import { FIXTURES } from "../support/files.ts";
 
@@ -90,7 +90,7 @@ export function caseOf(name: string, outcome: Case["outcome"], rest: Partial<Cas
   };
 }
 
-export function trouble(kind: Trouble["kind"], message: string, stderr = ""): Trouble {
+export function trouble(kind: RunFailure["kind"], message: string, stderr = ""): RunFailure {
   return { kind, message, stderr };
 }
 

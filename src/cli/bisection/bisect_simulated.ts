@@ -11,7 +11,7 @@ import { hasMoved } from "../../report/diagnosis/shift_words.ts";
 import { describeShift, type ListingReport } from "../../report/runs/listing_report.ts";
 import { accountLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
-import { inTrouble } from "../exam/examine.ts";
+import { failedRunVerdict } from "../exam/examine.ts";
 import { commandOf, ofProgram } from "../exam/examine_scenario.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
 import type { Checker } from "../oracles/oracles.ts";
@@ -98,7 +98,7 @@ export class SimulatedSteps implements SteppedCase {
     } catch (error) {
       if (!(error instanceof ProgramFailure)) throw error;
       return {
-        ...inTrouble(command, error.trouble),
+        ...failedRunVerdict(command, error.trouble),
         note: `${place}; the program gave no dump of it`,
       };
     }

@@ -1,9 +1,9 @@
 import { nextFinding } from "../../labs/digests/search.ts";
-import type { Case, Trouble } from "../../report/exam/exam.ts";
+import type { Case, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import type { Paint } from "../../report/words/labelled.ts";
-import { type CaseVerdict, inTrouble } from "../exam/examine.ts";
+import { type CaseVerdict, failedRunVerdict } from "../exam/examine.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
@@ -58,7 +58,7 @@ export async function bisect(stepped: SteppedCase): Promise<ToldCase> {
     if (step !== null) return await stepped.divergence(step, isComplete);
     return (await stepped.otherForm?.(run)) ?? (await agreement(stepped, run, isComplete));
   } catch (error) {
-    return inTrouble(stepped.command, troubleOf(error));
+    return failedRunVerdict(stepped.command, runFailureOf(error));
   }
 }
 
@@ -110,7 +110,7 @@ export function allRight(found: CaseVerdict, note: string): ToldCase {
   return { ...found, outcome: "passed", note, text };
 }
 
-function troubleOf(error: unknown): Trouble {
+function runFailureOf(error: unknown): RunFailure {
   if (error instanceof ProgramFailure) return error.trouble;
   if (!(error instanceof OracleError)) throw error;
   return { kind: "oracle", message: `the oracle gave no answer: ${error.message}`, stderr: "" };

@@ -7,7 +7,7 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
-import type { Cross, Trouble } from "../../report/exam/exam.ts";
+import type { Cross, RunFailure } from "../../report/exam/exam.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 
 /** What --cross asks of a lab. cross_simulated.ts and cross_in_folder.ts offer it. */
@@ -20,7 +20,7 @@ export interface CrossLab<One> {
   /** The case as a program takes it. */
   caseOf(one: One): RecordedCase;
   commandOf(program: OwnProgram, one: One): string;
-  run(program: OwnProgram, one: One): Promise<FinalState | Trouble>;
+  run(program: OwnProgram, one: One): Promise<FinalState | RunFailure>;
   comparesDigests(one: One): boolean;
   /** Compares final states with different hashes; null if they agree all the same. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;

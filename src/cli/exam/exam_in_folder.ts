@@ -30,7 +30,7 @@ import {
   type Examined,
   type ExaminedLab,
   examineCase,
-  inTrouble,
+  failedRunVerdict,
 } from "./examine.ts";
 
 /** Reads the command line of an exam in a lab in a folder. `takes` are the options of the command. */
@@ -138,9 +138,9 @@ export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
 
   /** A program may lack --digests, but not for some cases alone: their steps would pass unseen. */
   recheck({ one }: FolderCase, result: Case): Case {
-    const trouble = this.digests.hasListed ? this.digests.failureOf(one) : null;
-    if (result.outcome !== "passed" || trouble === null) return result;
-    return { ...result, ...inTrouble(this.program.digestsCommand(one), trouble) };
+    const failure = this.digests.hasListed ? this.digests.failureOf(one) : null;
+    if (result.outcome !== "passed" || failure === null) return result;
+    return { ...result, ...failedRunVerdict(this.program.digestsCommand(one), failure) };
   }
 
   /** Looks at the first failure again: is a program random, and can `assay bisect` count the steps? */

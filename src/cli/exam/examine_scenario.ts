@@ -3,7 +3,7 @@ import { HASH_OF_NOTHING } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
-import type { Case, Trouble } from "../../report/exam/exam.ts";
+import type { Case, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
@@ -101,7 +101,7 @@ export function commandOf(program: string, scenario: Scenario): string {
 
 type RunOutcome =
   | (Pick<CheckedRun, "report" | "dump"> & Pick<Case, "note" | "dump_fault">)
-  | { readonly trouble: Trouble };
+  | { readonly trouble: RunFailure };
 
 /** Asks for the hash first, as the contract prescribes, and for the dump only if the hash is wrong, to find the first wrong field. */
 async function ask(exam: Examination, scenario: Scenario): Promise<RunOutcome> {

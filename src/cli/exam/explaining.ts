@@ -108,8 +108,8 @@ export class Explaining {
       lacks,
     } as const;
     if (hash?.outcome !== "kept") {
-      const isTrouble = hash?.outcome === "trouble" && !interruption.isOver;
-      const trouble = isTrouble ? [{ command: hash.command, message: hash.message ?? "" }] : [];
+      const isRunFailure = hash?.outcome === "trouble" && !interruption.isOver;
+      const trouble = isRunFailure ? [{ command: hash.command, message: hash.message ?? "" }] : [];
       return { ...facts, is_ended: interruption.isOver, trouble, ...NOTHING };
     }
     const random = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import { verifyEvents } from "../../front_door/verify_events.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import type { EventDifferenceDocument, EventsReport } from "../../report/runs/events_report.ts";
 import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
@@ -17,7 +17,7 @@ export async function checkProgramEvents(
   scenario: Scenario,
   range: EventRange,
   diagnoses = true,
-): Promise<EventsReport | { readonly trouble: Trouble }> {
+): Promise<EventsReport | { readonly trouble: RunFailure }> {
   const flags = `${scenario.flags} ${eventFlags(scenario, range)}`;
   const feed = fedBy(timed, flags);
   const limits = { maxLines: Number.POSITIVE_INFINITY, maxInStep: Number.POSITIVE_INFINITY };

@@ -9,7 +9,7 @@ import {
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { badOutput } from "../program/program_feed.ts";
@@ -23,7 +23,7 @@ export class ProgramDigests {
   /** Whether it printed digests for any case. */
   hasListed = false;
   /** Why it gave none, by case. */
-  private readonly failures = new Map<RecordedCase, Trouble>();
+  private readonly failures = new Map<RecordedCase, RunFailure>();
   private readonly program: OwnProgram;
 
   constructor(program: OwnProgram) {
@@ -36,9 +36,9 @@ export class ProgramDigests {
   }
 
   /** Why the program gave no digests for a case; null if it did, or wasn't asked. */
-  failureOf(one: RecordedCase): Trouble | null {
-    const trouble = this.failures.get(one);
-    return trouble ? { ...trouble, message: `with --digests, ${trouble.message}` } : null;
+  failureOf(one: RecordedCase): RunFailure | null {
+    const failure = this.failures.get(one);
+    return failure ? { ...failure, message: `with --digests, ${failure.message}` } : null;
   }
 
   /** Compares the digests of a case with the right ones. `dump` is the program's dump of it. */
@@ -71,7 +71,7 @@ export class ProgramDigests {
     one: RecordedCase,
     dump: Uint8Array | null = null,
     steps: number | null = null,
-  ): Promise<DigestList | Trouble | null> {
+  ): Promise<DigestList | RunFailure | null> {
     // A program that reads inputs gets no flags from us.
     if (this.isLacking === true || one.input !== undefined) return null;
     const printed = await this.program.listing(one);
@@ -95,8 +95,8 @@ export class ProgramDigests {
     const isDump = dump !== null && areEqual(printed, dump);
     const isOther = !digests.isListing || isDump || !isText(Buffer.from(text));
     this.isLacking ??= isOther;
-    const trouble = badOutput(`--digests can't be read: ${digests.fault}`);
-    if (!this.isLacking) return trouble;
+    const failure = badOutput(`--digests can't be read: ${digests.fault}`);
+    if (!this.isLacking) return failure;
     this.failures.set(one, badOutput(digests.fault));
     return null;
   }

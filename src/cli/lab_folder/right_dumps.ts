@@ -7,7 +7,7 @@ import {
   type RecordedLab,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { lastWords } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
@@ -74,7 +74,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
 }
 
 /** Describes a failure of the reference program. */
-function ofReference({ message, stderr }: Trouble): string {
+function ofReference({ message, stderr }: RunFailure): string {
   const words = lastWords(stderr);
   return `--reference: ${message}${words === "" ? "" : ` (${words})`}`;
 }

@@ -12,7 +12,7 @@ import { join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { copyName } from "../../diagnose/recorded/input_cases.ts";
 import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { commandWithInput, fitsIn, takesPath, withPath } from "./case_input.ts";
 import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
@@ -41,7 +41,7 @@ export class OwnProgram {
   }
 
   /** Its dump of a case: the final one, or that after a step. An empty one is trouble, unless the case has an input. */
-  async dump(one: Flags, after: number | null = null): Promise<Buffer | Trouble> {
+  async dump(one: Flags, after: number | null = null): Promise<Buffer | RunFailure> {
     const dump = await this.run(one, this.dumpFlags(one, after), writtenDump);
     if (!Buffer.isBuffer(dump) || dump.length > 0 || one.input) return dump;
     return badOutput(
@@ -52,7 +52,7 @@ export class OwnProgram {
   }
 
   /** What it prints for a case with --digests. */
-  listing(one: Flags): Promise<Buffer | Trouble> {
+  listing(one: Flags): Promise<Buffer | RunFailure> {
     return this.run(one, words(one.flags, "--digests"));
   }
 
@@ -77,7 +77,7 @@ export class OwnProgram {
     one: Flags,
     args: string,
     read?: typeof writtenDump,
-  ): Promise<Buffer | Trouble> {
+  ): Promise<Buffer | RunFailure> {
     let folder: string | undefined;
     const temporary = (name: string): string => {
       folder ??= mkdtempSync(join(tmpdir(), "assay-dump-"));
@@ -90,7 +90,7 @@ export class OwnProgram {
       const { timeoutMilliseconds, environment } = this;
       const timed = { program, timeoutMilliseconds, environment, ...fed };
       const ended = await runProgram(timed, args, LIMITS.file_bytes);
-      if (ended.kind === "trouble") return troubleIn(one, ended);
+      if (ended.kind === "trouble") return runFailureIn(one, ended);
       return this.writesFile && read && !one.isRejected ? read(path) : ended.stdout;
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OracleError)) throw error;
@@ -116,10 +116,10 @@ async function feed(program: string, input: CaseInput, temporary: (name: string)
 }
 
 /** With an input, an error exit is no crash: the program has `rejected` it. */
-function troubleIn(
+function runFailureIn(
   { input, isRejected }: Flags,
   { trouble, ending }: Extract<ProgramResult, { kind: "trouble" }>,
-): Trouble {
+): RunFailure {
   if (input === undefined || ending === undefined || trouble.kind === "not-started") return trouble;
   if (!isErrorExit(ending))
     return { ...trouble, message: otherEnd(ending, isRejected ? "a rejection" : 0) };
@@ -140,7 +140,7 @@ function words(...parts: readonly string[]): string {
 }
 
 /** The dump that a program wrote: a file, or the files of a folder, each after a line with its name and size. */
-function writtenDump(path: string): Buffer | Trouble {
+function writtenDump(path: string): Buffer | RunFailure {
   const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) {

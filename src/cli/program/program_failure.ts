@@ -1,5 +1,5 @@
 import { constants } from "node:os";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import { remedyOfMissing, remedyOfRefused, shellSyntaxError } from "./program_word.ts";
 
 /** The exit code with which a program refuses a flag (conformance/README.md). */
@@ -21,7 +21,7 @@ export function failureOf(
   command: string,
   args: string,
   stderr: string,
-): Pick<Trouble, "kind" | "message"> {
+): Pick<RunFailure, "kind" | "message"> {
   if (code === SHELL.notFound || code === SHELL.notExecutable) {
     const remedy = code === SHELL.notFound ? remedyOfMissing(command) : remedyOfRefused(command);
     const hint = remedy === null ? "" : `; ${remedy}`;
@@ -52,7 +52,7 @@ export function isErrorExit({ code }: ProcessEnd): boolean {
 }
 
 /** What is wrong with a run on an input that must be rejected; null if it was. */
-export function checkRejection(ended: Buffer | Trouble): Trouble | null {
+export function checkRejection(ended: Buffer | RunFailure): RunFailure | null {
   if (!Buffer.isBuffer(ended)) return ended.kind === "rejected" ? null : ended;
   const message = "the program accepted an invalid input; expected an error exit";
   return { kind: "accepted", message, stderr: "" };

@@ -1,26 +1,26 @@
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A program failed before it had printed everything. */
 export class ProgramFailure extends Error {
-  readonly trouble: Trouble;
+  readonly trouble: RunFailure;
 
-  constructor(trouble: Trouble) {
-    super(trouble.message);
+  constructor(failure: RunFailure) {
+    super(failure.message);
     this.name = "ProgramFailure";
-    this.trouble = trouble;
+    this.trouble = failure;
   }
 }
 
 /** The trouble of a program that printed something unusable. */
-export function badOutput(message: string, stderr = ""): Trouble {
+export function badOutput(message: string, stderr = ""): RunFailure {
   return { kind: "bad-output", message, stderr };
 }
 
 /** The trouble of a run with `flag`. */
-export function faultWith(flag: string, trouble: Trouble): ProgramFailure {
-  return new ProgramFailure({ ...trouble, message: `with ${flag}, ${trouble.message}` });
+export function faultWith(flag: string, failure: RunFailure): ProgramFailure {
+  return new ProgramFailure({ ...failure, message: `with ${flag}, ${failure.message}` });
 }
 
 /** Passes on a program's output of any length while it runs. Throws a ProgramFailure if the program fails. */

@@ -3,7 +3,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
 import { faultOfListing } from "./listing_form.ts";
 import { readPrintedHash } from "./printed_hash.ts";
@@ -15,7 +15,7 @@ export interface NoAnswer {
   readonly scenario: Scenario;
   /** The flags of that run. */
   readonly flags: string;
-  readonly trouble: Trouble;
+  readonly trouble: RunFailure;
 }
 
 interface Seen extends Observation {
@@ -140,7 +140,7 @@ export class ProgramObserver {
     return null;
   }
 
-  private troubled(seen: Seen, flags: string, trouble: Trouble): Seen {
+  private troubled(seen: Seen, flags: string, trouble: RunFailure): Seen {
     if (!this.isOver()) this.trouble.push({ scenario: seen.scenario, flags, trouble });
     return seen;
   }

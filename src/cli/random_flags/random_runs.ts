@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
-import type { Trouble } from "../../report/exam/exam.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 import { caseOfFlags } from "../lab_folder/folder_line.ts";
@@ -152,20 +152,20 @@ function enter(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags):
 }
 
 /** A dump, or why a program wrote none. */
-type DumpOrTrouble = Buffer | Trouble;
+type DumpOrFailure = Buffer | RunFailure;
 
 /** How a program's run compares with the reference's. */
 type ComparedRun =
   | { readonly kind: "agree" }
   /** Both programs refused the flags or crashed, so there was nothing to compare. */
-  | { readonly kind: "both-failed"; readonly trouble: Trouble }
+  | { readonly kind: "both-failed"; readonly trouble: RunFailure }
   /** `way` is the same for all runs that go wrong in the same field, or fail in the same way. */
   | { readonly kind: "differ"; readonly way: string; readonly place?: string };
 
 const AGREE: ComparedRun = { kind: "agree" };
 
 /** Runs a program with the given flags. Throws a UsageError if the shell can't start it: no other flags would help. */
-async function endingOf(program: OwnProgram, one: RecordedCase): Promise<DumpOrTrouble> {
+async function endingOf(program: OwnProgram, one: RecordedCase): Promise<DumpOrFailure> {
   const ending = await program.dump(one);
   if (!Buffer.isBuffer(ending) && ending.kind === "not-started") {
     throw new UsageError(`${program.command}: ${ending.message}`);
@@ -177,8 +177,8 @@ async function compareEndings(
   asked: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
-  right: DumpOrTrouble,
-  actual: DumpOrTrouble,
+  right: DumpOrFailure,
+  actual: DumpOrFailure,
 ): Promise<ComparedRun> {
   if (!Buffer.isBuffer(right)) {
     return Buffer.isBuffer(actual)
