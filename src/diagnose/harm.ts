@@ -20,7 +20,7 @@ export interface Harm {
   readonly how: string;
 }
 
-type Breach = Pick<Harm, "step" | "invariant" | "how">;
+type InvariantViolation = Pick<Harm, "step" | "invariant" | "how">;
 
 /** Checking the invariants of a step takes as long as handling this many messages. */
 const UNITS_OF_A_CHECK = 20;
@@ -38,15 +38,18 @@ export async function harmOfBug(
   for (const scenario of [own, ...harmfulScenarios(own.lab, bug)]) {
     if (budget.work < 0) break;
     const [{ simulated }] = await changedScenarios(scenario, bug);
-    const breach = await runInSlices(firstBreach(simulated, budget), runContext);
-    if (breach === null) continue;
+    const violation = await runInSlices(firstViolation(simulated, budget), runContext);
+    if (violation === null) continue;
     const { listed, query } = scenario;
-    return { scenario: listed?.id ?? null, query, isHere: scenario === own, ...breach };
+    return { scenario: listed?.id ?? null, query, isHere: scenario === own, ...violation };
   }
   return null;
 }
 
-function* firstBreach(scenario: Scenario, budget: { work: number }): Work<Breach | null> {
+function* firstViolation(
+  scenario: Scenario,
+  budget: { work: number },
+): Work<InvariantViolation | null> {
   const run = scenario.start();
   try {
     const counter = new YieldCounter();

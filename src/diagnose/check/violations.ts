@@ -7,9 +7,9 @@ export interface Violation {
   /** The invariant's id. */
   readonly invariant: string;
   readonly statement: string;
-  /** Up to LIMITS.listed_breaches breaches in words. They may quote text from the dump. */
+  /** Up to LIMITS.listed_breaches violations in words. They may quote text from the dump. */
   readonly details: readonly string[];
-  /** The number of all breaches. */
+  /** The number of all violations. */
   readonly total: number;
 }
 
@@ -28,8 +28,8 @@ export function violationsOf(
   for (const invariant of dump_invariants) {
     const details: string[] = [];
     let total = 0;
-    for (const breach of invariant.breaches(dump)) {
-      if (total < LIMITS.listed_breaches) details.push(breach);
+    for (const violation of invariant.breaches(dump)) {
+      if (total < LIMITS.listed_breaches) details.push(violation);
       total++;
     }
     const { id, statement } = invariant;

@@ -10,14 +10,14 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
 ) {
   type OfAll = (nodes: readonly N[]) => Iterable<string>;
   type OfOne = (node: N, index: number) => Iterable<string>;
-  const ofNodes = (id: string, statement: string, breaches: OfAll): DumpInvariant =>
+  const ofNodes = (id: string, statement: string, violations: OfAll): DumpInvariant =>
     dumpInvariant<{ readonly nodes: readonly N[] }>({ id, statement }, ({ nodes }) =>
-      breaches(nodes),
+      violations(nodes),
     );
-  const ofNode = (id: string, statement: string, breaches: OfOne): DumpInvariant =>
+  const ofNode = (id: string, statement: string, violations: OfOne): DumpInvariant =>
     ofNodes(id, statement, function* (nodes) {
       for (const [index, node] of nodes.entries()) {
-        for (const breach of breaches(node, index)) yield `node ${index}: ${breach}`;
+        for (const violation of violations(node, index)) yield `node ${index}: ${violation}`;
       }
     });
   const stated = (id: string): string => statedAs(invariants, id).statement;
@@ -41,8 +41,8 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
     ],
     ofNode,
     ofNodes,
-    ofNodeAsStated: (id: string, breaches: OfOne) => ofNode(id, stated(id), breaches),
-    ofNodesAsStated: (id: string, breaches: OfAll) => ofNodes(id, stated(id), breaches),
+    ofNodeAsStated: (id: string, violations: OfOne) => ofNode(id, stated(id), violations),
+    ofNodesAsStated: (id: string, violations: OfAll) => ofNodes(id, stated(id), violations),
   };
 }
 

@@ -20,12 +20,12 @@ const VALUE_BYTES = 8;
 function ofEntry(
   id: string,
   statement: string,
-  breaches: (entry: Entry, before: Entry | undefined) => Iterable<string>,
+  violations: (entry: Entry, before: Entry | undefined) => Iterable<string>,
 ): DumpInvariant {
   return dumpInvariant<Dump>({ id, statement }, function* ({ entries }) {
     for (const [index, entry] of entries.entries()) {
-      for (const breach of breaches(entry, entries[index - 1]))
-        yield `entries[${index}]: ${breach}`;
+      for (const violation of violations(entry, entries[index - 1]))
+        yield `entries[${index}]: ${violation}`;
     }
   });
 }

@@ -8,9 +8,9 @@ import type { DumpInvariant, Invariant } from "../lab.ts";
  */
 export function dumpInvariant<D>(
   { id, statement }: Invariant,
-  breaches: (dump: D) => Iterable<string>,
+  violations: (dump: D) => Iterable<string>,
 ): DumpInvariant {
-  return { id, statement, breaches: (dump: DumpObject) => breaches(dump as D) };
+  return { id, statement, breaches: (dump: DumpObject) => violations(dump as D) };
 }
 
 /** Finds the lab's invariant that a dump invariant checks too. */

@@ -19,7 +19,7 @@ import { FieldRows } from "./field_rows.ts";
 import { type FoundField, readWhole } from "./found_field.ts";
 import { type EqualParts, QuickElements, type SkippedRun } from "./quick_elements.ts";
 import { alignToByte } from "./read_bits.ts";
-import { DumpWalk, type LayoutBreach } from "./walk_dump.ts";
+import { DumpWalk, type LayoutViolation } from "./walk_dump.ts";
 import type { WalkFrame } from "./walk_frame.ts";
 
 /** Fields by their numbers; the last one is excluded. */
@@ -60,8 +60,8 @@ export class ReadFields {
   fault: string | null = null;
   /** Whether the fault is a limit. */
   isCutShort = false;
-  breaches: readonly LayoutBreach[] = [];
-  wrongConstant: LayoutBreach | null = null;
+  breaches: readonly LayoutViolation[] = [];
+  wrongConstant: LayoutViolation | null = null;
   /** How many bytes come after the last field. */
   unnamed_end = 0;
   /** The number of what can't be read; -1 if there is nothing. */

@@ -19,7 +19,7 @@ import { ValueFields, valueOfStruct } from "./value_fields.ts";
 import { WalkFrame } from "./walk_frame.ts";
 
 /** A value that breaks a rule of the layout. */
-export interface LayoutBreach {
+export interface LayoutViolation {
   readonly path: string;
   readonly offset: number;
   readonly rule: string;
@@ -28,8 +28,8 @@ export interface LayoutBreach {
 /** May move a frame past the next elements of its list. Returns how many fields it has read for that; 0 if the frame stays. */
 type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
-/** How many breaches are kept. */
-const LISTED_BREACHES = 10;
+/** How many violations are kept. */
+const LISTED_VIOLATIONS = 10;
 /** Units for each field of a structure, though its condition may be false or its list empty. */
 const ENTERED_UNITS = 4;
 /** Units for a field that is read in a batch. */
@@ -39,9 +39,9 @@ const QUICK_UNITS = 4;
 export class DumpWalk {
   /** The current field. */
   found: FoundField;
-  readonly breaches: LayoutBreach[] = [];
+  readonly breaches: LayoutViolation[] = [];
   /** The first constant with other bytes, such as a magic number, unless the layout ignores it. */
-  wrongConstant: LayoutBreach | null = null;
+  wrongConstant: LayoutViolation | null = null;
   readonly expressions: DumpExpressions;
 
   /** The structures around the current field, the innermost at `depth`. Frames beyond it are reused. */
@@ -346,7 +346,7 @@ export class DumpWalk {
   private breach({ struct, start, element }: WalkFrame, field: LayoutField, rule: string): void {
     const isFirstConstant =
       this.wrongConstant === null && field.type.kind === "contents" && field.ignored === null;
-    const isListed = this.breaches.length < LISTED_BREACHES;
+    const isListed = this.breaches.length < LISTED_VIOLATIONS;
     if (!isListed && !isFirstConstant) return;
     const path = pathIn(struct, field.id, field.repeat === null ? -1 : element);
     if (isListed) this.breaches.push({ path, offset: start, rule });
