@@ -1,6 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { BodyShape, Flaw, Path } from "./json_shape.ts";
+import type { BodyShape, Path, ValidationIssue } from "./json_shape.ts";
 
 /** How many characters of a name an error repeats. */
 const SHOWN_NAME = 80;
@@ -20,14 +20,14 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
   }
   const unclear = unclearMembers(text, expected);
   if (unclear.length > 0) throw new Problem("invalid-body", unclear);
-  const flaws: Flaw[] = [];
-  const read = shape(json, [], flaws);
-  if (flaws.length === 0) return read;
+  const issues: ValidationIssue[] = [];
+  const read = shape(json, [], issues);
+  if (issues.length === 0) return read;
   throw new Problem(
     "invalid-body",
-    flaws.map((flaw) => ({
-      pointer: pointerTo(flaw.path),
-      detail: `${whatIsWrong(json, flaw)}; expected ${expected}`,
+    issues.map((issue) => ({
+      pointer: pointerTo(issue.path),
+      detail: `${whatIsWrong(json, issue)}; expected ${expected}`,
     })),
   );
 }
@@ -94,7 +94,7 @@ function unclearMembers(text: string, expected: string): ProblemItem[] {
   return problems;
 }
 
-function whatIsWrong(json: unknown, { path, what }: Flaw): string {
+function whatIsWrong(json: unknown, { path, what }: ValidationIssue): string {
   const name = nameOf(path);
   if (what !== null && "unknown" in what) {
     const keys = what.unknown.map((key) => JSON.stringify(key.slice(0, SHOWN_NAME)));

@@ -8,7 +8,7 @@ import { isObject } from "../../base/text/given_text.ts";
 export type Path = readonly PropertyKey[];
 
 /** A wrong value in a body, and what is wrong; null if the value speaks for itself. */
-export interface Flaw {
+export interface ValidationIssue {
   readonly path: Path;
   readonly what:
     | { readonly unknown: readonly string[] }
@@ -16,15 +16,15 @@ export interface Flaw {
     | null;
 }
 
-/** Reads a value and adds what is wrong with it to `flaws`. Use the result only if there are none. */
-export type BodyShape<T> = (value: unknown, path: Path, flaws: Flaw[]) => T;
+/** Reads a value and adds what is wrong with it to `issues`. Use the result only if there are none. */
+export type BodyShape<T> = (value: unknown, path: Path, issues: ValidationIssue[]) => T;
 
 /** Accepts every value. */
 export const anything: BodyShape<unknown> = (value) => value;
 
 function holds<T>(isOf: (value: unknown) => boolean): BodyShape<T> {
-  return (value, path, flaws) => {
-    if (!isOf(value)) flaws.push({ path, what: null });
+  return (value, path, issues) => {
+    if (!isOf(value)) issues.push({ path, what: null });
     return value as T;
   };
 }
@@ -43,31 +43,31 @@ export function choiceOf<const T extends string | null>(...values: readonly T[])
 }
 
 export function either<A, B>(one: BodyShape<A>, other: BodyShape<B>): BodyShape<A | B> {
-  return (value, path, flaws) => {
-    const ofOne: Flaw[] = [];
+  return (value, path, issues) => {
+    const ofOne: ValidationIssue[] = [];
     const read = one(value, path, ofOne);
-    return ofOne.length === 0 ? read : other(value, path, flaws);
+    return ofOne.length === 0 ? read : other(value, path, issues);
   };
 }
 
 export function listOf<T>(entry: BodyShape<T>, max: number): BodyShape<T[]> {
-  return (value, path, flaws) => {
-    if (!Array.isArray(value)) flaws.push({ path, what: null });
-    else if (value.length > max) flaws.push({ path, what: { entries: value.length, max } });
-    else return value.map((one, index) => entry(one, [...path, index], flaws));
+  return (value, path, issues) => {
+    if (!Array.isArray(value)) issues.push({ path, what: null });
+    else if (value.length > max) issues.push({ path, what: { entries: value.length, max } });
+    else return value.map((one, index) => entry(one, [...path, index], issues));
     return [];
   };
 }
 
 /** An object with any names. */
 export function recordOf<T>(member: BodyShape<T>): BodyShape<Record<string, T>> {
-  return (value, path, flaws) => {
+  return (value, path, issues) => {
     if (!isObject(value)) {
-      flaws.push({ path, what: null });
+      issues.push({ path, what: null });
       return {};
     }
     return Object.fromEntries(
-      Object.entries(value).map(([name, one]) => [name, member(one, [...path, name], flaws)]),
+      Object.entries(value).map(([name, one]) => [name, member(one, [...path, name], issues)]),
     );
   };
 }
@@ -77,19 +77,19 @@ export function membersOf<T extends Record<string, unknown>>(
   members: { readonly [Name in keyof T]: BodyShape<T[Name]> },
   optional: NoInfer<Partial<T>> = {},
 ): BodyShape<T> {
-  return (value, path, flaws) => {
+  return (value, path, issues) => {
     if (!isObject(value)) {
-      flaws.push({ path, what: null });
+      issues.push({ path, what: null });
       return {} as T;
     }
     const read = Object.entries(members).map(([name, member]) => {
       const isGiven = Object.hasOwn(value, name);
       if (!isGiven && Object.hasOwn(optional, name)) return [name, optional[name]];
       const given = isGiven ? value[name] : undefined;
-      return [name, member(given, [...path, name], flaws)];
+      return [name, member(given, [...path, name], issues)];
     });
     const unknown = Object.keys(value).filter((name) => !Object.hasOwn(members, name));
-    if (unknown.length > 0) flaws.push({ path, what: { unknown } });
+    if (unknown.length > 0) issues.push({ path, what: { unknown } });
     return Object.fromEntries(read) as T;
   };
 }

@@ -17,8 +17,8 @@ type Message = Record<string, unknown>;
 
 const MESSAGE = recordOf(anything);
 const BATCH = listOf(MESSAGE, LIMITS.mcp_batch_messages);
-const BODY: BodyShape<Message | Message[]> = (value, path, flaws) =>
-  (Array.isArray(value) ? BATCH : MESSAGE)(value, path, flaws);
+const BODY: BodyShape<Message | Message[]> = (value, path, issues) =>
+  (Array.isArray(value) ? BATCH : MESSAGE)(value, path, issues);
 
 export const mcp = defineEndpoint({
   method: "POST",

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type * as z from "zod";
-import type { BodyShape, Flaw } from "../../../src/api/http/json_shape.ts";
+import type { BodyShape, ValidationIssue } from "../../../src/api/http/json_shape.ts";
 import { hashBodyShape } from "../../../src/api/http/whole_body.ts";
 import { bisectRequestShape } from "../../../src/api/routes/bisect.ts";
 import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/by_body.ts";
@@ -48,10 +48,10 @@ const body = fc.oneof(
 test.each(BODIES)("%s is valid exactly if its documented schema accepts it", (_, shape, schema) => {
   fc.assert(
     fc.property(body, (value) => {
-      const flaws: Flaw[] = [];
-      const read = shape(value, [], flaws);
+      const issues: ValidationIssue[] = [];
+      const read = shape(value, [], issues);
       const parsed = schema.safeParse(value);
-      expect([value, flaws.length === 0]).toEqual([value, parsed.success]);
+      expect([value, issues.length === 0]).toEqual([value, parsed.success]);
       if (parsed.success) expect(read).toEqual(parsed.data);
     }),
     { numRuns: 2_000 },
@@ -63,8 +63,8 @@ test("a list that is too long is rejected with its length and the limit", () => 
     step,
     sha256: HASHES[0],
   }));
-  const flaws: Flaw[] = [];
-  bisectRequestShape({ digests }, [], flaws);
+  const issues: ValidationIssue[] = [];
+  bisectRequestShape({ digests }, [], issues);
   const what = { entries: LIMITS.bisect_digests + 1, max: LIMITS.bisect_digests };
-  expect(flaws).toEqual([{ path: ["digests"], what }]);
+  expect(issues).toEqual([{ path: ["digests"], what }]);
 });
