@@ -2,7 +2,7 @@ import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
-import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { diagnoseAndConfirm } from "../../src/diagnose/explain/diagnose_and_confirm.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";

@@ -19,7 +19,7 @@ import {
   NOTHING_KNOWN,
   type SuiteData,
 } from "../../src/labs/parts/suite_data.ts";
-import { listingSha256 } from "../../test/support/listing_hash.ts";
+import { digestsSha256 } from "../../test/support/digests_hash.ts";
 import { bugVariantsOf, columnOf, killsOf } from "./mutation.ts";
 import { titleOf } from "./suite_search.ts";
 
@@ -157,7 +157,7 @@ export async function suiteOf(
       title: titleOf(scenario),
       parameters: Object.fromEntries(scenario.query),
       sha256,
-      digests_sha256: await listingSha256(scenario),
+      digests_sha256: await digestsSha256(scenario),
       size_bytes: dump.length,
     });
   }
@@ -170,7 +170,7 @@ export async function suiteOf(
 export async function listingsOf(lab: Lab): Promise<FoundSuites["listings"]> {
   const listings: Record<string, string> = {};
   for (const scenario of lab.scenarios) {
-    listings[scenario.id] = await listingSha256(scenarioOfSuite(lab, scenario));
+    listings[scenario.id] = await digestsSha256(scenarioOfSuite(lab, scenario));
   }
   return listings;
 }

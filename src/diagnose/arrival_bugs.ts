@@ -49,7 +49,7 @@ export const BASE64 = recognised({
   fix: "Decode it first: base64 -d FILE > dump.bin.",
 });
 
-export const HEX_LISTING = recognised({
+export const HEX_DUMP = recognised({
   id: "hex-listing",
   title: "The dump was sent as hex text",
   description: "The dump was written as hex digits for a person, as xxd and hexdump -C do.",
@@ -123,7 +123,7 @@ export const STRAY_TEXT = recognised({
 /** The bugs that lose no byte of a dump. */
 export const LOSSLESS_BUGS: readonly Bug[] = [
   BASE64,
-  HEX_LISTING,
+  HEX_DUMP,
   GZIP,
   NUMBER_LIST,
   BYTES_LITERAL,
@@ -134,7 +134,7 @@ export const ARRIVAL_BUGS: readonly Bug[] = [
   POWERSHELL,
   REENCODED,
   BASE64,
-  HEX_LISTING,
+  HEX_DUMP,
   GZIP,
   FORM,
   TEXT_MODE,

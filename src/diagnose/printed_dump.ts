@@ -4,7 +4,7 @@ import type { Form } from "../formats/pasted/form.ts";
 import { formOf, readPasted } from "../formats/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../formats/pasted/string_literal.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { BASE64, BYTES_LITERAL, HEX_LISTING, NUMBER_LIST } from "./arrival_bugs.ts";
+import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./arrival_bugs.ts";
 import { type Carried, HEX_TEXT } from "./transports.ts";
 
 const PLAIN_HEX = /^[0-9a-f\n]*$/;
@@ -30,5 +30,5 @@ function bugOfForm(form: Form, text: string): Bug {
   if (form === STRING_LITERAL) return BYTES_LITERAL;
   if (form.encodings.includes("numbers")) return NUMBER_LIST;
   if (form.encodings.includes("base64")) return BASE64;
-  return PLAIN_HEX.test(text) ? HEX_TEXT : HEX_LISTING;
+  return PLAIN_HEX.test(text) ? HEX_TEXT : HEX_DUMP;
 }

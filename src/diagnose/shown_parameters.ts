@@ -72,7 +72,7 @@ export function lacksMost(shown: readonly ShownValue[], right: readonly ShownVal
 }
 
 /** What the listing of a run with so many steps shows, if it begins like that of `scenario`. */
-export function shownByListing(lab: Lab, scenario: SuiteScenario, steps: number): ShownValue[] {
+export function shownByDigests(lab: Lab, scenario: SuiteScenario, steps: number): ShownValue[] {
   const isOfSteps = (name: string): boolean =>
     lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);
   const same = (lab.shown_parameters ?? []).filter(({ is_least }) => !is_least);

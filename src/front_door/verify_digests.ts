@@ -1,17 +1,17 @@
-import { checkDigests, type ListingOptions } from "../diagnose/check/check_digests.ts";
+import { checkDigests, type DigestsOptions } from "../diagnose/check/check_digests.ts";
 import type { Feed } from "../diagnose/digests/feed.ts";
 import type { StepRange } from "../labs/digests/digests.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
-import { type ListingReport, listingReport } from "../report/runs/listing_report.ts";
+import { type DigestsReport, digestsReport } from "../report/runs/digests_report.ts";
 
 /** Checks a program's digests while they arrive, and finds the first wrong step. `origin` is the server's, if there is one. */
 export async function verifyDigests(
   scenario: Scenario,
   range: StepRange,
   feed: Feed,
-  { origin = null, ...options }: ListingOptions & { readonly origin?: string | null },
-): Promise<ListingReport> {
+  { origin = null, ...options }: DigestsOptions & { readonly origin?: string | null },
+): Promise<DigestsReport> {
   const findings = await checkDigests(scenario, range, feed, options);
-  return listingReport(findings, await versionsOf(scenario.lab), origin);
+  return digestsReport(findings, await versionsOf(scenario.lab), origin);
 }

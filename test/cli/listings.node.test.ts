@@ -6,7 +6,7 @@ import { type Fingerprint, fingerprintOf, isAlike } from "../../src/cli/exam/shr
 import { stateOracleOf } from "../../src/cli/oracles/oracles.ts";
 import { Listings } from "../../src/cli/program/listings.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
-import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { seal, simulate } from "../../src/labs/expected.ts";
@@ -14,7 +14,7 @@ import type { Scenario } from "../../src/labs/lab.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { caseSummary } from "../../src/report/exam/summary.ts";
-import { listingReport } from "../../src/report/runs/listing_report.ts";
+import { digestsReport } from "../../src/report/runs/digests_report.ts";
 import { HASH_OF_A, published, script, temporaryFolder, write } from "./support.ts";
 
 const A = published("A");
@@ -160,7 +160,7 @@ describe("a run with more steps than fit into one answer", () => {
       asked.push([from as string | null, until as string | null]);
       const part = { from: Number(from ?? 0), until: Number(until ?? LONG.steps), stride: 1 };
       const findings = await checkDigests(LONG, part, (push) => push(body), { diagnoses: false });
-      response.end(JSON.stringify(listingReport(findings, await versionsOf(zab), "http://x")));
+      response.end(JSON.stringify(digestsReport(findings, await versionsOf(zab), "http://x")));
     });
     onTestFinished(() => void server.close());
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

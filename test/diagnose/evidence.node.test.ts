@@ -8,11 +8,11 @@ import type { Run, Scenario } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { testRows } from "../support/deep.ts";
 import {
+  digestsEvidence,
   examEvidence,
   finalOf,
   having,
   hypothesis,
-  listingEvidence,
   type Program,
 } from "../support/evidence.ts";
 
@@ -115,7 +115,7 @@ describe("with less evidence", () => {
   test("a listing leads to a bug that explains all lines, but doesn't prove it", {
     tags: "deep",
   }, async () => {
-    const evidence = await listingEvidence(await programOf(zab, "bug:heartbeat-no-reset/0"), E);
+    const evidence = await digestsEvidence(await programOf(zab, "bug:heartbeat-no-reset/0"), E);
     const diagnosis = await diagnoseEvidence(evidence);
     expect(named(diagnosis)).toEqual(["reproduces: heartbeat-no-reset"]);
     expect(diagnosis.next).toEqual({ kind: "suite", id: "thorough" });
@@ -137,7 +137,7 @@ describe("with less evidence", () => {
     ["a wrong line too early", (states) => states.with(5, wrong(states, 5))],
     ["a right line after the first wrong one", (states) => states.with(-1, wrong(states, -1))],
   ])("a single contradicting line refutes a bug: %s", async (_, edited) => {
-    const { cases } = await listingEvidence(await programOf(zab, "bug:heartbeat-no-reset/0"), E);
+    const { cases } = await digestsEvidence(await programOf(zab, "bug:heartbeat-no-reset/0"), E);
     const changed = cases.map((one) => ({ ...one, states: edited(one.states) }));
     expect((await diagnoseEvidence({ lab: zab, cases: changed })).findings).toEqual([]);
   });
@@ -162,7 +162,7 @@ function wrong(states: States, at: number): States[number] {
 
 test("digests that no bug explains have no finding", async () => {
   const ending: Program = (scenario): Run => scenario.start();
-  const { cases } = await listingEvidence(ending, scenarioById(zab, "D"));
+  const { cases } = await digestsEvidence(ending, scenarioById(zab, "D"));
   const states = cases[0]?.states.map((state) => ({
     ...state,
     sha256: "1".repeat(64),

@@ -22,7 +22,7 @@ import {
 } from "../../src/labs/parts/suite.ts";
 import { suiteSha256, versionsOf } from "../../src/labs/version.ts";
 import { ONLY_IN_THOROUGH } from "../support/bugs.ts";
-import { listingSha256 } from "../support/listing_hash.ts";
+import { digestsSha256 } from "../support/digests_hash.ts";
 
 const SUITES = LABS.flatMap((lab) =>
   lab.suites.map((suite) => ({ name: `${lab.id} ${suite.id}`, lab, suite })),
@@ -55,7 +55,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
   test("has the listing hashes that a simulation gives (a sample)", async () => {
     const sample = suite.scenarios.filter((_, i) => i % 5 === 0);
     for (const { id, digests_sha256 } of sample) {
-      expect([id, await listingSha256(scenarioById(lab, id))]).toEqual([id, digests_sha256]);
+      expect([id, await digestsSha256(scenarioById(lab, id))]).toEqual([id, digests_sha256]);
     }
     expect(suite.scenarios.filter((one) => one.digests_sha256 === "")).toEqual([]);
   });

@@ -5,8 +5,8 @@ import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";
+import { digestsSha256 } from "../support/digests_hash.ts";
 import { FIXTURES } from "../support/files.ts";
-import { listingSha256 } from "../support/listing_hash.ts";
 import { published, runToEnd, scenarioOfArguments } from "../support/scenarios.ts";
 
 /** The results of independent programs by file: sizes and hashes of final dumps, or hashes of whole listings. */
@@ -51,7 +51,7 @@ test.each(
 )("simulates the same listings as in $file", async ({ lab, listings }) => {
   for (const line of listings.trimEnd().split("\n")) {
     const [args, sha256] = line.split("\t") as [string, string];
-    expect([args, await listingSha256(scenarioOfArguments(lab, args))]).toEqual([args, sha256]);
+    expect([args, await digestsSha256(scenarioOfArguments(lab, args))]).toEqual([args, sha256]);
   }
 });
 

@@ -8,7 +8,7 @@ import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { readAnswer } from "../../src/report/read_answer.ts";
 import { bisectAnswer, bisectAnswerSchema } from "../../src/report/runs/bisect_answer.ts";
-import { listingReportSchema } from "../../src/report/runs/listing_report.ts";
+import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { type DiagnosisDocument, type Report, reportSchema } from "../../src/report/schema.ts";
 import { published } from "../support/scenarios.ts";
 import { mismatch } from "./exams.ts";
@@ -115,7 +115,7 @@ describe("from an older oracle without schema_version", () => {
   });
 
   test("reports on listings and answers of bisect are read", () => {
-    expect(readAnswer(listingReportSchema, olderListing)).toMatchObject({
+    expect(readAnswer(digestsReportSchema, olderListing)).toMatchObject({
       isRead: true,
       value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },
     });
@@ -128,7 +128,7 @@ describe("from an older oracle without schema_version", () => {
 
 test.each([null, 7, "text", [], {}])("%j isn't accepted as a report", (answer) => {
   expect(readAnswer(reportSchema, answer)).toMatchObject({ isRead: false });
-  expect(readAnswer(listingReportSchema, answer)).toMatchObject({ isRead: false });
+  expect(readAnswer(digestsReportSchema, answer)).toMatchObject({ isRead: false });
 });
 
 test("events keep the members that are specific to their lab", async () => {

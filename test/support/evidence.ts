@@ -80,7 +80,7 @@ export async function examEvidence(
 }
 
 /** The evidence from a single listing. */
-export async function listingEvidence(program: Program, scenario: Scenario): Promise<Evidence> {
+export async function digestsEvidence(program: Program, scenario: Scenario): Promise<Evidence> {
   const right = (await seenOf(scenario.start())).digests;
   const { digests } = await seenOf(program(scenario));
   const states = digests.map((sha256, step) => ({

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import type { Scenario } from "../../src/labs/lab.ts";

@@ -2,7 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { departing } from "../../src/diagnose/events/departure.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";

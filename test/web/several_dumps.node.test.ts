@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { wholeRun } from "../../src/diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";

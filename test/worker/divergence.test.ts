@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { type BisectAnswer, bisectAnswerSchema } from "../../src/report/runs/bisect_answer.ts";
-import { type ListingReport, listingReportSchema } from "../../src/report/runs/listing_report.ts";
+import { type DigestsReport, digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { testRows } from "../support/deep.ts";
 import { publishedListing } from "../support/listings.ts";
 import { call, type ProblemBody, post } from "./client.ts";
@@ -27,9 +27,9 @@ describe("a listing of digests", () => {
     headers: Record<string, string> = { "Content-Type": "text/plain" },
     query = "scenario=A",
     lab = "zab",
-  ): Promise<ListingReport> => {
+  ): Promise<DigestsReport> => {
     const response = await post(path(lab, query), body, headers);
-    const report = listingReportSchema.parse(await response.json());
+    const report = digestsReportSchema.parse(await response.json());
     expect(response.status).toBe(200);
     expect(response.headers.get("Assay-Verdict")).toBe(report.verdict);
     return report;

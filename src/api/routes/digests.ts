@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
-import { listingReportSchema } from "../../report/runs/listing_report.ts";
+import { digestsReportSchema } from "../../report/runs/digests_report.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT, TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
@@ -108,7 +108,7 @@ export const verifyDigests = defineEndpoint({
   },
   headers: BODY_HEADERS,
   responses: verdictResponses(
-    json(listingReportSchema, "text/plain"),
+    json(digestsReportSchema, "text/plain"),
     "match, mismatch, truncated, partial or trailing-lines",
   ),
   async handle({ scenario, query }) {

@@ -27,11 +27,11 @@ import {
   checkRecordedHash,
   recordedVersions,
 } from "../../front_door/check_recorded.ts";
+import { recordedDigestsReport } from "../../front_door/digests_of_recorded.ts";
 import { labIgnoring } from "../../front_door/lab_ignoring.ts";
-import { recordedListingReport } from "../../front_door/listing_of_recorded.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
-import { recordedListingText } from "../../report/runs/listing_report.ts";
+import { recordedDigestsText } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import { revalidated } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
@@ -240,11 +240,11 @@ function recordedRun(
     async checkDigests() {
       const expected = await rightDigests();
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
-      const report = recordedListingReport(lab, one, expected, stepsOfRun(text, expected), {
+      const report = recordedDigestsReport(lab, one, expected, stepsOfRun(text, expected), {
         program: `${command} --digests > digests.txt`,
         curl: `curl -sS --data-binary @digests.txt ${urlOf("digests/verify", "text")}`,
       });
-      return { report, text: () => recordedListingText(report) };
+      return { report, text: () => recordedDigestsText(report) };
     },
   };
 }

@@ -10,7 +10,7 @@ import type { Registry } from "../../labs/lab_entry.ts";
 import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
-import { renderListingReport } from "../../report/runs/listing_report.ts";
+import { renderDigestsReport } from "../../report/runs/digests_report.ts";
 import { planBody, readBody } from "../http/body.ts";
 import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
@@ -113,7 +113,7 @@ function simulatedRun(
       // Few requests need this code, so the Worker starts without it.
       const { verifyDigests } = await import("../../front_door/verify_digests.ts");
       const report = await verifyDigests(scenario, part, feed, { runContext, diagnoses, origin });
-      return { report, text: (isDetailed) => renderListingReport(scenario, report, isDetailed) };
+      return { report, text: (isDetailed) => renderDigestsReport(scenario, report, isDetailed) };
     },
   };
 }

@@ -3,7 +3,7 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { AnyLab, RightDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { ListingReport } from "../../report/runs/listing_report.ts";
+import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import type { Origin } from "../http/expected_store.ts";
 import type { AboutCase, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
@@ -53,5 +53,5 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   checkDigests(
     range: RangeQuery,
     diagnoses: boolean,
-  ): Promise<{ report: ListingReport; text: (isDetailed: boolean) => string }>;
+  ): Promise<{ report: DigestsReport; text: (isDetailed: boolean) => string }>;
 }

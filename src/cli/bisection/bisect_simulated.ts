@@ -8,7 +8,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
 import { hasMoved } from "../../report/diagnosis/shift_words.ts";
-import { describeShift, type ListingReport } from "../../report/runs/listing_report.ts";
+import { type DigestsReport, describeShift } from "../../report/runs/digests_report.ts";
 import { accountLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
 import { failedRunVerdict } from "../exam/examine.ts";
@@ -139,7 +139,7 @@ export class SimulatedSteps implements SteppedCase {
   private async byDigests(): Promise<SearchedStep | null> {
     const { scenario, step_name, examined } = this;
     const { steps, flags } = scenario;
-    let report: ListingReport;
+    let report: DigestsReport;
     try {
       this.runs++;
       report = await examined.oracle.onListing(

@@ -1,14 +1,14 @@
 import { LIMITS } from "../../base/limits.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
+import { LISTING_LINE, wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { LISTING_LINE, wholeRun } from "../../diagnose/digests/listing_comparator.ts";
 import { bisect } from "../../front_door/bisect.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
 import { type BisectAnswer, bisectAnswerSchema } from "../../report/runs/bisect_answer.ts";
-import { type ListingReport, listingReportSchema } from "../../report/runs/listing_report.ts";
+import { type DigestsReport, digestsReportSchema } from "../../report/runs/digests_report.ts";
 import { DIAGNOSIS } from "./http_oracle.ts";
 import { askOnScenario } from "./remote_checker.ts";
 
@@ -18,7 +18,7 @@ const UNLIMITED = Number.POSITIVE_INFINITY;
 /** Knows the right states within a run: the engine in this process, or an oracle over HTTP. */
 export interface StateOracle {
   /** Reports on a listing of digests of any length. Throws a Problem or an OracleError if it isn't a listing. */
-  onListing(scenario: Scenario, feed: Feed, diagnoses: boolean): Promise<ListingReport>;
+  onListing(scenario: Scenario, feed: Feed, diagnoses: boolean): Promise<DigestsReport>;
   /** Says which dump to ask for next, or what was found. */
   onDumps(scenario: Scenario, known: readonly KnownState[]): Promise<BisectAnswer>;
 }
@@ -39,7 +39,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
   /** Sends a long listing in parts, one after the other, up to the first with an error. */
   async onListing(scenario, feed, diagnoses) {
     const { steps } = scenario;
-    const reports: ListingReport[] = [];
+    const reports: DigestsReport[] = [];
     let [lines, from]: [string[], number] = [[], 0];
     const send = async (until: number): Promise<void> => {
       const part = `${from === 0 ? "" : `&from=${from}`}${until === steps ? "" : `&until=${until}`}`;
@@ -49,7 +49,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
       if (reports.some(({ first_divergence }) => first_divergence !== null)) return;
       const path = `digests/verify?${queryOf(scenario)}${options}`;
       const posted = { path, body, type: "text/plain" };
-      reports.push(await askOnScenario(endpoint, scenario, posted, listingReportSchema));
+      reports.push(await askOnScenario(endpoint, scenario, posted, digestsReportSchema));
     };
     const take = async (line: Uint8Array): Promise<void> => {
       lines.push(`${Buffer.from(line).toString("latin1")}\n`);
@@ -71,10 +71,10 @@ export const remoteStates = (endpoint: string): StateOracle => ({
 });
 
 /** Joins the reports on the parts of a listing. */
-function joined(reports: readonly ListingReport[]): ListingReport {
+function joined(reports: readonly DigestsReport[]): DigestsReport {
   const wrong = reports.find(({ verdict }) => verdict !== "match");
-  const report = wrong ?? (reports.at(-1) as ListingReport);
-  const { first_step } = (reports[0] as ListingReport).listing;
+  const report = wrong ?? (reports.at(-1) as DigestsReport);
+  const { first_step } = (reports[0] as DigestsReport).listing;
   const lines = reports.reduce((sum, { listing }) => sum + listing.lines, 0);
   return { ...report, listing: { ...report.listing, first_step, lines } };
 }

@@ -5,7 +5,7 @@ import { hashLine } from "../../diagnose/digests/digest_line.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { StepCount } from "../../diagnose/recorded/digest_list.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { ListingReport } from "../../report/runs/listing_report.ts";
+import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
 import { NoAnswerError, OracleError } from "../usage.ts";
@@ -15,7 +15,7 @@ import { fedBy, PrintedLines, ProgramFailure } from "./program_feed.ts";
 /** All members are null if the program has no listing. */
 export interface ComparedListing extends ComparedDigests {
   /** The full report; null if the listing is right or wasn't compared. */
-  readonly report: ListingReport | null;
+  readonly report: DigestsReport | null;
 }
 
 /** In UTF-8, byte by byte. */
@@ -43,7 +43,7 @@ export class Listings {
     if (this.isRefused === true || steps === 0) return NOTHING;
     const expected_sha256 = listed?.digests_sha256 || null;
     const print = fedBy(this.timed, `${flags} --digests`);
-    const listing = new PrintedListing(print, steps);
+    const listing = new PrintedDigests(print, steps);
     try {
       // Most listings are right and known by their hash, so short ones are hashed before anything is simulated.
       const feed = steps > LIMITS.kept_lines ? listing.feed : await listing.kept();
@@ -68,7 +68,7 @@ export class Listings {
   }
 
   /** The result if a listing couldn't be compared. */
-  private uncompared(error: unknown, { fault, isListing }: PrintedListing): ComparedListing {
+  private uncompared(error: unknown, { fault, isListing }: PrintedDigests): ComparedListing {
     if (error instanceof ProgramFailure) {
       const { kind, message } = error.trouble;
       this.isRefused ??= kind === "refused";
@@ -87,7 +87,7 @@ export class Listings {
 }
 
 /** The output of --digests, which is put into the contract's form and hashed while it is passed on. */
-class PrintedListing {
+class PrintedDigests {
   lines = 0;
   /** The first line that can't be read, and what was expected; null if there is none. */
   fault: string | null = null;

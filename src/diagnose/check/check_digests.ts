@@ -2,22 +2,22 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { accounting, type StepSummary } from "../../labs/trace/account.ts";
-import { comparisonBy, type Feed } from "../digests/feed.ts";
 import {
-  ListingComparator,
-  type ListingComparison,
-  type ListingLimits,
-} from "../digests/listing_comparator.ts";
+  DigestsComparator,
+  type DigestsComparison,
+  type DigestsLimits,
+} from "../digests/digests_comparator.ts";
+import { comparisonBy, type Feed } from "../digests/feed.ts";
 import type { SeenState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
 
 /** The findings about a submitted listing of digests. */
-export interface ListingFindings {
+export interface DigestsFindings {
   readonly scenario: Scenario;
   /** The steps that the listing must cover. */
   readonly part: StepRange;
-  readonly comparison: ListingComparison;
+  readonly comparison: DigestsComparison;
   /** Whether the step before the first wrong one is known to be right. */
   readonly is_exact: boolean;
   /** What the right run does in the first wrong step; null unless `is_exact`. */
@@ -26,8 +26,8 @@ export interface ListingFindings {
   readonly diagnosis: Diagnosis | null;
 }
 
-export interface ListingOptions {
-  readonly limits?: ListingLimits;
+export interface DigestsOptions {
+  readonly limits?: DigestsLimits;
   readonly runContext?: RunContext | undefined;
   /** Whether the listing comes directly from the program. Then it must have exactly the contract's form. */
   readonly isExact?: boolean;
@@ -43,9 +43,9 @@ export async function checkDigests(
   scenario: Scenario,
   part: StepRange,
   feed: Feed,
-  { limits, runContext, isExact, diagnoses = true }: ListingOptions = {},
-): Promise<ListingFindings> {
-  const comparator = new ListingComparator(scenario, part, limits, runContext, isExact);
+  { limits, runContext, isExact, diagnoses = true }: DigestsOptions = {},
+): Promise<DigestsFindings> {
+  const comparator = new DigestsComparator(scenario, part, limits, runContext, isExact);
   const comparison = await comparisonBy(comparator, feed);
   const { divergence } = comparison;
   const is_exact =
@@ -59,12 +59,12 @@ export async function checkDigests(
   const lines = diagnoses && divergence?.shift === null ? comparator.checked : null;
   const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
   const diagnosis =
-    states === undefined ? null : await diagnoseListing(scenario, states, runContext);
+    states === undefined ? null : await diagnoseDigests(scenario, states, runContext);
   return { scenario, part, comparison, is_exact, account, diagnosis };
 }
 
 /** The causes that give every line, or else the known bug that gives the most. */
-async function diagnoseListing(
+async function diagnoseDigests(
   scenario: Scenario,
   states: readonly SeenState[],
   runContext: RunContext | undefined,

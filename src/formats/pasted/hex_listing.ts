@@ -14,7 +14,7 @@ const FIRST_ROWS = [
 ];
 
 /** Rows with an offset, bytes in hex, and mostly the same bytes as characters. A `*` stands for repeats of the row above. */
-export const HEX_LISTING: Form = {
+export const HEX_DUMP: Form = {
   name: "hex listing",
   encodings: ["hex"],
   fits(text) {

@@ -5,7 +5,7 @@ import { BASE64 } from "./base64.ts";
 import type { Encoding } from "./encodings.ts";
 import { type Form, Misprint } from "./form.ts";
 import { BUFFER, HEX_DIGITS } from "./hex_digits.ts";
-import { HEX_LISTING } from "./hex_listing.ts";
+import { HEX_DUMP } from "./hex_listing.ts";
 import { HEX_NUMBERS, NUMBERS, PREFIXED_NUMBERS } from "./number_list.ts";
 import { STRING_LITERAL } from "./string_literal.ts";
 
@@ -13,7 +13,7 @@ import { STRING_LITERAL } from "./string_literal.ts";
 
 /** A text has the first form that fits it. */
 const FORMS: readonly Form[] = [
-  HEX_LISTING,
+  HEX_DUMP,
   BUFFER,
   STRING_LITERAL,
   PREFIXED_NUMBERS,
@@ -125,7 +125,7 @@ export function inOneLine(text: string, form: Form, bytes: Uint8Array): string {
   if (form === BASE64)
     return `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`;
   if (bytes.length === 0) return "b''";
-  if (form === HEX_DIGITS || form === HEX_LISTING) return `0x${hex(bytes)}`;
+  if (form === HEX_DIGITS || form === HEX_DUMP) return `0x${hex(bytes)}`;
   if (form === STRING_LITERAL)
     return /[^ -~]/.test(text.trim()) ? `b'${hex(bytes).replace(/../g, "\\x$&")}'` : text.trim();
   return /^[-\d]/.test(line) ? `[${line}]` : line;

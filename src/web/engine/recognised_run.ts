@@ -31,10 +31,10 @@ export async function recognisedRun(given: Given): Promise<RecognisedSubject | n
 
 async function recognisedIn({ dump, sha256, listing, likely }: Given): Promise<Recognised | null> {
   if (listing !== null) {
-    const { recogniseListing } = await import("../../diagnose/check/recognise_listing.ts");
+    const { recogniseDigests } = await import("../../diagnose/check/recognise_digests.ts");
     const isListed = likely !== null && likely.scenario !== null;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
-    return recogniseListing(listing.listing, listing.of, REGISTRY, before);
+    return recogniseDigests(listing.listing, listing.of, REGISTRY, before);
   }
   if (dump !== null) return recognise(dump, REGISTRY);
   const right = await recogniseHash(sha256 ?? "", REGISTRY);

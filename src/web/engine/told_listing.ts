@@ -1,4 +1,4 @@
-import { wholeRun } from "../../diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
 import { NO_ANSWER } from "../../report/answer.ts";
@@ -6,15 +6,15 @@ import { eventDivergence } from "../../report/exam/fault_words.ts";
 import { answerOfListing } from "../../report/next_step.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
 import {
+  listingBlocks,
+  listingVerdict,
+  renderDigestsReport,
+} from "../../report/runs/digests_report.ts";
+import {
   eventsBlocks,
   eventsVerdict,
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
-import {
-  listingBlocks,
-  listingVerdict,
-  renderListingReport,
-} from "../../report/runs/listing_report.ts";
 import { shownRule } from "../model/shown_rule.ts";
 import type { About, ToldListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
@@ -76,7 +76,7 @@ export async function toldDigests({ subject, listing, diagnoses }: Listed): Prom
     run: describeRun(scenario),
     sentence: `Your digests: ${listingVerdict(scenario.lab, report)}.`,
     blocks: listingBlocks(scenario, report, NO_ANSWER).flat(),
-    report: renderListingReport(scenario, report, true, answer),
+    report: renderDigestsReport(scenario, report, true, answer),
   };
 }
 

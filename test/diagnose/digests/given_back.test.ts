@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
-import { wholeRun } from "../../../src/diagnose/digests/listing_comparator.ts";
+import { wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { checkStates } from "../../../src/labs/digests/search.ts";
 import { findLab } from "../../../src/labs/index.ts";

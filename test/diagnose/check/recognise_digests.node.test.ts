@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
-import { recogniseListing } from "../../../src/diagnose/check/recognise_listing.ts";
+import { recogniseDigests } from "../../../src/diagnose/check/recognise_digests.ts";
 import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -11,7 +11,7 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
 const told = async (text: string, of: "digests" | "events") => {
-  const found = await recogniseListing(utf8Bytes(text), of, REGISTRY);
+  const found = await recogniseDigests(utf8Bytes(text), of, REGISTRY);
   return found && `${found.lab.id} ${found.scenario?.id}`;
 };
 
@@ -37,7 +37,7 @@ test.each<[Lab, string]>([
 test("the listing of an unlisted scenario shows its lab, nodes and rounds", async () => {
   const own = { seed: "11", nodes: "3", rounds: "600", proposals: "4" };
   const scenario = raft.scenario(new Map(Object.entries(own)));
-  const found = await recogniseListing(await digestsTo(scenario, 600), "digests", REGISTRY);
+  const found = await recogniseDigests(await digestsTo(scenario, 600), "digests", REGISTRY);
   expect(found).toMatchObject({ lab: raft, scenario: null });
   expect(found?.shown.map(({ name, value }) => [name, value])).toEqual([
     ["nodes", 3],
@@ -46,7 +46,7 @@ test("the listing of an unlisted scenario shows its lab, nodes and rounds", asyn
 });
 
 test("a truncated listing is recognised", async () => {
-  const found = await recogniseListing(
+  const found = await recogniseDigests(
     await digestsTo(published(raft, "B"), 700),
     "digests",
     REGISTRY,
@@ -59,12 +59,12 @@ test("a listing without a right line is of the scenario before it, if it has tha
   const only = [REGISTRY[0]] as const;
   const of = (length: number) => {
     const lines = Array.from({ length }, (_, step) => `${step} ${"0".repeat(64)}\n`);
-    return recogniseListing(utf8Bytes(lines.join("")), "digests", only, before);
+    return recogniseDigests(utf8Bytes(lines.join("")), "digests", only, before);
   };
   const guess = { lab: zab, scenario: before.listed, is_guess: true, is_certain: false };
   expect(await of(before.steps)).toMatchObject(guess);
   expect(await of(before.steps - 5)).toBeNull();
-  const events = await recogniseListing(utf8Bytes('{"kind":"sent"}\n'), "events", only, before);
+  const events = await recogniseDigests(utf8Bytes('{"kind":"sent"}\n'), "events", only, before);
   expect(events).toMatchObject(guess);
 });
 

@@ -6,7 +6,7 @@ import type { Scenario } from "../../src/labs/lab.ts";
  * The SHA-256 of a run's whole listing, as `--digests` prints it (conformance/README.md). It covers every state. Throws a
  * WorkLimitError if there are too many bytes to hash or the simulation exceeds its limits.
  */
-export async function listingSha256(scenario: Scenario): Promise<string> {
+export async function digestsSha256(scenario: Scenario): Promise<string> {
   const lines: string[] = [];
   const range = { from: 0, until: scenario.steps, stride: 1 };
   for await (const { step, sha256 } of digestsOf(scenario, range)) {

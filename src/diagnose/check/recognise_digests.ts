@@ -7,7 +7,7 @@ import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { eventLine } from "../events/event_lines.ts";
 import { observeAll } from "../events/events_of_run.ts";
 import type { Recognised } from "../recognise.ts";
-import { shownByListing } from "../shown_parameters.ts";
+import { shownByDigests } from "../shown_parameters.ts";
 
 /** A listing is recognised by its first lines. */
 const LINES = 200;
@@ -26,7 +26,7 @@ interface Candidate {
  * last, even if no line fits: a wrong encoding changes every digest. Scenarios with the same number of nodes begin alike, so a listing of
  * digests must also have the right length or be truncated.
  */
-export async function recogniseListing(
+export async function recogniseDigests(
   listing: Uint8Array,
   of: "digests" | "events",
   registry: Registry,
@@ -61,13 +61,13 @@ export async function recogniseListing(
     const isAsLong = hasLength(run);
     const isBegun = !isAsLong && last !== null && isAllRight;
     if (isAsLong || (isBegun && (await hasDigest(run, last)))) {
-      const shown = shownByListing(lab, scenario, steps);
+      const shown = shownByDigests(lab, scenario, steps);
       return { ...found, lab, scenario, is_guess: isAsLong, shown };
     }
   }
   if (fallback !== null) return { ...fallback, is_certain: false };
   if (best === undefined) return null;
-  const shown = shownByListing(best.lab, best.scenario, steps);
+  const shown = shownByDigests(best.lab, best.scenario, steps);
   return { ...found, lab: best.lab, scenario: null, is_guess: true, shown };
 }
 

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDigests } from "../../../src/diagnose/check/check_digests.ts";
-import { ListingComparator, wholeRun } from "../../../src/diagnose/digests/listing_comparator.ts";
+import { DigestsComparator, wholeRun } from "../../../src/diagnose/digests/digests_comparator.ts";
 import { digestsOf, type StepRange } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
-import { listingReport, renderListingReport } from "../../../src/report/runs/listing_report.ts";
+import { digestsReport, renderDigestsReport } from "../../../src/report/runs/digests_report.ts";
 import { published } from "../../support/scenarios.ts";
 
 const D = published(zab, "D");
@@ -36,7 +36,7 @@ async function compare(
   part: Partial<StepRange> = {},
   cuts: readonly number[] = [],
 ) {
-  const comparator = new ListingComparator(scenario, { ...wholeRun(scenario), ...part });
+  const comparator = new DigestsComparator(scenario, { ...wholeRun(scenario), ...part });
   const bytes = new TextEncoder().encode(text);
   const places = [
     0,
@@ -324,13 +324,13 @@ describe("an invalid listing is rejected with the line's number", () => {
 
   test("too many lines are rejected", async () => {
     const limits = { lines: 10, hashed_bytes: 1_000_000 };
-    const comparator = new ListingComparator(D, wholeRun(D), limits);
+    const comparator = new DigestsComparator(D, wholeRun(D), limits);
     const bytes = new TextEncoder().encode(listing(OF_D, 0, 11));
     await expect(comparator.push(bytes)).rejects.toThrow("more than 10 lines");
   });
 
   test("too many bytes to hash are rejected", async () => {
-    const comparator = new ListingComparator(D, wholeRun(D), { lines: 1000, hashed_bytes: 1000 });
+    const comparator = new DigestsComparator(D, wholeRun(D), { lines: 1000, hashed_bytes: 1000 });
     const bytes = new TextEncoder().encode(listing(OF_D));
     await expect(comparator.push(bytes)).rejects.toMatchObject({ code: "work-limit-exceeded" });
   });
@@ -340,8 +340,8 @@ describe("the text report", () => {
   const rendered = async (scenario: Scenario, text: string): Promise<string> => {
     const bytes = new TextEncoder().encode(text);
     const findings = await checkDigests(scenario, wholeRun(scenario), (push) => push(bytes));
-    const report = listingReport(findings, await versionsOf(scenario.lab), "http://x");
-    return renderListingReport(scenario, report, true);
+    const report = digestsReport(findings, await versionsOf(scenario.lab), "http://x");
+    return renderDigestsReport(scenario, report, true);
   };
 
   test("is short for a match", async () => {

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
-import type { ListingFindings } from "../../diagnose/check/check_digests.ts";
-import type { ShiftCause } from "../../diagnose/digests/listing_comparator.ts";
+import type { DigestsFindings } from "../../diagnose/check/check_digests.ts";
+import type { ShiftCause } from "../../diagnose/digests/digests_comparator.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
@@ -26,7 +26,7 @@ import { describeVersions } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, describeSubject, subjectDocument } from "./trace_words.ts";
 
-export const listingReportSchema = z
+export const digestsReportSchema = z
   .strictObject({
     schema_version: schemaVersion,
     verdict: z
@@ -105,14 +105,14 @@ export const listingReportSchema = z
   })
   .meta({ id: "ListingReport" });
 
-export type ListingReport = z.infer<typeof listingReportSchema>;
+export type DigestsReport = z.infer<typeof digestsReportSchema>;
 
 /** The report on a listing of digests. `origin` is the oracle's address; null without an oracle over HTTP. */
-export function listingReport(
-  { scenario, part, comparison, is_exact, account, diagnosis }: ListingFindings,
+export function digestsReport(
+  { scenario, part, comparison, is_exact, account, diagnosis }: DigestsFindings,
   versions: Versions,
   origin: string | null,
-): ListingReport {
+): DigestsReport {
   const { divergence, verdict, ...listing } = comparison;
   const query = `${queryOf(scenario)}${partQuery(scenario, part)}`;
   const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}&format=text`;
@@ -158,9 +158,9 @@ function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): st
 }
 
 /** The report for a person; ends with a newline. */
-export function renderListingReport(
+export function renderDigestsReport(
   scenario: Scenario,
-  report: ListingReport,
+  report: DigestsReport,
   isDetailed = false,
   answer = answerOfListing(report, "digests"),
 ): string {
@@ -171,7 +171,7 @@ export function renderListingReport(
 /** The paragraphs below the verdict. */
 export function listingBlocks(
   scenario: Scenario,
-  report: ListingReport,
+  report: DigestsReport,
   answer: ReportSummary,
 ): Block[][] {
   const { lab } = scenario;
@@ -203,7 +203,7 @@ export function listingBlocks(
 }
 
 /** The same for a lab with recorded digests, of whose run nothing else is known. */
-export function recordedListingText(report: ListingReport): string {
+export function recordedDigestsText(report: DigestsReport): string {
   const { verdict, lab, scenario, reproduce } = report;
   const words = { step_name: "step" };
   const groups = [[block("rerun", reproduce.program, reproduce.curl)], placeBlocks(words, report)];
@@ -214,7 +214,7 @@ export function recordedListingText(report: ListingReport): string {
 /** The first wrong line; without one, how much of the run the listing shows. */
 export function listingVerdict(
   { step_name }: Pick<Lab, "step_name">,
-  { verdict, listing, first_divergence: first }: ListingReport,
+  { verdict, listing, first_divergence: first }: DigestsReport,
 ): string {
   const { lines, missing_from, missing_lines, extra_lines } = listing;
   if (first !== null) {
@@ -233,7 +233,7 @@ export function listingVerdict(
 }
 
 /** If lines are missing before or between others, says how to declare that the listing is only a part. */
-function partAdvice(scenario: Scenario, { verdict, part, listing }: ListingReport): string | null {
+function partAdvice(scenario: Scenario, { verdict, part, listing }: DigestsReport): string | null {
   const { first_step, stride } = listing;
   if (verdict !== "partial" || first_step === null) return null;
   const meant = partQuery(scenario, { from: first_step, until: part.until, stride }).slice(1);
@@ -241,7 +241,7 @@ function partAdvice(scenario: Scenario, { verdict, part, listing }: ListingRepor
 }
 
 /** `50 lines, ticks 0 .. 980 of 0 .. 999, every 20th`. */
-function describeExtent({ step_name }: Lab, { listing, steps }: ListingReport): string {
+function describeExtent({ step_name }: Lab, { listing, steps }: DigestsReport): string {
   const { lines, first_step, last_step, stride, extra_lines } = listing;
   if (first_step === null || last_step === null) return "no line of the run";
   const apart = stride === 1 ? "" : `, ${stride} apart`;
@@ -252,7 +252,7 @@ function describeExtent({ step_name }: Lab, { listing, steps }: ListingReport): 
 /** What is known of the first wrong line. */
 function placeBlocks(
   { step_name }: Pick<Lab, "step_name">,
-  { listing, first_divergence: first }: ListingReport,
+  { listing, first_divergence: first }: DigestsReport,
 ): Block[] {
   if (first === null) return [];
   const { last_agreeing_step: before, agrees_again, shift, differing_lines, step: at } = first;

@@ -19,7 +19,7 @@ import { hashLine, isListingHeading } from "./digest_line.ts";
  * How a listing compares with the right one. `mismatch` means that a line is wrong. In all other cases every line is right:
  * `truncated` ends too early, and `partial` lacks lines at its beginning or in between. Missing lines prove nothing.
  */
-export type ListingVerdict = "match" | "mismatch" | "truncated" | "partial" | "trailing-lines";
+export type DigestsVerdict = "match" | "mismatch" | "truncated" | "partial" | "trailing-lines";
 
 /**
  * Why each line matches the step before its own: the program counts from 1, or its run is one step late. This can only be
@@ -28,7 +28,7 @@ export type ListingVerdict = "match" | "mismatch" | "truncated" | "partial" | "t
 export type ShiftCause = "numbering" | "run" | "undecided";
 
 /** The first wrong line of a listing. */
-export interface ListingDivergence {
+export interface DigestsDivergence {
   readonly step: number;
   /** The number of the line, from 1. */
   readonly line: number;
@@ -50,8 +50,8 @@ export interface ListingDivergence {
   } | null;
 }
 
-export interface ListingComparison {
-  readonly verdict: ListingVerdict;
+export interface DigestsComparison {
+  readonly verdict: DigestsVerdict;
   /** How many lines are for steps of the run, the first and last of those steps, and the distance between them. */
   readonly lines: number;
   readonly first_step: number | null;
@@ -63,7 +63,7 @@ export interface ListingComparison {
   readonly missing_lines: number;
   /** How many lines are for steps after the run's end. */
   readonly extra_lines: number;
-  readonly divergence: ListingDivergence | null;
+  readonly divergence: DigestsDivergence | null;
 }
 
 export interface CheckedLine extends Line {
@@ -75,12 +75,12 @@ interface Line {
   readonly sha256: string;
 }
 
-export interface ListingLimits {
+export interface DigestsLimits {
   readonly lines: number;
   readonly hashed_bytes: number;
 }
 
-const LIMITS_OF_REQUEST: ListingLimits = {
+const LIMITS_OF_REQUEST: DigestsLimits = {
   lines: LIMITS.digest_lines,
   // Each line is also compared with the step before it.
   hashed_bytes: 2 * LIMITS.digest_bytes,
@@ -102,9 +102,9 @@ export function wholeRun({ steps }: Scenario): StepRange {
  * as far as the lines do, and memory is bounded. Throws a Problem that names the first invalid line, or the line that exceeds
  * a limit. The caller must always call {@link end}.
  */
-export class ListingComparator {
+export class DigestsComparator {
   private readonly scenario: Scenario;
-  private readonly limits: ListingLimits;
+  private readonly limits: DigestsLimits;
   private readonly part: StepRange;
   private readonly digests: DigestWindow;
   private readonly submitted: SubmittedLines;
@@ -114,7 +114,7 @@ export class ListingComparator {
   private stride: number;
   private lines = 0;
   private extra = 0;
-  private divergence: Omit<ListingDivergence, "differing_lines" | "agrees_again" | "shift"> | null =
+  private divergence: Omit<DigestsDivergence, "differing_lines" | "agrees_again" | "shift"> | null =
     null;
   private differing = 0;
   private agreesAgain: number | null = null;
@@ -134,7 +134,7 @@ export class ListingComparator {
   constructor(
     scenario: Scenario,
     part: StepRange,
-    limits: ListingLimits = LIMITS_OF_REQUEST,
+    limits: DigestsLimits = LIMITS_OF_REQUEST,
     runContext?: RunContext,
     isExact = false,
   ) {
@@ -156,7 +156,7 @@ export class ListingComparator {
   }
 
   /** The result, after all bytes have been pushed. */
-  async finish(): Promise<ListingComparison> {
+  async finish(): Promise<DigestsComparison> {
     await this.submitted.finish();
     await this.settle();
     const { from, until, stride } = this.part;
@@ -186,7 +186,7 @@ export class ListingComparator {
     this.digests.end();
   }
 
-  private verdict(missingFrom: number | null, missingLines: number): ListingVerdict {
+  private verdict(missingFrom: number | null, missingLines: number): DigestsVerdict {
     if (this.divergence !== null) return "mismatch";
     if (missingFrom !== null) return "truncated";
     if (this.extra > 0) return "trailing-lines";
@@ -194,7 +194,7 @@ export class ListingComparator {
   }
 
   /** Needs at least two wrong lines: a single one may match a neighbour by chance, since many steps change nothing. */
-  private shift(): ListingDivergence["shift"] {
+  private shift(): DigestsDivergence["shift"] {
     const lines = this.lines - (this.divergence as { line: number }).line + 1;
     if (this.isNumberedFromOne && this.last === this.scenario.steps) {
       return { steps: -1, lines, cause: "numbering" };

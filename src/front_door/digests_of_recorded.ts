@@ -2,17 +2,17 @@ import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { DigestList } from "../labs/any_lab.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
-import type { ListingReport } from "../report/runs/listing_report.ts";
+import type { DigestsReport } from "../report/runs/digests_report.ts";
 import { recordedVersions } from "./check_recorded.ts";
 
 /** Compares what a program printed with `--digests` to the recorded digests. A digest may be any word. */
-export function recordedListingReport(
+export function recordedDigestsReport(
   lab: RecordedLab,
   { name }: RecordedCase,
   expected: DigestList,
   actual: DigestList,
-  reproduce: ListingReport["reproduce"],
-): ListingReport {
+  reproduce: DigestsReport["reproduce"],
+): DigestsReport {
   const from = expected.first;
   const until = from + expected.words.length;
   const last = actual.first + actual.words.length - 1;
@@ -70,7 +70,7 @@ function verdictOf(
   isCut: boolean,
   extraLines: number,
   isPart: boolean,
-): ListingReport["verdict"] {
+): DigestsReport["verdict"] {
   if (isWrong) return "mismatch";
   if (isCut) return "truncated";
   if (extraLines > 0) return "trailing-lines";
