@@ -252,8 +252,8 @@ function classesOf(
   for (const number of numbers) {
     const { signatures } = records[number] as Known;
     // Outcomes in random scenarios alone don't show which mutants are alike.
-    const isTold = signatures.some((signature) => signature !== "");
-    const key = isTold ? signatures.join(" ") : mutations.idOf(number);
+    const isDetected = signatures.some((signature) => signature !== "");
+    const key = isDetected ? signatures.join(" ") : mutations.idOf(number);
     groups.set(key, [...(groups.get(key) ?? []), number]);
   }
   const idOfFirst = (members: readonly number[]): string =>

@@ -59,14 +59,14 @@ export function withNewScenarios(
     });
   };
   // Changes that were only seen in random scenarios haven't been compared with others.
-  const isTold = ({ outcomes }: MutationClassRow): boolean => /[^.]/.test(outcomes);
+  const isDetected = ({ outcomes }: MutationClassRow): boolean => /[^.]/.test(outcomes);
   return {
     ...table,
     scenarios,
     unseen: table.unseen.filter(isStillSame),
     broken: table.broken.filter(isStillBroken),
     classes: table.classes
-      .filter((row) => isTold(row) || row.members.every(isStillSame))
+      .filter((row) => isDetected(row) || row.members.every(isStillSame))
       .flatMap(split),
   };
 }

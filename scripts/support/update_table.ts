@@ -98,9 +98,9 @@ export function updated(
     const key = keyOf(mutations.idOf(number));
     const signature = signatureOf(made);
     // Outcomes in random scenarios alone don't show which changes are alike.
-    const isTold = made.some(({ outcome }) => outcome !== "same");
+    const isDetected = made.some(({ outcome }) => outcome !== "same");
     const like = classes.find(
-      (row) => isTold && row.outcomes === outcomes && signatures.get(row) === signature,
+      (row) => isDetected && row.outcomes === outcomes && signatures.get(row) === signature,
     );
     if (like !== undefined) like.members = [...like.members, key].sort(byId);
     else {

@@ -4,6 +4,7 @@ import { plural } from "../base/text/plural.ts";
 import type { Comparer } from "../front_door/compare.ts";
 import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
+import { describeAlikeNames } from "../report/files/disambiguate.ts";
 import {
   describePartialFit,
   findingOf,
@@ -11,7 +12,6 @@ import {
   type WrongFile,
   wrongFilesTable,
 } from "../report/files/folder_words.ts";
-import { describeAlikeNames } from "../report/files/told_apart.ts";
 import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import type { Paint } from "../report/words/labelled.ts";
@@ -89,7 +89,7 @@ export async function diffFolders(
     ...(alike === null ? [] : [alike]),
     ...describePartialFit(partly),
   ].map((text) => `  ${visible(text)}\n`);
-  const told = (paint: Paint) => [
+  const describe = (paint: Paint) => [
     isMatch
       ? `${paint(tone, verdict)}  ${visible(`${b}: ${agree}${total}`)}\n`
       : renderText(shown, paint, line.has("details")),
@@ -100,7 +100,7 @@ export async function diffFolders(
   const artifact = isMatch ? null : artifactOf("", [shown.files?.actual ?? b]);
   const more = { artifact, ...(notes.length > 0 && { notes: [...notes] }) };
   writeOutputs(line, examOf(facts, cases, [], more), (paint) =>
-    told(paint)
+    describe(paint)
       .filter((text) => text !== "")
       .join("\n"),
   );

@@ -108,13 +108,13 @@ function bugVariantsOf({ lab }: Scenario, name: string): VariantWithBug[] {
 function withReadings(variants: readonly VariantWithBug[]): NamedChange[] {
   // Two encoding bugs can't be combined.
   if (variants.filter(({ of }) => of.kind !== "protocol").length > 1) return [];
-  const told = (text: (bug: Bug) => string): string =>
+  const describe = (text: (bug: Bug) => string): string =>
     variants.map((one) => text(one.of)).join(" And: ");
   return [
     {
       name: variants.map(({ bug, variant }) => `${bug}:${variant}`).join("+"),
-      title: told(({ title }) => title),
-      explanation: told(({ description }) => description),
+      title: describe(({ title }) => title),
+      explanation: describe(({ description }) => description),
       parts: variants.map(({ of, ...reading }) => {
         return { of: of.kind === "protocol" ? "rules" : "encoding", reading };
       }),

@@ -48,7 +48,7 @@ export async function diagnoseEvidence(
   return {
     findings: await findingsOf(evidence, classes, certainty, all.cases.length),
     shared: sharedOf(classes),
-    told_apart_by: toldApartBy(evidence, classes),
+    told_apart_by: distinguishedBy(evidence, classes),
     decided_by: best ?? undefined,
     foretold,
     next: certainty === "proven" ? null : nextOf(evidence, classes, best, foretold),
@@ -93,7 +93,7 @@ function seenScenarios({ cases }: Evidence): Set<string> {
   return new Set(cases.flatMap(({ scenario: { listed } }) => (listed === null ? [] : [listed.id])));
 }
 
-function toldApartBy(evidence: Evidence, classes: readonly ChangeClass[]): string[] {
+function distinguishedBy(evidence: Evidence, classes: readonly ChangeClass[]): string[] {
   const bugs: readonly Bug[] = classes.flatMap((one) => one.bugs);
   if (classes.length < 2 || classes.some((one) => one.bugs.length !== 1)) return [];
   const seen = seenScenarios(evidence);

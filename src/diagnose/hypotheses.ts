@@ -198,7 +198,7 @@ function layoutChange(runs: ChangedRuns, change: ByteChange): Hypothesis {
 function parameterChange(runs: ChangedRuns, change: ParameterChange): Hypothesis {
   const { id, parameter, sentence } = change;
   const { lab } = runs;
-  const told: MutationDescription = {
+  const reported: MutationDescription = {
     id,
     of: "parameters",
     sentence,
@@ -208,12 +208,12 @@ function parameterChange(runs: ChangedRuns, change: ParameterChange): Hypothesis
     source: null,
     rule: null,
   };
-  return hypothesis(runs, `parameters:${id}`, { of: "parameters", change }, { change: told });
+  return hypothesis(runs, `parameters:${id}`, { of: "parameters", change }, { change: reported });
 }
 
 function misread(runs: ChangedRuns, { id, sentence, where, section }: Misreading): Hypothesis {
-  const told = { id, of: "misreading", sentence, where, section, word: where } as const;
-  const change = { ...told, source: null, rule: null };
+  const reported = { id, of: "misreading", sentence, where, section, word: where } as const;
+  const change = { ...reported, source: null, rule: null };
   return hypothesis(runs, `misreading:${id}`, { of: "misreading", id }, { change });
 }
 

@@ -266,8 +266,8 @@ class Differ {
     const partners = yield* expected.partnersIn(actual, this.counter);
     const paired = pairedMembers(pair, expected, actual, partners, !isRising(partners));
     const counted = paired.isMoved && (yield* expected.compared(partners, scope, this.counter));
-    const isTold = counted && !scope.isOnly && !isRising(counted);
-    const order = isTold
+    const isReported = counted && !scope.isOnly && !isRising(counted);
+    const order = isReported
       ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
       : null;
     if (paired.isMoved && scope.isOnly)

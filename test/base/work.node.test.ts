@@ -155,8 +155,8 @@ describe("a step with too many events throws an error early", () => {
 
   test("events of steps that the trace skips don't count", () => {
     const events = { changes: false, events: true };
-    const told = finished(tracing(burst, { from: 507, until: 515, stride: 100 }, events));
-    expect(told.map(({ step }) => step)).toEqual([507]);
+    const reported = finished(tracing(burst, { from: 507, until: 515, stride: 100 }, events));
+    expect(reported.map(({ step }) => step)).toEqual([507]);
   });
 });
 

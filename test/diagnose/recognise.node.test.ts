@@ -18,7 +18,7 @@ import { testRows } from "../support/deep.ts";
 import { expectedOf, ofDump } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
-const told = async (dump: Uint8Array) => {
+const reported = async (dump: Uint8Array) => {
   const found = await recognise(dump, REGISTRY);
   return found && [found.lab.id, found.scenario?.id, found.is_certain, found.is_right];
 };
@@ -40,7 +40,7 @@ describe("a dump is recognised", () => {
     [raft, "F"],
     [paxos, "E"],
   ])("%# by its hash if it is right", async (lab, id) => {
-    expect(await told(rightOf(lab, id))).toEqual([lab.id, id, true, true]);
+    expect(await reported(rightOf(lab, id))).toEqual([lab.id, id, true, true]);
   });
 
   test.each<[Lab, string, string]>([
@@ -52,29 +52,29 @@ describe("a dump is recognised", () => {
     [kv, "B", "commit-late"],
   ])("%# by its magic and contents if it is wrong", async (lab, id, bug) => {
     const dump = dumpWith(published(lab, id), { bug, variant: 0 });
-    expect(await told(dump)).toEqual([lab.id, id, true, false]);
+    expect(await reported(dump)).toEqual([lab.id, id, true, false]);
   });
 
   test("with less certainty if its magic is damaged", async () => {
     const dump = rightOf(raft, "B");
     const magic = dump.slice(0, 8);
     dump[6] = 0;
-    expect(await told(dump)).toEqual(["raft", "B", false, false]);
+    expect(await reported(dump)).toEqual(["raft", "B", false, false]);
     dump.set(magic.toReversed());
-    expect(await told(dump)).toEqual(["raft", "B", false, false]);
+    expect(await reported(dump)).toEqual(["raft", "B", false, false]);
     dump.fill(0, 0, 8);
-    expect(await told(dump)).toEqual(["raft", "B", false, false]);
+    expect(await reported(dump)).toEqual(["raft", "B", false, false]);
     dump[8] = 9;
-    expect(await told(dump)).toBeNull();
+    expect(await reported(dump)).toBeNull();
   });
 
   test("if it was converted to text", { tags: "deep" }, async () => {
     const dump = rightOf(raft, "B");
     dump[20] = 3;
-    expect(await told(utf8Bytes(hex(dump)))).toEqual(["raft", "B", true, false]);
+    expect(await reported(utf8Bytes(hex(dump)))).toEqual(["raft", "B", true, false]);
     const text = `\ufeff${String.fromCharCode(...dump)}\r\n`;
     const wide = new Uint8Array(Uint16Array.from(text, (one) => one.charCodeAt(0)).buffer);
-    expect(await told(wide)).toEqual(["raft", "B", true, false]);
+    expect(await reported(wide)).toEqual(["raft", "B", true, false]);
   });
 });
 
@@ -138,7 +138,7 @@ test.each([
   ["zeros", new Uint8Array(400)],
   ["a text", utf8Bytes("DSE is no magic; nor is this a dump of any lab.")],
 ])("%s isn't recognised", async (_, bytes) => {
-  expect(await told(bytes)).toBeNull();
+  expect(await reported(bytes)).toBeNull();
 });
 
 test("the hash of a listed scenario is recognised", async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { isText } from "../../src/formats/contents.ts";
 import { differences, reportOn, utf16 } from "../support/differences.ts";
-import { told } from "../support/told.ts";
+import { reported } from "../support/reported.ts";
 
 const LONG = "a line\n".repeat(3000);
 
@@ -79,6 +79,8 @@ test("another encoding has the files' own bytes, and is told after wrong values"
 });
 
 test("a byte order mark is named", async () => {
-  expect((await told("a\n", "\ufeffa\n"))[0]).toMatch(/^the text begins with a byte order mark/);
-  expect((await told("\ufeffa\n", "a\n"))[0]).toMatch(/^the text lacks the byte order mark/);
+  expect((await reported("a\n", "\ufeffa\n"))[0]).toMatch(
+    /^the text begins with a byte order mark/,
+  );
+  expect((await reported("\ufeffa\n", "a\n"))[0]).toMatch(/^the text lacks the byte order mark/);
 });

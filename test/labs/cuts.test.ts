@@ -63,7 +63,7 @@ describe("the cut switch", () => {
     const recut = planOf(scenario).switched({ ...scenario, unplugged }, change);
     return [scenario.lab.scenario(new Map(Object.entries(recut.parameters))), recut.unplugged];
   };
-  const told = ([scenario, unplugged]: Cut) =>
+  const reported = ([scenario, unplugged]: Cut) =>
     planOf(scenario)
       .cutsIn({ ...scenario, unplugged })
       .map(({ from, until, words }) => `${from} to ${until}: ${words}`);
@@ -77,19 +77,19 @@ describe("the cut switch", () => {
 
   test("unplugs a node until the end of the run, and can plug it in later; a cut link stays cut", () => {
     const off = switched(raft(3, "&partition=0,1"), unplug(1, 300));
-    expect(told(off)).toEqual([
+    expect(reported(off)).toEqual([
       "0 to 900: the link 0 -> 1 is cut",
       "300 to 900: node 1 is cut off from all others",
     ]);
-    expect(told(switched(off, plugIn(1, 500)))).toEqual([
+    expect(reported(switched(off, plugIn(1, 500)))).toEqual([
       "0 to 900: the link 0 -> 1 is cut",
       "300 to 500: node 1 is cut off from all others",
     ]);
     // What goes on in the same way is one cut.
-    expect(told(all(off, plugIn(1, 500), unplug(1, 500)))).toEqual(told(off));
-    expect(told(switched(raft(3), unplug(1, 300)))).toEqual(told(off).slice(1));
+    expect(reported(all(off, plugIn(1, 500), unplug(1, 500)))).toEqual(reported(off));
+    expect(reported(switched(raft(3), unplug(1, 300)))).toEqual(reported(off).slice(1));
     expect(
-      told(all(raft(3), unplug(1, 300), { node: 0, other: 1, at: 400, isCut: false })),
+      reported(all(raft(3), unplug(1, 300), { node: 0, other: 1, at: 400, isCut: false })),
     ).toEqual([
       "300 to 400: node 1 is cut off from all others",
       "400 to 900: the link between nodes 1 and 2 is cut",
@@ -110,13 +110,15 @@ describe("the cut switch", () => {
       const isOff = `900: node ${b} is cut off from all others`;
       // Two nodes have one link.
       if (nodes > 2) {
-        expect(told(both)).toEqual([
+        expect(reported(both)).toEqual([
           `${first} to 900: node ${a} is cut off from all others`,
           `${second} to ${isOff}`,
         ]);
       }
       const one = switched(both, plugIn(a, 600));
-      expect(told(one)).toContain(`${second} to ${nodes === 2 ? "900: every link is cut" : isOff}`);
+      expect(reported(one)).toContain(
+        `${second} to ${nodes === 2 ? "900: every link is cut" : isOff}`,
+      );
       const [scenario] = one;
       const links = cutsIn(scenario)
         .filter(({ until }) => until === 900)
@@ -125,19 +127,21 @@ describe("the cut switch", () => {
         expect(links).toContainEqual({ src: b, dst: other });
         expect(links).toContainEqual({ src: other, dst: b });
       }
-      expect(told(switched(one, plugIn(b, 700))).every((cut) => !cut.includes("900"))).toBe(true);
+      expect(reported(switched(one, plugIn(b, 700))).every((cut) => !cut.includes("900"))).toBe(
+        true,
+      );
     },
   );
 
   test("splits a cluster, and ends any cut by its place", () => {
     const split = switched(raft(5), { side: [4, 3], at: 400 });
     const words = "nodes 0, 1 and 2 are cut off from nodes 3 and 4";
-    expect(told(split)).toEqual([`400 to 900: ${words}`]);
-    expect(told(switched(split, { place: 0, at: 600 }))).toEqual([`400 to 600: ${words}`]);
-    expect(told(switched(split, { place: 0, at: 400 }))).toEqual([]);
+    expect(reported(split)).toEqual([`400 to 900: ${words}`]);
+    expect(reported(switched(split, { place: 0, at: 600 }))).toEqual([`400 to 600: ${words}`]);
+    expect(reported(switched(split, { place: 0, at: 400 }))).toEqual([]);
     // One of the nodes can be unplugged meanwhile.
     const also = all(split, unplug(0, 500), plugIn(0, 700));
-    expect(told(also)).toEqual([
+    expect(reported(also)).toEqual([
       `400 to 900: ${words}`,
       "500 to 700: node 0 is cut off from all others",
     ]);
@@ -155,7 +159,7 @@ describe("the cut switch", () => {
       links(400, 500, "34"),
       links(500, 900, "40 41 42 43"),
     ];
-    expect(told(raft(5, `&outage=${outage.flat().join()}`))).toEqual([
+    expect(reported(raft(5, `&outage=${outage.flat().join()}`))).toEqual([
       "400 to 900: node 3 is cut off from all others",
       "500 to 900: node 4 is cut off from all others",
     ]);
@@ -164,11 +168,11 @@ describe("the cut switch", () => {
   test("only allows one cut in kv", () => {
     const first: Cut = [scenarioOf("kv", "seed=1&ops=40&keys=4&workload=default"), null];
     const off = switched(first, { node: 0, other: null, at: 10, isCut: true });
-    expect(told(off)).toEqual(["10 to 40: replica 0 is cut off"]);
+    expect(reported(off)).toEqual(["10 to 40: replica 0 is cut off"]);
     const back = switched(off, { node: 0, other: null, at: 20, isCut: false });
-    expect(told(back)).toEqual(["10 to 20: replica 0 is cut off"]);
+    expect(reported(back)).toEqual(["10 to 20: replica 0 is cut off"]);
     const both = switched(off, { node: 3, other: null, at: 10, isCut: true });
-    expect(told(both)).toEqual(["10 to 40: replicas 0 and 3 are cut off"]);
+    expect(reported(both)).toEqual(["10 to 40: replicas 0 and 3 are cut off"]);
     // A second cut would replace the first.
     expect(() => switched(back, { node: 2, other: null, at: 30, isCut: true })).toThrow(
       "Replica 0 is cut off in operations 10 to 19, and a run can have only one cut; undo that one first",

@@ -34,8 +34,8 @@ test.each(LABS)("the definition of $id has no faults", (one) => {
 
 test.each(REGISTRY)("the registry has the right names for $id", async (entry) => {
   const { id, name, layout } = await entry.load();
-  const { load: _, step_name: __, ...told } = entry;
-  expect({ id, name, magic: magicOf(layout) }).toEqual(told);
+  const { load: _, step_name: __, ...reported } = entry;
+  expect({ id, name, magic: magicOf(layout) }).toEqual(reported);
 });
 
 test("a lab can be loaded before its suite has been searched for", () => {

@@ -18,7 +18,7 @@ for (const lab of LABS) {
 test.each(LABS)("every violation in $id names an existing invariant", (lab) => {
   const ids = lab.invariants.map(({ id }) => id);
   expect(ids.length).toBeGreaterThan(0);
-  const told = new Set<string>();
+  const reported = new Set<string>();
   for (const { id } of lab.scenarios) {
     for (const bug of lab.bugs) {
       if (bug.kind !== "protocol") continue;
@@ -26,9 +26,9 @@ test.each(LABS)("every violation in $id names an existing invariant", (lab) => {
       const run = scenario.start({ bugs: [{ bug: bug.id, variant: 0 }], message_limit: 100_000 });
       for (let step = 0; step < Math.min(run.steps, 300); step++) {
         run.step();
-        for (const [broken] of run.violations()) told.add(broken);
+        for (const [broken] of run.violations()) reported.add(broken);
       }
     }
   }
-  expect([...told].filter((id) => !ids.includes(id))).toEqual([]);
+  expect([...reported].filter((id) => !ids.includes(id))).toEqual([]);
 });

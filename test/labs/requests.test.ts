@@ -54,10 +54,10 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
 
   test("is numbered in the order in which it falls due, and changes nothing before", () => {
     const scenario = of(`${BASE} --request 900,700,450,450`);
-    const told = injectedIn(scenario).map(
+    const reported = injectedIn(scenario).map(
       (event) => `${event.tick} ${kindOf(lab.events, event).mark(event).label.slice(4)}`,
     );
-    expect(told).toEqual(["300 0", "450 1", "450 2", "600 3", "700 4"]);
+    expect(reported).toEqual(["300 0", "450 1", "450 2", "600 3", "700 4"]);
     expect(dumpAfter(scenario.start(), 450)).toEqual(dumpAfter(of(BASE).start(), 450));
   });
 

@@ -70,8 +70,8 @@ test.each([
   }) as [Uint8Array, Uint8Array];
   const findings = await compareFiles([right, wrong], layout, { fields: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
-  const told = filesSentence(reportOfFiles(findings, names, ""));
-  expect(told.replace(/^b, byte \d: /, "")).toBe(sentence);
+  const reported = filesSentence(reportOfFiles(findings, names, ""));
+  expect(reported.replace(/^b, byte \d: /, "")).toBe(sentence);
 });
 
 test("a line of text is quoted to its end, also where the other is longer", async () => {

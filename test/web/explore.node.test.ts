@@ -146,10 +146,10 @@ describe("a run", () => {
     tags: "deep",
   }, async () => {
     const page = await open(ELECTION);
-    const told = episodes(page).getByRole("listitem").filter({ hasText: "Epoch 2:" });
-    await told.getByRole("button").first().click();
+    const reported = episodes(page).getByRole("listitem").filter({ hasText: "Epoch 2:" });
+    await reported.getByRole("button").first().click();
     await page.waitForFunction(() => /tick=859/.test(location.hash));
-    await expect.poll(() => isInView(told)).toBe(true);
+    await expect.poll(() => isInView(reported)).toBe(true);
     await expect.poll(() => isInView(page.locator(".overview"))).toBe(true);
     await expect.poll(() => isInView(page.locator(".story"))).toBe(true);
   });
@@ -160,14 +160,14 @@ describe("a run", () => {
     const page = await open(ELECTION);
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 390, height: 844 });
-    const told = episodes(page).getByRole("listitem").filter({ hasText: "Epoch 2:" });
+    const reported = episodes(page).getByRole("listitem").filter({ hasText: "Epoch 2:" });
     const tops = async (...parts: Locator[]) =>
       Promise.all(parts.map(async (part) => (await part.boundingBox())?.y ?? Number.NaN));
     const story = page.locator(".stage");
-    await told.waitFor();
-    const inOrder = await tops(story, told, diagram(page));
+    await reported.waitFor();
+    const inOrder = await tops(story, reported, diagram(page));
     expect(inOrder).toEqual(inOrder.toSorted((a, b) => a - b));
-    await told.getByRole("button").first().click();
+    await reported.getByRole("button").first().click();
     await heading(page, "Space-time diagram, ticks 834 to 873").waitFor();
     await expect.poll(() => isInView(page.locator(".caption"))).toBe(true);
   });
@@ -178,8 +178,8 @@ describe("a run", () => {
     await list.getByRole("button", { name: /Epoch 2:/ }).waitFor();
     expect(await textOf(list)).toContain("Node 4 is cut off from all others");
     await list.getByRole("button", { name: /Epoch 2:/ }).click();
-    const told = await textOf(list);
-    expect(told).toContain("Node 3 has a majority of the votes in tick 931.");
+    const reported = await textOf(list);
+    expect(reported).toContain("Node 3 has a majority of the votes in tick 931.");
     await page.waitForFunction(() => /tick=859/.test(location.hash));
     const current = list.locator("[aria-current=step]");
     await expect.poll(() => textOf(current)).toContain("ticks 859 to 931");

@@ -26,7 +26,7 @@ test.each(LABS)("a click on an episode of $id opens an event in it, and marks it
     const scenario = scenarioById(lab, id);
     const first = firstStepOf(timelineOf(scenario));
     const { listed } = episodesOf(scenario);
-    const { events, until: told } = storyOf(scenario, 0);
+    const { events, until: reported } = storyOf(scenario, 0);
     expect(listed.length).toBeGreaterThan(0);
     for (const episode of listed) {
       const tick = openedAt(episode, first);
@@ -36,7 +36,7 @@ test.each(LABS)("a click on an episode of $id opens an event in it, and marks it
       expect(markedIn([...listed], tick, first, episode), name).toBe(episode);
       // The page tells the beginning of a cut by itself.
       const hasEvent = episode.kind === "cut" || events.some(({ step }) => step === tick);
-      expect(hasEvent || tick >= told, name).toBe(true);
+      expect(hasEvent || tick >= reported, name).toBe(true);
     }
   }
 });

@@ -20,10 +20,10 @@ import { notice, UsageError } from "../usage.ts";
 import {
   allRight,
   bisect,
+  type ReportedCase,
   type SteppedCase,
   type Steps,
   searchDumps,
-  type ToldCase,
   wrongState,
 } from "./bisection.ts";
 import { linesBefore } from "./lines_before.ts";
@@ -33,7 +33,7 @@ export function bisectInFolder(
   asked: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
-): Promise<ToldCase> {
+): Promise<ReportedCase> {
   const steps = wholeNumber(asked.line, "steps", null, 1, 2 ** 40);
   return asked.right.reference === null
     ? byRecordedDigests(asked, program, one)
@@ -45,7 +45,7 @@ async function byRecordedDigests(
   asked: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
-): Promise<ToldCase> {
+): Promise<ReportedCase> {
   const { line, lab, right } = asked;
   const known = lab.manifest?.program ?? "";
   const example = known === "" ? "" : `, such as ${shellWord(known)}`;
@@ -158,14 +158,14 @@ class StepsOfReference implements SteppedCase {
     return this.isWrong(await this.statesAfter(step));
   }
 
-  async divergence(step: number, isComplete: boolean): Promise<ToldCase> {
+  async divergence(step: number, isComplete: boolean): Promise<ReportedCase> {
     const place = isComplete
       ? `the first wrong step is ${step}`
       : `step ${step} is wrong and step ${step - 1} right; earlier steps may be wrong too. To be sure, give both programs --digests`;
     return { ...(await this.reportOn(step, `${place}${this.remark}`)), ...this.digests };
   }
 
-  async otherForm(run: Steps): Promise<ToldCase | null> {
+  async otherForm(run: Steps): Promise<ReportedCase | null> {
     this.countsForm = true;
     const step = this.hasOtherForm ? (await searchDumps(this, run)).step : null;
     const note = `all values are right, but from step ${step} on they are written in another way`;
@@ -203,7 +203,7 @@ class StepsOfReference implements SteppedCase {
     );
   }
 
-  private async reportOn(step: number, note: string): Promise<ToldCase> {
+  private async reportOn(step: number, note: string): Promise<ReportedCase> {
     const { asked, program, one } = this;
     const { right, dump } = this.wrong as BothStates;
     const difference = await stateDifference(asked, right.dump, dump);

@@ -20,7 +20,7 @@ import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
 import { badOutput, faultWith, fedBy, ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
-import { type SearchedStep, type SteppedCase, type ToldCase, wrongState } from "./bisection.ts";
+import { type ReportedCase, type SearchedStep, type SteppedCase, wrongState } from "./bisection.ts";
 
 /** The program under exam, and the oracle that judges it. */
 interface Examined extends TimedProgram {
@@ -88,7 +88,7 @@ export class SimulatedSteps implements SteppedCase {
     return answer.known.some((one) => one.step === step && !one.agrees);
   }
 
-  async divergence(step: number, isComplete: boolean): Promise<ToldCase> {
+  async divergence(step: number, isComplete: boolean): Promise<ReportedCase> {
     const { scenario, command, wrong } = this;
     if (wrong === null) throw new OracleError("it names no first wrong state");
     const place = `the first state that is wrong is the one after ${this.step_name} ${step}`;

@@ -19,9 +19,9 @@ export interface SteppedCase {
   /** Compares the program's dump after a step with the right one. */
   isWrongAfter(step: number): Promise<boolean>;
   /** Reports on the wrong state that was found. */
-  divergence(step: number, isComplete: boolean): Promise<ToldCase>;
+  divergence(step: number, isComplete: boolean): Promise<ReportedCase>;
   /** Searches again, for right values that are written in another way. Only text dumps have several ways. */
-  otherForm?(run: Steps): Promise<ToldCase | null>;
+  otherForm?(run: Steps): Promise<ReportedCase | null>;
   /** Judges the final output, which may be wrong although no state is. */
   checkEnd(): Promise<FinalOutput>;
 }
@@ -46,12 +46,12 @@ interface FinalOutput extends Pick<Case, "listing"> {
 }
 
 /** The result of a bisection. `text` is missing if the text of an exam says it all. */
-export interface ToldCase extends CaseVerdict {
+export interface ReportedCase extends CaseVerdict {
   readonly text?: (paint: Paint, isDetailed?: boolean) => string;
 }
 
 /** Finds the first wrong step: by the digests if it can, else by the dumps. */
-export async function bisect(stepped: SteppedCase): Promise<ToldCase> {
+export async function bisect(stepped: SteppedCase): Promise<ReportedCase> {
   try {
     const { byDigests, ...run } = await stepped.begin();
     const { step, isComplete } = byDigests ?? (await searchDumps(stepped, run));
@@ -85,7 +85,7 @@ async function agreement(
   stepped: SteppedCase,
   { steps }: Steps,
   isComplete: boolean,
-): Promise<ToldCase> {
+): Promise<ReportedCase> {
   const { command, step_name } = stepped;
   const { remark = "", wrong_digests, ...end } = await stepped.checkEnd();
   const note = isComplete
@@ -99,13 +99,13 @@ async function agreement(
 }
 
 /** `note` says what was found; `more` is text that follows the report. */
-export function wrongState(command: string, note: string, report: Report, more = ""): ToldCase {
+export function wrongState(command: string, note: string, report: Report, more = ""): ReportedCase {
   const text = (paint: Paint, isDetailed?: boolean) =>
     `${note}\n\n${renderText(report, paint, isDetailed)}${more && `\n${more}`}`;
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 
-export function allRight(found: CaseVerdict, note: string): ToldCase {
+export function allRight(found: CaseVerdict, note: string): ReportedCase {
   const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
   return { ...found, outcome: "passed", note, text };
 }

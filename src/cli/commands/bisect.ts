@@ -3,7 +3,7 @@ import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { artifactOf } from "../artifact.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
-import { bisect, type ToldCase } from "../bisection/bisection.ts";
+import { bisect, type ReportedCase } from "../bisection/bisection.ts";
 import { versionsBehind } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
@@ -89,7 +89,7 @@ function write(
   lab: string,
   name: string,
   versions: Versions,
-  { text, ...found }: ToldCase,
+  { text, ...found }: ReportedCase,
 ): number {
   const program = programOf(line);
   const facts = { assay: line.assay, program, lab, suite: "bisection", versions };

@@ -23,7 +23,7 @@ export async function alone<T>(
 ): Promise<T> {
   const file = join(folder, FILE);
   const own = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
-  let known = { sign: "", since: 0, isTold: false };
+  let known = { sign: "", since: 0, isReported: false };
   for (;;) {
     const created = create(file, own);
     if (created === "unwritable") return work();
@@ -36,9 +36,9 @@ export async function alone<T>(
       remove(file, owner.text);
       continue;
     }
-    if (!known.isTold) {
+    if (!known.isReported) {
       notice(`assay record: waits for ${nameOf(owner.text)}, which records in ${folder}`);
-      known.isTold = true;
+      known.isReported = true;
     }
     await setTimeout(ASK_AGAIN_MILLISECONDS);
   }

@@ -51,8 +51,8 @@ export async function checkDigests(
   const is_exact =
     divergence !== null && (divergence.last_agreeing_step ?? -1) === divergence.step - 1;
   // If only the numbering is wrong, there is no wrong step to describe.
-  const isTold = is_exact && divergence.shift?.cause !== "numbering";
-  const account = isTold
+  const isReported = is_exact && divergence.shift?.cause !== "numbering";
+  const account = isReported
     ? await runInSlices(accounting(scenario, divergence.step, "digest"), runContext)
     : null;
   // A wrong numbering of the lines explains them, so other causes aren't tried then.

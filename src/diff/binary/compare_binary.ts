@@ -341,8 +341,10 @@ class Comparison {
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const fault of binary?.faults ?? []) addFault(fault);
     const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;
-    const told = { ...found.diff, ignored: ignored.map((one) => ({ count: 1, ...one })) };
-    return found.isSame || told.total > 0 || binary?.faults.length ? told : asBytes(files, told);
+    const reported = { ...found.diff, ignored: ignored.map((one) => ({ count: 1, ...one })) };
+    return found.isSame || reported.total > 0 || binary?.faults.length
+      ? reported
+      : asBytes(files, reported);
   }
 }
 

@@ -22,8 +22,8 @@ import { comparingFields } from "./layout_diff.ts";
 import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
 import type { LayoutFindings, LayoutParseResult } from "./layout_findings.ts";
 import { readingBoth } from "./read_both.ts";
+import { reportedFields } from "./reported_fields.ts";
 import { resizedField } from "./resized_field.ts";
-import { toldFields } from "./told_fields.ts";
 import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
@@ -81,7 +81,7 @@ export function* comparingByLayout(
         : yield* aligningMisread(differences, limits);
   const isGuessed = explained.cause !== null || (explained.widths ?? explained.counted) !== null;
   const resized = !isFit && !isGuessed && "skipped" in alignment ? resizedField(differences) : null;
-  const isTold = isFit && !isGuessed && first !== null;
+  const isReported = isFit && !isGuessed && first !== null;
   const counted =
     (explained.widths ?? resized)?.differences ??
     (isFit ? differences : yield* withoutMisread(differences, explained.cause));
@@ -104,7 +104,9 @@ export function* comparingByLayout(
       extra: first?.verdict === "trailing-bytes" && isFit ? extraFields(differences) : null,
       has_ignored: kinds.hasIgnored,
       uncompared,
-      told: isTold ? toldFields(differences, ignoring.listed ?? LIMITS.listed_elements) : null,
+      reported: isReported
+        ? reportedFields(differences, ignoring.listed ?? LIMITS.listed_elements)
+        : null,
       resized,
       // Floats that were misread have no distance.
       ...(isFit && !isGuessed && { distances: differences.distances }),

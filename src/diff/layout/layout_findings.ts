@@ -1,6 +1,6 @@
 import type { Diff } from "../difference.ts";
+import type { ReportedFields } from "./reported_fields.ts";
 import type { ResizedField } from "./resized_field.ts";
-import type { ToldFields } from "./told_fields.ts";
 import type { WrittenOtherwise } from "./written_otherwise.ts";
 import type { WrongField } from "./wrong_field.ts";
 
@@ -27,7 +27,7 @@ export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
   /** Whether anything may differ. Then a cause says nothing about those bytes. */
   readonly has_ignored: boolean;
   /** The differing fields; null if the layout doesn't fit, or if a guess explains them. */
-  readonly told: ToldFields | null;
+  readonly reported: ReportedFields | null;
   /** A field of another size that shifts all later ones; then the comparison lists only that field. */
   readonly resized: ResizedField | null;
   /** How far the floats differ. */

@@ -118,18 +118,18 @@ class ByteChanges extends LayoutMutations {
       this.at(kind, what, sentence, changed);
     };
     const ascending = names.map((_, number) => number);
-    const told = (numbers: readonly number[]) =>
+    const describe = (numbers: readonly number[]) =>
       names.map((name, value) => `${name} ${numbers[value]}`).join(", ");
     const fromOne = ascending.map((number) => number + 1);
-    remap("from-one", `${kind} is numbered from 1: ${told(fromOne)}.`, fromOne);
+    remap("from-one", `${kind} is numbered from 1: ${describe(fromOne)}.`, fromOne);
     const reversed = ascending.toReversed();
-    remap("reversed", `${kind} is numbered backwards: ${told(reversed)}.`, reversed);
+    remap("reversed", `${kind} is numbered backwards: ${describe(reversed)}.`, reversed);
     for (const numbers of permutations(ascending)) {
       const text = numbers.join("");
       if (text === ascending.join("") || text === reversed.join("")) continue;
       remap(
         `permuted-${numbers.join("-")}`,
-        `${kind} is numbered wrongly: ${told(numbers)}.`,
+        `${kind} is numbered wrongly: ${describe(numbers)}.`,
         numbers,
       );
     }

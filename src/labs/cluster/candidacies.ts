@@ -22,7 +22,7 @@ export interface CandidacyWords extends CandidacyTexts {
   /** The answer to such a request: support or a refusal; null for other messages. */
   answerIn(message: MessageArrival): VoteReply | null;
   /** The sender's number in a message. A higher one ends the receiver's candidacy. */
-  toldIn(message: MessageArrival): string | null;
+  reportedIn(message: MessageArrival): string | null;
   /** Whether only a leader sends a message. Absent if no two nodes stand with the same number. */
   isOfLeader?(message: MessageArrival): boolean;
 }
@@ -35,7 +35,7 @@ export class Candidacies implements ElectionListener {
   /** By node: its current candidacy. */
   private readonly open = new Map<number, Candidacy>();
   /** By node, in the current step: the first higher number that it is told, or its own one from a leader. */
-  private readonly told = new Map<number, string>();
+  private readonly reported = new Map<number, string>();
 
   constructor(words: CandidacyWords, context: ElectionContext) {
     this.words = words;
@@ -54,15 +54,15 @@ export class Candidacies implements ElectionListener {
 
   /** Whether a message ends the receiver's candidacy or leadership. */
   private hear(message: MessageArrival, receiver: Row): void {
-    const { words, told } = this;
+    const { words, reported } = this;
     const { to } = message;
     const role = receiver[0];
-    if ((role !== words.leading && role !== words.seeking) || told.has(to)) return;
-    const number = words.toldIn(message);
+    if ((role !== words.leading && role !== words.seeking) || reported.has(to)) return;
+    const number = words.reportedIn(message);
     if (number === null) return;
     const difference = compareNumbers(number, words.numberOf(receiver));
     const isRival = difference === 0 && words.isOfLeader?.(message) === true;
-    if (difference > 0 || isRival) told.set(to, number);
+    if (difference > 0 || isRival) reported.set(to, number);
   }
 
   private request(message: MessageArrival): void {
@@ -99,11 +99,11 @@ export class Candidacies implements ElectionListener {
       own ??= this.begin(node, number, step);
       if (comesToLead) this.close(own, step, "won");
       else if (!isSeeking) {
-        own.told = this.told.get(node) ?? null;
+        own.reported = this.reported.get(node) ?? null;
         this.close(own, step, "stepped down");
       }
     }
-    this.told.clear();
+    this.reported.clear();
   }
 
   private begin(node: number, number: string, from: number): Candidacy {
@@ -117,7 +117,7 @@ export class Candidacies implements ElectionListener {
       refusals: 0,
       lostRequests: 0,
       end: "run over",
-      told: null,
+      reported: null,
     };
     this.all.push(made);
     this.open.set(node, made);

@@ -149,14 +149,14 @@ function withCuts(scenario: CutScenario, made: readonly MadeCut[]): Recut {
 /** The unplugged nodes of the cuts that together cut every link at the same time: `tick,node,…`. */
 function unpluggedText(made: readonly MadeCut[], nodes: number): string | null {
   const groups = Map.groupBy(made, ({ from, end }) => `${from},${end}`);
-  const told = [...groups.values()].flatMap((cuts) => {
+  const reported = [...groups.values()].flatMap((cuts) => {
     const links = new Set(cuts.flatMap((cut) => cut.links.map(({ src, dst }) => `${src},${dst}`)));
     if (links.size < nodes * (nodes - 1)) return [];
     return cuts.flatMap(({ from, unplugged }) =>
       unplugged.length === 1 ? [from, ...unplugged] : [],
     );
   });
-  return told.length === 0 ? null : told.join();
+  return reported.length === 0 ? null : reported.join();
 }
 
 function unpluggedOf(text: string): Unplugged[] {

@@ -24,7 +24,7 @@ export interface Candidacy {
   lostRequests: number;
   end: "won" | "timer" | "stepped down" | "run over";
   /** If it stepped down: the number that it was told. */
-  told: string | null;
+  reported: string | null;
 }
 
 /** All candidacies with the same number. */
@@ -100,10 +100,10 @@ class ElectionTeller {
         ? { kind: "split", words: `the ${support}s are split` }
         : { kind: "refused", words: `too many refuse node ${first.node}` };
     }
-    const last = candidacies.findLast(({ told }) => told !== null);
-    const learns = last?.told != null && {
+    const last = candidacies.findLast(({ reported }) => reported !== null);
+    const learns = last?.reported != null && {
       kind: "told",
-      words: `node ${last.node} learns of ${noun} ${last.told}`,
+      words: `node ${last.node} learns of ${noun} ${last.reported}`,
     };
     // If it stood for longer, it lost for another reason.
     if (learns && last.until - last.from < ANSWERED) return learns;

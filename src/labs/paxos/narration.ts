@@ -51,7 +51,7 @@ export const narration = clusterNarration(
           const isAnswer = type === "Promise" || type === "Nack";
           return isAnswer ? { number: text(contents["ballot"]), isYes: type === "Promise" } : null;
         },
-        toldIn({ type, contents }) {
+        reportedIn({ type, contents }) {
           if (type === "Nack") return text(contents["promised"]);
           if (type === "Accept") return text((contents["proposal"] as { ballot: Ballot }).ballot);
           return type === "Prepare" || type === "Heartbeat" ? text(contents["ballot"]) : null;

@@ -21,7 +21,7 @@ export const hidden: readonly ScopeColumn[] = [
 ];
 
 /** Show at most this many slots. A leader may have thousands under way. */
-const TOLD_SLOTS = 8;
+const REPORTED_SLOTS = 8;
 
 export function hiddenRowOf(
   node: Node,
@@ -41,17 +41,17 @@ export function hiddenRowOf(
 
 function undecided(node: Node): string {
   const { proposals } = node.hidden();
-  const told: string[] = [];
+  const reported: string[] = [];
   if (node.role !== LEADER) return "none";
   for (
     let slot = node.learned.first_gap;
-    slot < proposals.end && told.length < TOLD_SLOTS;
+    slot < proposals.end && reported.length < REPORTED_SLOTS;
     slot++
   ) {
     if (proposals.at(slot) === NONE || node.learned.has(slot)) continue;
-    told.push(`${slot}:${proposals.accepted(slot)}`);
+    reported.push(`${slot}:${proposals.accepted(slot)}`);
   }
-  return told.length === 0 ? "none" : told.join(" ");
+  return reported.length === 0 ? "none" : reported.join(" ");
 }
 
 /** The columns are in the order of {@link rowOf}. */

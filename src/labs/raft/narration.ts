@@ -26,7 +26,7 @@ export const narration = clusterNarration(
           type === "RequestVoteReply"
             ? { number: String(contents["term"]), isYes: contents["granted"] === true }
             : null,
-        toldIn: ({ contents }) => String(contents["term"]),
+        reportedIn: ({ contents }) => String(contents["term"]),
         isOfLeader: ({ type }) => type === "AppendEntries",
       },
       context,

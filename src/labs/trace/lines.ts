@@ -75,11 +75,11 @@ function* telling(
   const unitsOfRow = isFull ? UNITS_OF_A_FULL_ROW : UNITS_OF_A_ROW;
   // Each line needs the states after its step and before it. Without a stride, the latter is already known.
   const looks = stride === 1 ? 1 : 2;
-  const told = Math.ceil((until - from) / stride);
-  checkLimit("states to look at", looks * told * nodes, maxStates, from);
+  const reported = Math.ceil((until - from) / stride);
+  checkLimit("states to look at", looks * reported * nodes, maxStates, from);
   if (!selection.changes) {
     // The number of rows is known before the run.
-    const rows = told * nodes;
+    const rows = reported * nodes;
     const last = from + Math.floor(maxRows / nodes) * stride;
     checkLimit("rows", rows, maxRows, last);
   }
@@ -89,19 +89,21 @@ function* telling(
   let before = tracedRows(run, fields);
   let [rowCount, eventCount] = [0, 0];
   for (let step = from; step < until; step++) {
-    const isTold = (step - from) % stride === 0;
-    if (isTold && stride > 1) before = keptOf(tracedRows(run, fields), before);
+    const isReported = (step - from) % stride === 0;
+    if (isReported && stride > 1) before = keptOf(tracedRows(run, fields), before);
     const events: RunEvent[] = [];
     // A step may have a million events. Keep only enough to exceed the limit.
     const room = LIMITS.trace_events + 1 - eventCount;
     run.observe(
-      isTold && selection.events ? (event) => events.length < room && events.push(event) : null,
+      isReported && selection.events ? (event) => events.length < room && events.push(event) : null,
     );
     const sent = run.messages;
     run.step();
-    if (counter.shouldYieldAfter(run.messages - sent + (isTold ? looks * unitsOfRow * nodes : 1)))
+    if (
+      counter.shouldYieldAfter(run.messages - sent + (isReported ? looks * unitsOfRow * nodes : 1))
+    )
       yield;
-    if (!isTold) continue;
+    if (!isReported) continue;
     const rows = keptOf(tracedRows(run, fields), before);
     const changed = rows.flatMap((row, node) => (row === before[node] ? [] : [node]));
     before = rows;

@@ -16,7 +16,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
-import { toldOf } from "../files/alignment_words.ts";
+import { alignmentSentences } from "../files/alignment_words.ts";
 import { eventInShort } from "../runs/event_words.ts";
 import { type EventDifferenceDocument, eventBlocks, ruleOf } from "../runs/events_report.ts";
 import { describeEventCause, describeFoundation, describeTimer } from "../runs/events_words.ts";
@@ -65,10 +65,10 @@ export function eventDivergence(
   const section = ruleOf(first);
   const rule = ruleOfEvent(lab, first, areStatesRight, interval);
   if (foundation !== null) {
-    const told = describeFoundation(lab, foundation);
+    const reported = describeFoundation(lab, foundation);
     return {
       kind: `foundation ${foundation.kind}`,
-      sentence: `${told.charAt(0).toUpperCase()}${told.slice(1)}.`,
+      sentence: `${reported.charAt(0).toUpperCase()}${reported.slice(1)}.`,
       confirmed: null,
       section,
       rule,
@@ -146,13 +146,16 @@ function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
 
 function happening(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
-  const told = (one: EventRecord | null): string => (one === null ? "" : eventInShort(lab, one));
+  const describe = (one: EventRecord | null): string =>
+    one === null ? "" : eventInShort(lab, one);
   // Two messages may only differ in their contents, or in their number.
-  const isAlike = told(expected) === told(actual) && expected?.["seq"] !== undefined;
+  const isAlike = describe(expected) === describe(actual) && expected?.["seq"] !== undefined;
   const contentsOf = (one: EventRecord | null): string => inShort(one?.["contents"] ?? {});
   const isSame = contentsOf(expected) === contentsOf(actual);
   const numbered = (one: EventRecord | null): string =>
-    isAlike ? `${told(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})` : told(one);
+    isAlike
+      ? `${describe(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})`
+      : describe(one);
   const wrong = wrongEvent(first);
   if (timer !== null) {
     return timerDivergence(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
@@ -161,19 +164,19 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
   const [member] = members;
   switch (kind) {
     case "missing":
-      return `this is missing: ${told(expected)}${when}`;
+      return `this is missing: ${describe(expected)}${when}`;
     case "additional":
-      return `this should not happen: ${told(actual)}${when}`;
+      return `this should not happen: ${describe(actual)}${when}`;
     case "reordered":
-      if (isTooEarly(first)) return `this happens too early: ${told(actual)}${when}`;
+      if (isTooEarly(first)) return `this happens too early: ${describe(actual)}${when}`;
       return `this comes too late: ${numbered(expected)}; before it comes: ${numbered(actual)}`;
     case "different":
       if (member?.member === "type") {
-        return `${told(actual)}, but should send ${expected?.["type"]}${when}`;
+        return `${describe(actual)}, but should send ${expected?.["type"]}${when}`;
       }
       return member === undefined || wrong["kind"] !== "sent"
         ? `this happens: ${numbered(actual)}; expected: ${numbered(expected)}`
-        : `${told(expected)}, but with ${member.member.replace(/^contents\./, "")} ${JSON.stringify(member.actual)} instead of ${JSON.stringify(member.expected)}${when}`;
+        : `${describe(expected)}, but with ${member.member.replace(/^contents\./, "")} ${JSON.stringify(member.actual)} instead of ${JSON.stringify(member.expected)}${when}`;
   }
 }
 
@@ -219,7 +222,7 @@ export function stateDivergence(
   const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
   const ofLayout = layoutDivergence(lab, report, when, place);
   if (ofLayout !== null) return ofLayout;
-  const edits = alignment === null ? [] : toldOf(alignment).slice(0, LISTED_EDITS);
+  const edits = alignment === null ? [] : alignmentSentences(alignment).slice(0, LISTED_EDITS);
   const changing = causes.filter(({ isChanging }) => isChanging);
   // The value of a role is its name and its number: `Leader (2)`.
   const names = lab.scope.columns.find(({ name }) => name === lab.scope.state)?.values;
@@ -236,8 +239,9 @@ export function stateDivergence(
   const [doing, ...others] = likely;
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
   const why = timer === null ? "" : `: ${timerDivergence(lab, timer)}`;
-  const told = timer !== null ? null : event === null ? arrivals(likely) : eventInShort(lab, event);
-  const acts = [untold, told].filter((text) => typeof text === "string");
+  const reported =
+    timer !== null ? null : event === null ? arrivals(likely) : eventInShort(lab, event);
+  const acts = [untold, reported].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
     kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${runningIn(rule).join()}`,

@@ -71,10 +71,10 @@ export function describeSkipped(skipped: Report["alignment_skipped"]): string | 
 }
 
 /** With more sentences than this, the dumps merely have little in common: nothing was inserted or lost. */
-export const MAX_TOLD = 8;
+export const MAX_REPORTED = 8;
 
 /** The sentences of an alignment, wrong orders first. An edit that recurs is told once. */
-export function toldOf({
+export function alignmentSentences({
   edits,
   edits_total,
   patterns,
@@ -88,11 +88,11 @@ export function toldOf({
   // The count before a list follows from the element that was inserted or lost.
   const isCount = alone.length === 2 && first?.kind === "replaced" && isMove;
   const sorted = isCount ? alone.toReversed() : alone;
-  const told = [...reordered, ...swapped, ...patterns, ...sorted];
+  const reported = [...reordered, ...swapped, ...patterns, ...sorted];
   // Edits beyond the limit are only counted.
   const more = edits_total > edits.length ? edits_total - inPatterns - alone.length : 0;
   return [
-    ...told.map(({ description }) => description),
+    ...reported.map(({ description }) => description),
     ...(more > 0 ? [`${plural(more, "more place")} ${more === 1 ? "differs" : "differ"}`] : []),
   ];
 }

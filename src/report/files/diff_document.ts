@@ -7,15 +7,15 @@ type Files = NonNullable<Report["files"]>;
 
 /**
  * The members of a report that tell a diff, in words and as data. `before` bytes of the files come before the compared ones.
- * `more` of the `told` sentences are not about the diff.
+ * `more` of the `reported` sentences are not about the diff.
  */
 export function diffDocument(
   diff: Diff,
   before = 0,
-  told = describeDiff(diff),
+  reported = describeDiff(diff),
   more = 0,
 ): Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "unlisted" | "floats"> {
-  const [finding, ...besides] = told;
+  const [finding, ...besides] = reported;
   const besides_total = Math.max(0, diff.wrong + diff.otherwise + more - 1);
   return {
     ...(finding !== undefined && { finding, besides, besides_total }),

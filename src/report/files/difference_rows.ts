@@ -14,7 +14,7 @@ import {
   spelled,
   textsOf,
 } from "./difference_words.ts";
-import { toldApart } from "./told_apart.ts";
+import { disambiguate } from "./disambiguate.ts";
 
 /** A difference as a row of a table. A value is null if the file lacks it. */
 interface DifferenceRow {
@@ -65,7 +65,7 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
   const { what, path, count, order, isUniform } = difference;
   const [expected = "", actual = ""] =
     order?.parting.map(({ text }) => text) ?? textsOf(difference);
-  const [right, wrong] = toldApart(partsThatDiffer(expected, actual, CELL_CHARACTERS));
+  const [right, wrong] = disambiguate(partsThatDiffer(expected, actual, CELL_CHARACTERS));
   const [, among] = describeLocation(difference);
   const first = order === null ? "" : " comes first";
   const remarks = [

@@ -8,8 +8,8 @@ import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
+import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
 import { describeLinesApart, describeNumbersApart } from "./numbers_apart.ts";
-import { describeAlikeNames, toldApart } from "./told_apart.ts";
 
 /** The sentences for the differences of every format. */
 
@@ -152,7 +152,7 @@ export function textsOf({
 /** `is 0, expected 1`. Of long values the part that differs is shown. */
 function describePair(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
-  const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, max));
+  const [actualText, expectedText] = disambiguate(partsThatDiffer(actual, expected, max));
   return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
@@ -178,7 +178,9 @@ function describeMetadata(difference: Difference): string {
   // Options take a plain name in place of its path.
   const name = /^\[name="([\w./@+-]+)"\]$/.exec(entry)?.[1] ?? entry;
   const [expected, actual] = firstPhrases(textsOf(difference));
-  const [actualText, expectedText] = toldApart(partsThatDiffer(actual, expected, STYLE_CHARACTERS));
+  const [actualText, expectedText] = disambiguate(
+    partsThatDiffer(actual, expected, STYLE_CHARACTERS),
+  );
   const what = pathText(path.slice(-1));
   const has = actual === "" ? `no ${what}` : `${what} ${actualText}`;
   const more = count === 1 ? "" : `; ${member} differs in ${among}`;
@@ -288,7 +290,7 @@ function describeFirstKeys({ order, path, count }: Difference): string {
   const [expected = "", actual = ""] = order.parting.map(({ text }) =>
     order.hasFieldNumbers ? text.replace(/^"(\d+)"$/, "field $1") : text,
   );
-  const [early, late] = toldApart(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
+  const [early, late] = disambiguate(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
   const where = count > 1 ? `in ${describePlace(path)}, ` : "";
   return `: ${where}${late} should come before ${early}`;
 }

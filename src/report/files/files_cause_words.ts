@@ -82,7 +82,7 @@ export function widthsDocument({
   const verb = fields.length === 1 ? "is" : "are";
   const written = `${fields.join(", ")} ${verb} written as ${actual}, not as ${expected}`;
   const values = comparison.groups.flatMap((group) => group.fields);
-  const told = [
+  const reported = [
     { offset, description: written },
     ...values.map(({ path, expected_value, actual_value, ...value }) => ({
       offset: value.offset,
@@ -92,7 +92,7 @@ export function widthsDocument({
           : `${path} is ${actual_value}, expected ${expected_value}`,
     })),
   ].sort((a, b) => a.offset - b.offset);
-  const [first, ...besides] = told.map(({ description }) => description);
+  const [first, ...besides] = reported.map(({ description }) => description);
   const rest = { besides, besides_total: comparison.differing_fields };
   // If another value differs before them, the report begins with that value, as usual.
   return first === written ? { finding: written, ...rest } : rest;
@@ -122,8 +122,8 @@ export function describeElements({
   if (!elements || besides) return [];
   const { first, total } = elements;
   // The first line has those.
-  const told = order ? order.wrong : first;
-  const differences = elements.differences.filter(({ path }) => path !== told);
+  const reported = order ? order.wrong : first;
+  const differences = elements.differences.filter(({ path }) => path !== reported);
   const reordered = elements.reordered.filter((list) => !`.${order?.of}`.endsWith(`.${list}`));
   const all = [
     ...reordered.map((list) => `${list} are ${IN_ANOTHER_ORDER}`),

@@ -32,21 +32,21 @@ export function formatDocument(
     return { format, finding, besides: [], besides_total: 0, only_space: true };
   }
   const broken = leadingParseError(found);
-  const told = [
+  const reported = [
     ...(broken === null ? [] : [describeBroken(broken)]),
-    ...describeDiff(toldOf(found)),
+    ...describeDiff(reportedDifferences(found)),
     ...(hasOtherEncoding ? [describeEncoding(...contents)] : []),
   ];
   const more = Number(broken !== null) + Number(hasOtherEncoding);
   return {
     format,
-    ...diffDocument(diff, start?.offset, told, more),
+    ...diffDocument(diff, start?.offset, reported, more),
     ...varyingDocument(found),
   };
 }
 
 /** The differences as sentences tell them. Lines that follow each other need no list, and counts in a part of a file mean nothing. */
-export function toldOf({ diff, format, start }: FormatDiff): Diff {
+export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
   const areRuns = format === "text" && diff.differences.every(({ order }) => order === null);
   const differences = diff.differences.map((one) => {
     if (start !== null) return { ...one, count: 1, others: [] };

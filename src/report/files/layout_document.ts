@@ -9,16 +9,19 @@ import { describeDifference, floatNotes } from "./difference_words.ts";
 import { describeCounted } from "./files_cause_words.ts";
 
 type Files = NonNullable<Report["files"]>;
-type Told = Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "floats">;
+type ReportedMembers = Pick<
+  Files,
+  "finding" | "besides" | "besides_total" | "differences" | "floats"
+>;
 
 /** The differences of a layout's fields as data. They are put in words here only if the first wrong field would mislead. */
-export function layoutDocument({ told, resized, distances }: LayoutFindings): Told {
+export function layoutDocument({ reported, resized, distances }: LayoutFindings): ReportedMembers {
   if (resized) return resizedDocument(resized);
-  if (!told) return {};
-  const [finding = "", ...besides] = told.differences.map(describeField);
+  if (!reported) return {};
+  const [finding = "", ...besides] = reported.differences.map(describeField);
   return {
-    ...(told.isReordered && { finding, besides, besides_total: told.total - 1 }),
-    differences: told.differences.map((one) => differenceDocument(one, 0)),
+    ...(reported.isReordered && { finding, besides, besides_total: reported.total - 1 }),
+    differences: reported.differences.map((one) => differenceDocument(one, 0)),
     ...(distances?.floats && { floats: floatsDocument(distances.floats) }),
   };
 }
@@ -32,7 +35,7 @@ function describeField(difference: Difference): string {
   return describeDifference(difference) + sizes;
 }
 
-function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField): Told {
+function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField): ReportedMembers {
   const moved = next.isLast ? next.path : `${next.path} and the later fields`;
   return {
     finding: `${path} takes ${plural(actual, "byte")}, expected ${expected}`,

@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { wrongInFiles } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
-import { toldOffset } from "./files_summary.ts";
+import { reportedOffset } from "./files_summary.ts";
 
 /** What a report says about bytes that were written as text, and about damage on the way. */
 
@@ -42,5 +42,5 @@ export function describePastedHint(
 function describeFirst(report: Report): string {
   const first = report.first_divergence;
   if (first === null) return "they differ";
-  return `byte ${toldOffset(report.files) ?? first.offset}: ${wrongInFiles(report, first)}`;
+  return `byte ${reportedOffset(report.files) ?? first.offset}: ${wrongInFiles(report, first)}`;
 }

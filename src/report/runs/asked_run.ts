@@ -73,14 +73,14 @@ export function isExplained(report: Report): boolean {
 }
 
 /** Cuts that are told one by one. */
-const TOLD_CUTS = 2;
+const REPORTED_CUTS = 2;
 /** Steps of a list that are told one by one. */
-const TOLD_STEPS = 3;
+const REPORTED_STEPS = 3;
 
 /** A parameter that lists steps: `3 requests in ticks 400 and 720`. */
 function describeTimes(name: string, stepName: string, steps: readonly number[]): string {
   const distinct = [...new Set(steps)].sort((a, b) => a - b);
-  const when = distinct.length > TOLD_STEPS ? "" : ` in ${named(stepName, distinct)}`;
+  const when = distinct.length > REPORTED_STEPS ? "" : ` in ${named(stepName, distinct)}`;
   return `${plural(steps.length, name)}${when}`;
 }
 
@@ -88,7 +88,7 @@ function describeTimes(name: string, stepName: string, steps: readonly number[])
 export function describeRun(scenario: Scenario): string {
   const { lab, query, parameters, steps } = scenario;
   const cuts = lab.cuts?.cutsIn(scenario) ?? [];
-  const told = cuts.map(({ words, from, until }) => {
+  const reported = cuts.map(({ words, from, until }) => {
     const isWhole = from === 0 && until === steps;
     return isWhole ? words : `${words} in ${spanned(lab.step_name, from, until)}`;
   });
@@ -103,6 +103,6 @@ export function describeRun(scenario: Scenario): string {
         const isCount = typeof value === "number" && name.endsWith("s");
         return isCount ? plural(value, name.slice(0, -1)) : `${name.replaceAll("_", " ")} ${text}`;
       }),
-    ...(told.length > TOLD_CUTS ? [`${told.length} cuts`] : told),
+    ...(reported.length > REPORTED_CUTS ? [`${reported.length} cuts`] : reported),
   ].join(", ");
 }

@@ -81,7 +81,7 @@ export function describeFoundation({ step_name, scope }: Lab, fault: FoundationF
       : `the random numbers are wrong: splitmix64 ${does}`;
   }
   const { tick, first, second } = fault;
-  const told = ({ type, from, to, seq }: Arrived): string =>
+  const describe = ({ type, from, to, seq }: Arrived): string =>
     `${type} of ${scope.row_name} ${from} to ${scope.row_name} ${to} (seq ${seq})`;
-  return `in ${step_name} ${tick}, ${told(first)} is handled before ${told(second)}; the right order is by sender, then by seq`;
+  return `in ${step_name} ${tick}, ${describe(first)} is handled before ${describe(second)}; the right order is by sender, then by seq`;
 }

@@ -100,11 +100,11 @@ export const HANDLERS = {
     return { report: withoutSureCause(report), elsewhere, ofSet };
   },
 
-  events: loaded(async () => (await import("./told_listing.ts")).toldEventListing),
+  events: loaded(async () => (await import("./reported_listing.ts")).reportEventLog),
 
-  digests: loaded(async () => (await import("./told_listing.ts")).toldDigests),
+  digests: loaded(async () => (await import("./reported_listing.ts")).reportDigests),
 
-  are_events_right: loaded(async () => (await import("./told_listing.ts")).areEventsRight),
+  are_events_right: loaded(async () => (await import("./reported_listing.ts")).areEventsRight),
 
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: About) {

@@ -17,13 +17,13 @@ export function progressRunContext(
   tell: (percent: number) => void,
 ): RunContext {
   const share = bytesOfPiece(layout, a) / (a.length + b.length);
-  let [slices, told] = [0, 0];
+  let [slices, reported] = [0, 0];
   return {
     counter: new YieldCounter(),
     async pause() {
       const percent = Math.min(100, Math.floor(100 * share * ++slices));
-      if (percent > told) tell(percent);
-      told = percent;
+      if (percent > reported) tell(percent);
+      reported = percent;
     },
   };
 }

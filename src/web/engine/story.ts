@@ -69,8 +69,8 @@ export function storyOf(scenario: Scenario, from: number): Story {
 /** What triggers a reaction, and the lab's own events that follow. Null if it has no event. */
 function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
   const own = events.filter((event) => !isSending(event));
-  const told = trigger !== null ? [trigger, ...own] : own.length > 0 ? own : events.slice(0, 1);
-  return told.map((event) => describeEvent(lab, event)).join(" ") || null;
+  const reported = trigger !== null ? [trigger, ...own] : own.length > 0 ? own : events.slice(0, 1);
+  return reported.map((event) => describeEvent(lab, event)).join(" ") || null;
 }
 
 function drawnOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "changes"> {

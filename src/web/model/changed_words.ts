@@ -1,4 +1,4 @@
-import { equalWords } from "../../report/files/told_apart.ts";
+import { equalWords } from "../../report/files/disambiguate.ts";
 
 /** A word, a number with its sign and fraction, or any other character. Those of Chinese and Japanese stand alone: they have no spaces. */
 const WORD =

@@ -35,7 +35,7 @@ export function valuesOf(
 }
 
 /** The bit fields that differ in a field's bytes; all of them if none does. Empty if the bytes are one value. */
-function toldBits({ values }: Sides, field: number) {
+function reportedBits({ values }: Sides, field: number) {
   const all = values?.bits.get(field) ?? [];
   const wrong = all.filter(({ expected, actual }) => expected !== actual);
   return wrong.length > 0 ? wrong : all;
@@ -44,7 +44,7 @@ function toldBits({ values }: Sides, field: number) {
 /** The path of a field. Of bit fields that share bytes, it names those that {@link describeValue} gives. */
 export function describePath(sides: Sides, field: number): string {
   const path = keyedPathOf(sides.fields, field);
-  const names = toldBits(sides, field).map(({ name }) => name);
+  const names = reportedBits(sides, field).map(({ name }) => name);
   return names.length === 0 ? path : path.slice(0, path.lastIndexOf(".") + 1) + names.join(", ");
 }
 
@@ -76,7 +76,7 @@ export function otherPlace(sides: Sides, field: number): string {
 /** The value of a field for people to read. */
 export function describeValue(sides: Sides, side: Side, field: number): string {
   const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
-  const bits = toldBits(sides, field);
+  const bits = reportedBits(sides, field);
   if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
   const own = side === "actual" ? ownOf(sides, field) : null;
   if (own !== null) return describeValue(...own);

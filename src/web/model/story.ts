@@ -85,16 +85,18 @@ export function drawnAt(
 ): DrawnMoment {
   const { step } = events[at] as StoryEvent;
   if (events[at + 1]?.step !== step || message_types.length === 0) return { step };
-  const [told = [], coming = []] = [events.slice(0, at + 1), events.slice(at + 1)].map((some) =>
+  const [reported = [], coming = []] = [events.slice(0, at + 1), events.slice(at + 1)].map((some) =>
     some.filter((event) => event.step === step),
   );
   const changed = (column: string | undefined) =>
     new Map(
-      told
+      reported
         .flatMap(({ changes }) => changes.filter(({ name }) => name === column))
         .map(({ node, other }) => [node, String(other)]),
     );
-  const got = told.flatMap(({ messages }) => messages.filter(({ kind }) => kind === "delivered"));
+  const got = reported.flatMap(({ messages }) =>
+    messages.filter(({ kind }) => kind === "delivered"),
+  );
   const busy = coming.flatMap(({ nodes }) => nodes);
   const heard = new Map(
     busy.map((node) => [node, got.flatMap(({ from, to }) => (to === node ? String(from) : []))]),

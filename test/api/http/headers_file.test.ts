@@ -10,9 +10,9 @@ test.each(["/assets/*", "/index.html", "/specification/*.html"])(
         .find((one) => one.startsWith(`${path}\n`))
         ?.trim()
         .split("\n") ?? [];
-    const told = lines.map((line) => line.trim());
+    const reported = lines.map((line) => line.trim());
     for (const [name, value] of Object.entries(PAGE_HEADERS))
-      expect(told).toContain(`${name}: ${value}`);
+      expect(reported).toContain(`${name}: ${value}`);
   },
 );
 

@@ -10,7 +10,7 @@ import { REGISTRY } from "../../../src/labs/registry.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
-const told = async (text: string, of: "digests" | "events") => {
+const reported = async (text: string, of: "digests" | "events") => {
   const found = await recogniseDigests(utf8Bytes(text), of, REGISTRY);
   return found && `${found.lab.id} ${found.scenario?.id}`;
 };
@@ -28,9 +28,9 @@ test.each<[Lab, string]>([
     for await (const { step, sha256 } of digestsOf(scenario, range)) {
       digests.push(`${step} ${step > 180 ? "0".repeat(64) : sha256.toUpperCase()}\r\n`);
     }
-    expect(await told(digests.join(""), "digests")).toBe(`${lab.id} ${id}`);
+    expect(await reported(digests.join(""), "digests")).toBe(`${lab.id} ${id}`);
     const events = [...listedEvents(scenario, { from: 0, until: 200 })].join("");
-    expect(await told(events, "events")).toBe(`${lab.id} ${id}`);
+    expect(await reported(events, "events")).toBe(`${lab.id} ${id}`);
   },
 );
 
@@ -77,8 +77,8 @@ async function digestsTo(scenario: Scenario, until: number): Promise<Uint8Array>
 }
 
 test("other text isn't recognised", async () => {
-  expect(await told('{"kind":"sent"}\n', "events")).toBeNull();
-  expect(await told(`0 ${"0".repeat(64)}\n`, "digests")).toBeNull();
+  expect(await reported('{"kind":"sent"}\n', "events")).toBeNull();
+  expect(await reported(`0 ${"0".repeat(64)}\n`, "digests")).toBeNull();
 });
 
 test("events are recognised even if the first one is a tick late", async () => {
@@ -86,5 +86,5 @@ test("events are recognised even if the first one is a tick late", async () => {
   const late = [...listedEvents(scenario, { from: 0, until: 300 })]
     .join("")
     .replace(/"tick":(\d+)/g, (_, tick) => `"tick":${Number(tick) + 1}`);
-  expect(await told(late, "events")).toBe("raft A");
+  expect(await reported(late, "events")).toBe("raft A");
 });

@@ -131,7 +131,7 @@ test("a run is released at its end, after an error, and if the caller stops earl
 test("lists exactly as many events as are allowed", () => {
   const scenario = published(zab, "A");
   const { length } = linesOf(scenario);
-  const told = [...listedEvents(scenario, whole(scenario), { max: length })].join("");
-  expect(told.split("\n").length - 1).toBe(length);
+  const reported = [...listedEvents(scenario, whole(scenario), { max: length })].join("");
+  expect(reported.split("\n").length - 1).toBe(length);
   expect(() => [...listedEvents(scenario, whole(scenario), { max: length - 1 })]).toThrow();
 });

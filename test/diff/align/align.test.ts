@@ -81,7 +81,7 @@ function lines(alignment: Alignment | null): string[] {
 }
 
 describe("describes in terms of fields:", () => {
-  test.each<[what: string, lab: Lab, id: string, rule: Rule, told: string[]]>([
+  test.each<[what: string, lab: Lab, id: string, rule: Rule, reported: string[]]>([
     [
       "a NUL after the magic",
       zab,
@@ -227,8 +227,8 @@ describe("describes in terms of fields:", () => {
       ({ path, bytes }) => (path === "entries[24].value" ? bytes.subarray(0, 3) : bytes),
       ["5 bytes (00 00 00 00 00) are missing at the end of entries[24].value"],
     ],
-  ])("%s", (_, lab, id, rule, told) => {
-    expect(lines(alignRewritten(lab, id, rule))).toEqual(told);
+  ])("%s", (_, lab, id, rule, reported) => {
+    expect(lines(alignRewritten(lab, id, rule))).toEqual(reported);
   });
 
   test("every integer as u64", () => {
@@ -362,18 +362,18 @@ describe("recognises another order:", () => {
         : kind === "nodes[].accepted_epoch"
           ? (all[i - 1]?.bytes ?? [])
           : bytes;
-    let told: string[] = [];
+    let reported: string[] = [];
     let equal = 0;
     runToEnd(published(zab, "A"), (run) => {
-      if (told.length > 0) return;
+      if (reported.length > 0) return;
       const dump = run.dump();
       const alignment = alignFields(zab.field_map, dump, rewrite(zab.field_map, dump, swapped));
       if (alignment === null) equal++;
-      else told = lines(alignment);
+      else reported = lines(alignment);
     });
     expect(equal).toBeGreaterThan(0);
-    expect(told).toHaveLength(1);
-    expect(told[0]).toMatch(
+    expect(reported).toHaveLength(1);
+    expect(reported[0]).toMatch(
       /^current_epoch and accepted_epoch are swapped in each of the 3 nodes\[\].*: nodes\[\d\] has 1, 0 instead of 0, 1$/,
     );
   });

@@ -31,7 +31,7 @@ function dumpOf(ships: readonly Ship[], wind: readonly number[] = [1, 2, 3]): Ui
 }
 
 /** The report's first line and the lines about other differences. */
-async function told(
+async function reported(
   expected: Uint8Array,
   actual: Uint8Array,
   by: typeof layout | null,
@@ -82,7 +82,7 @@ describe("a wrong order is recognised with a layout", () => {
       ],
     ],
   ])("%s", async (_, ships, wind, lines) => {
-    expect(await told(dumpOf(SHIPS), dumpOf(ships, wind), layout)).toEqual(lines);
+    expect(await reported(dumpOf(SHIPS), dumpOf(ships, wind), layout)).toEqual(lines);
   });
 });
 
@@ -93,11 +93,11 @@ describe("a wrong order is recognised without a layout", () => {
 
   test("in lines of text", async () => {
     const expected = text(SHIPS.map(line));
-    expect(await told(expected, text(HASHED.map(line)), null)).toEqual([
+    expect(await reported(expected, text(HASHED.map(line)), null)).toEqual([
       `byte 13: the file has the same 9 lines in another order, from line 2 on; ${FROM_A_MAP}`,
     ]);
     const changed = HASHED.map((ship) => line(ship).replace("81 rank 2", "81 rank 5"));
-    expect(await told(expected, text(changed), null)).toEqual([
+    expect(await reported(expected, text(changed), null)).toEqual([
       `byte 13: the lines are in another order, from line 2 on; ${FROM_A_MAP}`,
       'besides   line[7] is "ship 81 rank 5 hp 1081", expected "ship 81 rank 2 hp 1081"',
     ]);
@@ -106,13 +106,13 @@ describe("a wrong order is recognised without a layout", () => {
   test("but not if a line is missing or additional", async () => {
     const [all, some] = [SHIPS, SHIPS.slice(1)].map((ships) => text(ships.map(line)));
     for (const dumps of [[all, some] as const, [some, all] as const]) {
-      const [first] = await told(dumps[0] as Uint8Array, dumps[1] as Uint8Array, null);
+      const [first] = await reported(dumps[0] as Uint8Array, dumps[1] as Uint8Array, null);
       expect(first).not.toContain("order");
     }
   });
 
   test("in bytes", async () => {
-    expect(await told(dumpOf(SHIPS), dumpOf(HASHED), null)).toEqual([
+    expect(await reported(dumpOf(SHIPS), dumpOf(HASHED), null)).toEqual([
       `byte 2: bytes 2 to 53 are all there, in another order; ${FROM_A_MAP}`,
     ]);
   });
@@ -121,7 +121,7 @@ describe("a wrong order is recognised without a layout", () => {
     const hulls = SHIPS.map(([, , hp]) => 7 * hp);
     const big = hulls.flatMap((hp) => [0, 0, hp >> 8, hp & 255]);
     const little = hulls.flatMap((hp) => [hp & 255, hp >> 8, 0, 0]);
-    const [first] = await told(Uint8Array.from(little), Uint8Array.from(big), null);
+    const [first] = await reported(Uint8Array.from(little), Uint8Array.from(big), null);
     expect(first).not.toContain("order");
   });
 });
@@ -150,7 +150,7 @@ describe("with keyed elements, the first difference is only in the first line", 
       ["byte 17: ships[id=81] is missing", "besides   num_ships is 6, expected 7"],
     ],
   ])("%s", async (_, ships, lines) => {
-    expect(await told(dumpOf(SHIPS), dumpOf(ships), keyed)).toEqual(lines);
+    expect(await reported(dumpOf(SHIPS), dumpOf(ships), keyed)).toEqual(lines);
   });
 });
 

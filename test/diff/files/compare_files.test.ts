@@ -116,14 +116,14 @@ test("a line that is shown with other bytes than its ignored ones has a note", a
 });
 
 describe("ignored bytes don't make JSON look invalid", () => {
-  async function told(actual: string, fields: string[] = []) {
+  async function reported(actual: string, fields: string[] = []) {
     const texts = [Buffer.from('{"t":"12","x":1}'), Buffer.from(actual)] as const;
     const found = await compareFiles(texts, null, { fields, spans: [{ from: 6, until: 9 }] });
     return reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "").files;
   }
 
   test("valid JSON is compared as it is, and a note says so", async () => {
-    expect(await told('{"t":"1234","x":1}')).toMatchObject({
+    expect(await reported('{"t":"1234","x":1}')).toMatchObject({
       finding: 't is "1234", expected "12"',
       ignored: [],
       notes: [expect.stringContaining("the ranges of bytes were not ignored")],
@@ -131,11 +131,11 @@ describe("ignored bytes don't make JSON look invalid", () => {
   });
 
   test("names of members still apply", async () => {
-    expect((await told('{"t":"1234","x":2}', ["t"]))?.finding).toBe("x is 2, expected 1");
+    expect((await reported('{"t":"1234","x":2}', ["t"]))?.finding).toBe("x is 2, expected 1");
   });
 
   test("invalid JSON is told with its own fault", async () => {
-    expect((await told('{"t":"1234","x":}'))?.finding).toMatch(/unexpected "}" .* column 17$/);
+    expect((await reported('{"t":"1234","x":}'))?.finding).toMatch(/unexpected "}" .* column 17$/);
   });
 });
 

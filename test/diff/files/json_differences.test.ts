@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import { differenceRows } from "../../../src/report/files/difference_rows.ts";
 import { found, jsonDiff } from "../../support/json_diff.ts";
-import { told } from "../../support/told.ts";
+import { reported } from "../../support/reported.ts";
 
 const MAP = "; if they come from a hash map, sort them in both programs";
 const ORDER_NOTE =
@@ -22,7 +22,7 @@ const text = JSON.stringify(STATE);
 test("a key whose name is no plain word has quotes", async () => {
   const units = [1, 2, 3].map((id) => ({ "unit id": id, hp: 9 }));
   const texts = [units, units.slice(1)].map((all) => JSON.stringify({ units: all }));
-  expect(await told(texts[0] as string, texts[1] as string)).toEqual([
+  expect(await reported(texts[0] as string, texts[1] as string)).toEqual([
     'units["unit id"=1] is missing',
   ]);
 });
@@ -73,15 +73,15 @@ test.each([
     ["only white space between the values of the JSON differs"],
   ],
 ])("JSON is compared by its values: %s", async (_, actual, lines) => {
-  expect(await told(text, actual)).toEqual(lines);
+  expect(await reported(text, actual)).toEqual(lines);
 });
 
 test("lists of any length are compared by their values", async () => {
   const hp = new Array(150_000).fill(0);
-  expect(await told(JSON.stringify({ hp }), JSON.stringify({ hp: hp.with(5, 7) }))).toEqual([
+  expect(await reported(JSON.stringify({ hp }), JSON.stringify({ hp: hp.with(5, 7) }))).toEqual([
     "hp[5] is 7, expected 0",
   ]);
-  expect(await told(JSON.stringify(hp), JSON.stringify([1, ...hp.with(99, 2)]))).toEqual([
+  expect(await reported(JSON.stringify(hp), JSON.stringify([1, ...hp.with(99, 2)]))).toEqual([
     "[0] is 1, expected 0",
     "besides   [100] is there, but not expected: 2",
   ]);
@@ -100,11 +100,11 @@ test.each([
     'line[1].gas is 1, expected "0x1"; gas differs in all 3 lines',
   ],
 ])("a difference that recurs is told once: %s", async (_, part, other, sentence) => {
-  expect(await told(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
+  expect(await reported(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
 });
 
 test("a wrong value comes before the order of members, and the advice is given once", async () => {
-  expect(await told('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
+  expect(await reported('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
     "v is 2, expected 1",
     `besides   the members of the file are in another order: "v" should come before "a"${MAP}`,
     'a has the same 2 members in another order: "y" should come before "x"',
@@ -112,14 +112,14 @@ test("a wrong value comes before the order of members, and the advice is given o
 });
 
 test("if only the order of members differs, the verdict says that the values are the same", async () => {
-  expect(await told(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
+  expect(await reported(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
     'the values are the same, but members are in another order in all 3 lines: in line[1], "pc" should come before "gas"',
     ORDER_NOTE,
   ]);
 });
 
 test("an added member comes before the order of members", async () => {
-  expect((await told('{"a":1,"b":2}', '{"b":2,"a":1,"c":3}'))[0]).toBe(
+  expect((await reported('{"a":1,"b":2}', '{"b":2,"a":1,"c":3}'))[0]).toBe(
     "c is there, but not expected",
   );
 });
@@ -127,7 +127,7 @@ test("an added member comes before the order of members", async () => {
 test("members in another order in many places don't crowd out a wrong value", async () => {
   const textOf = (inner: string, v: number) =>
     `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${inner}`)},"v":${v}}`;
-  const [first] = await told(textOf('{"a":1,"b":2}', 1), textOf('{"b":2,"a":1}', 5));
+  const [first] = await reported(textOf('{"a":1,"b":2}', 1), textOf('{"b":2,"a":1}', 5));
   expect(first).toBe("v is 5, expected 1");
 });
 
@@ -136,14 +136,16 @@ test.each([
   ['{"l":[{"y":2,"x":5},3],"a":1}', "l[0].x is 5, expected 1"],
   ['{"l":[3,{"y":2,"x":1}],"a":1}', `l has the same 2 elements in another order${MAP}`],
 ])("the order of members can be ignored, and hides nothing else: %s", async (actual, first) => {
-  const lines = await told('{"a":1,"l":[{"x":1,"y":2},3]}', actual, { fields: ["member order"] });
+  const lines = await reported('{"a":1,"l":[{"x":1,"y":2},3]}', actual, {
+    fields: ["member order"],
+  });
   expect(lines[0]).toBe(first);
   expect(lines.join()).not.toMatch(/members|neither/);
 });
 
 test("a missing line is found though all others lack a member", async () => {
   const actual = STEPS.replaceAll(',"refund":0', "").replace(/.*"pc":2.*\n/, "");
-  expect(await told(STEPS, actual)).toEqual([
+  expect(await reported(STEPS, actual)).toEqual([
     "refund is missing in all 2 lines",
     'besides   line[2] is missing: {"pc":2,"gas":"0x2","refund":0}',
   ]);
@@ -169,11 +171,13 @@ describe("names choose what is compared", () => {
       ],
     ],
   ])("%j", async (names, lines) => {
-    expect(await told(STEPS, actual, names)).toEqual(lines);
+    expect(await reported(STEPS, actual, names)).toEqual(lines);
   });
 
   test("but never nothing", async () => {
-    await expect(told(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(NothingCompared);
+    await expect(reported(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(
+      NothingCompared,
+    );
   });
 
   const LINES = '{"g":1}\n\n{"g":2}\n{"g":3}\n';
@@ -197,16 +201,16 @@ describe("names choose what is compared", () => {
   test("a file with a single line is no exception", async () => {
     const [first = ""] = STEPS.split("\n");
     const names = { fields: ["line[].refund"] };
-    expect(await told(first, first.replace("0}", "1}"), names)).toContain(SAME);
+    expect(await reported(first, first.replace("0}", "1}"), names)).toContain(SAME);
   });
 });
 
 test("of a name that an object has twice, each value is compared", async () => {
-  expect(await told('{"a":1,"a":2}', '{"a":1,"a":3}')).toEqual(["a (2nd) is 3, expected 2"]);
+  expect(await reported('{"a":1,"a":2}', '{"a":1,"a":3}')).toEqual(["a (2nd) is 3, expected 2"]);
 });
 
 test("a name that is escaped isn't another name", async () => {
-  expect(await told('{"Zoë": 1, "b": 2}', '{"Zo\\u00eb": 1, "b": 3}')).toEqual([
+  expect(await reported('{"Zoë": 1, "b": 2}', '{"Zo\\u00eb": 1, "b": 3}')).toEqual([
     "b is 3, expected 2",
     'besides   ["Zoë"] has the same name, but its spelling is "Zo\\u00eb", expected "Zoë"',
   ]);
@@ -239,7 +243,7 @@ describe("another spelling of the same value", () => {
   });
 
   test("is told with what to do", async () => {
-    expect(await told('{"v":1}', '{"v":1.0}')).toEqual([
+    expect(await reported('{"v":1}', '{"v":1.0}')).toEqual([
       "the values are the same, but the spelling of v is 1.0, expected 1",
       "note      write values the same way in both programs, or ignore their spelling: --ignore 'value spelling'",
     ]);
@@ -280,7 +284,7 @@ describe("another spelling of the same value", () => {
   });
 
   test("doesn't hide a wrong value of the same member", async () => {
-    expect(await told('[{"r":1},{"r":2},{"r":3}]', '[{"r":1.0},{"r":2.0},{"r":5.0}]')).toEqual([
+    expect(await reported('[{"r":1},{"r":2},{"r":3}]', '[{"r":1.0},{"r":2.0},{"r":5.0}]')).toEqual([
       "[2].r is 5.0, expected 3",
       "besides   [0].r has the same value, but its spelling is 1.0, expected 1; the spelling differs in 2 of 3 elements",
     ]);
@@ -289,15 +293,15 @@ describe("another spelling of the same value", () => {
   test("in many places doesn't crowd out a wrong value", async () => {
     const textOf = (one: string, v: number) =>
       `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${one}`)},"v":${v}}`;
-    expect((await told(textOf("1", 1), textOf("1.0", 5)))[0]).toBe("v is 5, expected 1");
+    expect((await reported(textOf("1", 1), textOf("1.0", 5)))[0]).toBe("v is 5, expected 1");
   });
 
   test("doesn't hide which element is missing", async () => {
-    expect((await told("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
+    expect((await reported("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
   });
 
   test("is ignored in names too, and apart from the order of members", async () => {
-    expect(await told('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
+    expect(await reported('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
       'the values are the same, but the members of the file are in another order: "<" should come before "b"',
       "ignored   value spelling differs (--ignore)",
       ORDER_NOTE,
@@ -306,11 +310,11 @@ describe("another spelling of the same value", () => {
 });
 
 test("the whole file has a name in sentences", async () => {
-  expect(await told('{"a":1}', "[1]")).toEqual(['the file is [1], expected {"a":1}']);
+  expect(await reported('{"a":1}', "[1]")).toEqual(['the file is [1], expected {"a":1}']);
 });
 
 test("a name that no file has gets a suggestion", async () => {
-  expect(await told(STEPS, STEPS.replace("1", "7"), { fields: ["pc"] })).toContain(
+  expect(await reported(STEPS, STEPS.replace("1", "7"), { fields: ["pc"] })).toContain(
     "note      neither file has pc; did you mean line[].pc?",
   );
 });
@@ -318,8 +322,8 @@ test("a name that no file has gets a suggestion", async () => {
 test("floats are summed up in bounds that the tolerance takes", async () => {
   const texts = ["[0.3,1,9.5]", "[0.30000000000000004,1.0000001,9.5]"] as const;
   const bounds = "by at most abs=1.1e-7, rel=1e-7; furthest at [1]";
-  expect(await told(...texts)).toContain(`note      2 floats differ, ${bounds}`);
-  expect(await told(...texts, { tolerance: { absolute: 1.1e-7 } })).toEqual([
+  expect(await reported(...texts)).toContain(`note      2 floats differ, ${bounds}`);
+  expect(await reported(...texts, { tolerance: { absolute: 1.1e-7 } })).toEqual([
     SAME,
     "ignored   [] differs (--tolerance)",
     `note      2 floats differ within the tolerance, ${bounds}`,
@@ -328,7 +332,7 @@ test("floats are summed up in bounds that the tolerance takes", async () => {
 
 test("lines of JSON are compared by their values", async () => {
   const lines = '{"tick":1}\n{"tick":2,"hp":3}\n';
-  expect(await told(lines, lines.replace("3", "4"))).toEqual(["line[2].hp is 4, expected 3"]);
+  expect(await reported(lines, lines.replace("3", "4"))).toEqual(["line[2].hp is 4, expected 3"]);
 });
 
 test("two JSON texts differ exactly if their values or the order of members differ", () => {
@@ -349,7 +353,7 @@ test.each([
   ['\ufeff{"a":1,"b":2}', [], [MARK]],
   ['\ufeff{"a":7,"b":2}', ["a"], expect.arrayContaining([MARK])],
 ])("JSON is read behind a byte order mark: %j", async (actual, fields, lines) => {
-  expect(await told('{"a":1,"b":2}', actual, { fields })).toEqual(lines);
+  expect(await reported('{"a":1,"b":2}', actual, { fields })).toEqual(lines);
 });
 
 const INVALID = "the file is not valid JSON:";
@@ -363,15 +367,15 @@ test.each([
   ['{"a":"x"}', '{"a":"y', "it ends too early"],
   ["[1]\n[2]\n", "[1]\n[2;]\n", 'unexpected "2;" after "[" in line 2, column 2'],
 ])("invalid JSON is the finding, with its place: %j and %j", async (right, wrong, fault) => {
-  expect((await told(right, wrong))[0]).toBe(`${INVALID} ${fault}`);
-  expect((await told(wrong, right))[0]).toBe(`the expected file is not valid JSON: ${fault}`);
+  expect((await reported(right, wrong))[0]).toBe(`${INVALID} ${fault}`);
+  expect((await reported(wrong, right))[0]).toBe(`the expected file is not valid JSON: ${fault}`);
 });
 
 test.each([
   ["[\n1\n]\n", "[\nstarting\n1\n]\n", 'line[2] is there, but not expected: "starting"'],
   ["[1]", "no input", 'line[1] is "no input", expected "[1]"'],
 ])("invalid JSON is only a note if a line says more: %j and %j", async (right, wrong, first) => {
-  const lines = await told(right, wrong);
+  const lines = await reported(right, wrong);
   expect(lines[0]).toBe(first);
   expect(lines.at(-1)).toContain(`compared as text, because ${INVALID} unexpected`);
 });
@@ -379,7 +383,7 @@ test.each([
 test("a long line is cut around its difference, and quotes in it need no backslash", async () => {
   const line = (word: string) => `${"x".repeat(80)} say "${word}"${"z".repeat(80)}`;
   const part = (word: string) => `...xx say "${word}"${"z".repeat(50)}...`;
-  expect(await told(line("a"), line("b"))).toEqual([
+  expect(await reported(line("a"), line("b"))).toEqual([
     `line[1] is ${part("b")}, expected ${part("a")}`,
   ]);
 });
@@ -389,8 +393,8 @@ describe("elements that only one file has", () => {
   const without = (...ids: number[]) => orders.filter(({ id }) => !ids.includes(id));
   const changed = (all: typeof orders, id: number, change: object) =>
     all.map((one) => (one.id === id ? { ...one, ...change } : one));
-  const toldOf = (actual: object[], names = {}) =>
-    told(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
+  const reportedFor = (actual: object[], names = {}) =>
+    reported(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
   const rowsOf = (actual: object[]) => {
     return differenceRows(jsonDiff(JSON.stringify(orders), JSON.stringify(actual))).rows;
   };
@@ -400,27 +404,27 @@ describe("elements that only one file has", () => {
     [14, 15],
     [12, 19],
   ])("with %i lost, another key in the place of %i is a changed value", async (lost, id) => {
-    expect(await toldOf(changed(without(lost), id, { id: 40 }))).toEqual([
+    expect(await reportedFor(changed(without(lost), id, { id: 40 }))).toEqual([
       `orders[id=${lost}] is missing`,
       `besides   orders[id=40].id is 40, expected ${id}`,
     ]);
   });
 
   test("a key that another element has too is a changed value", async () => {
-    expect(await toldOf(changed(without(12), 16, { id: 15 }))).toContain(
+    expect(await reportedFor(changed(without(12), 16, { id: 15 }))).toContain(
       "besides   orders[sum=6].id is 15, expected 16",
     );
   });
 
   test("an ignored member doesn't make it another element", async () => {
     const actual = changed(without(12), 15, { id: 40, at: 1 });
-    expect(await toldOf(actual, { fields: ["orders[].at"] })).toContain(
+    expect(await reportedFor(actual, { fields: ["orders[].at"] })).toContain(
       "besides   orders[id=40].id is 40, expected 15",
     );
   });
 
   test("another key with other values is another element, and each one is named", async () => {
-    expect(await toldOf(changed(without(12, 18), 15, { id: 40, sum: 0 }))).toEqual([
+    expect(await reportedFor(changed(without(12, 18), 15, { id: 40, sum: 0 }))).toEqual([
       "3 elements of orders are missing; the first is orders[id=12]",
       "besides   also missing: orders[id=15], orders[id=18]",
       "orders[id=40] is there, but not expected",
@@ -434,13 +438,13 @@ describe("elements that only one file has", () => {
   });
 
   test("beyond the limit they are counted", async () => {
-    const [, others] = await told(JSON.stringify([...Array(30).keys()]), "[0]");
+    const [, others] = await reported(JSON.stringify([...Array(30).keys()]), "[0]");
     expect(others).toMatch(/also missing: \[2\], \[3\], .*, \[21\] and 8 more$/);
   });
 
   test("a count of elements says so if it leaves out added ones", async () => {
     const actual = changed(changed(without(12), 13, { at: 1 }), 14, { at: 1 });
-    expect(await toldOf([...actual, { id: 40, sum: 0, at: 0 }])).toContain(
+    expect(await reportedFor([...actual, { id: 40, sum: 0, at: 0 }])).toContain(
       "besides   at is 1, expected 0, in 2 of 8 elements of orders that both files have",
     );
   });
@@ -448,10 +452,10 @@ describe("elements that only one file has", () => {
 
 test.each(["\n  ", "\r\n\t", "\t"])("a value indented by %j is told on one line", async (gap) => {
   const list = `[${gap}"a  b",${gap}{${gap}"c": 1${gap}}${gap}]`;
-  expect(await told(`{"tags":${list}}`, '{"tags":null}')).toEqual([
+  expect(await reported(`{"tags":${list}}`, '{"tags":null}')).toEqual([
     'tags is null, expected ["a  b", {"c": 1}]',
   ]);
-  expect(await told("[1, 2]", `[1, ${list}, 2]`)).toEqual([
+  expect(await reported("[1, 2]", `[1, ${list}, 2]`)).toEqual([
     '[1] is there, but not expected: ["a  b", {"c": 1}]',
   ]);
 });

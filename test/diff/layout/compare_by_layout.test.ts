@@ -23,7 +23,7 @@ async function checked(fields: string, expected: string, actual: string, ignored
   return compareFiles(files, layout, { fields: ignored, spans: [] });
 }
 
-async function told(...given: Parameters<typeof checked>): Promise<string> {
+async function reported(...given: Parameters<typeof checked>): Promise<string> {
   const report = reportOfFiles(await checked(...given), NAMES, "");
   return report.verdict === "match" ? "match" : filesSentence(report).replace(/^b, /, "");
 }
@@ -127,7 +127,7 @@ describe("the first line has values as each file has them", () => {
       "byte 0: n is 2, expected 1",
     ],
   ])("%s", async (_, fields, expected, actual, line) => {
-    expect(await told(fields, expected, actual)).toBe(line);
+    expect(await reported(fields, expected, actual)).toBe(line);
   });
 });
 
@@ -164,7 +164,7 @@ types: {mark: {seq: [{id: bits, type: b3}]}}`;
     ],
     ["an ignored one", PACKED, "01a007", "02a407", ["marks[].bits"], "match"],
   ])("%s", async (_, fields, expected, actual, ignored, line) => {
-    expect(await told(fields, expected, actual, ignored)).toBe(line);
+    expect(await reported(fields, expected, actual, ignored)).toBe(line);
   });
 
   test("a field is not wrong because fewer bits follow it", async () => {
@@ -227,7 +227,7 @@ describe("a finding is only told if it gives the actual dump", () => {
 
   test("a field that may differ at one index is compared if its element was moved", async () => {
     const sentence = (actual: string) =>
-      told(SCORES, "0109020803070406", actual, ["scores[0].points"]);
+      reported(SCORES, "0109020803070406", actual, ["scores[0].points"]);
     expect(await sentence("0406030702080109")).toContain("the same 4 elements in another order");
     expect(await sentence("0405030702080109")).not.toContain("the same 4 elements");
   });
@@ -276,7 +276,7 @@ test("a missing field has its place in front of the ignored fields that follow i
   - {id: hp, type: u1, if: has == 1}
   - {id: time, type: u2, -assay-ignore: x}
   - {id: gold, type: u1}`;
-  expect(await told(layout, "0107aaaa09", "00aaaa09")).toBe("byte 1: hp (1 byte) is missing");
+  expect(await reported(layout, "0107aaaa09", "00aaaa09")).toBe("byte 1: hp (1 byte) is missing");
 });
 
 test("fields of one name are a pair, wherever the cases of a switch have them", async () => {
@@ -345,7 +345,7 @@ describe("an ignored field hides nothing where the layout doesn't fit", () => {
 
   test("but it may differ if other fields follow it", async () => {
     const fields = "seq: [{id: at, type: u1}, {id: n, type: u1}, {id: hp, type: u4}]";
-    expect(await told(fields, "010203", "090203", ["at"])).toBe("match");
+    expect(await reported(fields, "010203", "090203", ["at"])).toBe("match");
   });
 });
 

@@ -31,10 +31,10 @@ test.each([
     "0304",
     ["changed hp", "changed crc8"],
   ],
-])("%s is told after the difference that it follows from", async (_, fields, a, b, told) => {
+])("%s is told after the difference that it follows from", async (_, fields, a, b, described) => {
   const { files, first_divergence } = await reported(fields, a, b);
-  expect(files.differences.map(({ what, path }) => `${what} ${path}`)).toEqual(told);
-  expect(files.besides).toHaveLength(told.length - 1);
+  expect(files.differences.map(({ what, path }) => `${what} ${path}`)).toEqual(described);
+  expect(files.besides).toHaveLength(described.length - 1);
   expect(first_divergence.offset).toBe(0);
 });
 
@@ -78,7 +78,7 @@ types: {e: {seq: [{id: id, type: u2le}]}}`;
   const ids = Uint16Array.from({ length: 8400 }, (_, i) => i);
   const files = [ids, ids.filter((id) => id % 2 === 1)].map(({ buffer }) => new Uint8Array(buffer));
   const layout = readLayout("t.ksy", text, () => null);
-  const { told } = (await compareFiles(files, layout, { fields: [], spans: [] })).layout ?? {};
-  expect(told).toMatchObject({ isReordered: true, total: 4200 });
-  expect(told.differences[0]).toMatchObject({ what: "missing", offsets: [0, 0] });
+  const { reported } = (await compareFiles(files, layout, { fields: [], spans: [] })).layout ?? {};
+  expect(reported).toMatchObject({ isReordered: true, total: 4200 });
+  expect(reported.differences[0]).toMatchObject({ what: "missing", offsets: [0, 0] });
 });

@@ -42,10 +42,10 @@ test("a fixed distance holds for every byte that differs", () => {
       (first, step, records, others) => {
         const offsets = [...records.map((n) => first + n * step), ...others];
         const files = differingAt(offsets);
-        const told = recurringBytes(...files, equalEnds(...files));
-        if (told === null) return;
+        const reported = recurringBytes(...files, equalEnds(...files));
+        if (reported === null) return;
         found++;
-        const { offset, size, distance, places, isUnbroken } = told;
+        const { offset, size, distance, places, isUnbroken } = reported;
         expect(offsets.filter((at) => at < offset || (at - offset) % distance >= size)).toEqual([]);
         const numbers = new Set(offsets.map((at) => Math.floor((at - offset) / distance)));
         expect([places, isUnbroken]).toEqual([

@@ -114,11 +114,11 @@ test("floats take a tolerance", async () => {
 });
 
 test("sentences", async () => {
-  const told = async (...files) => (await reportOn(...files, { as })).files.finding;
-  expect(await told("a1 6174 82 01 1a3b9aca00", "a1 6174 82 01 fb41cdcd6500000000")).toBe(
+  const reported = async (...files) => (await reportOn(...files, { as })).files.finding;
+  expect(await reported("a1 6174 82 01 1a3b9aca00", "a1 6174 82 01 fb41cdcd6500000000")).toBe(
     "the values are the same, but t[1] is written as float64, expected uint32",
   );
-  expect(await told("82 01 02", "82 01 1c")).toBe(
+  expect(await reported("82 01 02", "82 01 1c")).toBe(
     "the file can't be read as cbor from byte 2 on: no value begins with 0x1c",
   );
 });

@@ -92,7 +92,7 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
 function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness): void {
   const all = seen.candidacies(lab);
   const numbers = [...new Set(all.map(({ number }) => number))].sort(compareNumbers);
-  const told = elections.flatMap(({ title }) => {
+  const reported = elections.flatMap(({ title }) => {
     const several = title.match(/^\w+s ([\d.]+) to ([\d.]+): nodes? .+ stands? (\d+) times/);
     if (several === null) return [title.match(/^\w+ ([\d.]+):/)?.[1] as string];
     const [, first = "", last = "", times] = several;
@@ -100,7 +100,7 @@ function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness
     expect(all.filter(({ number }) => own.includes(number)).length, title).toBe(Number(times));
     return own;
   });
-  expect(told.sort(compareNumbers)).toEqual(numbers);
+  expect(reported.sort(compareNumbers)).toEqual(numbers);
   const { leading, number } = CLUSTERS[lab];
   for (const { title } of elections) {
     const nobody = title.match(/^\w+ ([\d.]+): nobody wins, /);
@@ -225,7 +225,7 @@ sampled(
   },
 );
 
-const told = ({ listed }: Episodes) =>
+const reported = ({ listed }: Episodes) =>
   listed.map(({ from, until, title }) => `${from}-${until} ${title}`);
 
 test("a run without an election says so", () => {
@@ -239,7 +239,7 @@ test("a run without an election says so", () => {
 test("each term has its own election, and the reason if it fails", () => {
   const raft = findLab("raft");
   const episodes = episodesOf(scenarioById(raft, "T16"));
-  expect(told(episodes).filter((one) => one.includes(" Term "))).toEqual([
+  expect(reported(episodes).filter((one) => one.includes(" Term "))).toEqual([
     "234-237 Term 1: node 1 is elected",
     "443-594 Term 2: nobody wins, votes for node 2 are lost",
     "594-884 Term 3: nobody wins, votes for node 2 are lost",
@@ -250,7 +250,7 @@ test("each term has its own election, and the reason if it fails", () => {
   ]);
   const links = [0, 1, 3].flatMap((id) => [`0,5000,2,${id}`, `0,5000,${id},2`]);
   const flags = `--seed 1 --nodes 4 --rounds 5000 --proposals 0 --outage ${links.join()}`;
-  expect(told(episodesOf(scenarioOfFlags(raft, flags))).at(-1)).toBe(
+  expect(reported(episodesOf(scenarioOfFlags(raft, flags))).at(-1)).toBe(
     "535-5000 Terms 2 to 21: node 2 is cut off and stands 20 times",
   );
 });
@@ -259,7 +259,7 @@ test("a leader that is cut off is replaced, and looks for a leader", () => {
   const links = [0, 1, 2, 3].flatMap((id) => [`700,1500,4,${id}`, `700,1500,${id},4`]);
   const flags = `--seed 1 --nodes 5 --rounds 3000 --proposals 12 --outage ${links.join()}`;
   const episodes = episodesOf(scenarioOfFlags(findLab("zab"), flags));
-  expect(told(episodes)).toEqual([
+  expect(reported(episodes)).toEqual([
     "0-3 Epoch 1: node 4 is elected",
     "2-1181 Node 4 leads epoch 1",
     "700-1500 Node 4 is cut off from all others",

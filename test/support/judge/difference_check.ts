@@ -41,19 +41,19 @@ export function checkDifferences(
     const found = listed.get(kind) ?? [];
     const lost = found.filter(({ actual_value }) => actual_value === null).length;
     const added = found.filter(({ expected_value }) => expected_value === null).length;
-    const told = { kind, found };
+    const reported = { kind, found };
     // Unused bits are never missing or added.
     const isUnused = [...one, ...other].some((leaf) => leaf.isUnused);
     const areAll = isUnused ? lost + added === 0 : one.length - lost + added === other.length;
-    doubts.check("fields of a kind", areAll, told);
+    doubts.check("fields of a kind", areAll, reported);
     const areThere = found.every(
       ({ expected_value, actual_value }) =>
         hasValue(one, expected_value) && hasValue(other, actual_value),
     );
-    doubts.check("values of differing fields", areThere, told);
+    doubts.check("values of differing fields", areThere, reported);
     const widthsOf = (leaves: readonly Leaf[]) => String(leaves.map(({ raw }) => raw.length));
     if (isUnused && (hasLone || widthsOf(one) !== widthsOf(other))) continue;
-    doubts.check("differences left out", countOther(one, other) <= found.length, told);
+    doubts.check("differences left out", countOther(one, other) <= found.length, reported);
   }
 }
 

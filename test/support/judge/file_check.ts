@@ -67,12 +67,12 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   const { widths, resized } = findings.layout ?? {};
   const areInPlace = !widths && !resized;
   if (areNamed && areInPlace) checkDifferences(report, right, files, doubts);
-  const told = report.first_divergence;
-  if (first === null || told === null) return doubts.wrong;
+  const reported = report.first_divergence;
+  if (first === null || reported === null) return doubts.wrong;
   const isAt = (offset: number | null | undefined) => isPlace(offset ?? -1, right, files[1]);
-  doubts.check("offset of the first wrong field", isAt(told.offset), told.offset);
+  doubts.check("offset of the first wrong field", isAt(reported.offset), reported.offset);
   if (!(report.verdict === "trailing-bytes" && isLonger(right, files[0]))) {
-    checkField(told, right, files[1], doubts);
+    checkField(reported, right, files[1], doubts);
   }
   const lead = leadingDifference(report.files);
   if (lead !== null) {
@@ -117,18 +117,18 @@ function checkLead(
       ? inExpected.some((one) => inActual.some((other) => one.raw !== other.raw))
       : (lead.what === "missing" ? inExpected : inActual).length > 0;
   doubts.check(`leading difference: ${lead.what}`, isTrue, lead);
-  const isTold = files?.differences?.some((one) => one.actual_offset === first?.actual?.start);
-  doubts.check("size after its cause", isTold === true, first_divergence?.field);
+  const isReported = files?.differences?.some((one) => one.actual_offset === first?.actual?.start);
+  doubts.check("size after its cause", isReported === true, first_divergence?.field);
 }
 
 function checkField(
-  told: NonNullable<Report["first_divergence"]>,
+  reported: NonNullable<Report["first_divergence"]>,
   right: RightAnswer,
   file: Uint8Array,
   doubts: Doubts,
 ): void {
   const { path, expected, actual, isUnnamed } = right.first as WrongField;
-  const { field, expected_value, actual_value } = told;
+  const { field, expected_value, actual_value } = reported;
   // Of a structure that can't be read, any field may be named.
   const isWhole = expected === null && actual?.kind === null && path !== null;
   if (isWhole && isIn(field, path)) return;
@@ -224,35 +224,35 @@ function checkFindings(
 
 /** A list that gains an element and loses another keeps its length. The told element must be in the file that is said to have it. */
 function isExchanged(
-  told: KeyedDifference,
+  reported: KeyedDifference,
   all: readonly KeyedDifference[],
   has: ParseResult,
 ): boolean {
   const list = ({ path }: KeyedDifference) => /^(.*)\[\d+\]$/s.exec(path)?.[1];
-  const opposite = { added: "missing", missing: "added", different: null }[told.what];
+  const opposite = { added: "missing", missing: "added", different: null }[reported.what];
   return (
-    list(told) !== undefined &&
-    all.some((one) => one.what === opposite && list(one) === list(told)) &&
-    isShownAs(leafNamed(has, told.path), told.actual ?? told.expected)
+    list(reported) !== undefined &&
+    all.some((one) => one.what === opposite && list(one) === list(reported)) &&
+    isShownAs(leafNamed(has, reported.path), reported.actual ?? reported.expected)
   );
 }
 
 /** `ships[id=7].body.@0x0c` are the bytes behind the last field of `body`. The offset is that of the first file that has them. */
 function isTrueOfUnnamed(
-  told: KeyedDifference,
+  reported: KeyedDifference,
   expected: ParseResult,
   actual: ParseResult,
 ): boolean {
-  const [structure = "", offset] = told.path.split(".@");
+  const [structure = "", offset] = reported.path.split(".@");
   const [one, other] = [unnamedIn(expected, structure), unnamedIn(actual, structure)];
   const isShown = (leaf: Leaf | null, value: string | null) =>
     leaf === null || value === null ? leaf === value : isShownAs(leaf, value);
   return (
     (one ?? other)?.start === Number(offset) &&
-    told.what === (one === null ? "added" : other === null ? "missing" : "different") &&
+    reported.what === (one === null ? "added" : other === null ? "missing" : "different") &&
     one?.raw !== other?.raw &&
-    isShown(one, told.expected) &&
-    isShown(other, told.actual)
+    isShown(one, reported.expected) &&
+    isShown(other, reported.actual)
   );
 }
 
@@ -315,11 +315,11 @@ function areIgnored(
   const vary = (path: string) =>
     new Set(leaves.flatMap((leaf) => (isIn(withoutIndexes(leaf.path), path) ? leaf.raw : [])))
       .size > 1;
-  const [told, all, before] = [listed, ignored.all, ignored.before].map((paths) =>
+  const [reported, all, before] = [listed, ignored.all, ignored.before].map((paths) =>
     paths.map(withoutIndexes),
   ) as [string[], string[], string[]];
   return (
-    told.every((path) => all.some((field) => isIn(field, path)) || vary(path)) &&
-    before.every((field) => told.some((path) => isIn(field, path)))
+    reported.every((path) => all.some((field) => isIn(field, path)) || vary(path)) &&
+    before.every((field) => reported.some((path) => isIn(field, path)))
   );
 }

@@ -65,8 +65,8 @@ export async function checkFolders(steps: FolderPair): Promise<Falsehood[]> {
   doubts.check("first file that differs", isNamed, line);
   const isCounted = new RegExp(`\\b${agreeing} files? agrees?\\b`).test(text);
   doubts.check("files that agree", isCounted);
-  const isTold = only.length === 0 || only.some(({ name }) => isListed(text, name));
-  doubts.check("missing files", isTold);
+  const isReported = only.length === 0 || only.some(({ name }) => isListed(text, name));
+  doubts.check("missing files", isReported);
   return doubts.wrong;
 }
 

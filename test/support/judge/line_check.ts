@@ -181,13 +181,13 @@ function isTrue(difference: Difference, lines: Lines): boolean {
 function areRestSame(differences: readonly Difference[], lines: Lines): boolean {
   const isMoved = differences.some(({ what }) => what === "moved");
   const [one, other] = lines.map((all, side) => {
-    const told = differences.flatMap((difference) => {
+    const reported = differences.flatMap((difference) => {
       if (difference.what === "moved" || difference.what === "respelled") return [];
       const first = indexesOf(difference, lines)[side] as number;
       const others = difference.others.map((path) => (path.at(-1) as { index: number }).index - 1);
       return first < 0 ? [] : [first, ...others];
     });
-    const rest = all.filter((_, i) => !told.includes(i)).map(({ text }) => untimed(text));
+    const rest = all.filter((_, i) => !reported.includes(i)).map(({ text }) => untimed(text));
     return JSON.stringify(isMoved ? rest.sort() : rest);
   });
   return one === other;

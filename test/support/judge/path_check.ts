@@ -73,8 +73,8 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
 
 /** Bytes without a name have no path. */
 function printedIn({ files }: Report): string[] {
-  const told = [...(files?.differences ?? []), ...(files?.elements?.differences ?? [])];
-  return told.map(({ path }) => path).filter((path) => !path.includes("@"));
+  const reported = [...(files?.differences ?? []), ...(files?.elements?.differences ?? [])];
+  return reported.map(({ path }) => path).filter((path) => !path.includes("@"));
 }
 
 /** The compared fields in their order, without their indexes. */

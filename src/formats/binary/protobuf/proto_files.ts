@@ -150,9 +150,9 @@ function guarded<Result>(name: string, work: () => Result): Result {
     const { message } = error as Error;
     const place = /^(.*) \(line (\d+)\)$/s.exec(message.replace(`(${name}, `, "("));
     const [, parseError = message, line] = place ?? [];
-    const told = parseError.includes("'null'")
+    const reported = parseError.includes("'null'")
       ? "the file ends too early"
       : parseError.slice(0, 200);
-    throw new ProtoError(`${name}${line === undefined ? "" : `:${line}`}: ${told}`);
+    throw new ProtoError(`${name}${line === undefined ? "" : `:${line}`}: ${reported}`);
   }
 }

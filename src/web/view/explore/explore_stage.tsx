@@ -76,7 +76,7 @@ export function Stage({
   const titles = parts.map((both) => both.join(""));
   const at = (node: number): Point => places[node] as Point;
   const labels = nodes.map(({ votes }, node) => titles[node] + (votes && `, ${votes}`));
-  const told = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
+  const reported = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
   const isNamed = controls !== null && scope.message_types.length > 0;
   // Beside another run, the picture is smaller and its letters are larger.
   const [spacing, margin] = marks === null ? [LINE, 0] : [LINE + (isCrowded ? 3 : 7), 12];
@@ -85,7 +85,7 @@ export function Stage({
       class={isCrowded ? "stage crowded" : "stage"}
       viewBox={`0 ${-margin} ${width} ${height + 2.75 * margin + (isNamed ? 22 : 0)}`}
       role={controls === null ? "img" : "group"}
-      aria-label={controls === null ? told : "The cluster"}
+      aria-label={controls === null ? reported : "The cluster"}
     >
       {isFew && <Links {...{ stage, cut, controls }} />}
       {event?.messages.map((message) => (

@@ -5,7 +5,7 @@ import { CHECK_COMMAND, dropDigests } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { RECOGNISED_SCENARIO } from "../../../report/sentence.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
-import type { HeldListing, LabSummary, ToldListing } from "../../engine/protocol.ts";
+import type { HeldListing, LabSummary, ReportedListing } from "../../engine/protocol.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
 import { Causes } from "./causes.tsx";
@@ -18,7 +18,7 @@ export function ListingResult({
   lab,
   subject,
   of,
-  told: { verdict, sentence, tick, answer, blocks, fault = null },
+  reported: { verdict, sentence, tick, answer, blocks, fault = null },
   isDumpWrong,
   isDiagnosing,
   question,
@@ -27,7 +27,7 @@ export function ListingResult({
   lab: LabSummary;
   subject: Subject;
   of: HeldListing["of"];
-  told: ToldListing;
+  reported: ReportedListing;
   /** Whether it came with a wrong dump of the same run. */
   isDumpWrong: boolean;
   isDiagnosing: boolean;

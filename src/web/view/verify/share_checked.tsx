@@ -14,7 +14,7 @@ import { describeGuess } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { describeParameters, reportBlocks, wholeAnswerOf } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
-import type { Explained, HeldListing, ToldListing, Verified } from "../../engine/protocol.ts";
+import type { Explained, HeldListing, ReportedListing, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
@@ -129,9 +129,9 @@ function describeHeld(held: HeldDump | null, { state, isTooLarge }: Checked): st
 
 export function ShareListing({
   listing,
-  told: { verdict, sentence, report, blocks, answer },
+  reported: { verdict, sentence, report, blocks, answer },
   ...checked
-}: Checked & { listing: HeldListing; told: ToldListing }) {
+}: Checked & { listing: HeldListing; reported: ReportedListing }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
   const beside = textOf([[guessBlock(state)]]);

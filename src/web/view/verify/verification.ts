@@ -5,7 +5,7 @@ import type {
   Explained,
   HeldListing,
   JobError,
-  ToldListing,
+  ReportedListing,
   Verified,
 } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
@@ -85,16 +85,16 @@ export function useVerification(
   return progress;
 }
 
-interface ToldOfListing {
-  readonly told: ToldListing | null;
+interface ListingState {
+  readonly reported: ReportedListing | null;
   readonly isDiagnosing: boolean;
   readonly fault: JobError | null;
 }
 
 /** Compares a listing whenever it or the subject changes. Then diagnoses it if it is wrong. */
-export function useListing(subject: Subject, held: HeldListing | null): ToldOfListing {
+export function useListing(subject: Subject, held: HeldListing | null): ListingState {
   const question = [subject, held];
-  const [told, setTold] = useAnswer<ToldListing | null>(null, question);
+  const [reported, setReported] = useAnswer<ReportedListing | null>(null, question);
   const [isDiagnosing, setDiagnosing] = useAnswer(false, question);
   const [fault, setFault] = useAnswer<JobError | null>(null, question);
   useEffect(() => {
@@ -102,11 +102,11 @@ export function useListing(subject: Subject, held: HeldListing | null): ToldOfLi
     const compare = async ({ of, listing }: HeldListing) => {
       const given = { subject, listing };
       const first = await ask(of, { ...given, diagnoses: false });
-      if (isWanted) setTold(first);
+      if (isWanted) setReported(first);
       if (isWanted) setDiagnosing(true);
       if (!isWanted || first.tick === null) return;
       const found = await ask(of, { ...given, diagnoses: true });
-      if (isWanted) setTold(found);
+      if (isWanted) setReported(found);
     };
     if (held !== null) {
       compare(held)
@@ -118,5 +118,5 @@ export function useListing(subject: Subject, held: HeldListing | null): ToldOfLi
       if (held !== null) abandon();
     };
   }, [subject, held]);
-  return { told, isDiagnosing, fault };
+  return { reported, isDiagnosing, fault };
 }

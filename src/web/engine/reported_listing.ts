@@ -16,7 +16,7 @@ import {
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
 import { shownRule } from "../model/shown_rule.ts";
-import type { About, ToldListing } from "./protocol.ts";
+import type { About, ReportedListing } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
@@ -28,11 +28,11 @@ interface Listed extends About {
   readonly diagnoses: boolean;
 }
 
-export async function toldEventListing({
+export async function reportEventLog({
   subject,
   listing,
   diagnoses,
-}: Listed): Promise<ToldListing> {
+}: Listed): Promise<ReportedListing> {
   const scenario = await scenarioOfSubject(subject);
   const options = { maxLines: UNBOUNDED, diagnoses };
   const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(listing), options);
@@ -56,7 +56,11 @@ export async function toldEventListing({
   };
 }
 
-export async function toldDigests({ subject, listing, diagnoses }: Listed): Promise<ToldListing> {
+export async function reportDigests({
+  subject,
+  listing,
+  diagnoses,
+}: Listed): Promise<ReportedListing> {
   const scenario = await scenarioOfSubject(subject);
   const options = { limits: { lines: UNBOUNDED, hashed_bytes: UNBOUNDED }, diagnoses };
   const report = await verifyDigests(

@@ -33,7 +33,7 @@ export function describeAlikeNames(
 }
 
 /** Two texts to print side by side. If they look alike, the characters that differ are given by number, unless they are plain ASCII. */
-export function toldApart([one = "", other = ""]: readonly string[]): [string, string] {
+export function disambiguate([one = "", other = ""]: readonly string[]): [string, string] {
   return lookOf(one) === lookOf(other) ? withCodePoints(one, other) : [one, other];
 }
 

@@ -7,7 +7,7 @@ import { keyStep } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
 /** The differences of two dumps in the order in which a reader needs them. */
-export interface ToldFields {
+export interface ReportedFields {
   readonly differences: readonly Difference[];
   readonly total: number;
   /** Whether the first field that differs only follows from another difference, which comes before it here. */
@@ -15,10 +15,10 @@ export interface ToldFields {
 }
 
 /** Longer values are cut around their first difference. */
-const TOLD_CHARACTERS = 256;
+const REPORTED_CHARACTERS = 256;
 
 /** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
-export function toldFields(found: LayoutDifferences, max: number): ToldFields {
+export function reportedFields(found: LayoutDifferences, max: number): ReportedFields {
   const { expected, kept, total, moved } = found;
   const isFollowing = followingFields(expected.kinds.layout);
   const follows = (one: LayoutDifference) =>
@@ -47,7 +47,7 @@ function differenceOf(
     sideOf(expectedFields, ranges.expected),
     sideOf(actualFields, ranges.actual),
   ];
-  const texts = listedValues(expected?.text ?? null, actual?.text ?? null, TOLD_CHARACTERS);
+  const texts = listedValues(expected?.text ?? null, actual?.text ?? null, REPORTED_CHARACTERS);
   return {
     what: what === "different" ? "changed" : what,
     path: [

@@ -7,8 +7,8 @@ import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { runnableIn } from "../../src/report/diagnosis/findings.ts";
+import { reportDigests, reportEventLog } from "../../src/web/engine/reported_listing.ts";
 import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
-import { toldDigests, toldEventListing } from "../../src/web/engine/told_listing.ts";
 
 const parameters = { seed: "42", nodes: "3", rounds: "300", proposals: "2" };
 const subject = { lab: "raft", scenario: null, parameters, after: null };
@@ -17,21 +17,21 @@ const withBug = async (bug: string) => (await changedScenarios(right, bug))[0].s
 
 describe("a listing of digests", () => {
   /** Damages all lines of a run's listing from a step on, and returns what Assay says about it. */
-  async function told(run: typeof right, damaged: number, of: object = subject) {
+  async function reported(run: typeof right, damaged: number, of: object = subject) {
     let text = "";
     for await (const { step, sha256 } of digestsOf(run, { ...wholeRun(run), until: 300 })) {
       text += `${step} ${step < damaged ? sha256 : "0".repeat(64)}\n`;
     }
-    return toldDigests({ subject: of, listing: utf8Bytes(text), diagnoses: of === subject });
+    return reportDigests({ subject: of, listing: utf8Bytes(text), diagnoses: of === subject });
   }
 
   test("names the known bug that gives all of its lines", async () => {
-    const { causes } = (await told(await withBug("quorum-minus-one"), 300)).answer;
+    const { causes } = (await reported(await withBug("quorum-minus-one"), 300)).answer;
     expect(causes.map(({ id }) => id)).toContain("quorum-minus-one");
   });
 
   test("has a known bug as a partial cause only if that gives the first wrong line", async () => {
-    const { causes } = (await told(await withBug("quorum-minus-one"), 250)).answer;
+    const { causes } = (await reported(await withBug("quorum-minus-one"), 250)).answer;
     expect(causes).toMatchObject([
       {
         bug: "quorum-minus-one",
@@ -39,14 +39,14 @@ describe("a listing of digests", () => {
         evidence: expect.stringContaining("before tick 250"),
       },
     ]);
-    expect((await told(right, 250)).answer).toMatchObject({
+    expect((await reported(right, 250)).answer).toMatchObject({
       causes: [],
       next: { text: "Submit the program's --events to see the first wrong event and its rule." },
     });
   });
 
   test("tells the events of its first wrong step", async () => {
-    const { blocks } = await told(right, 239, { ...subject });
+    const { blocks } = await reported(right, 239, { ...subject });
     expect(blocks.find(({ label }) => label === "tick")?.lines.join()).toContain(
       "node 1 is elected",
     );
@@ -55,11 +55,11 @@ describe("a listing of digests", () => {
 
 describe("a listing of events", () => {
   const linesOf = (run: typeof right) => [...listedEvents(run, wholeRun(run))].join("");
-  const told = (text: string) =>
-    toldEventListing({ subject, listing: utf8Bytes(text), diagnoses: true });
+  const reported = (text: string) =>
+    reportEventLog({ subject, listing: utf8Bytes(text), diagnoses: true });
 
   test("names the known bug that gives all of its lines", async () => {
-    const { causes } = (await told(linesOf(await withBug("noop-always")))).answer;
+    const { causes } = (await reported(linesOf(await withBug("noop-always")))).answer;
     expect(causes[0]?.findings[0]).toMatchObject({
       bug: "noop-always",
       evidence: "gives every line of your output",
@@ -71,7 +71,7 @@ describe("a listing of events", () => {
     const changes = (await (await mutationsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));
-    const { causes } = (await told(text)).answer;
+    const { causes } = (await reported(text)).answer;
     expect(causes[0]?.title).toBe("The election timer runs out in the wrong tick");
     for (const name of causes.flatMap(({ findings }) => findings.map(runnableIn))) {
       expect(linesOf(await withBug(name))).toBe(text);
@@ -81,16 +81,16 @@ describe("a listing of events", () => {
   test("has only a partial cause if a later line is missing", async () => {
     const lines = linesOf(await withBug("noop-always")).split(/(?<=\n)/);
     const at = lines.findIndex((line) => JSON.parse(line).tick > 280);
-    const { causes } = (await told(lines.toSpliced(at, 1).join(""))).answer;
+    const { causes } = (await reported(lines.toSpliced(at, 1).join(""))).answer;
     expect(causes).toMatchObject([{ bug: "noop-always", certainty: "consistent" }]);
     expect(causes[0]?.evidence).toContain(`before tick ${JSON.parse(lines[at]).tick},`);
   });
 
   test("has no cause if no change gives its first wrong line, and none if it only ends early", async () => {
     const text = linesOf(right);
-    const wrong = await told(text.replace('"last_index":0', '"last_index":77'));
+    const wrong = await reported(text.replace('"last_index":0', '"last_index":77'));
     expect(wrong.answer.causes).toEqual([]);
-    const cut = await told(text.slice(0, text.indexOf("\n", 500) + 1));
+    const cut = await reported(text.slice(0, text.indexOf("\n", 500) + 1));
     expect(cut).toMatchObject({ verdict: "truncated", answer: { causes: [] } });
   });
 });
@@ -99,7 +99,7 @@ test("a timer that isn't reset leads to the message that should have reset it", 
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
   const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
-  const { fault } = await toldEventListing({
+  const { fault } = await reportEventLog({
     subject: long,
     listing,
     diagnoses: false,
@@ -113,6 +113,6 @@ test("a wrong timer constant is named before the search for a cause", async () =
   const name = "misreading:timers-40-150-150";
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), name);
   const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
-  const { report } = await toldEventListing({ subject: long, listing, diagnoses: false });
+  const { report } = await reportEventLog({ subject: long, listing, diagnoses: false });
   expect(report).toContain("heartbeat interval is 40");
 });
