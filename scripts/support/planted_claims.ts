@@ -11,7 +11,7 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { type Built, keyOf, keyOfFolders } from "./planted_builds.ts";
 import type { Plant } from "./planted_patches.ts";
-import { Kept, type Printed, printedBy, sha256, TROUBLE } from "./planted_runs.ts";
+import { FileCache, type Printed, printedBy, sha256, TROUBLE } from "./planted_runs.ts";
 
 /** An explanation by the engine, reduced to what can be compared with the planted bug. */
 export interface Claim {
@@ -41,23 +41,23 @@ const ENGINE = ["base", "formats", "diff", "labs", "diagnose"].map((folder) => `
 
 /** Runs the engine in this process. Results are kept until its sources change. */
 export class Engine {
-  private readonly kept = new Kept<readonly Claim[]>(`claims/${keyOfFolders(ENGINE)}.json`);
+  private readonly cache = new FileCache<readonly Claim[]>(`claims/${keyOfFolders(ENGINE)}.json`);
 
   /** The explanations for one wrong answer, best first. Empty if there are none. */
   ofAnswer(answer: WrongAnswer): Promise<readonly Claim[]> {
     const { scenario, dump, listing } = answer;
     const of = [dump, listing].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
-    return this.kept.of(keyOf([scenario.command, ...of]), () => claimsOfAnswer(answer));
+    return this.cache.of(keyOf([scenario.command, ...of]), () => claimsOfAnswer(answer));
   }
 
   /** The explanations for a program, by its output for the lab's suites and then for new scenarios. */
   ofProgram(lab: Lab, built: Built, cases: readonly SeenCase[]): Promise<readonly Claim[]> {
     const key = keyOf([lab.id, built.key, ...cases.map(({ scenario }) => scenario.command)]);
-    return this.kept.of(key, () => claimsOfProgram(lab, built, cases));
+    return this.cache.of(key, () => claimsOfProgram(lab, built, cases));
   }
 
   save(): void {
-    this.kept.save();
+    this.cache.save();
   }
 }
 

@@ -28,7 +28,7 @@ const MAX_BYTES = 1 << 28;
 const run = promisify(execFile);
 
 /** Values that are kept in a file between runs. */
-export class Kept<T> {
+export class FileCache<T> {
   private readonly file: string;
   private readonly values: Record<string, T>;
   private isChanged = false;
@@ -64,16 +64,16 @@ export async function printedBy(
   scenarios: readonly Scenario[],
   what: keyof typeof MODES,
 ): Promise<readonly string[]> {
-  const kept = new Kept<string>(`runs/${built.key}-${what}.json`);
+  const cache = new FileCache<string>(`runs/${built.key}-${what}.json`);
   const all = [...new Set(scenarios.map(({ flags }) => flags))];
-  const left = all.filter((flags) => !kept.has(flags));
+  const left = all.filter((flags) => !cache.has(flags));
   const printed = left.length === 0 ? [] : await hashesOf(built.program, left, MODES[what]);
   const found = new Map(left.map((flags, i) => [flags, printed[i] as string]));
   const hashes: string[] = [];
   for (const { flags } of scenarios) {
-    hashes.push(await kept.of(flags, () => found.get(flags) as string));
+    hashes.push(await cache.of(flags, () => found.get(flags) as string));
   }
-  kept.save();
+  cache.save();
   return hashes;
 }
 
@@ -144,12 +144,12 @@ export function output(
 
 /** The right output, by our own simulation. */
 export class Right {
-  private readonly kept = new Kept<string>(
+  private readonly cache = new FileCache<string>(
     `right/${keyOfFolders(["src/base", "src/formats/dump", "src/labs"])}.json`,
   );
 
   of(scenario: Scenario, what: keyof Printed): Promise<string> {
-    return this.kept.of(`${scenario.command} ${what}`, () => {
+    return this.cache.of(`${scenario.command} ${what}`, () => {
       const listing = createHash("sha256");
       const run = scenario.start();
       for (let step = 0; step < run.steps; step++) {
@@ -161,7 +161,7 @@ export class Right {
   }
 
   save(): void {
-    this.kept.save();
+    this.cache.save();
   }
 }
 

@@ -12,7 +12,7 @@ interface StartedOracle {
 }
 
 /** Oracles that can be used again, by whether they are inspected. */
-const kept = new Map<boolean, StartedOracle>();
+const cached = new Map<boolean, StartedOracle>();
 
 async function started(isInspected: boolean): Promise<StartedOracle> {
   const before = new Set(workerdPids());
@@ -32,14 +32,14 @@ export async function withOracle<T>(
 ): Promise<T> {
   const leavesNothing = rows.every((row) => row.leavesNothing);
   if (!leavesNothing) await stopKept();
-  const oracle = kept.get(isInspected) ?? (await started(isInspected));
-  kept.delete(isInspected);
+  const oracle = cached.get(isInspected) ?? (await started(isInspected));
+  cached.delete(isInspected);
   try {
     const found = await use(oracle);
-    if (leavesNothing && (await answers(oracle))) kept.set(isInspected, oracle);
+    if (leavesNothing && (await answers(oracle))) cached.set(isInspected, oracle);
     return found;
   } finally {
-    if (!kept.has(isInspected)) await oracle.stop();
+    if (!cached.has(isInspected)) await oracle.stop();
   }
 }
 
@@ -53,6 +53,6 @@ function answers({ origin }: StartedOracle): Promise<boolean> {
 
 /** Stops the oracles that would be used again. */
 export async function stopKept(): Promise<void> {
-  for (const { stop } of kept.values()) await stop();
-  kept.clear();
+  for (const { stop } of cached.values()) await stop();
+  cached.clear();
 }

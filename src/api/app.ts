@@ -41,8 +41,8 @@ function handlerOf(endpoint: Endpoint, registry: Registry) {
   const access = accessOf(endpoint.path);
   return logged(endpoint.operationId, registry, async (c) => {
     const isPost = c.req.method === "POST";
-    const kept = isPost ? await hot.getTo(c) : c.req.method === "GET" ? hot.get(c) : null;
-    if (kept !== null) return kept;
+    const cached = isPost ? await hot.getTo(c) : c.req.method === "GET" ? hot.get(c) : null;
+    if (cached !== null) return cached;
     requireUrl(c.req.url);
     if (isPost) allowReaders(c, access);
     if (isExpensive(endpoint)) await admit(c);

@@ -153,8 +153,8 @@ export class ChangedRuns {
   }
 
   private reachOf(scenario: Scenario): Reach | null {
-    const kept = this.reaches.get(scenario);
-    if (kept !== undefined) return kept;
+    const cached = this.reaches.get(scenario);
+    if (cached !== undefined) return cached;
     const reach = this.reachNow(scenario);
     this.reaches.set(scenario, reach);
     return reach;
@@ -181,8 +181,8 @@ export class ChangedRuns {
     if (only === undefined) return null;
     if (second === undefined) return ownEncoding(only);
     const key = writing.map(nameOfPart).join(" ");
-    const kept = this.layouts.get(key);
-    if (kept !== undefined) return kept;
+    const cached = this.layouts.get(key);
+    if (cached !== undefined) return cached;
     const made = this.makeEncoding(writing);
     this.layouts.set(key, made);
     return made;

@@ -54,9 +54,9 @@ const known = new WeakMap<Expected, Suspects>();
  * these may be incomplete.
  */
 export function takeSuspects(expected: Expected, work?: number): Suspects {
-  const kept = known.get(expected);
+  const cached = known.get(expected);
   known.delete(expected);
-  return kept ?? new Suspects(expected, work);
+  return cached ?? new Suspects(expected, work);
 }
 
 /** Keeps them for the next submission, as long as the expected dump is kept. */
@@ -77,7 +77,7 @@ export class Suspects {
   private readonly counter = new YieldCounter();
   /** Messages and steps of the kept runs. */
   private keptWork = 0;
-  private isKeptFull = false;
+  private isBufferFull = false;
 
   constructor(expected: Expected, work?: number) {
     this.expected = expected;
@@ -228,8 +228,8 @@ export class Suspects {
       this.keptWork += work;
       return true;
     }
-    if (!this.isKeptFull) this.budget.skip("more-pairs", "beyond-limit");
-    this.isKeptFull = true;
+    if (!this.isBufferFull) this.budget.skip("more-pairs", "beyond-limit");
+    this.isBufferFull = true;
     return false;
   }
 
@@ -305,8 +305,8 @@ export class Suspects {
   }
 
   private *lineup<T>(name: string, make: () => Work<T[]>): Work<Lineup<T>> {
-    const kept = this.lineups.get(name) as Lineup<T> | undefined;
-    if (kept !== undefined) return kept;
+    const cached = this.lineups.get(name) as Lineup<T> | undefined;
+    if (cached !== undefined) return cached;
     const before = this.budget.leftOut.length;
     const suspects = yield* make();
     const lineup = { suspects, leftOut: this.budget.leftOut.slice(before) };

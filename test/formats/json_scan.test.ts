@@ -22,9 +22,9 @@ test.each([
       (at, added, lost) => {
         const other = text.slice(0, at) + added + text.slice(at + lost);
         const [quick, whole] = [scanOf(other, twin), scanOf(other)].map(
-          ({ texts, kept, others, unfit }) => ({
+          ({ texts, cache, others, unfit }) => ({
             texts: `${texts}`,
-            kept: [...kept].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
+            cache: [...cache].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
             others,
             unfit,
           }),

@@ -63,7 +63,7 @@ const KEPT_BYTES = 4_096;
 export class StreamedDigest {
   private readonly name: string;
   /** Everything written so far, until it exceeds {@link KEPT_BYTES}; then null. */
-  private kept: Uint8Array<ArrayBuffer> | null = new Uint8Array(0);
+  private buffered: Uint8Array<ArrayBuffer> | null = new Uint8Array(0);
   private stream: DigestStream | null = null;
   private writer: WritableStreamDefaultWriter<ArrayBuffer | ArrayBufferView> | null = null;
 
@@ -73,23 +73,24 @@ export class StreamedDigest {
 
   /** The caller may reuse the chunk once the promise has resolved. */
   async write(chunk: Uint8Array): Promise<void> {
-    const { kept } = this;
-    if (kept !== null && kept.length + chunk.length <= KEPT_BYTES) {
-      this.kept = concatenated([kept, chunk]);
+    const { buffered } = this;
+    if (buffered !== null && buffered.length + chunk.length <= KEPT_BYTES) {
+      this.buffered = concatenated([buffered, chunk]);
       return;
     }
     if (this.writer === null) {
       this.stream = new crypto.DigestStream(this.name);
       this.writer = this.stream.getWriter();
-      this.kept = null;
-      if (kept !== null && kept.length > 0) await this.writer.write(kept);
+      this.buffered = null;
+      if (buffered !== null && buffered.length > 0) await this.writer.write(buffered);
     }
     await this.writer.write(chunk);
   }
 
   /** The digest of everything that was written. */
   async finish(): Promise<Uint8Array> {
-    if (this.kept !== null) return new Uint8Array(await crypto.subtle.digest(this.name, this.kept));
+    if (this.buffered !== null)
+      return new Uint8Array(await crypto.subtle.digest(this.name, this.buffered));
     await this.writer?.close();
     return new Uint8Array(await (this.stream as DigestStream).digest);
   }

@@ -73,11 +73,11 @@ function keeping<T>(
   cases: number,
   make: (one: RecordedCase) => Promise<T>,
 ): (one: RecordedCase) => Promise<T> {
-  const kept = new Map<RecordedCase, Promise<T>>();
+  const cached = new Map<RecordedCase, Promise<T>>();
   return (one) => {
-    const made = kept.get(one) ?? make(one);
-    kept.set(one, made);
-    for (const oldest of kept.keys()) if (kept.size > cases) kept.delete(oldest);
+    const made = cached.get(one) ?? make(one);
+    cached.set(one, made);
+    for (const oldest of cached.keys()) if (cached.size > cases) cached.delete(oldest);
     return made;
   };
 }

@@ -6,6 +6,7 @@ import { tracedRows } from "../../labs/trace/lines.ts";
 import { withEffects } from "../bug_effects.ts";
 import { diagnoseEvents } from "../diagnose_events.ts";
 import { comparisonBy, type Feed } from "../digests/feed.ts";
+import { BufferedEvents } from "../events/buffered_events.ts";
 import {
   type ComparatorOptions,
   EventComparator,
@@ -15,7 +16,6 @@ import {
 import type { EventRecord } from "../events/event_lines.ts";
 import type { EventRange } from "../events/events_of_run.ts";
 import { fitTimers } from "../events/fit_timers.ts";
-import { KeptEvents } from "../events/kept_events.ts";
 import {
   type DeadlineSetting,
   lastSetting,
@@ -59,7 +59,7 @@ export async function checkEvents(
   feed: Feed,
   options: EventsOptions = {},
 ): Promise<EventsFindings> {
-  const events = new KeptEvents();
+  const events = new BufferedEvents();
   try {
     return await checkAndBuffer(events, scenario, range, feed, options);
   } finally {
@@ -68,7 +68,7 @@ export async function checkEvents(
 }
 
 async function checkAndBuffer(
-  events: KeptEvents,
+  events: BufferedEvents,
   scenario: Scenario,
   range: EventRange,
   feed: Feed,

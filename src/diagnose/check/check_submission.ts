@@ -34,7 +34,7 @@ const WRONG_LAB = "wrong-lab";
 const STAGES: readonly Stage[] = ["place", "alignment", "bugs", "diagnosis"];
 
 /** The submission was too large to be kept in memory, so it can't be aligned. */
-export interface NotKept {
+export interface NotBuffered {
   readonly skipped: "not-kept";
 }
 
@@ -53,7 +53,7 @@ export interface Findings extends RunbookRows {
   /** The last completed stage. */
   readonly stage: Stage;
   /** Null for a match or a hash, or if the stage wasn't reached. */
-  readonly alignment: Alignment | NoAlignment | NotKept | null;
+  readonly alignment: Alignment | NoAlignment | NotBuffered | null;
   /** Null for a match, or if the stage wasn't reached. */
   readonly diagnosis: Diagnosis | null;
 }

@@ -30,12 +30,12 @@ export interface HashSubmission {
 class SubmissionReader {
   private readonly comparator: Comparator;
   /** Null once the dump is too large. */
-  private kept: Uint8Array | null;
+  private buffered: Uint8Array | null;
   size = 0;
 
   constructor({ scenario, dump }: Expected) {
     this.comparator = new Comparator(scenario.lab.field_map, dump);
-    this.kept = new Uint8Array(Math.min(dump.length + 1, LIMITS.kept_submission_bytes));
+    this.buffered = new Uint8Array(Math.min(dump.length + 1, LIMITS.kept_submission_bytes));
   }
 
   /** The caller may reuse the chunk afterwards. */
@@ -47,23 +47,26 @@ class SubmissionReader {
 
   /** Returns the submission after all chunks were pushed. `sha256` is the hash of the whole dump. */
   finish(sha256: string): DumpSubmission {
-    const bytes = this.kept?.subarray(0, this.size) ?? null;
+    const bytes = this.buffered?.subarray(0, this.size) ?? null;
     return { kind: "dump", sha256, comparison: this.comparator.finish(), bytes };
   }
 
   private keep(chunk: Uint8Array): void {
-    if (this.kept === null) return;
+    if (this.buffered === null) return;
     const needed = this.size + chunk.length;
     if (needed > LIMITS.kept_submission_bytes) {
-      releaseLarge(this.kept);
-      this.kept = null;
+      releaseLarge(this.buffered);
+      this.buffered = null;
       return;
     }
-    if (needed > this.kept.length) {
-      const length = Math.min(Math.max(needed, 2 * this.kept.length), LIMITS.kept_submission_bytes);
-      this.kept = enlarged(this.kept, length);
+    if (needed > this.buffered.length) {
+      const length = Math.min(
+        Math.max(needed, 2 * this.buffered.length),
+        LIMITS.kept_submission_bytes,
+      );
+      this.buffered = enlarged(this.buffered, length);
     }
-    this.kept.set(chunk, this.size);
+    this.buffered.set(chunk, this.size);
   }
 }
 

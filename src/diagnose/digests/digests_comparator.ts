@@ -314,7 +314,7 @@ export class DigestsComparator {
 /** The last few digests of a run that only moves forward. */
 class DigestWindow {
   private readonly hashes: StateHashes;
-  private readonly kept = new Map<number, string>();
+  private readonly buffered = new Map<number, string>();
 
   constructor(run: Run, byteLimit: number, runContext: RunContext | undefined) {
     this.hashes = new StateHashes(run, {
@@ -329,11 +329,12 @@ class DigestWindow {
 
   /** The digest after `step`; -1 is the initial state. Steps must ascend, except for the last few. */
   async of(step: number): Promise<string> {
-    const known = this.kept.get(step);
+    const known = this.buffered.get(step);
     if (known !== undefined) return known;
     const digest = await this.hashes.after(step);
-    this.kept.set(step, digest);
-    if (this.kept.size > KEPT_DIGESTS) this.kept.delete(this.kept.keys().next().value as number);
+    this.buffered.set(step, digest);
+    if (this.buffered.size > KEPT_DIGESTS)
+      this.buffered.delete(this.buffered.keys().next().value as number);
     return digest;
   }
 

@@ -2,13 +2,13 @@ import type { Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { DEARER, isEnded } from "../../labs/mutations/run.ts";
+import type { BufferedEvents } from "./buffered_events.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
-import type { KeptEvents } from "./kept_events.ts";
 
 /** The events that a program has listed. */
 export interface SeenEvents {
-  readonly events: KeptEvents;
+  readonly events: BufferedEvents;
   /** The first step that the listing covers, and the step of its first wrong line. */
   readonly from: number;
   readonly wrong: number;

@@ -97,7 +97,7 @@ export class NodeHashes {
   private readonly counter: YieldCounter;
   private readonly hash = new Hash();
   private readonly open: Open[] = [];
-  private readonly kept = new Map<number, Hashed>();
+  private readonly cache = new Map<number, Hashed>();
   private readonly recent = new Map<number, Hashed>();
   private isCounted: IsCounted | null = null;
 
@@ -165,11 +165,11 @@ export class NodeHashes {
       return false;
     }
     const scope = given.leftOutBy === null ? given : WHOLE;
-    const kept = this.isFiltered()
+    const cache = this.isFiltered()
       ? undefined
-      : (this.kept.get(node) ?? this.recent.get(node % SLOTS));
-    if (kept?.node === node && kept.scope === scope) {
-      this.leave(kept.high, kept.low);
+      : (this.cache.get(node) ?? this.recent.get(node % SLOTS));
+    if (cache?.node === node && cache.scope === scope) {
+      this.leave(cache.high, cache.low);
       return false;
     }
     const isRecord = shape === "record";
@@ -198,7 +198,7 @@ export class NodeHashes {
     if (!this.isFiltered()) {
       const { high, low } = this;
       if (tree.end(node) - tree.start(node) >= KEPT_BYTES)
-        this.kept.set(node, { node, scope, high, low });
+        this.cache.set(node, { node, scope, high, low });
       else if (open.length >= DEEP) this.recent.set(node % SLOTS, { node, scope, high, low });
     }
     const above = open.at(-1);

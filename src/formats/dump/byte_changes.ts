@@ -40,8 +40,8 @@ const known = new WeakMap<Layout<never>, readonly ByteChange[]>();
  * width has the same bytes, and a wider one differs only from 2^31 on. The result is kept, since a layout is a constant.
  */
 export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
-  const kept = known.get(layout);
-  if (kept !== undefined) return kept;
+  const cached = known.get(layout);
+  if (cached !== undefined) return cached;
   const changes = new ByteChanges(layout);
   changes.addAll();
   addValueChanges(changes);

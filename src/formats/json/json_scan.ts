@@ -32,7 +32,7 @@ const LINE_FEED = 0x0a;
 const [NO_JSON, PAUSED] = [-1, -2] as const;
 
 /** A long object or array. */
-export interface KeptValue {
+export interface CachedValue {
   readonly end: number;
   /** Where its values begin. */
   readonly parts: Int32Array;
@@ -53,7 +53,7 @@ export class JsonScan {
   texts: Int32Array = new Int32Array(0);
   /** The ends of the lines that are no JSON, by their starts. */
   readonly others = new Map<number, number>();
-  readonly kept = new Map<number, KeptValue>();
+  readonly cache = new Map<number, CachedValue>();
   /** The objects and arrays that count as one value. */
   readonly deep = new Set<number>();
   /** The first token that doesn't fit, and the start of the text that has it; null if all is JSON. */
@@ -101,13 +101,13 @@ export class JsonScan {
       this.starts = enlarged(this.starts, this.starts.length + parts.length);
       this.starts.set(parts.subarray(0, before), this.count);
       this.count += before;
-      const inner = twin.kept.get(start)?.parts;
+      const inner = twin.cache.get(start)?.parts;
       if (inner === undefined || (inner[0] ?? equal) >= equal || this.depth === TOP_LEVELS) break;
       this.addStart(start);
       this.enter(start);
       parts = inner;
     }
-    for (const [at, value] of twin.kept) if (value.end <= start) this.kept.set(at, value);
+    for (const [at, value] of twin.cache) if (value.end <= start) this.cache.set(at, value);
     for (const at of twin.deep) if (at < start) this.deep.add(at);
     return start;
   }
@@ -220,7 +220,7 @@ export class JsonScan {
     const firstPart = open[row + 1] as number;
     let skipped = open[row + 2] as number;
     if (end - start - (this.depth < TOP_LEVELS ? 0 : skipped) >= KEPT_BYTES) {
-      this.kept.set(start, { end, parts: this.takeStarts(firstPart, end - start) });
+      this.cache.set(start, { end, parts: this.takeStarts(firstPart, end - start) });
       skipped = end - start;
     }
     if (row > 0) (open[row - 1] as number) += skipped;

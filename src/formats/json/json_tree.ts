@@ -97,8 +97,8 @@ export class JsonTree implements Tree {
   parts(node: number): ArrayLike<number> {
     const { bytes, scan } = this;
     if (node < 0) return node === FILE ? [LINES] : scan.texts;
-    const kept = scan.kept.get(node);
-    if (kept !== undefined) return kept.parts;
+    const cache = scan.cache.get(node);
+    if (cache !== undefined) return cache.parts;
     const isObject = bytes[node] === OPEN_OBJECT;
     const parts: number[] = [];
     let at = afterSpace(bytes, node + 1);
@@ -217,7 +217,7 @@ export class JsonTree implements Tree {
   private knownEnd(node: number): number {
     const slot = (2 * node) & (this.passed.length - 1);
     if (this.passed[slot] === node) return this.passed[slot + 1] as number;
-    return this.scan.kept.get(node)?.end ?? 0;
+    return this.scan.cache.get(node)?.end ?? 0;
   }
 
   private remember(node: number, end: number): number {

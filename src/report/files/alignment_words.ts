@@ -2,7 +2,7 @@ import { firstDifference } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { NotKept } from "../../diagnose/check/check_submission.ts";
+import type { NotBuffered } from "../../diagnose/check/check_submission.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
 import { type Edit, type EditPattern, likeness } from "../../diff/align/edits.ts";
 import type {
@@ -24,7 +24,7 @@ const SHOWN_ELEMENTS = 4;
 
 /** The alignment for a report, with a sentence for each thing found; null if there is none. */
 export function alignmentDocument(
-  alignment: Alignment | NoAlignment | NotKept | null,
+  alignment: Alignment | NoAlignment | NotBuffered | null,
 ): AlignmentDocument | null {
   if (alignment === null || "skipped" in alignment) return null;
   const { edits, patterns, reordered, swapped } = alignment;
@@ -50,7 +50,7 @@ export function alignmentDocument(
 
 /** Why there is no alignment; null if there is one, or if there was nothing to align. */
 export function skippedDocument(
-  alignment: Alignment | NoAlignment | NotKept | null,
+  alignment: Alignment | NoAlignment | NotBuffered | null,
 ): Report["alignment_skipped"] {
   if (alignment === null || !("skipped" in alignment)) return null;
   return alignment.skipped === "equal" ? null : alignment.skipped;

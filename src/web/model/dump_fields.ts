@@ -33,7 +33,7 @@ export type SentLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
  * Texts for values that the page can't work out from a field's type, such as names of enum members. The functions that make them
  * can't be sent to the page.
  */
-export interface KeptValues {
+export interface CachedValues {
   readonly expected: ReadonlyMap<number, string>;
   /** Only for fields that differ. */
   readonly actual: ReadonlyMap<number, string>;

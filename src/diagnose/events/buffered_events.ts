@@ -7,7 +7,7 @@ const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder();
 
 /** The events of a listing, kept for a diagnosis. They are kept as bytes, because those can be freed at once and strings can't. */
-export class KeptEvents {
+export class BufferedEvents {
   private bytes = new Uint8Array(1024);
   private size = 0;
   /** By event: where its line ends in `bytes`, and its step. */

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
-import { KeptEvents } from "../../../src/diagnose/events/kept_events.ts";
+import { BufferedEvents } from "../../../src/diagnose/events/buffered_events.ts";
 
 test("keeps each event and its step while the buffer grows", () => {
   const events = Array.from({ length: 5_000 }, (_, i) => ({ kind: "put", tick: i >> 1, value: i }));
-  const kept = new KeptEvents();
+  const kept = new BufferedEvents();
   for (const event of events) kept.add(event);
   expect(
     events.filter((event, i) => !kept.isAt(i, event) || kept.stepAt(i) !== event.tick),
@@ -21,7 +21,7 @@ test("keeps each event and its step while the buffer grows", () => {
 });
 
 test("keeps no event beyond the limit on bytes", () => {
-  const kept = new KeptEvents();
+  const kept = new BufferedEvents();
   const key = "k".repeat(LIMITS.kept_event_bytes / 8);
   for (let tick = 0; tick < 8; tick++) kept.add({ tick, key });
   expect(kept.count).toBe(7);
