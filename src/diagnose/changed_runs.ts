@@ -17,7 +17,7 @@ import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
 import type { ParameterChange } from "../labs/parts/parameter_changes.ts";
 import { NamedChanges } from "./named_changes.ts";
-import type { Carrier } from "./transports.ts";
+import type { TransportBug } from "./transports.ts";
 
 /** A change that makes a program wrong. One run can have several. */
 export type ChangedPart =
@@ -27,7 +27,7 @@ export type ChangedPart =
   | { readonly of: "layout"; readonly change: ByteChange }
   | { readonly of: "parameters"; readonly change: ParameterChange }
   | { readonly of: "misreading"; readonly id: string }
-  | { readonly of: "carrying"; readonly carrier: Carrier };
+  | { readonly of: "carrying"; readonly transportBug: TransportBug };
 
 /**
  * The budget of a changed run: so many times the messages, or the loop iterations, of the right one, and some more, for small runs.
@@ -106,8 +106,8 @@ export class ChangedRuns {
         : asked.start(changed);
     const encoding = this.encodingOf(parts);
     const written = encoding === null ? run : new WrittenRun(run, encoding);
-    const carrier = parts.find((part) => part.of === "carrying")?.carrier;
-    return carrier === undefined ? written : new CarriedRun(written, carrier);
+    const transportBug = parts.find((part) => part.of === "carrying")?.transportBug;
+    return transportBug === undefined ? written : new CarriedRun(written, transportBug);
   }
 
   /** Whether a change can have an effect in a scenario. */
@@ -282,7 +282,7 @@ function nameOfPart(part: ChangedPart): string {
     case "misreading":
       return `misreading ${part.id}`;
     case "carrying":
-      return `carrying ${part.carrier.id}`;
+      return `carrying ${part.transportBug.id}`;
     default:
       return `${part.of} ${part.change.id}`;
   }
@@ -349,12 +349,12 @@ class WrittenRun implements Run {
 
 /** A run whose final dump or whose every state is changed before it is hashed. */
 class CarriedRun extends WrittenRun {
-  private readonly carrier: Carrier;
+  private readonly transportBug: TransportBug;
   private readonly carried = new WeakMap<Uint8Array, Uint8Array>();
 
-  constructor(run: Run, carrier: Carrier) {
+  constructor(run: Run, transportBug: TransportBug) {
     super(run);
-    this.carrier = carrier;
+    this.transportBug = transportBug;
   }
 
   override dump(): Uint8Array {
@@ -363,12 +363,12 @@ class CarriedRun extends WrittenRun {
 
   override digestInput(): Uint8Array {
     const state = this.run.digestInput();
-    return this.carrier.isOfStates ? this.carry(state) : state;
+    return this.transportBug.isOfStates ? this.carry(state) : state;
   }
 
   /** Returns the same array for the same input, so that it is hashed only once. */
   private carry(bytes: Uint8Array): Uint8Array {
-    const made = this.carried.get(bytes) ?? this.carrier.carry(bytes);
+    const made = this.carried.get(bytes) ?? this.transportBug.carry(bytes);
     this.carried.set(bytes, made);
     return made;
   }

@@ -1,7 +1,7 @@
 import { areEqual } from "../base/bytes.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { FORM, STRAY_TEXT } from "./arrival_bugs.ts";
-import { waysOf } from "./arrivals.ts";
+import { FORM, STRAY_TEXT } from "./corruption_bugs.ts";
+import { waysOf } from "./transport_corruption.ts";
 import { carriedDumps } from "./transports.ts";
 
 /** The damage on the way that turns one file into exactly the other; null if none does. */

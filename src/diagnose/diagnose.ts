@@ -10,19 +10,19 @@ import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { bySmallSuites, tellingApart } from "../labs/parts/suite.ts";
-import { LOSSLESS_BUGS, POWERSHELL } from "./arrival_bugs.ts";
-import { type Arrival, printedByPowerShell, waysOf } from "./arrivals.ts";
 import { Budget, type LeftOut, type Matches } from "./budget.ts";
 import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
 import { bestScenario } from "./causes_apart.ts";
 import { type ChangeClass, classesOf, describeClass, failedBy, sharedOf } from "./classes.ts";
+import { LOSSLESS_BUGS, POWERSHELL } from "./corruption_bugs.ts";
 import { type DifferenceShape, impossibleNumber } from "./difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
 import { type SingleCauses, searchedCauses } from "./single_causes.ts";
 import { giveBackSuspects, type Lineup, type Suspect, Suspects, takeSuspects } from "./suspects.ts";
+import { printedByPowerShell, type TransportCorruption, waysOf } from "./transport_corruption.ts";
 import {
   carriedDumps,
   EMPTY,
@@ -109,7 +109,7 @@ class Diagnosing {
   private readonly leftOut = new Set<LeftOut>();
   private readonly suspects: Suspects;
   /** Possible damage in transport. */
-  private ways: readonly Arrival[] = [];
+  private ways: readonly TransportCorruption[] = [];
   private readonly reproducing: Named[] = [];
   private readonly changes: Hypothesis[] = [];
   private hasTriedAllSteps = false;
@@ -290,7 +290,8 @@ class Diagnosing {
     this.recognise();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
-    for (const bug of await this.carriers(trial, dump)) this.reproduceDamage(bug, trial.support);
+    for (const bug of await this.transportBugs(trial, dump))
+      this.reproduceDamage(bug, trial.support);
     const printed = this.mismatch.isHash ? printedByPowerShell(dump) : null;
     if (printed !== null && (await this.isOf(trial, printed))) {
       this.reproduce([POWERSHELL], trial.support);
@@ -323,10 +324,10 @@ class Diagnosing {
     return trial.isOf(bytes);
   }
 
-  private async carriers(trial: Trial, bytes: Uint8Array): Promise<Bug[]> {
+  private async transportBugs(trial: Trial, bytes: Uint8Array): Promise<Bug[]> {
     const units = TRANSPORT_BUGS.length * unitsOfDump(bytes.length);
     if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
-    return trial.carriers(bytes);
+    return trial.transportBugs(bytes);
   }
 
   private encodings(): Promise<readonly Suspect[]> {
@@ -408,14 +409,14 @@ class Diagnosing {
   private async pairs(trial: Trial): Promise<void> {
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
       this.tried.pairs++;
-      for (const carrier of await this.carriers(trial, bytes)) {
-        this.reproduce([...bugs, carrier], trial.support);
+      for (const transportBug of await this.transportBugs(trial, bytes)) {
+        this.reproduce([...bugs, transportBug], trial.support);
       }
     }
     // A correct dump may be corrupted twice in transport.
     for (const { bug, bytes } of carriedDumps(this.expected.dump)) {
       this.tried.pairs++;
-      for (const second of await this.carriers(trial, bytes.slice())) {
+      for (const second of await this.transportBugs(trial, bytes.slice())) {
         if (second !== bug) this.reproduce([bug, second], trial.support);
       }
     }

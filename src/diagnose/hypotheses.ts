@@ -13,7 +13,7 @@ import {
   ChangedRuns,
   layoutChangesOf,
 } from "./changed_runs.ts";
-import { CARRIERS } from "./transports.ts";
+import { PROGRAM_TRANSPORT_BUGS } from "./transports.ts";
 
 /** Describes a mutation of a right program. */
 export interface MutationDescription {
@@ -97,8 +97,13 @@ export async function layoutMutationsOf(
 ): Promise<readonly Hypothesis[]> {
   const runs = await ChangedRuns.of(lab);
   const { bugs, changes } = await hypothesesOf(lab);
-  const carrying = CARRIERS.map((carrier) =>
-    hypothesis(runs, `bug:${carrier.id}`, { of: "carrying", carrier }, { bugs: [carrier.bug] }),
+  const carrying = PROGRAM_TRANSPORT_BUGS.map((transportBug) =>
+    hypothesis(
+      runs,
+      `bug:${transportBug.id}`,
+      { of: "carrying", transportBug },
+      { bugs: [transportBug.bug] },
+    ),
   );
   const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isOfMemory);
   return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...carrying, ...unnamed];

@@ -4,7 +4,7 @@ import type { Form } from "../formats/pasted/form.ts";
 import { formOf, readPasted } from "../formats/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../formats/pasted/string_literal.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./arrival_bugs.ts";
+import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./corruption_bugs.ts";
 import { type Carried, HEX_TEXT } from "./transports.ts";
 
 const PLAIN_HEX = /^[0-9a-f\n]*$/;

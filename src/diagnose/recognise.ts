@@ -11,9 +11,9 @@ import type { Lab, Run } from "../labs/lab.ts";
 import { type LabEntry, labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
-import { waysOf } from "./arrivals.ts";
 import { isPossible, lacksMost, type ShownValue, shownIn } from "./shown_parameters.ts";
 import { scenarioBeforeText } from "./stray_text.ts";
+import { waysOf } from "./transport_corruption.ts";
 
 const CHUNK_BYTES = 4;
 /** Only this many bytes of a longer dump are compared. */

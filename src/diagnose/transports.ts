@@ -3,7 +3,7 @@ import { releaseLarge } from "../base/memory.ts";
 import { replacedByByte, replacedBySequence, utf8Bytes } from "../base/utf8_bytes.ts";
 import type { Lab } from "../labs/lab.ts";
 import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
-import { ARRIVAL_BUGS, POWERSHELL, recognised } from "./arrival_bugs.ts";
+import { CORRUPTION_BUGS, POWERSHELL, recognised } from "./corruption_bugs.ts";
 
 /** Changes a right dump as a transport bug does. Every lab has these bugs. */
 type Carry = (dump: Uint8Array) => Uint8Array;
@@ -209,7 +209,7 @@ export const HEX_TEXT = carried.find(({ id }) => id === "hex-text")?.bug as Bug;
 /** Every transport bug, in the order of the catalogue. */
 export const TRANSPORT_BUGS: readonly Bug[] = [
   ...carried.map(({ bug }) => bug),
-  ...ARRIVAL_BUGS,
+  ...CORRUPTION_BUGS,
   TRUNCATED,
   EMPTY,
   WRONG_SCENARIO,
@@ -219,7 +219,7 @@ export const TRANSPORT_BUGS: readonly Bug[] = [
 ];
 
 /** A transport bug inside a program: it changes the dump before it is printed or hashed. */
-export interface Carrier {
+export interface TransportBug {
   readonly id: string;
   readonly bug: Bug;
   readonly carry: (dump: Uint8Array) => Uint8Array;
@@ -228,15 +228,16 @@ export interface Carrier {
 }
 
 /** All transport bugs that a program may have inside. The id contains the reading. */
-export const CARRIERS: readonly Carrier[] = carried.flatMap(({ bug, readings }) =>
-  readings.flatMap((carry, variant) =>
-    [false, true].map((isOfStates) => ({
-      id: `${bug.id}/${variant}${isOfStates ? "/states" : ""}`,
-      bug,
-      carry,
-      isOfStates,
-    })),
-  ),
+export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = carried.flatMap(
+  ({ bug, readings }) =>
+    readings.flatMap((carry, variant) =>
+      [false, true].map((isOfStates) => ({
+        id: `${bug.id}/${variant}${isOfStates ? "/states" : ""}`,
+        bug,
+        carry,
+        isOfStates,
+      })),
+    ),
 );
 
 /** A transport bug and the bytes into which it turns a dump. */

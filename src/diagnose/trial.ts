@@ -2,9 +2,9 @@ import { areEqual } from "../base/bytes.ts";
 import { hex } from "../base/hex.ts";
 import { sha256 } from "../base/sha256.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import type { Arrival } from "./arrivals.ts";
 import type { Budget } from "./budget.ts";
 import type { Support } from "./findings.ts";
+import type { TransportCorruption } from "./transport_corruption.ts";
 import { carriedDumps, hashedInstead } from "./transports.ts";
 
 /** Checks whether a submission, a dump or a hash, is the one that a bug gives. */
@@ -12,7 +12,7 @@ export interface Trial {
   /** Whether these bytes or their hash were submitted. */
   isOf(dump: Uint8Array): Promise<boolean>;
   /** The transport bugs that turn this dump into the submission. */
-  carriers(dump: Uint8Array): Promise<Bug[]>;
+  transportBugs(dump: Uint8Array): Promise<Bug[]>;
   /** What a finding of this trial rests on. */
   readonly support: Support;
 }
@@ -25,9 +25,9 @@ export class DumpTrial implements Trial {
   readonly support: Support;
   private readonly submitted: Uint8Array;
   private readonly budget: Budget;
-  private readonly ways: readonly Arrival[];
+  private readonly ways: readonly TransportCorruption[];
 
-  constructor(submitted: Uint8Array, ways: readonly Arrival[], budget: Budget) {
+  constructor(submitted: Uint8Array, ways: readonly TransportCorruption[], budget: Budget) {
     this.ways = ways;
     this.submitted = submitted;
     this.budget = budget;
@@ -38,7 +38,7 @@ export class DumpTrial implements Trial {
     return areEqual(dump, this.submitted);
   }
 
-  async carriers(dump: Uint8Array): Promise<Bug[]> {
+  async transportBugs(dump: Uint8Array): Promise<Bug[]> {
     const found = this.ways.filter((way) => way.isOf(dump)).map(({ bug }) => bug);
     // The bugs below never make a dump shorter.
     if (
@@ -69,7 +69,7 @@ export class HashTrial implements Trial {
     return isAffordable && hex(await sha256(dump)) === this.submitted;
   }
 
-  async carriers(dump: Uint8Array): Promise<Bug[]> {
+  async transportBugs(dump: Uint8Array): Promise<Bug[]> {
     const found: Bug[] = [];
     for (const { bug, bytes } of hashedInstead(dump, await sha256(dump))) {
       if (await this.isOf(bytes)) found.push(bug);

@@ -79,10 +79,10 @@ function damaged(
 /** Whether the named bugs really give the bytes, checked in the simplest possible way. */
 function isTrue(named: string, { scenario, dump }: Expected, bytes: Uint8Array): boolean {
   const ids = named.split("+");
-  const carrier = ids.find((id) => TRANSPORT_BUGS.some((bug) => bug.id === id));
-  const own = ids.filter((id) => id !== carrier);
+  const transportBug = ids.find((id) => TRANSPORT_BUGS.some((bug) => bug.id === id));
+  const own = ids.filter((id) => id !== transportBug);
   const candidates = own.length === 0 ? [dump] : combinations(scenario, own);
-  return candidates.some((candidate) => isCarried(carrier, candidate, bytes, scenario));
+  return candidates.some((candidate) => isCarried(transportBug, candidate, bytes, scenario));
 }
 
 const withoutReturns = (digits: string): string =>
@@ -96,12 +96,12 @@ function combinations(scenario: Scenario, ids: readonly string[]): Uint8Array[] 
 }
 
 function isCarried(
-  carrier: string | undefined,
+  transportBug: string | undefined,
   dump: Uint8Array,
   bytes: Uint8Array,
   scenario: Scenario,
 ): boolean {
-  switch (carrier) {
+  switch (transportBug) {
     case undefined:
       return hex(bytes) === hex(dump);
     case "trailing-newline":

@@ -1,6 +1,6 @@
 import { hexOffset } from "../../base/hex.ts";
-import { fixOf } from "../../diagnose/arrival_bugs.ts";
 import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
+import { fixOf } from "../../diagnose/corruption_bugs.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnose/findings.ts";
 import { TO_PREDICT } from "../../diagnose/findings.ts";

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { areEqual, concatenated } from "../../src/base/bytes.ts";
 import { hex } from "../../src/base/hex.ts";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
-import { ARRIVAL_BUGS } from "../../src/diagnose/arrival_bugs.ts";
-import { printedByPowerShell, waysOf } from "../../src/diagnose/arrivals.ts";
+import { CORRUPTION_BUGS } from "../../src/diagnose/corruption_bugs.ts";
+import { printedByPowerShell, waysOf } from "../../src/diagnose/transport_corruption.ts";
 
 type Carry = (dump: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
@@ -129,7 +129,7 @@ describe("damage in transport is recognised by the received bytes", () => {
 
   test("all bugs of this kind are tested", () => {
     const ids = new Set(CARRIED.map(([id]) => id));
-    expect(ids).toEqual(new Set(ARRIVAL_BUGS.map(({ id }) => id)));
+    expect(ids).toEqual(new Set(CORRUPTION_BUGS.map(({ id }) => id)));
   });
 
   test.each(["\n", "\r\n", "x", "abc\0", "\xff\xff\xff\xff"])(

@@ -1,7 +1,7 @@
 import { type Bug, type BugText, catalogued } from "../labs/parts/bug.ts";
 import { dumpFileLine } from "../labs/parts/dumping_line.ts";
 
-/** Transport bugs that are recognised by the received bytes alone (arrivals.ts). */
+/** Transport bugs that are recognised by the received bytes alone (transport_corruption.ts). */
 
 /** A bug that isn't recognised by changing the right dump. */
 export function recognised(text: BugText): Bug {
@@ -130,7 +130,7 @@ export const LOSSLESS_BUGS: readonly Bug[] = [
   STRAY_TEXT,
 ];
 
-export const ARRIVAL_BUGS: readonly Bug[] = [
+export const CORRUPTION_BUGS: readonly Bug[] = [
   POWERSHELL,
   REENCODED,
   BASE64,

@@ -3,14 +3,14 @@ import { LIMITS } from "../base/limits.ts";
 import { encodingOf, GivenText } from "../base/text/given_text.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { FORM, GZIP, POWERSHELL, REENCODED, STRAY_TEXT, TEXT_MODE } from "./arrival_bugs.ts";
+import { FORM, GZIP, POWERSHELL, REENCODED, STRAY_TEXT, TEXT_MODE } from "./corruption_bugs.ts";
 import { printedDumps } from "./printed_dump.ts";
 import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 
 /** Recognises damage in transport by the received bytes, without knowing the right dump. */
 
 /** Possible damage to a received dump. */
-export interface Arrival {
+export interface TransportCorruption {
   readonly bug: Bug;
   /** Whether the damage turns `dump` into exactly the received bytes. */
   isOf(dump: Uint8Array): boolean;
@@ -24,9 +24,12 @@ const REPLACEMENT = "\ufffd";
 const BYTE_ORDER_MARK = "\ufeff";
 
 /** The kinds of damage that are possible for these bytes. The magics of the `registry` show where a dump begins. */
-export async function waysOf(arrived: Uint8Array, registry?: Registry): Promise<Arrival[]> {
+export async function waysOf(
+  arrived: Uint8Array,
+  registry?: Registry,
+): Promise<TransportCorruption[]> {
   const magics = registry?.flatMap(({ magic }) => magic ?? []) ?? [];
-  const ways: Arrival[] = [
+  const ways: TransportCorruption[] = [
     {
       bug: FORM,
       isOf: (dump) => [false, true].some((isOlder) => isStripped(dump, arrived, isOlder)),
