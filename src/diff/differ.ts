@@ -380,14 +380,14 @@ class Differ {
       const j = partners[i] as number;
       if (counter.shouldYieldAfter(j < 0 ? UNITS_OF_A_DIFFERENCE : 1)) yield;
       if (j < 0) {
-        this.addLone(whole, paired, i, -1, isMoved ? actual.size : next);
+        this.addUnmatched(whole, paired, i, -1, isMoved ? actual.size : next);
         isAllPaired = false;
         continue;
       }
       if (isTaken !== null) isTaken[j] = 1;
       for (; !isMoved && next < j; next++) {
         if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
-        this.addLone(whole, paired, -1, next, i);
+        this.addUnmatched(whole, paired, -1, next, i);
       }
       next = j + 1;
       if (i > 0 && partners[i - 1] === j - 1 && j > 0) {
@@ -410,7 +410,7 @@ class Differ {
     for (let j = isMoved ? 0 : next; j < actual.size; j++) {
       if (isTaken?.[j] === 1) continue;
       if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
-      this.addLone(whole, paired, -1, j, expected.size);
+      this.addUnmatched(whole, paired, -1, j, expected.size);
     }
     const isRight = findings.wrong === wrong;
     if (order !== null) order.isWhole = isRight;
@@ -422,7 +422,7 @@ class Differ {
   }
 
   /** Adds our part `i` or their part `j`, which the other file lacks before its part `next`. */
-  private addLone(whole: Pair, paired: Paired, i: number, j: number, next: number): void {
+  private addUnmatched(whole: Pair, paired: Paired, i: number, j: number, next: number): void {
     const isMissing = j < 0;
     const [tree, lacking] = isMissing ? [this.expected, this.actual] : [this.actual, this.expected];
     const [has, lacks] = isMissing

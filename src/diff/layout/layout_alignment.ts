@@ -126,9 +126,9 @@ const KINDS = { different: "replaced", missing: "removed", added: "inserted" } a
 /** A difference as an edit of the expected dump. */
 function editOf(differences: LayoutDifferences, difference: LayoutDifference): Edit {
   const { expected, actual } = differences;
-  const isLone = difference.what !== "different";
-  const [start, end] = rangeOf(expected, difference.expected, isLone);
-  const [otherStart, otherEnd] = rangeOf(actual, difference.actual, isLone);
+  const isUnmatched = difference.what !== "different";
+  const [start, end] = rangeOf(expected, difference.expected, isUnmatched);
+  const [otherStart, otherEnd] = rangeOf(actual, difference.actual, isUnmatched);
   return {
     root: {
       kind: KINDS[difference.what],

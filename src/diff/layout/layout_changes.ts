@@ -9,10 +9,10 @@ type Range = readonly [from: number, until: number];
 
 /**
  * The bytes of some fields. A bit field's first and last byte may belong to its neighbours too: if only one dump has the field
- * (`isLone`), the first byte belongs to the field before it.
+ * (`isUnmatched`), the first byte belongs to the field before it.
  */
-export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isLone = false): Range {
-  const start = fields.start(from) + (from === until || isLone ? 7 : 0);
+export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isUnmatched = false): Range {
+  const start = fields.start(from) + (from === until || isUnmatched ? 7 : 0);
   return [start >>> 3, (fields.start(until) + 7) >>> 3];
 }
 
@@ -30,9 +30,9 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
   const changes: Change[] = [];
   const between = new EqualParts(expected, actual, areAllKept ? changes : null);
   for (const span of spans) {
-    const isLone = span.expected[0] === span.expected[1] || span.actual[0] === span.actual[1];
-    const [from, until] = rangeOf(expected, span.expected, isLone);
-    const [otherFrom, otherUntil] = rangeOf(actual, span.actual, isLone);
+    const isUnmatched = span.expected[0] === span.expected[1] || span.actual[0] === span.actual[1];
+    const [from, until] = rangeOf(expected, span.expected, isUnmatched);
+    const [otherFrom, otherUntil] = rangeOf(actual, span.actual, isUnmatched);
     // Bit fields share bytes, so an earlier change may have covered some of these, in either dump.
     const isShared = from < between.at || otherFrom < between.other;
     const [start, other] = isShared ? [between.at, between.other] : [from, otherFrom];

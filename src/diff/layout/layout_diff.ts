@@ -43,7 +43,7 @@ export function* comparingInOrder(
 }
 
 /** Fields that only one dump has. */
-type Lone = LayoutDifference & { readonly list: TreePosition | null };
+type Unmatched = LayoutDifference & { readonly list: TreePosition | null };
 
 /** Runs the differ on two dumps, and translates its nodes into their fields. */
 class LayoutDiff {
@@ -52,7 +52,7 @@ class LayoutDiff {
   private readonly namesElements: boolean;
   private readonly found: LayoutDifferences;
   /** Missing or added elements, which the next one may continue. */
-  private lone: Lone | null = null;
+  private unmatched: Unmatched | null = null;
   /** The lists in another order, by their places. */
   private readonly moved = new Map<TreePosition, MovedList>();
   /** The last structure that differs or is ignored as a whole. Nothing is told of its parts. */
@@ -93,8 +93,9 @@ class LayoutDiff {
   private take(found: Found): void {
     const { what, place, expected, actual, ignoredBy } = found;
     if (this.replaced !== null && isInside(place, this.replaced)) return;
-    const isLone = expected === NONE || actual === NONE;
-    if (!isLone || this.lone?.list !== place.above || this.lone.what !== what) this.flush();
+    const isUnmatched = expected === NONE || actual === NONE;
+    if (!isUnmatched || this.unmatched?.list !== place.above || this.unmatched.what !== what)
+      this.flush();
     this.noteByIndex(place);
     const leftOut = this.namesElements ? this.leftOutAround(place) : null;
     if (leftOut !== null) {
@@ -102,7 +103,7 @@ class LayoutDiff {
       this.replaced = leftOut;
       const [one, other] = [this.expected.rows(leftOut.one), this.actual.rows(leftOut.other)];
       this.found.ignore(this.wayTo(leftOut), one, other);
-    } else if (isLone) this.takeLone(found);
+    } else if (isUnmatched) this.takeUnmatched(found);
     else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(found);
     else if (what === "moved") {
       // The cases of a switch have the same names in another order.
@@ -164,7 +165,7 @@ class LayoutDiff {
     this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
   }
 
-  private takeLone({ place, expected, actual, beside: [before, after] }: Found): void {
+  private takeUnmatched({ place, expected, actual, beside: [before, after] }: Found): void {
     const isMissing = actual === NONE;
     const above = place.above as TreePosition;
     const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
@@ -177,9 +178,9 @@ class LayoutDiff {
     for (const one of nodes) {
       const rows = tree.rows(one);
       const isExcused = one >= 0 && tree.fields.kind(one).isOptional;
-      const { lone } = this;
-      if (!isExcused && lone !== null && lone[side][1] === rows[0]) {
-        this.lone = { ...lone, [side]: [lone[side][0], rows[1]] };
+      const { unmatched } = this;
+      if (!isExcused && unmatched !== null && unmatched[side][1] === rows[0]) {
+        this.unmatched = { ...unmatched, [side]: [unmatched[side][0], rows[1]] };
         continue;
       }
       this.flush();
@@ -194,20 +195,20 @@ class LayoutDiff {
       if (isExcused) {
         this.excuse(difference);
         this.markChanged(above);
-      } else this.lone = { ...difference, list: above };
+      } else this.unmatched = { ...difference, list: above };
     }
     if (!place.isElement) this.flush();
   }
 
-  private excuse(lone: LayoutDifference): void {
-    this.found.excused.push(lone);
-    this.found.ignore(lone.way, lone.expected, lone.actual);
+  private excuse(unmatched: LayoutDifference): void {
+    this.found.excused.push(unmatched);
+    this.found.ignore(unmatched.way, unmatched.expected, unmatched.actual);
   }
 
   private flush(): void {
-    if (this.lone === null) return;
-    const { list, ...difference } = this.lone;
-    this.lone = null;
+    if (this.unmatched === null) return;
+    const { list, ...difference } = this.unmatched;
+    this.unmatched = null;
     this.add(difference, list);
   }
 
@@ -246,10 +247,11 @@ class LayoutDiff {
   private add(difference: LayoutDifference, place: TreePosition | null): void {
     const { found } = this;
     const { what, way, expected, actual } = difference;
-    const isLone = what !== "different";
-    if (isLone && (isNothing(found.expected, expected) || isNothing(found.actual, actual))) return;
+    const isUnmatched = what !== "different";
+    if (isUnmatched && (isNothing(found.expected, expected) || isNothing(found.actual, actual)))
+      return;
     const isCompared =
-      !isLone || hasCompared(found.expected, expected) || hasCompared(found.actual, actual);
+      !isUnmatched || hasCompared(found.expected, expected) || hasCompared(found.actual, actual);
     if (isCompared) found.first ??= difference;
     // What follows an unreadable place isn't missing.
     if (what === "missing" && found.actual.isUnread(actual[0])) return;

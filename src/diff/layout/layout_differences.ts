@@ -165,9 +165,9 @@ export class LayoutDifferences {
 }
 
 /** The rows of some elements that only one dump has: expected, and actual. */
-export function rowsOf(lone: readonly LayoutDifference[]): [Set<number>, Set<number>] {
+export function rowsOf(unmatched: readonly LayoutDifference[]): [Set<number>, Set<number>] {
   const rows = (side: "expected" | "actual") =>
-    new Set(lone.flatMap(({ [side]: [from, until] }) => (from < until ? from : [])));
+    new Set(unmatched.flatMap(({ [side]: [from, until] }) => (from < until ? from : [])));
   return [rows("expected"), rows("actual")];
 }
 
