@@ -7,7 +7,7 @@ import { type CaseVerdict, failedRunVerdict } from "../exam/examine.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
-/** The search for a program's first wrong step, and what it asks of a lab. bisect_simulated.ts and bisect_in_folder.ts offer that. */
+/** The search for a program's first wrong step, and what it asks of a lab. bisect_simulated.ts and bisect_recorded_lab.ts offer that. */
 
 /** One program in one case. Methods throw a ProgramFailure if the program gives no usable answer. */
 export interface SteppedCase {

@@ -45,7 +45,7 @@ export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
   if (folder === null) return ofSimulated(call);
   const { caseOfLine, OF_DUMPS, readFolderLine } = await import("../lab_folder/folder_line.ts");
-  const { bisectInFolder } = await import("../bisection/bisect_in_folder.ts");
+  const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
   const { recordedVersions } = await import("../../front_door/check_recorded.ts");
   const asked = await readFolderLine(folder, call, [
     "program",
@@ -61,7 +61,7 @@ export async function run(call: Invocation): Promise<number> {
     );
   const program = new OwnProgram(programOf(line), timeoutOf(line));
   const one = caseOfLine(asked);
-  const found = await bisectInFolder(asked, program, one);
+  const found = await bisectRecordedLab(asked, program, one);
   return write(line, lab.id, one.name, recordedVersions(lab), found);
 }
 

@@ -10,7 +10,7 @@ import type { Versions } from "../../labs/version.ts";
 import type { Cross, RunFailure } from "../../report/exam/exam.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 
-/** What --cross asks of a lab. cross_simulated.ts and cross_in_folder.ts offer it. */
+/** What --cross asks of a lab. cross_simulated.ts and cross_recorded_lab.ts offer it. */
 export interface CrossLab<One> {
   readonly id: string;
   readonly versions: Versions;

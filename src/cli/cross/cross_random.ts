@@ -12,7 +12,7 @@ import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_fl
 import { BATCH, newFlags, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
-import { folderCrossLab } from "./cross_in_folder.ts";
+import { folderCrossLab } from "./cross_recorded_lab.ts";
 import { simulatedCrossLab } from "./cross_simulated.ts";
 
 /** `assay random --cross` in a built-in lab. Returns the exit code. */

@@ -1,6 +1,6 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
-import { ProgramInFolder } from "../exam/exam_in_folder.ts";
+import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { randomIn } from "../lab_folder/changing_dumps.ts";
 import { caseOfFlags, folderOf } from "../lab_folder/folder_line.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
@@ -27,7 +27,7 @@ export async function examOfRuns(
   const { asked } = plan;
   const program = plan.programs[index] as OwnProgram;
   const { ways, agreed, both_failed, failure } = programs[index] as ProgramRuns;
-  const examined = new ProgramInFolder(asked, program);
+  const examined = new RecordedLabProgram(asked, program);
   // Flags as drawn show it more surely than the smallest ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of ways.slice(0, REPORTED_WAYS)) {

@@ -34,7 +34,7 @@ import {
 } from "./examine.ts";
 
 /** Reads the command line of an exam in a lab in a folder. `takes` are the options of the command. */
-export async function examInFolder(
+export async function examRecordedLab(
   folder: string,
   call: Invocation,
   takes: readonly OptionName[],
@@ -52,7 +52,7 @@ export async function examInFolder(
     suite,
     cases: lab.cases.map((one) => folderCase(lab, one)),
     commandOf: (program, { one }) => own(program).dumpCommand(one),
-    crossLab: async () => (await import("../cross/cross_in_folder.ts")).folderCrossLab(asked),
+    crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(asked),
     async examinersOf(programs) {
       if (right.reference === null && lab.manifest === null && lab.cases.some(needsRecording)) {
         throw new UsageError(
@@ -63,7 +63,7 @@ export async function examInFolder(
       if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
       // Each right dump is read or made only once for several programs.
       const rightOf = keeping(jobsOf(line), (one) => right.of(one));
-      return programs.map((program) => new ProgramInFolder(asked, own(program), rightOf));
+      return programs.map((program) => new RecordedLabProgram(asked, own(program), rightOf));
     },
   };
 }
@@ -83,7 +83,7 @@ function keeping<T>(
 }
 
 /** A program under exam in a lab in a folder. */
-export class ProgramInFolder implements ConcludingExaminer<FolderCase> {
+export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   readonly digests: ProgramDigests;
   private readonly program: OwnProgram;
   private readonly asked: FolderLine;

@@ -37,7 +37,7 @@ const OPTIONS = [
 ] as const;
 
 /** `assay random` for a lab in a folder: compares programs with a reference on random flags. Returns the exit code. */
-export async function randomInFolder(
+export async function randomRecordedLab(
   folder: string,
   call: Invocation,
   interruption: Interruption,

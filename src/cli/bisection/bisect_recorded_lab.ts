@@ -9,7 +9,7 @@ import { renderText } from "../../report/text.ts";
 import { block, textOf } from "../../report/words/block.ts";
 import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
-import { ProgramInFolder } from "../exam/exam_in_folder.ts";
+import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { type FolderLine, folderOf, ignoresNothing } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
@@ -29,7 +29,7 @@ import {
 import { linesBefore } from "./lines_before.ts";
 
 /** Bisects a case of a lab in a folder: against the reference, or without one by the recorded digests. */
-export function bisectInFolder(
+export function bisectRecordedLab(
   asked: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
@@ -55,7 +55,7 @@ async function byRecordedDigests(
   if (!ignoresNothing(asked.ignoring)) return refuse("Recorded digests cover what may differ");
   const expected = await right.digestsOf(one);
   if (expected === null) return refuse("Without it, bisect needs recorded digests");
-  const examined = new ProgramInFolder(asked, program);
+  const examined = new RecordedLabProgram(asked, program);
   const { digests } = examined;
   const result = await examined.examine(one);
   if (result.outcome !== "trouble" && result.listing === undefined) {

@@ -7,10 +7,10 @@ import { givenIn } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
 import { caseOfLine, OF_DUMPS, readFolderLine, stepOfLine } from "./folder_line.ts";
-import { checkRecordedDump, reproducedInFolder } from "./folder_report.ts";
+import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 
 /** `assay verify` for a lab in a folder. */
-export async function verifyInFolder(folder: string, call: Invocation): Promise<number> {
+export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
   const takes = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
   const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
   const { line, lab, right } = asked;
@@ -20,7 +20,7 @@ export async function verifyInFolder(folder: string, call: Invocation): Promise<
   const given = givenIn(line, LIMITS.file_bytes);
   // Nobody knows who wrote the dump, and nothing is run.
   const program = new OwnProgram("PROGRAM", 0);
-  const reproduce = reproducedInFolder(asked, program, one, after);
+  const reproduce = recordedLabCommands(asked, program, one, after);
   const expected = await right.dumpOf(one, after);
   const ignored = [
     ...lab.ignored,
