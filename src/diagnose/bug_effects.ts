@@ -1,11 +1,11 @@
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
-import { running } from "../labs/expected.ts";
+import { runScenario } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
-import { type Departure, departing } from "./events/departure.ts";
+import { type Departure, findDeparture } from "./events/departure.ts";
 import { type Diagnosis, type Finding, isReproducing } from "./findings.ts";
 import { type Harm, harmOfBug } from "./harm.ts";
 
@@ -37,7 +37,10 @@ export async function effectsOfBug(
     variants.length > 1 && sha256 ? await givingDump(variants, sha256, runContext) : null;
   for (const changed of giving === null ? variants : [giving]) {
     if (changed.kind === "written") continue;
-    const departure = await runInSlices(departing(scenario, changed.simulated, max), runContext);
+    const departure = await runInSlices(
+      findDeparture(scenario, changed.simulated, max),
+      runContext,
+    );
     if (departure === null) continue;
     const harm =
       changed.kind === "run" ? await harmOfBug(scenario, changed.name, runContext) : null;
@@ -95,7 +98,7 @@ async function givingDump(
 ): Promise<ChangedScenario | null> {
   for (const variant of variants) {
     try {
-      const run = await runInSlices(running(variant.scenario), runContext);
+      const run = await runInSlices(runScenario(variant.scenario), runContext);
       const dump = run.dump();
       run.release?.();
       if ((await sha256Hex(dump)) === sha256) return variant;

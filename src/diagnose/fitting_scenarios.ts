@@ -3,7 +3,7 @@ import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
-import { running, workOf } from "../labs/expected.ts";
+import { runScenario, workOf } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import { DEARER } from "../labs/mutations/run.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
@@ -58,7 +58,7 @@ class Search {
 
   async isGiven(scenario: Scenario, hypotheses: readonly Hypothesis[]): Promise<boolean> {
     if (this.left <= 0 || hypotheses.length === 0) return false;
-    const right = await runInSlices(running(scenario), this.runContext);
+    const right = await runInSlices(runScenario(scenario), this.runContext);
     try {
       this.left -= workOf(right);
       for (const one of hypotheses) {

@@ -6,7 +6,7 @@ import { sha256Hex } from "../base/sha256.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { dumpParseError, endsEarly } from "../formats/dump/fields.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
-import { running, simulating } from "../labs/expected.ts";
+import { runScenario, simulateInSlices } from "../labs/expected.ts";
 import type { Lab, Run } from "../labs/lab.ts";
 import { type LabEntry, labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
@@ -260,7 +260,7 @@ async function isGivenByBug(
   const gives = async (bugs: BugVariant[], encodings: readonly (BugVariant | undefined)[]) => {
     let run: Run | undefined;
     try {
-      run = await runInSlices(running(scenarioOfSuite(lab, listed), { bugs }), runContext);
+      run = await runInSlices(runScenario(scenarioOfSuite(lab, listed), { bugs }), runContext);
       return encodings.some((encoding) => fits((run as Run).dump(encoding)));
     } catch (error) {
       if (error instanceof WorkLimitError) return false;
@@ -283,7 +283,7 @@ async function cutOffFrom(
 ): Promise<SuiteScenario | null> {
   for (const scenario of scenarios) {
     if (scenario.size_bytes <= dump.length) continue;
-    const right = await runInSlices(simulating(scenarioOfSuite(lab, scenario)), runContext);
+    const right = await runInSlices(simulateInSlices(scenarioOfSuite(lab, scenario)), runContext);
     if (areEqual(right.subarray(0, dump.length), dump)) return scenario;
   }
   return null;
@@ -320,7 +320,7 @@ async function mostSimilar(
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, max } of candidates) {
     if (max <= (best[SIMILAR - 1]?.score ?? -1)) break;
-    const right = await runInSlices(simulating(scenarioOfSuite(lab, scenario)), runContext);
+    const right = await runInSlices(simulateInSlices(scenarioOfSuite(lab, scenario)), runContext);
     if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
     best.push({
       scenario,

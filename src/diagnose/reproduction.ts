@@ -3,7 +3,7 @@ import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { textSha256 } from "../base/sha256.ts";
 import type { StateKind } from "../labs/digests/search.ts";
 import { StateHashes } from "../labs/digests/state_hashes.ts";
-import { running, workOf } from "../labs/expected.ts";
+import { runScenario, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isEnded } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
@@ -34,7 +34,7 @@ export async function workOfRight(
 ): Promise<number> {
   const known = works.get(scenario);
   if (known !== undefined) return known;
-  const run = await runInSlices(running(scenario), runContext);
+  const run = await runInSlices(runScenario(scenario), runContext);
   const work = workOf(run);
   works.set(scenario, work);
   run.release?.();

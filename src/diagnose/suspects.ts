@@ -2,7 +2,7 @@ import { areEqual } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import { unitsOfDump, type Work, YieldCounter } from "../base/work.ts";
-import { advance, type Expected, running, workOf } from "../labs/expected.ts";
+import { advance, type Expected, runScenario, workOf } from "../labs/expected.ts";
 import type { Run, RunOptions, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass } from "../labs/parts/suite.ts";
@@ -269,7 +269,7 @@ export class Suspects {
     const message_limit = Math.min(this.budget.work, LIMITS.messages);
     let run: Run | null = null;
     try {
-      run = yield* running(scenario, { ...options, message_limit });
+      run = yield* runScenario(scenario, { ...options, message_limit });
     } catch (error) {
       if (!(error instanceof WorkLimitError)) throw error;
       this.budget.skip(what, message_limit < LIMITS.messages ? "work-spent" : "beyond-limit");

@@ -249,7 +249,7 @@ class Differ {
   private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
     for (let i = from; i < changed.length; i += 2) {
       if (this.counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) {
-        return inTurn(pausing(), () => this.compareChanged(whole, changed, i));
+        return inTurn(pause(), () => this.compareChanged(whole, changed, i));
       }
       const one = changed[i] as number;
       const other = changed[i + 1] as number;
@@ -631,7 +631,7 @@ function* inTurn(first: Work<void>, then: () => Work<void> | null): Work<void> {
   yield* then() ?? [];
 }
 
-function* pausing(): Work<void> {
+function* pause(): Work<void> {
   yield;
 }
 

@@ -3,7 +3,7 @@ import type { Work } from "../base/work.ts";
 import { LabFileError } from "../diagnose/recorded/lab_files.ts";
 import { layoutAmong } from "../diagnose/recorded/load_layout.ts";
 import { LayoutError } from "../formats/kaitai/layout/layout_error.ts";
-import { type LayoutFile, readingLayout } from "../formats/kaitai/layout/read_layout.ts";
+import { type LayoutFile, readLayoutInSlices } from "../formats/kaitai/layout/read_layout.ts";
 import type { OptionFile } from "./compare_options.ts";
 
 /** Reads a layout with its imports; null if there are no files. Throws a Problem that names the wrong file and line. */
@@ -15,7 +15,7 @@ export function* givenLayout(files: readonly OptionFile[]): Work<LayoutFile | nu
   try {
     if (first?.open === undefined) return yield* layoutAmong(files.map(textOf));
     const { open } = first;
-    return yield* readingLayout(first.name, first.text, (path, from) => {
+    return yield* readLayoutInSlices(first.name, first.text, (path, from) => {
       const imported = open(`${path}.ksy`, from);
       return imported && textOf(imported);
     });

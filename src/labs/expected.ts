@@ -36,7 +36,7 @@ export function* advance(run: Run, until: number): Work<void> {
 /**
  * Runs a scenario to its end, or to the step that it asks for. Throws a WorkLimitError if the run exceeds a limit.
  */
-export function* running(scenario: Scenario, options?: RunOptions): Work<Run> {
+export function* runScenario(scenario: Scenario, options?: RunOptions): Work<Run> {
   const run = scenario.start(options);
   let isRun = false;
   try {
@@ -54,13 +54,13 @@ function lastStepOf({ after }: Scenario, { steps }: Run): number {
   return after === null ? steps : after + 1;
 }
 
-/** Like {@link running}, without pauses. */
+/** Like {@link runScenario}, without pauses. */
 export function runOf(scenario: Scenario, options?: RunOptions): Run {
-  return finished(running(scenario, options));
+  return finished(runScenario(scenario, options));
 }
 
 /** Computes a scenario's expected dump. Throws a WorkLimitError if the run exceeds a limit. */
-export function* simulating(scenario: Scenario): Work<Uint8Array> {
+export function* simulateInSlices(scenario: Scenario): Work<Uint8Array> {
   const run = scenario.start();
   try {
     yield* advance(run, lastStepOf(scenario, run));
@@ -72,9 +72,9 @@ export function* simulating(scenario: Scenario): Work<Uint8Array> {
   }
 }
 
-/** Like {@link simulating}, without pauses. */
+/** Like {@link simulateInSlices}, without pauses. */
 export function simulate(scenario: Scenario): Uint8Array {
-  return finished(simulating(scenario));
+  return finished(simulateInSlices(scenario));
 }
 
 /**

@@ -4,14 +4,14 @@ import { type RunContext, runInSlices } from "../../src/base/run_context.ts";
 import { finished, SLICE_UNITS, type Work, YieldCounter } from "../../src/base/work.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
-import { aligningFields } from "../../src/diff/align/align.ts";
+import { alignFields } from "../../src/diff/align/align.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { checkStates } from "../../src/labs/digests/search.ts";
-import { runOf, seal, simulate, simulating } from "../../src/labs/expected.ts";
+import { runOf, seal, simulate, simulateInSlices } from "../../src/labs/expected.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { tracing } from "../../src/labs/trace/lines.ts";
-import { windowing } from "../../src/labs/trace/window.ts";
+import { traceLines } from "../../src/labs/trace/lines.ts";
+import { traceWindow } from "../../src/labs/trace/window.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
@@ -47,14 +47,14 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   }
   const dump = simulate(ofKv("seed=1&ops=2000&keys=2000&workload=default"));
   const wrong = dump.map((byte, i) => (i % 9 === 0 ? byte ^ 1 : byte));
-  const aligned = () => aligningFields(kv.field_map, dump, wrong);
+  const aligned = () => alignFields(kv.field_map, dump, wrong);
   const digests = async (runContext?: RunContext) => {
     const found = [];
     for await (const digest of digestsOf(long, range, { runContext })) found.push(digest);
     return found;
   };
   testRows<[string, number, (runContext?: RunContext) => Promise<unknown>]>(3, [
-    ["a simulation", 20, (runContext) => runInSlices(simulating(long), runContext)],
+    ["a simulation", 20, (runContext) => runInSlices(simulateInSlices(long), runContext)],
     ["digests", 40, digests],
     ["checking hashes", 20, (runContext) => checkStates(long, hashes, "dump", 1e9, runContext)],
     [
@@ -66,11 +66,11 @@ describe("long work gives the same result with pauses, and stops if a pause thro
       "a trace",
       20,
       (runContext) =>
-        runInSlices(tracing(long, range, { changes: true, events: true }), runContext),
+        runInSlices(traceLines(long, range, { changes: true, events: true }), runContext),
     ],
     ["the dump of many keys", 6, (runContext) => runInSlices(manyKeys(), runContext)],
     ["an alignment", 4, (runContext) => runInSlices(aligned(), runContext)],
-    ["a window", 20, (runContext) => runInSlices(windowing(long, 399_000, 399_100), runContext)],
+    ["a window", 20, (runContext) => runInSlices(traceWindow(long, 399_000, 399_100), runContext)],
   ])("%s", async (_, min, work) => {
     const runContext = new Counting();
     expect(JSON.stringify(await work(runContext))).toBe(JSON.stringify(await work()));
@@ -137,12 +137,12 @@ describe("a step with too many events throws an error early", () => {
   test("in a trace", () => {
     const events = { changes: false, events: true };
     const part = { from: 508, until: 530, stride: 1 };
-    expect(() => finished(tracing(burst, part, events))).toThrow("more than 50000 events");
+    expect(() => finished(traceLines(burst, part, events))).toThrow("more than 50000 events");
   });
 
   test("too many rows throw an error before anything runs", () => {
     const all = { changes: false, events: false };
-    const work = tracing(long, { from: 300_000, until: 400_000, stride: 1 }, all);
+    const work = traceLines(long, { from: 300_000, until: 400_000, stride: 1 }, all);
     // If the run had begun, it would pause before the error.
     expect(() => work.next()).toThrow(
       "more than 100000 rows (the limit was reached at step 320000)",
@@ -150,12 +150,12 @@ describe("a step with too many events throws an error early", () => {
   });
 
   test("in a diagram", () => {
-    expect(() => finished(windowing(burst, 500, 530))).toThrow("more than");
+    expect(() => finished(traceWindow(burst, 500, 530))).toThrow("more than");
   });
 
   test("events of steps that the trace skips don't count", () => {
     const events = { changes: false, events: true };
-    const reported = finished(tracing(burst, { from: 507, until: 515, stride: 100 }, events));
+    const reported = finished(traceLines(burst, { from: 507, until: 515, stride: 100 }, events));
     expect(reported.map(({ step }) => step)).toEqual([507]);
   });
 });

@@ -3,7 +3,7 @@ import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { finished, YieldCounter } from "../../src/base/work.ts";
 import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { departing } from "../../src/diagnose/events/departure.ts";
+import { findDeparture } from "../../src/diagnose/events/departure.ts";
 import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
 import { expected } from "../../src/front_door/expected.ts";
 import { verify } from "../../src/front_door/verify.ts";
@@ -62,8 +62,8 @@ test("a broken invariant has its tick, and an encoding bug has no effect on the 
 
 test("the comparison pauses, and stops when its work is spent", async () => {
   const [{ simulated }] = await changedScenarios(raft("K03"), "commit-any-term");
-  expect([...departing(raft("K03"), simulated)].length).toBeGreaterThan(1);
-  expect(finished(departing(raft("K03"), simulated, 100))).toBeNull();
+  expect([...findDeparture(raft("K03"), simulated)].length).toBeGreaterThan(1);
+  expect(finished(findDeparture(raft("K03"), simulated, 100))).toBeNull();
 });
 
 test.each([0, 200])("an event log from tick %i on gets its cause, with pauses", async (from) => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
-import { departing } from "../../src/diagnose/events/departure.ts";
+import { findDeparture } from "../../src/diagnose/events/departure.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { runOf } from "../../src/labs/expected.ts";
@@ -248,7 +248,7 @@ describe("from the verdict to the run", () => {
     await page.getByText(explanation).waitFor();
     await expect
       .poll(() => tickIn(page))
-      .toBe(String(finished(departing(scenario, simulated))?.step));
+      .toBe(String(finished(findDeparture(scenario, simulated))?.step));
   });
 
   test("a listing of digests shows its first wrong line and its cause, and links to both runs", {
@@ -260,7 +260,7 @@ describe("from the verdict to the run", () => {
     for await (const { step, sha256 } of digestsOf(changed.scenario, wholeRun(scenario))) {
       lines.push(`${step} ${sha256}\n`);
     }
-    const tick = finished(departing(scenario, changed.scenario))?.first;
+    const tick = finished(findDeparture(scenario, changed.scenario))?.first;
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));

@@ -5,7 +5,7 @@ import { release } from "../../base/memory.ts";
 import { runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
-import { type Expected, sealed, simulating } from "../../labs/expected.ts";
+import { type Expected, sealed, simulateInSlices } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
@@ -45,7 +45,7 @@ export async function expectedOf(
     return { expected: shared, origin: "cached" };
   }
 
-  const dump = await runInSlices(simulating(scenario), runContext);
+  const dump = await runInSlices(simulateInSlices(scenario), runContext);
   const sha256 = await sha256Of(dump, runContext);
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares it, so free it after the answer.

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { runInSlices } from "../../base/run_context.ts";
-import { narrating } from "../../labs/trace/episodes.ts";
+import { narrate } from "../../labs/trace/episodes.ts";
 import {
   episodesAnswer,
   episodesAsText,
@@ -26,7 +26,7 @@ export const getEpisodes = defineEndpoint({
   responses: revalidated("The episodes", json(episodesSchema, "text/plain")),
   async handle({ c, lab, scenario, query: { format }, runContext }) {
     return conditional(c, lab, ["episodes", format, scenario.query], async (versions) => {
-      const episodes = await runInSlices(narrating(scenario), runContext);
+      const episodes = await runInSlices(narrate(scenario), runContext);
       return format === "text"
         ? textResponse(episodesAsText(lab, episodes))
         : jsonResponse(episodesAnswer(scenario, episodes, versions));

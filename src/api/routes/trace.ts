@@ -2,8 +2,8 @@ import { LIMITS } from "../../base/limits.ts";
 import { runInSlices } from "../../base/run_context.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { choice, u32, withArticle } from "../../labs/parts/parameter_types.ts";
-import { tracing } from "../../labs/trace/lines.ts";
-import { defaultWindow, windowing } from "../../labs/trace/window.ts";
+import { traceLines } from "../../labs/trace/lines.ts";
+import { defaultWindow, traceWindow } from "../../labs/trace/window.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
 import { traceAsNdjson, traceInChunks } from "../../report/runs/trace_text.ts";
 import { conditional } from "../http/conditional.ts";
@@ -54,7 +54,7 @@ export const getTrace = defineEndpoint({
     const selection = { changes, events, fields };
     return conditional(c, lab, ["trace", format, scenario.query, range, selection], async () => {
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
-      const lines = await runInSlices(tracing(scenario, range, selection), runContext);
+      const lines = await runInSlices(traceLines(scenario, range, selection), runContext);
       if (format === "text")
         return textResponse(await textInChunks(traceInChunks(lab, lines), runContext));
       const ndjson = await textInChunks(traceAsNdjson(lab, lines), runContext);
@@ -111,7 +111,7 @@ export const getDiagram = defineEndpoint({
     }
     const range = rangeOf(scenario, query, defaultWindow(scenario, { from, until }, mark));
     return conditional(c, lab, ["diagram", scenario.query, range, mark], async () => {
-      const window = await runInSlices(windowing(scenario, range.from, range.until), runContext);
+      const window = await runInSlices(traceWindow(scenario, range.from, range.until), runContext);
       const type = { "Content-Type": "image/svg+xml; charset=utf-8" };
       // Few requests need this code, so the Worker starts without it.
       const { diagram } = await import("../../report/runs/diagram.ts");

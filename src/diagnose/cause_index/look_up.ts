@@ -3,7 +3,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
-import { running } from "../../labs/expected.ts";
+import { runScenario } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Matches } from "../budget.ts";
@@ -123,7 +123,8 @@ async function isRefuted(
 ): Promise<boolean> {
   let budget = runContext?.diagnosis_work ?? LIMITS.changed_work;
   for (const one of hypotheses.filter(({ part }) => part.of !== "simulation")) {
-    const correct = correctRuns.get(scenario) ?? (await runInSlices(running(scenario), runContext));
+    const correct =
+      correctRuns.get(scenario) ?? (await runInSlices(runScenario(scenario), runContext));
     correctRuns.set(scenario, correct);
     const limits = { message_limit: budget };
     const { dump, work } = await dumpOfHypothesis(one, scenario, correct, runContext, limits);

@@ -9,7 +9,7 @@ import {
   type StateKind,
 } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { accounting, type StepSummary } from "../../labs/trace/account.ts";
+import { type StepSummary, summariseStep } from "../../labs/trace/account.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
 
@@ -46,7 +46,7 @@ export async function checkBisection(
       ? null
       : {
           state: wrong,
-          account: await runInSlices(accounting(scenario, wrong.step, of), runContext),
+          account: await runInSlices(summariseStep(scenario, wrong.step, of), runContext),
         };
   const states = checked.map((state) => ({ ...state, of }));
   const diagnosis = divergent && (await diagnoseStates(scenario, states, runContext));

@@ -1,7 +1,7 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { accounting, type StepSummary } from "../../labs/trace/account.ts";
+import { type StepSummary, summariseStep } from "../../labs/trace/account.ts";
 import {
   DigestsComparator,
   type DigestsComparison,
@@ -53,7 +53,7 @@ export async function checkDigests(
   // If only the numbering is wrong, there is no wrong step to describe.
   const isReported = is_exact && divergence.shift?.cause !== "numbering";
   const account = isReported
-    ? await runInSlices(accounting(scenario, divergence.step, "digest"), runContext)
+    ? await runInSlices(summariseStep(scenario, divergence.step, "digest"), runContext)
     : null;
   // A wrong numbering of the lines explains them, so other causes aren't tried then.
   const lines = diagnoses && divergence?.shift === null ? comparator.checked : null;

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
-import { seal, simulating } from "../../labs/expected.ts";
+import { seal, simulateInSlices } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Bug, BugKind } from "../../labs/parts/bug.ts";
@@ -156,6 +156,6 @@ async function findingsOfHash(
   runContext: RunContext | undefined,
 ): Promise<Findings> {
   const scenario = scenarioOfSuite(lab, of);
-  const expected = await seal(scenario, await runInSlices(simulating(scenario), runContext));
+  const expected = await seal(scenario, await runInSlices(simulateInSlices(scenario), runContext));
   return checkSubmission(expected, { kind: "hash", sha256 }, "bugs", registry, runContext);
 }

@@ -24,7 +24,7 @@ const QUIET_STEPS = 4;
 const UNITS_OF_A_NODE = 10;
 
 /** Null if the events and dumps are the same as far as both runs go, or as far as `max` units of work reach. */
-export function* departing(
+export function* findDeparture(
   right: Scenario,
   changed: Scenario,
   max: number = LIMITS.changed_work,

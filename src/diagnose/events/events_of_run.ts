@@ -92,11 +92,11 @@ export async function eventsSha256(
   run: Run,
   runContext: RunContext | undefined,
 ): Promise<string | null> {
-  const text = await runInSlices(listing(lab, run), runContext);
+  const text = await runInSlices(listEvents(lab, run), runContext);
   return text === null ? null : textSha256(text);
 }
 
-function* listing(lab: Lab, run: Run): Work<string | null> {
+function* listEvents(lab: Lab, run: Run): Work<string | null> {
   const lines: string[] = [];
   observeAll(run, (event) => void lines.push(eventLine(lab, event)));
   const counter = new YieldCounter();

@@ -9,8 +9,8 @@ import {
 } from "../../formats/kaitai/layout/main_layout.ts";
 import {
   type LayoutFile,
-  readingLayout,
   readLayout,
+  readLayoutInSlices,
 } from "../../formats/kaitai/layout/read_layout.ts";
 import { readYaml, textOf } from "../../formats/kaitai/layout/yaml_node.ts";
 import { CONFIG_FILE, LAYOUT_FILE, LabFileError, type LabFiles, readLabText } from "./lab_files.ts";
@@ -86,7 +86,7 @@ export function* layoutAmong(texts: readonly LayoutText[]): Work<LayoutFile | nu
   // Finding the main one of several has parsed them all.
   if (texts.length > 1) yield;
   const unused = new Set(texts.filter((one) => one !== main));
-  const read = yield* readingLayout(main.file, main.text, (path) => {
+  const read = yield* readLayoutInSlices(main.file, main.text, (path) => {
     const found = byName.get(nameOfImport(path)) ?? null;
     if (found !== null) unused.delete(found);
     return found;

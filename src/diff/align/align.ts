@@ -5,7 +5,7 @@ import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_sou
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
 import { type Edit, type EditPattern, recurring } from "./edits.ts";
-import { type Interpretation, interpreting, readChanges, type Skipped } from "./interpretation.ts";
+import { type Interpretation, interpret, readChanges, type Skipped } from "./interpretation.ts";
 import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
 import type { Meter } from "./wavefront.ts";
 
@@ -58,7 +58,7 @@ export function alignmentLimits(work: number = LIMITS.diagnosis_work): Alignment
  * Aligns a submission with the expected dump. The fields are those of the expected dump; the submission is only bytes, unless
  * `isOfLayout` says that it has the same layout. The time is proportional to the dumps, plus the search between their equal ends, which `limits` bounds.
  */
-export function* aligningFields(
+export function* alignFields(
   map: FieldSource,
   expected: Uint8Array,
   actual: Uint8Array,
@@ -66,7 +66,7 @@ export function* aligningFields(
   meter: Meter = { steps: 0 },
   isOfLayout: (dump: Uint8Array) => boolean = () => false,
 ): Work<Alignment | NoAlignment> {
-  const interpretation = yield* interpreting({
+  const interpretation = yield* interpret({
     map,
     expected,
     actual,
@@ -79,7 +79,7 @@ export function* aligningFields(
 }
 
 /** The alignment that consists of changes found by other means. They must turn the expected dump into the actual one. */
-export function* aligningBy(
+export function* alignBy(
   found: readonly Change[],
   map: FieldSource,
   expected: Uint8Array,
@@ -126,7 +126,7 @@ export function aligningDumps(
   limits?: AlignmentLimits,
 ): Work<Alignment | NoAlignment> {
   const isOfLab = (dump: Uint8Array) => isReadable(map, dump);
-  return aligningFields(map, expected, actual, limits, undefined, isOfLab);
+  return alignFields(map, expected, actual, limits, undefined, isOfLab);
 }
 
 /** Fields by their number in the dump, both ends included. */

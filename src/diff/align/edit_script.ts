@@ -1,6 +1,6 @@
 import { equalBefore, firstDifference, viewOf } from "../../base/bytes.ts";
 import type { Work } from "../../base/work.ts";
-import { type Costs, GAP_BYTE_COST, type Meter, STEP, searchingWay } from "./wavefront.ts";
+import { type Costs, GAP_BYTE_COST, type Meter, STEP, searchWay } from "./wavefront.ts";
 
 /**
  * Limits of the search for an alignment: bytes that remain between the dumps' equal ends, bytes of a dump that is searched
@@ -40,7 +40,7 @@ export function equalEnds(expected: Uint8Array, actual: Uint8Array): EqualEnds {
  * first, so a single gap is found without a search. Returns null if more than `limits.bytes` of a dump remain, or if the
  * search exceeds its cost or steps. `meter` counts the work.
  */
-export function* aligningBytes(
+export function* alignBytesInSlices(
   expected: Uint8Array,
   actual: Uint8Array,
   costs: Costs,
@@ -55,7 +55,7 @@ export function* aligningBytes(
   const changes = new ChangeList(prefix, prefix);
   if (from.length === 0 || to.length === 0) changes.exchange(from.length, to.length);
   else {
-    const steps = yield* searchingWay(from, to, costs, limits, meter);
+    const steps = yield* searchWay(from, to, costs, limits, meter);
     if (steps === null) return null;
     changes.follow(steps, from, to);
   }
@@ -182,7 +182,7 @@ export class ChangeList {
     this.exchange(expected.length - shorter, actual.length - shorter);
   }
 
-  /** Adds the changes that {@link searchingWay} has found between `from` and `to`, the bytes of both dumps from the start on. */
+  /** Adds the changes that {@link searchWay} has found between `from` and `to`, the bytes of both dumps from the start on. */
   follow(steps: readonly number[], from: Uint8Array, to: Uint8Array): void {
     for (const step of steps) {
       const extendsGap = step === STEP.extendInsertion || step === STEP.extendRemoval;

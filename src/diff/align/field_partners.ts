@@ -27,7 +27,7 @@ export interface PairedFields {
  * Puts each field beside the field of the same name in another dump of the layout. The differ pairs the elements of a list, unless
  * `guide` says "index", or has changes: then elements are paired as those pair their bytes.
  */
-export function* pairingFields(
+export function* pairFields(
   expected: NamedDump,
   actual: NamedDump,
   guide: readonly Change[] | "index" | null = null,

@@ -5,7 +5,7 @@ import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
 import { isNumberType } from "../../formats/dump/value.ts";
 import {
   type AlignmentLimits,
-  aligningBytes,
+  alignBytesInSlices,
   type Change,
   costByOffset,
   costOf,
@@ -16,7 +16,7 @@ import {
 } from "./edit_script.ts";
 import { type Edit, type EditPattern, editsOf, patternsOf } from "./edits.ts";
 import { haveSameFields, isOfFields } from "./field_bounds.ts";
-import { pairingFields } from "./field_partners.ts";
+import { pairFields } from "./field_partners.ts";
 import { FieldTable } from "./field_table.ts";
 import { findOrder, type Order } from "./order.ts";
 import { rootsOf, rootsOfBytes } from "./roots.ts";
@@ -86,7 +86,7 @@ export interface Interpretation extends ExplainedChanges {
  * integers a shift may look like a swap. Elements in another order are reported even if the rest can only be compared by
  * offset. Orders are searched for in dumps of at most `limits.ordered_bytes`, because that takes a table of the whole dump.
  */
-export function* interpreting(given: Alignable): Work<Interpretation | Skipped> {
+export function* interpret(given: Alignable): Work<Interpretation | Skipped> {
   const { map, expected, actual, limits } = given;
   const { prefix, suffix } = equalEnds(expected, actual);
   const larger = Math.max(expected.length, actual.length);
@@ -107,7 +107,7 @@ export function* interpreting(given: Alignable): Work<Interpretation | Skipped> 
   }
   const inOrder = { ...given, actual: order.undone };
   const better = yield* bestReading(inOrder);
-  const rest = typeof better === "string" ? yield* readingByOffset(inOrder, order) : better;
+  const rest = typeof better === "string" ? yield* readByOffset(inOrder, order) : better;
   if (rest === null) return plain;
   const isShorter =
     typeof plain === "string" || lengthOf(rest, order.undone) + orders < lengthOf(plain, actual);
@@ -128,7 +128,7 @@ export function* readChanges(
 }
 
 /** Compares by offset after the order of elements was restored; null if there is no such order or too much differs. */
-function* readingByOffset(given: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
+function* readByOffset(given: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
   const { expected, actual, limits } = given;
   if (repeats.length === 0 || costByOffset(expected, actual, FEW_GAPS) > limits.cost) return null;
   return yield* readChanges(given, scriptByOffset(expected, actual));
@@ -184,7 +184,7 @@ function* bestReading(given: Alignable): Work<ExplainedChanges | Skipped> {
   const isPaired = isSmall && !areEqual(expected, actual) && isReadable(actual);
   const areSameFields = isPaired && haveSameFields(map, expected, actual);
   if (isPaired && !areSameFields) {
-    const { changes } = yield* pairingFields([map, expected], [map, actual]);
+    const { changes } = yield* pairFields([map, expected], [map, actual]);
     return yield* readChanges(given, changes, true);
   }
   let best: ExplainedChanges | null = null;
@@ -219,7 +219,7 @@ function* usefulScript(given: Alignable, costs: Costs): Work<Change[] | Skipped>
       ? Math.floor(costByOffset(expected, actual, costs) / SAVING)
       : inAnyCase + Math.floor(shorter / AGREEMENT);
   const within = (cost: number) => ({ ...limits, cost: Math.min(limits.cost, cost) });
-  const script = yield* aligningBytes(expected, actual, costs, within(max), meter);
+  const script = yield* alignBytesInSlices(expected, actual, costs, within(max), meter);
   if (script === null) {
     const isSearched = max <= limits.cost && meter.steps <= limits.steps;
     return inAnyCase === 0 && isSearched ? "by-offset-is-as-good" : "too-different";
@@ -228,7 +228,7 @@ function* usefulScript(given: Alignable, costs: Costs): Work<Change[] | Skipped>
   // The search is skipped for a single gap, so its limit doesn't apply there.
   if (cost > max || !hasInCommon(expected, script)) return "too-different";
   if (cost > inAnyCase + costs.gap && expected.length <= limits.ordered_bytes) {
-    const otherOrder = yield* aligningBytes(
+    const otherOrder = yield* alignBytesInSlices(
       swapByteOrder(given),
       actual,
       costs,

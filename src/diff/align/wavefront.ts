@@ -63,7 +63,7 @@ interface Trace {
  * bytes are skipped. Returns null if the way costs more than `limits.cost` or the search takes more than `limits.steps`.
  * Memory: one byte for each cost and diagonal.
  */
-export function* searchingWay(
+export function* searchWay(
   from: Uint8Array | Uint32Array,
   to: Uint8Array | Uint32Array,
   costs: Costs,
@@ -71,7 +71,7 @@ export function* searchingWay(
   meter: Meter,
 ): Work<number[] | null> {
   const traces: Trace[] = [];
-  const way = yield* tracingWay(from, to, costs, limits, meter, traces);
+  const way = yield* traceWay(from, to, costs, limits, meter, traces);
   // Together they take up to 16 MiB, and have lived so long that the engine would collect them late.
   for (const { reachedBy } of traces.slice(FEW_TRACES)) release(reachedBy);
   return way;
@@ -80,7 +80,7 @@ export function* searchingWay(
 /** The first ones are so small that freeing them isn't worth its time. */
 const FEW_TRACES = 256;
 
-function* tracingWay(
+function* traceWay(
   from: Uint8Array | Uint32Array,
   to: Uint8Array | Uint32Array,
   costs: Costs,

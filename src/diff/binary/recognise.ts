@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
-import { type ReadFile, readingFile } from "../../formats/binary/binary_tree.ts";
+import { type ReadFile, readFile } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { Candidate, Sign } from "../../formats/index.ts";
 
@@ -43,7 +43,7 @@ export async function recognise(
     const known = format.prepare?.(files, maxNodes);
     const read: ReadFile[] = [];
     for (const bytes of files) {
-      read.push(await runInSlices(readingFile(format, bytes, known, maxNodes), runContext));
+      read.push(await runInSlices(readFile(format, bytes, known, maxNodes), runContext));
       if (runContext?.counter.shouldYieldAfter(bytes.length)) await runContext.pause();
       if (sign === "parsing" && !read.every(isWhole)) break;
     }

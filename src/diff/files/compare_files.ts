@@ -68,10 +68,10 @@ async function compareOnce(
     const text = found.text && { ...found.text, notes };
     return { ...given, ...found, comparison, text, ignored, ignored_total: ignored.length };
   }
-  const { comparingByLayout } = await import("../layout/compare_by_layout.ts");
+  const { compareByLayout } = await import("../layout/compare_by_layout.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
   const found = await runInSlices(
-    comparingByLayout(compared, actual, layout, ignoring, limits),
+    compareByLayout(compared, actual, layout, ignoring, limits),
     runContext,
   );
   return {

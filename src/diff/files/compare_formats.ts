@@ -26,7 +26,7 @@ import {
   selectionOf,
 } from "./format_diff.ts";
 import { LinePlaces } from "./line_places.ts";
-import { noticingVarying } from "./varying_parts.ts";
+import { noticeVarying } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
 
 /** Two files that a format has read. */
@@ -67,7 +67,7 @@ export async function compareFormats(
     return yield* passOver({ ...(opened as Read), row }, grouped, listed, counter);
   }
   const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
-  const comparing = row.hasLines ? noticingVarying(compare, masks, lineCount) : compare([]);
+  const comparing = row.hasLines ? noticeVarying(compare, masks, lineCount) : compare([]);
   const pass = await runInSlices(comparing, runContext);
   const isSavedOtherwise = !areSavedAlike(contents);
   const hasOtherEncoding = isSavedOtherwise && !fields.includes(TEXT_ENCODING);

@@ -4,8 +4,8 @@ import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import {
   type Alignment,
-  aligningBy,
-  aligningFields,
+  alignBy,
+  alignFields,
   alignmentLimits,
   type NoAlignment,
 } from "../align/align.ts";
@@ -79,7 +79,7 @@ export async function compareRaw(
     expected_offset: change.expected_offset - base,
     actual_offset: change.actual_offset - base,
   }));
-  const aligning = aligningRaw(
+  const aligning = alignRaw(
     text,
     changes,
     { map: fields, expected: expectedBytes, actual: actualBytes },
@@ -145,7 +145,7 @@ function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
 const STEPS_BESIDE_A_FORMAT = LIMITS.align_steps / 64;
 
 /** Takes the `changes` if they are known. Otherwise it searches the bytes, unless the format has found another order. */
-function* aligningRaw(
+function* alignRaw(
   text: FormatDiff | null,
   changes: readonly Change[] | undefined,
   { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
@@ -154,12 +154,12 @@ function* aligningRaw(
   const limits = alignmentLimits(runContext?.diagnosis_work);
   if (text === null) {
     return yield* changes === undefined
-      ? aligningFields(map, expected, actual, limits)
-      : aligningBy(changes, map, expected, actual);
+      ? alignFields(map, expected, actual, limits)
+      : alignBy(changes, map, expected, actual);
   }
   // The format has told the differences, so a long search would add little.
   const steps = Math.min(limits.steps, STEPS_BESIDE_A_FORMAT);
-  const search = aligningFields(map, expected, actual, { ...limits, steps });
+  const search = alignFields(map, expected, actual, { ...limits, steps });
   const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
   if (changes === undefined) {
     const isOrder = text.diff.differences.some(({ order }) => order !== null);
@@ -171,7 +171,7 @@ function* aligningRaw(
     const found = yield* search;
     if ("skipped" in found && found.skipped === "by-offset-is-as-good") return found;
   }
-  return yield* aligningBy(changes, map, expected, actual);
+  return yield* alignBy(changes, map, expected, actual);
 }
 
 /** How many bytes are compared between two looks at whether others wait. */

@@ -15,7 +15,7 @@ const MAX_WORDS = 4;
  * Compares `lineCount` lines as they are. If timestamps differ, or a word in nearly every line, it groups these parts, provided that this
  * leaves no more differences.
  */
-export function* noticingVarying(
+export function* noticeVarying(
   compare: (grouped: readonly string[]) => Work<Pass>,
   ignored: readonly string[],
   lineCount: () => number,

@@ -16,15 +16,15 @@ import { confirmChosen, uncomparedIn } from "./chosen_fields.ts";
 import { groupsOf } from "./differing_values.ts";
 import { BLOCK_BYTES } from "./equal_stretches.ts";
 import type { FirstDifference } from "./first_wrong_field.ts";
-import { aligningByLayout, aligningMisread } from "./layout_alignment.ts";
+import { alignByLayout, alignMisread } from "./layout_alignment.ts";
 import { byteChanges, rangeOf } from "./layout_changes.ts";
-import { comparingFields } from "./layout_diff.ts";
+import { compareFields } from "./layout_diff.ts";
 import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
 import type { LayoutFindings, LayoutParseResult } from "./layout_findings.ts";
-import { readingBoth } from "./read_both.ts";
+import { readBoth } from "./read_both.ts";
 import { reportedFields } from "./reported_fields.ts";
 import { resizedField } from "./resized_field.ts";
-import { type DifferentWidths, explainingFiles } from "./written_otherwise.ts";
+import { type DifferentWidths, explainFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
 
@@ -35,7 +35,7 @@ type Found = Omit<FilesFindings, "expected" | "actual"> & { readonly layout: Lay
  * Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it.
  * Equal blocks of `blockBytes` aren't read, if that changes no finding.
  */
-export function* comparingByLayout(
+export function* compareByLayout(
   [expected, actual]: TwoFiles,
   given: Uint8Array,
   layout: LayoutFile,
@@ -45,7 +45,7 @@ export function* comparingByLayout(
 ): Work<Found> {
   const selection = selectionOf(ignoring);
   const kinds = new FieldKinds(layout, selection);
-  const read = yield* readingBoth(kinds, [expected, actual], blockBytes);
+  const read = yield* readBoth(kinds, [expected, actual], blockBytes);
   const { difference, differences, isFit } = read;
   const { expected: expectedFields, actual: actualFields } = differences;
   const mayDiffer =
@@ -57,7 +57,7 @@ export function* comparingByLayout(
       { ...layout, hasIgnored: false },
       { fields: [], spans: [] },
     ];
-    const found = yield* comparingByLayout([expected, actual], given, whole, nothing, limits);
+    const found = yield* compareByLayout([expected, actual], given, whole, nothing, limits);
     return { ...found, layout: { ...found.layout, ignores_nothing: true } };
   }
   const uncompared = yield* uncomparedIn([expectedFields, actualFields], selection);
@@ -72,13 +72,13 @@ export function* comparingByLayout(
       ? yield* wrongInstance(layout, [expected, given], described.first)
       : null;
   const { first: divergence = null, wrong = null } = placed ?? described ?? {};
-  const { moved, ...explained } = yield* explainingFiles(differences, isFit);
+  const { moved, ...explained } = yield* explainFiles(differences, isFit);
   const alignment: Alignment | NoAlignment =
     explained.widths !== null
       ? { skipped: "by-offset-is-as-good" }
       : isFit
-        ? yield* aligningByLayout(differences)
-        : yield* aligningMisread(differences, limits);
+        ? yield* alignByLayout(differences)
+        : yield* alignMisread(differences, limits);
   const isGuessed = explained.cause !== null || (explained.widths ?? explained.counted) !== null;
   const resized = !isFit && !isGuessed && "skipped" in alignment ? resizedField(differences) : null;
   const isReported = isFit && !isGuessed && first !== null;
@@ -178,7 +178,7 @@ function* withoutMisread(
   const { expected, actual } = differences;
   const isInPlace = cause?.kind === "byte-order" || cause?.kind === "length";
   if (!isInPlace || expected.dump.length !== actual.dump.length) return differences;
-  return yield* comparingFields(expected, expected.in(actual.written));
+  return yield* compareFields(expected, expected.in(actual.written));
 }
 
 /** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */

@@ -5,7 +5,7 @@ import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
 import type { SkippedRun } from "../../formats/kaitai/walk/quick_elements.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
-import { type Alignment, aligningFields, type NoAlignment } from "../align/align.ts";
+import { type Alignment, alignFields, type NoAlignment } from "../align/align.ts";
 import { type AlignmentLimits, type Change, endOf } from "../align/edit_script.ts";
 import { type Edit, patternsOf, recurring, type Site } from "../align/edits.ts";
 import { pathOf, type Step } from "./field_paths.ts";
@@ -17,7 +17,7 @@ import { reorderingsIn } from "./layout_orders.ts";
  * What was inserted, lost or reordered in a dump that was compared field by field. There is no alignment if only values differ, or
  * if the dumps have too little in common.
  */
-export function* aligningByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
+export function* alignByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
   const { expected: expectedFields, actual: actualFields, kept, total, moved } = differences;
   if (total + moved.length === 0) return { skipped: "equal" };
   // Edits can't show that elements were both moved and changed.
@@ -86,7 +86,7 @@ function countFields(
 /**
  * Looks for inserted and lost bytes in a dump that the layout doesn't fit. Before that place, ignored fields count as equal.
  */
-export function* aligningMisread(
+export function* alignMisread(
   { expected: expectedFields, actual: actualFields, ignoredSpans }: LayoutDifferences,
   limits: AlignmentLimits,
 ): Work<Alignment | NoAlignment> {
@@ -106,7 +106,7 @@ export function* aligningMisread(
   shifts.push({ until: size + end.length + 1, shift: at - size });
   const actual = ignoredSpans.length === 0 ? actualFields.written : concatenated([...chunks, end]);
   const mine = expectedFields.in(expectedFields.written);
-  const found = yield* aligningFields(new LayoutFields(mine), mine.dump, actual, limits);
+  const found = yield* alignFields(new LayoutFields(mine), mine.dump, actual, limits);
   if ("skipped" in found || ignoredSpans.length === 0) return found;
   const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
   return {

@@ -18,10 +18,7 @@ import {
 } from "./layout_differences.ts";
 
 /** Compares two dumps of one layout. */
-export function* comparingFields(
-  expected: ReadFields,
-  actual: ReadFields,
-): Work<LayoutDifferences> {
+export function* compareFields(expected: ReadFields, actual: ReadFields): Work<LayoutDifferences> {
   return yield* new LayoutDiff(expected, actual, []).run(false);
 }
 
@@ -34,7 +31,7 @@ export function* findExcused(expected: ReadFields, actual: ReadFields): Work<Lay
  * Compares with elements paired by their indexes, as if their lists lacked the `excused` ones. It ends soon after the first difference,
  * so it only has all if there is none.
  */
-export function* comparingInOrder(
+export function* compareInOrder(
   expected: ReadFields,
   actual: ReadFields,
   excused: readonly LayoutDifference[] = [],

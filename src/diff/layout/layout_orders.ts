@@ -32,7 +32,7 @@ export interface ReorderedList {
 const TELLING_ELEMENTS = 4;
 
 /** What the lists in another order explain: all differences as their `cause`, and the first one as the list that has `moved`. */
-export function* findingOrders(
+export function* findOrders(
   differences: LayoutDifferences,
 ): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
   const { expected, moved, total } = differences;
@@ -41,14 +41,14 @@ export function* findingOrders(
   const field = fieldOf(expected, first);
   const isAll = total === 0 && moved.every((list) => fieldOf(expected, list) === field);
   const sorted = isAll ? yield* sortingKey(expected, field, [0, expected.size], first.key) : null;
-  const cause = sorted && (yield* findingOrder(differences, field, sorted));
+  const cause = sorted && (yield* findOrder(differences, field, sorted));
   const elements = expected.kinds.all.filter((kind) => kind.field === field);
   const isAlone = elements.reduce((sum, kind) => sum + expected.count(kind), 0) === sorted?.longest;
-  return { cause, moved: yield* findingReordered(differences, isAlone ? sorted : null) };
+  return { cause, moved: yield* findReordered(differences, isAlone ? sorted : null) };
 }
 
 /** null if the first difference is no order. `known` says how its list is sorted, if that was found before. */
-function* findingReordered(
+function* findReordered(
   differences: LayoutDifferences,
   known: SortedBy | null,
 ): Work<ReorderedList | null> {
@@ -105,7 +105,7 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
 }
 
 /** The order of one kind of list as the cause of all differences. */
-function* findingOrder(
+function* findOrder(
   { actual: actualFields }: LayoutDifferences,
   field: LayoutField,
   { key, orders, longest }: SortedBy,

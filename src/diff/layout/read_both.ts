@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { finished, type Work } from "../../base/work.ts";
 import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { readingDump } from "../../formats/kaitai/read_dump.ts";
+import { readDumpInSlices } from "../../formats/kaitai/read_dump.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import { isCertainElement } from "../../formats/path.ts";
@@ -10,9 +10,9 @@ import type { Span } from "../../formats/tree.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import { equalStretches } from "./equal_stretches.ts";
 import { type FirstDifference, firstWrong } from "./first_wrong_field.ts";
-import { comparingFields, comparingInOrder, findExcused } from "./layout_diff.ts";
+import { compareFields, compareInOrder, findExcused } from "./layout_diff.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
-import { needingAllFields } from "./written_otherwise.ts";
+import { needsAllFields } from "./written_otherwise.ts";
 
 interface ReadBoth {
   /** null if the dumps agree. */
@@ -26,11 +26,7 @@ interface ReadBoth {
  * Reads and compares two dumps. First it skips the elements in equal blocks of `blockBytes`. If the findings may depend on those, it
  * reads everything.
  */
-export function* readingBoth(
-  kinds: FieldKinds,
-  files: TwoFiles,
-  blockBytes: number,
-): Work<ReadBoth> {
+export function* readBoth(kinds: FieldKinds, files: TwoFiles, blockBytes: number): Work<ReadBoth> {
   // A server bounds its time by the steps of one reading.
   const isServed = kinds.layout.max_steps !== undefined;
   // The element that --only names must be found.
@@ -41,22 +37,21 @@ export function* readingBoth(
     ;
     equal = none
   ) {
-    const expected = (yield* readingDump(kinds, files[0], {
+    const expected = (yield* readDumpInSlices(kinds, files[0], {
       stretches: equal[0],
     })).withoutLeftovers();
     const same = { stretches: equal[1], runs: expected.skipped.map(({ run }) => run) };
-    const actual = (yield* readingDump(kinds, files[1], same)).withoutLeftovers();
+    const actual = (yield* readDumpInSlices(kinds, files[1], same)).withoutLeftovers();
     const isWhole = expected.skipped.length === 0;
     const isFit = fitsAlike(expected, actual);
     if (isWhole || (isFit && expected.skipped.length === actual.skipped.length)) {
-      let inOrder = yield* comparingInOrder(expected, actual);
+      let inOrder = yield* compareInOrder(expected, actual);
       let difference = firstWrong(inOrder);
-      const paired = difference && (yield* comparingFields(expected, actual));
+      const paired = difference && (yield* compareFields(expected, actual));
       if (isFit && paired !== null && kinds.selection.root.namesElements) {
-        inOrder = yield* comparingInOrder(expected, actual, yield* findExcused(expected, actual));
+        inOrder = yield* compareInOrder(expected, actual, yield* findExcused(expected, actual));
         // A mismatch is reported by the likeliest pairing, so its first difference must be too.
-        if (firstWrong(inOrder))
-          inOrder = yield* comparingInOrder(expected, actual, paired.excused);
+        if (firstWrong(inOrder)) inOrder = yield* compareInOrder(expected, actual, paired.excused);
         difference = firstWrong(inOrder);
       }
       const differences = (difference && paired) ?? inOrder;
@@ -64,7 +59,7 @@ export function* readingBoth(
         isWhole ||
         (isInStep(inOrder, difference) &&
           !differences.hasSkipped &&
-          !(yield* needingAllFields(differences)));
+          !(yield* needsAllFields(differences)));
       if (isEnough) return { difference, differences, isFit };
     }
     for (const fields of [expected, actual]) fields.release();
@@ -104,6 +99,6 @@ export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8
   const read = (dump: Uint8Array) => finished(ReadFields.of(kinds, dump)).withoutLeftovers();
   const [expected, actual] = [read(one), read(other)];
   return (
-    finished(comparingInOrder(expected, actual)).first === null && haveSameUnread(expected, actual)
+    finished(compareInOrder(expected, actual)).first === null && haveSameUnread(expected, actual)
   );
 }

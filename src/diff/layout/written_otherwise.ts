@@ -3,19 +3,19 @@ import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import {
   type CountedLengths,
-  findingCharacters,
+  findCharacters,
   mayBeMiscounted,
-  readingByCharacters,
+  readByCharacters,
 } from "./causes/counted_characters.ts";
 import { countedTypes } from "./causes/counted_types.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
 import { otherWidths } from "./causes/guess_numbers.ts";
-import { type OtherWidths, readingByWidths } from "./causes/other_widths.ts";
-import { findingByteOrder, findingWriting } from "./causes/other_writing.ts";
+import { type OtherWidths, readByWidths } from "./causes/other_widths.ts";
+import { findByteOrder, findWriting } from "./causes/other_writing.ts";
 import { type KeyedDifferences, keyedDifferences } from "./keyed_differences.ts";
-import { comparingFields } from "./layout_diff.ts";
+import { compareFields } from "./layout_diff.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
-import { findingOrders, type ReorderedList } from "./layout_orders.ts";
+import { findOrders, type ReorderedList } from "./layout_orders.ts";
 
 export interface WrittenOtherwise {
   /** A single mistake that explains all compared bytes of the actual file. */
@@ -43,15 +43,15 @@ const NOTHING: WrittenOtherwise = {
 };
 
 /** The width with which the fewest fields differ. Those that only one file has have other places, so nothing is said then. */
-function* findingWidths({
+function* findWidths({
   expected,
   actual,
   fields,
 }: LayoutDifferences): Work<DifferentWidths | null> {
   let best: DifferentWidths | null = null;
-  for (const found of yield* readingByWidths(expected, actual)) {
+  for (const found of yield* readByWidths(expected, actual)) {
     if (!isOfAll(found, actual.dump.length)) continue;
-    const differences = yield* comparingFields(expected, found.corrected);
+    const differences = yield* compareFields(expected, found.corrected);
     const { total, kept, moved } = differences;
     const areValues = total === kept.length && kept.every(({ what }) => what === "different");
     if (
@@ -86,52 +86,52 @@ function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): b
 }
 
 /** Whether the differences have the shape of a mistake that only all fields of both dumps can confirm. */
-export function* needingAllFields(differences: LayoutDifferences): Work<boolean> {
+export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
   const { expected, actual, moved } = differences;
   const more = actual.dump.length - expected.dump.length;
   return (
     moved.length > 0 ||
     mayBeMiscounted(differences) ||
     (more === 0
-      ? (yield* findingByteOrder(expected, actual.dump)) !== null
+      ? (yield* findByteOrder(expected, actual.dump)) !== null
       : otherWidths(countedTypes(expected), more).length > 0)
   );
 }
 
 /** Finds out how a program wrote a differing file. */
-export function* explainingFiles(
+export function* explainFiles(
   differences: LayoutDifferences,
   isFit: boolean,
 ): Work<WrittenOtherwise> {
   const { expected: expectedFields, actual: actualFields, total, moved } = differences;
   if (isFit && total + moved.length === 0) return NOTHING;
   const actual = isFit ? actualFields.dump : actualFields.written;
-  const reversed = yield* findingByteOrder(expectedFields, actual);
+  const reversed = yield* findByteOrder(expectedFields, actual);
   if (reversed !== null) return { ...NOTHING, cause: { kind: "byte-order", fields: reversed } };
   const mayBeCounted = !isFit || mayBeMiscounted(differences);
   const cause =
     expectedFields.dump.length === actualFields.dump.length
       ? mayBeCounted
-        ? yield* findingCharacters(expectedFields, actual)
+        ? yield* findCharacters(expectedFields, actual)
         : null
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
-        yield* findingWriting(expectedFields, actualFields.written);
+        yield* findWriting(expectedFields, actualFields.written);
   if (cause !== null && !isPaddingInPart(cause, expectedFields)) return { ...NOTHING, cause };
-  const widths = yield* findingWidths(differences);
+  const widths = yield* findWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };
   // A text that ends with a NUL may hide that the length before it is wrong: then the file can be read to its end all the same.
   const counted =
     mayBeCounted && expectedFields.fault === null
-      ? yield* readingByCharacters(expectedFields, actualFields)
+      ? yield* readByCharacters(expectedFields, actualFields)
       : null;
   if (counted !== null) {
-    const corrected = yield* comparingFields(expectedFields, counted.corrected);
+    const corrected = yield* compareFields(expectedFields, counted.corrected);
     return { ...NOTHING, counted, keyed: keyedDifferences(corrected) };
   }
   if (!isFit) return NOTHING;
   return {
     ...NOTHING,
-    ...(yield* findingOrders(differences)),
+    ...(yield* findOrders(differences)),
     keyed: keyedDifferences(differences),
   };
 }

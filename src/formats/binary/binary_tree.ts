@@ -27,7 +27,7 @@ export interface ReadFile {
   readonly fault: BinaryParseError | null;
 }
 
-export function* readingFile(
+export function* readFile(
   format: BinaryFormat,
   bytes: Uint8Array,
   known: unknown,

@@ -26,8 +26,8 @@ export const ZIP: BinaryFormat = {
     const entries = new Entries(out);
     const directory = findDirectory(input.bytes);
     return directory === null
-      ? readingWithoutDirectory(input, out, entries)
-      : readingByDirectory(input, out, entries, directory);
+      ? readWithoutDirectory(input, out, entries)
+      : readByDirectory(input, out, entries, directory);
   },
 };
 
@@ -50,7 +50,7 @@ const SYSTEMS: Readonly<Record<number, string>> = { 0: "FAT", 3: "Unix", 10: "NT
 /** Where the two headers of an entry are. Keeping all parsed headers takes too much memory, so each is read again when needed. */
 type Listed = Pick<Header, "start" | "offset">;
 
-function* readingByDirectory(
+function* readByDirectory(
   input: Cursor,
   out: NodeTable,
   entries: Entries,
@@ -101,7 +101,7 @@ function* readingByDirectory(
 }
 
 /** A file that is cut off still has its first local headers. */
-function* readingWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
+function* readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
   const counter = new YieldCounter();
   while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
     const local = readHeader(input, LOCAL);

@@ -51,11 +51,11 @@ export function encode<T>(layout: Layout<T>, value: T): Uint8Array {
 }
 
 /** Like {@link encode}, but pauses in between. */
-export function* encoding<T>(layout: Layout<T>, value: T): Work<Uint8Array> {
+export function* encodeInSlices<T>(layout: Layout<T>, value: T): Work<Uint8Array> {
   const writer = new Writer();
   let isWritten = false;
   try {
-    const end = yield* encodingParts(writer, 0, partsOf(layout), value);
+    const end = yield* encodeParts(writer, 0, partsOf(layout), value);
     isWritten = true;
     return writer.finish(end);
   } finally {
@@ -64,16 +64,16 @@ export function* encoding<T>(layout: Layout<T>, value: T): Work<Uint8Array> {
   }
 }
 
-function* encodingParts<T>(writer: Writer, start: number, parts: Parts<T>, of: T): Work<number> {
+function* encodeParts<T>(writer: Writer, start: number, parts: Parts<T>, of: T): Work<number> {
   let offset = start;
   for (const part of parts) {
     if (typeof part === "function") offset = part(writer, offset, of);
-    else offset = yield* encodingSequence(writer, offset, part, part.items(of));
+    else offset = yield* encodeSequence(writer, offset, part, part.items(of));
   }
   return offset;
 }
 
-function* encodingSequence(
+function* encodeSequence(
   writer: Writer,
   start: number,
   { field, encoder, parts }: SequencePart<never>,
@@ -83,7 +83,7 @@ function* encodingSequence(
   if (parts !== null) {
     let offset = start;
     for (let i = 0; i < length; i++) {
-      offset = yield* encodingParts(writer, offset, parts, items.at(i));
+      offset = yield* encodeParts(writer, offset, parts, items.at(i));
       reserveFor(writer, offset, offset - start, i, i + 1, length);
     }
     return offset;

@@ -8,11 +8,11 @@ import { ReadFields } from "./walk/read_fields.ts";
 
 /** Reads a dump alone, without pauses. */
 export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ReadFields {
-  return finished(readingDump(new FieldKinds(layout, selection), dump));
+  return finished(readDumpInSlices(new FieldKinds(layout, selection), dump));
 }
 
 /** Reads a dump as {@link ReadFields.of} does, and then applies the rules that name certain elements. */
-export function* readingDump(
+export function* readDumpInSlices(
   kinds: FieldKinds,
   dump: Uint8Array,
   equal?: EqualParts,
@@ -21,7 +21,7 @@ export function* readingDump(
   const { root } = kinds.selection;
   if (!root.namesElements) return fields;
   const tree = new LayoutTree(fields);
-  yield* selecting(tree, tree.root, root, new YieldCounter());
+  yield* select(tree, tree.root, root, new YieldCounter());
   tree.release();
   return fields;
 }
@@ -30,12 +30,7 @@ export function* readingDump(
 const UNITS_OF_A_PART = 8;
 
 /** Gives the parts of a node that its scope leaves out kinds that say so. */
-function* selecting(
-  tree: LayoutTree,
-  node: number,
-  scope: Scope,
-  counter: YieldCounter,
-): Work<void> {
+function* select(tree: LayoutTree, node: number, scope: Scope, counter: YieldCounter): Work<void> {
   const isList = tree.shape(node) === "list";
   const parts = tree.parts(node);
   for (let i = 0; i < parts.length; i++) {
@@ -46,7 +41,7 @@ function* selecting(
     // An index that --only chooses stays that index, whatever is missing before it.
     if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
     else if (inner !== WHOLE && tree.shape(part) !== "value") {
-      yield* selecting(tree, part, inner, counter);
+      yield* select(tree, part, inner, counter);
     }
   }
 }

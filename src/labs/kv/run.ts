@@ -3,7 +3,7 @@ import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { formatU64 } from "../../base/u64.ts";
 import type { Work } from "../../base/work.ts";
-import { encode, encoding } from "../../formats/dump/encode.ts";
+import { encode, encodeInSlices } from "../../formats/dump/encode.ts";
 import type { Layout } from "../../formats/dump/layout.ts";
 import type { BrokenInvariant, DigestPart, Run, RunOptions, ScopeValue } from "../lab.ts";
 import { type Encoding, layoutOf, misreadingOf, rulesWith } from "../parts/bug.ts";
@@ -79,7 +79,7 @@ class KvRun implements Run {
     yield* this.states.of(replica).ordering();
     keys.releaseTable();
     yield;
-    return yield* encoding(this.layoutFor(replica), this.snapshotOf(replica));
+    return yield* encodeInSlices(this.layoutFor(replica), this.snapshotOf(replica));
   }
 
   digestInput(encoding?: Encoding): Uint8Array {

@@ -18,7 +18,7 @@ export interface StepSummary {
 }
 
 /** Describes what a right run does in a step. Throws a WorkLimitError. */
-export function* accounting(scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
+export function* summariseStep(scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
   const run = scenario.start();
   try {
     return yield* accountIn(run, scenario, step, of);

@@ -14,18 +14,18 @@ export interface Episodes {
 }
 
 /** Tells a right run as episodes; empty if the lab doesn't support that. Throws a WorkLimitError. */
-export function* narrating(scenario: Scenario): Work<Episodes> {
+export function* narrate(scenario: Scenario): Work<Episodes> {
   const { narration } = scenario.lab;
   if (narration === undefined) return { listed: [], total: 0 };
   const run = scenario.start();
   try {
-    return yield* listening(run, scenario, narration);
+    return yield* listen(run, scenario, narration);
   } finally {
     run.release?.();
   }
 }
 
-function* listening(run: Run, scenario: Scenario, narration: Narration): Work<Episodes> {
+function* listen(run: Run, scenario: Scenario, narration: Narration): Work<Episodes> {
   const listed: Episode[] = [];
   let total = 0;
   const first = run.scope();
@@ -49,7 +49,7 @@ function* listening(run: Run, scenario: Scenario, narration: Narration): Work<Ep
   return { listed, total };
 }
 
-/** Like {@link narrating}, without pauses. */
+/** Like {@link narrate}, without pauses. */
 export function episodesOf(scenario: Scenario): Episodes {
-  return finished(narrating(scenario));
+  return finished(narrate(scenario));
 }

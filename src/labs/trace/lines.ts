@@ -49,20 +49,20 @@ export function tracedRows(run: Run, fields: TracedFields): TracedRows {
 }
 
 /** Traces a run step by step. Throws a Problem if it exceeds LIMITS.trace_rows, LIMITS.trace_events or a limit of the simulation. */
-export function* tracing(
+export function* traceLines(
   scenario: Scenario,
   range: StepRange,
   selection: TraceSelection,
 ): Work<TraceLine[]> {
   const run = scenario.start();
   try {
-    return yield* telling(run, range, selection);
+    return yield* describeSteps(run, range, selection);
   } finally {
     run.release?.();
   }
 }
 
-function* telling(
+function* describeSteps(
   run: Run,
   { from, until, stride }: StepRange,
   selection: TraceSelection,
@@ -117,13 +117,13 @@ function* telling(
   return lines;
 }
 
-/** Like {@link tracing}, without pauses. */
+/** Like {@link traceLines}, without pauses. */
 export function traceOf(
   scenario: Scenario,
   range: StepRange,
   selection: TraceSelection,
 ): TraceLine[] {
-  return finished(tracing(scenario, range, selection));
+  return finished(traceLines(scenario, range, selection));
 }
 
 /** Reuses the objects of unchanged rows, so that many lines need little memory. */

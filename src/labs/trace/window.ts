@@ -21,19 +21,19 @@ export interface TraceWindow {
  * Collects the steps from <= step < until of a run. Throws a Problem if they exceed LIMITS.diagram_steps, LIMITS.diagram_messages or a
  * limit of the simulation.
  */
-export function* windowing(scenario: Scenario, from: number, until: number): Work<TraceWindow> {
+export function* traceWindow(scenario: Scenario, from: number, until: number): Work<TraceWindow> {
   if (until - from > LIMITS.diagram_steps) {
     throw tooLarge(from, until, `${LIMITS.diagram_steps} ${scenario.lab.step_name}s`);
   }
   const run = scenario.start();
   try {
-    return yield* looking(run, from, until);
+    return yield* collectWindow(run, from, until);
   } finally {
     run.release?.();
   }
 }
 
-function* looking(run: Run, from: number, until: number): Work<TraceWindow> {
+function* collectWindow(run: Run, from: number, until: number): Work<TraceWindow> {
   const messages: MessageArrival[] = [];
   const events: LocalEvent[] = [];
   yield* advance(run, from);
@@ -62,9 +62,9 @@ function inOrder(a: MessageArrival, b: MessageArrival): number {
   return a.tick - b.tick || a.from - b.from || a.seq - b.seq;
 }
 
-/** Like {@link windowing}, without pauses. */
+/** Like {@link traceWindow}, without pauses. */
 export function windowOf(scenario: Scenario, from: number, until: number): TraceWindow {
-  return finished(windowing(scenario, from, until));
+  return finished(traceWindow(scenario, from, until));
 }
 
 function tooLarge(from: number, until: number, limit: string): Problem {

@@ -3,7 +3,7 @@ import { finished } from "../../base/work.ts";
 import type { Findings } from "../../diagnose/check/check_submission.ts";
 import type { Alignment } from "../../diff/align/align.ts";
 import { tile } from "../../diff/align/edit_script.ts";
-import { type NamedDump, pairingFields } from "../../diff/align/field_partners.ts";
+import { type NamedDump, pairFields } from "../../diff/align/field_partners.ts";
 import { DividedBlocks } from "../../diff/stream/divided_blocks.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
@@ -89,5 +89,5 @@ function columnsBy(...[expected, actual, changes]: Shown) {
 
 /** Puts each field beside its namesake. Gaps can't show another order, so such elements are compared by index. */
 function paired(expected: NamedDump, actual: NamedDump, changes: Changes) {
-  return finished(pairingFields(expected, actual, changes ?? "index"));
+  return finished(pairFields(expected, actual, changes ?? "index"));
 }

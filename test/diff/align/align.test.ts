@@ -15,8 +15,8 @@ import { sampled } from "../../support/deep.ts";
 import { rewrite, type Written, writtenFields } from "../../support/rewrite.ts";
 import { published, runToEnd } from "../../support/scenarios.ts";
 
-const aligned = (...given: Parameters<typeof align.aligningFields>) =>
-  finished(align.aligningFields(...given));
+const aligned = (...given: Parameters<typeof align.alignFields>) =>
+  finished(align.alignFields(...given));
 
 /** The alignment in the form of a report. */
 const alignFields = (...given: Parameters<typeof aligned>) => alignmentDocument(aligned(...given));

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import type { Stretch } from "../../../src/diff/align/edit_script.ts";
 import {
-  aligningBytes,
+  alignBytesInSlices,
   costByOffset,
   costOf,
   scriptByOffset,
@@ -13,8 +13,8 @@ import {
 import type { Costs } from "../../../src/diff/align/wavefront.ts";
 import { sampled } from "../../support/deep.ts";
 
-const alignBytes = (...given: Parameters<typeof aligningBytes>) =>
-  finished(aligningBytes(...given));
+const alignBytes = (...given: Parameters<typeof alignBytesInSlices>) =>
+  finished(alignBytesInSlices(...given));
 
 const ROOMY = {
   bytes: 2 ** 20,

@@ -3,10 +3,10 @@ import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { finished } from "../../../src/base/work.ts";
 import { compareFiles } from "../../../src/diff/files/compare_files.ts";
-import { comparingFields } from "../../../src/diff/layout/layout_diff.ts";
+import { compareFields } from "../../../src/diff/layout/layout_diff.ts";
 import { haveSameValues } from "../../../src/diff/layout/read_both.ts";
 import { FieldKinds } from "../../../src/formats/kaitai/layout/field_kinds.ts";
-import { readingLayout, readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
+import { readLayout, readLayoutInSlices } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { ReadFields } from "../../../src/formats/kaitai/walk/read_fields.ts";
 import { Selection } from "../../../src/formats/selection.ts";
 import { filesSentence } from "../../../src/report/exam/verdict_text.ts";
@@ -309,7 +309,7 @@ test("reading a layout of many types, or of many fields, pauses in between", () 
   const many = (line: (i: number) => string) => Array.from({ length: 3000 }, (_, i) => line(i));
   const types = `seq: []\ntypes: {${many((i) => `t${i}: {seq: [{id: a, type: u1}]}`)}}`;
   for (const text of [types, `seq: [${many((i) => `{id: a${i}, type: u1}`)}]`]) {
-    expect([...readingLayout("t.ksy", text, () => null)].length).toBeGreaterThan(5);
+    expect([...readLayoutInSlices("t.ksy", text, () => null)].length).toBeGreaterThan(5);
   }
 });
 
@@ -321,7 +321,7 @@ test("comparing structures with many fields that differ pauses in between", () =
   const [expected, actual] = [0, 1].map((byte) =>
     finished(ReadFields.of(kinds, new Uint8Array(20_000).fill(byte))),
   );
-  expect([...comparingFields(expected, actual)].length).toBeGreaterThan(10);
+  expect([...compareFields(expected, actual)].length).toBeGreaterThan(10);
 });
 
 describe("an ignored field hides nothing where the layout doesn't fit", () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import { finished } from "../../../src/base/work.ts";
-import { aligningFields } from "../../../src/diff/align/align.ts";
+import { alignFields } from "../../../src/diff/align/align.ts";
 import { FieldTable } from "../../../src/diff/align/field_table.ts";
 import { findOrder } from "../../../src/diff/align/order.ts";
 import { Comparator } from "../../../src/diff/stream/comparator.ts";
@@ -198,7 +198,7 @@ describe("an alignment", () => {
 
   test("recognises a wider integer and a longer text", () => {
     const aligned = (actual: Uint8Array) =>
-      alignmentDocument(finished(aligningFields(map, dump, actual)));
+      alignmentDocument(finished(alignFields(map, dump, actual)));
     const wider = aligned(encode(retypedAt("sensors[].samples.count", "u32le"), sensors));
     expect(wider?.patterns.map(({ kind, edit, count }) => [kind, edit, count])).toEqual([
       ["sensors[].samples.count", "widened", 3],
@@ -227,7 +227,7 @@ describe("an alignment", () => {
             ...expected.subarray(offset + (at % 3)),
           ]);
           for (const actual of [damaged, encode(layout, b)]) {
-            finished(aligningFields(map, expected, actual));
+            finished(alignFields(map, expected, actual));
             const comparator = new Comparator(map, expected);
             comparator.push(actual);
             expect(comparator.finish().verdict === "match").toBe(hex(actual) === hex(expected));

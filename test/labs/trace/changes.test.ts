@@ -4,7 +4,7 @@ import { finished } from "../../../src/base/work.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { DigestPart, Lab, Run, Scenario } from "../../../src/labs/lab.ts";
-import { accounting } from "../../../src/labs/trace/account.ts";
+import { summariseStep } from "../../../src/labs/trace/account.ts";
 import { type ChangedField, changesBetween } from "../../../src/labs/trace/changes.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { fieldsOf } from "../../support/fields.ts";
@@ -101,7 +101,9 @@ test("only the first changes are listed, but all are counted", () => {
 });
 
 test("the account of a step has its events and the fields that it changes", () => {
-  const { events, events_total, changes } = finished(accounting(published(zab, "A"), 169, "dump"));
+  const { events, events_total, changes } = finished(
+    summariseStep(published(zab, "A"), 169, "dump"),
+  );
   expect(events).toMatchObject([
     { kind: "delivered", type: "Ack", from: 1, to: 2, sent: 167 },
     { kind: "delivered", type: "Propose", from: 2, to: 0, sent: 166 },
@@ -119,15 +121,15 @@ test("the account of a step has its events and the fields that it changes", () =
 test("in kv, a dump covers one replica, and a digest all five", () => {
   const B = published(kv, "B");
   const fields = (of: "dump" | "digest") =>
-    finished(accounting(B, 40, of)).changes.map(({ field }) => field);
+    finished(summariseStep(B, 40, of)).changes.map(({ field }) => field);
   expect(fields("dump")).toContain("commit_index");
   expect(fields("digest")).toContain("replicas[4].commit_index");
   expect(fields("digest")).toHaveLength(5 * fields("dump").length);
-  expect(finished(accounting(B, 40, "dump")).changes.length).toBeLessThan(7);
+  expect(finished(summariseStep(B, 40, "dump")).changes.length).toBeLessThan(7);
 });
 
 test("the account of the first step compares with the state before it", () => {
-  const { changes, events } = finished(accounting(published(kv, "A"), 0, "dump"));
+  const { changes, events } = finished(summariseStep(published(kv, "A"), 0, "dump"));
   expect(changes[0]).toEqual({ field: "commit_index", before: "0", after: "1" });
   expect(events).toHaveLength(1);
 });

@@ -9,7 +9,7 @@ import {
 } from "../../../formats/kaitai/expressions/text_units.ts";
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../../formats/kaitai/layout/field_type.ts";
-import { readingDump } from "../../../formats/kaitai/read_dump.ts";
+import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
 import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
@@ -21,10 +21,7 @@ import type { FilesCause } from "./files_cause.ts";
  * Explains a dump of the expected size whose text lengths count characters instead of bytes. Returns null unless that explains
  * every byte.
  */
-export function* findingCharacters(
-  fields: ReadFields,
-  actual: Uint8Array,
-): Work<FilesCause | null> {
+export function* findCharacters(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
   if (fields.dump.length !== actual.length || !hasLengths(fields)) return null;
   for (const unit of COUNTED_UNITS) {
     const places = yield* miscountedLengths(fields, actual, unit);
@@ -126,7 +123,7 @@ export interface CountedLengths {
  * Reads a dump as if its text lengths counted characters. Returns null if it still can't be read to its end, or if it has texts
  * that the expected dump lacks.
  */
-export function* readingByCharacters(
+export function* readByCharacters(
   expected: ReadFields,
   { kinds, written: dump }: ReadFields,
 ): Work<CountedLengths | null> {
@@ -155,15 +152,15 @@ export function* readingByCharacters(
       if (!(error instanceof DumpParseError)) throw error;
       continue;
     }
-    if (counts.size === 0 || !(yield* havingTexts(expected, texts))) continue;
-    const corrected = yield* readingDump(kinds, written);
+    if (counts.size === 0 || !(yield* hasTexts(expected, texts))) continue;
+    const corrected = yield* readDumpInSlices(kinds, written);
     if (corrected.fault === null) return { unit, counts, corrected };
   }
   return null;
 }
 
 /** Whether a dump has all `texts`. Each is a length field and its text: `units[].len_name Ada`. */
-function* havingTexts({ kinds, dump }: ReadFields, texts: ReadonlySet<string>): Work<boolean> {
+function* hasTexts({ kinds, dump }: ReadFields, texts: ReadonlySet<string>): Work<boolean> {
   const counter = new YieldCounter();
   const missing = new Set(texts);
   const lengths = new TextLengths();

@@ -3,7 +3,7 @@ import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
-import { readingDump } from "../../../formats/kaitai/read_dump.ts";
+import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
@@ -27,7 +27,7 @@ export interface OtherWidths {
 const MAX_TRIED = 8;
 
 /** Reads a dump with other widths of numbers: all that give its size, and let it be read to its end. */
-export function* readingByWidths(
+export function* readByWidths(
   expectedFields: ReadFields,
   actualFields: ReadFields,
 ): Work<OtherWidths[]> {
@@ -40,7 +40,7 @@ export function* readingByWidths(
     const types = new Map(group.map((one) => [one.type, actual]));
     const written = yield* rewritten(actualFields, types, type);
     if (written === null) continue;
-    const corrected = yield* readingDump(expectedFields.kinds, written);
+    const corrected = yield* readDumpInSlices(expectedFields.kinds, written);
     if (corrected.fault !== null || corrected.unnamed_end !== expectedFields.unnamed_end) continue;
     const names = { expected: type.label, actual: actual.label };
     const numbers = new Set<unknown>(group.map((one) => one.type));

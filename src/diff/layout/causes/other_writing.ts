@@ -14,7 +14,7 @@ import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
 /** Finds one mistake in how a longer or shorter dump is written. Returns null unless it explains every byte. */
-export function* findingWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
+export function* findWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
   const { dump: expected, kinds } = fields;
   const counter = new YieldCounter();
   const more = actual.length - expected.length;
@@ -63,7 +63,7 @@ function isBefore(fields: ReadFields, row: number, { field, start }: FoundField)
 }
 
 /** The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that explains every mismatch. */
-export function* findingByteOrder(
+export function* findByteOrder(
   expectedFields: ReadFields,
   actual: Uint8Array,
 ): Work<string[] | null> {

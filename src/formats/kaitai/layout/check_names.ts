@@ -8,7 +8,7 @@ import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 export const UNITS_OF_A_PART = 20;
 
 /** Refuses a layout that uses undefined names, so that the error comes before any dump is read. */
-export function* checkingNames(names: LayoutNames, counter: YieldCounter): Work<void> {
+export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<void> {
   const { files } = names;
   const checkType = (type: FieldType, field: LayoutField, from: LayoutType): void => {
     if (type.kind === "own") {
@@ -22,7 +22,7 @@ export function* checkingNames(names: LayoutNames, counter: YieldCounter): Work<
     for (const [, one] of type.cases) checkType(one, field, from);
     if (type.other !== null) checkType(type.other, field, from);
   };
-  function* checking(type: LayoutType): Work<void> {
+  function* check(type: LayoutType): Work<void> {
     checkOnce(type);
     for (const field of type.fields) {
       checkType(field.type, field, type);
@@ -33,9 +33,9 @@ export function* checkingNames(names: LayoutNames, counter: YieldCounter): Work<
       }
       if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
     }
-    for (const inner of type.types.values()) yield* checking(inner);
+    for (const inner of type.types.values()) yield* check(inner);
   }
-  for (const type of new Set(files.values())) yield* checking(type);
+  for (const type of new Set(files.values())) yield* check(type);
 }
 
 /** An -assay-key must name a number, a text or a structure in the list's elements. */

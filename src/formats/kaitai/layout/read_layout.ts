@@ -8,7 +8,7 @@ import {
   readEncoding,
   readField,
 } from "../walk/read_field.ts";
-import { checkingNames, UNITS_OF_A_PART } from "./check_names.ts";
+import { checkNames, UNITS_OF_A_PART } from "./check_names.ts";
 import type {
   ComputedEndian,
   LayoutEnum,
@@ -61,11 +61,11 @@ export interface LayoutFile {
 
 /** Reads a layout. Throws a LayoutError that names the wrong line. */
 export function readLayout(file: string, text: string, readImport: ReadImport): LayoutFile {
-  return finished(readingLayout(file, text, readImport));
+  return finished(readLayoutInSlices(file, text, readImport));
 }
 
 /** The same, with pauses. */
-export function* readingLayout(
+export function* readLayoutInSlices(
   file: string,
   text: string,
   readImport: ReadImport,
@@ -78,7 +78,7 @@ export function* readingLayout(
   const warn: Warn = (place, message) => {
     if (warnings.size < MAX_WARNINGS) warnings.add(`${place.file}:${place.line}: ${message}`);
   };
-  function* reading(name: string, source: string): Work<LayoutType> {
+  function* readSource(name: string, source: string): Work<LayoutType> {
     if (source.length > LIMITS.layout_characters) {
       refuse(
         { file: name, line: 1 },
@@ -89,7 +89,7 @@ export function* readingLayout(
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
     if (counter.shouldYieldAfter(source.length >>> 2)) yield;
     mentionedNames(root, mentioned);
-    const type = yield* readingType(root, fileId(name), null, { ...FREE, warn }, counter);
+    const type = yield* readType(root, fileId(name), null, { ...FREE, warn }, counter);
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
@@ -105,13 +105,13 @@ export function* readingLayout(
       seen.add(found.file);
       if (seen.size > LIMITS.layout_files)
         refuse(item, `more than ${LIMITS.layout_files} files; expected fewer imports`);
-      yield* reading(found.file, found.text);
+      yield* readSource(found.file, found.text);
     }
     return type;
   }
-  const main = yield* reading(file, text);
+  const main = yield* readSource(file, text);
   const names = new LayoutNames(files);
-  yield* checkingNames(names, counter);
+  yield* checkNames(names, counter);
   const all = [...files.values()].flatMap(typesIn);
   return {
     main,
@@ -140,7 +140,7 @@ function fileId(file: string): string {
   return file.replace(/^.*[\\/]/, "").replace(/\.ksy$/, "");
 }
 
-function* readingType(
+function* readType(
   { entries, file, line }: YamlMap,
   fallback: string,
   outer: LayoutType | null,
@@ -180,7 +180,7 @@ function* readingType(
   };
   for (const [name, node] of membersOf(entries.get("types"), "types")) {
     if (node.kind !== "map") refuse(node, `the type ${name} is empty; expected seq:`);
-    types.set(nameOf(name, node), yield* readingType(node, name, type, defaults, counter));
+    types.set(nameOf(name, node), yield* readType(node, name, type, defaults, counter));
   }
   return type;
 }
