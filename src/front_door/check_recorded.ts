@@ -3,7 +3,7 @@ import type { RunContext } from "../base/run_context.ts";
 import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
-import type { FilesFindings, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
+import type { CompareSettings, FilesFindings, TwoFiles } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import type { RightDump } from "../labs/any_lab.ts";
@@ -27,7 +27,7 @@ export async function checkRecorded(
   name: string,
   reproduce: Report["reproduce"],
   runContext?: RunContext,
-  ignoring: Ignoring = { fields: [], spans: [] },
+  settings: CompareSettings = { fields: [], spans: [] },
 ): Promise<Report> {
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.
@@ -35,7 +35,7 @@ export async function checkRecorded(
   const findings = await compareLabDumps(
     [right.dump, dump],
     layout,
-    { ...ignoring, ...named },
+    { ...settings, ...named },
     runContext,
   );
   const names = {
@@ -58,12 +58,12 @@ export async function checkRecorded(
 export function compareLabDumps(
   dumps: TwoFiles,
   layout: LayoutFile | null,
-  ignoring: Ignoring,
+  settings: CompareSettings,
   runContext?: RunContext,
 ): Promise<FilesFindings> {
-  return compareFiles(dumps, layout, ignoring, runContext).catch((error) => {
+  return compareFiles(dumps, layout, settings, runContext).catch((error) => {
     if (!(error instanceof NothingCompared)) throw error;
-    return compareFiles(dumps, layout, { ...ignoring, only: [] }, runContext);
+    return compareFiles(dumps, layout, { ...settings, only: [] }, runContext);
   });
 }
 

@@ -1,6 +1,6 @@
 import type { RunContext } from "../base/run_context.ts";
 import { absentNames } from "../diff/files/compare_formats.ts";
-import type { ByteSpan, Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
+import type { ByteSpan, CompareSettings, TwoFiles } from "../diff/files/files_findings.ts";
 import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/format_diff.ts";
 import { FORMAT_NAMES, kindOfFiles } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
@@ -26,7 +26,7 @@ export function ignoringOf(
   { ignore = [], only = [], tolerance = [], as }: Pick<CompareOptions, Choice | "tolerance" | "as">,
   namedBy: LayoutFile | Lab | null,
   hasFormat = true,
-): Ignoring {
+): CompareSettings {
   const named = formatIn(as);
   const format = named === undefined ? {} : { as: named };
   const fields: string[] = [];

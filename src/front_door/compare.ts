@@ -2,7 +2,7 @@ import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { isDumpOf, labOfDumps, labsApart } from "../diagnose/check/check_dumps.ts";
-import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
@@ -166,7 +166,7 @@ export class Comparer {
         { ...options, lab: undefined },
         context.assay,
       );
-      const files = { names, dumps, layout, ignoring: this.ignoring(options, hasFormat), command };
+      const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
       const found = await compareBytes(files, runContext).catch(refuseNothing);
       await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
       // A format that the user has named is no sign of a misfit.
@@ -224,7 +224,7 @@ export class Comparer {
   async compareLong(a: LongText, b: LongText): Promise<Report> {
     const { compareLong, partsOfLong } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
-    const report = await compareLong([a, b], this.ignoring(this.options, true), command).catch(
+    const report = await compareLong([a, b], this.settings(this.options, true), command).catch(
       refuseNothing,
     );
     await this.only.take(report, partsOfLong(a));
@@ -238,11 +238,11 @@ export class Comparer {
     throw new OptionError("only", mistyped, "compares nothing: no file has it");
   }
 
-  private ignoring(options: CompareOptions, hasFormat: boolean): Ignoring {
+  private settings(options: CompareOptions, hasFormat: boolean): CompareSettings {
     const listed = options.details ? LIMITS.listed_details : this.context.listed;
     const { reader } = this;
-    const ignoring = { ...ignoringOf(options, this.layout, hasFormat), ...(reader && { reader }) };
-    return listed === undefined ? ignoring : { ...ignoring, listed };
+    const settings = { ...ignoringOf(options, this.layout, hasFormat), ...(reader && { reader }) };
+    return listed === undefined ? settings : { ...settings, listed };
   }
 }
 

@@ -2,7 +2,7 @@ import { areEqual } from "../base/bytes.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { textSha256 } from "../base/sha256.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
-import type { Ignoring, TwoFiles } from "../diff/files/files_findings.ts";
+import type { CompareSettings, TwoFiles } from "../diff/files/files_findings.ts";
 import { isText } from "../formats/contents.ts";
 import { FORMATS } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
@@ -14,22 +14,22 @@ interface ComparedBytes {
   readonly names: readonly [a: string, b: string];
   readonly dumps: TwoFiles;
   readonly layout: LayoutFile | null;
-  readonly ignoring: Ignoring;
+  readonly settings: CompareSettings;
   /** The command that compares them. */
   readonly command: string;
 }
 
 /** Compares two files of any program that are in memory. Throws as {@link compareFiles}. */
 export async function compareBytes(
-  { names, dumps, layout, ignoring, command }: ComparedBytes,
+  { names, dumps, layout, settings, command }: ComparedBytes,
   runContext?: RunContext,
 ) {
   const damage = await damageOf(dumps);
   // In a damaged file, a format would only find values that nobody has written.
-  const { fields, only = [], as } = ignoring;
+  const { fields, only = [], as } = settings;
   const isAsText = FORMATS.some(({ name }) => name === as);
   const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
-  const parts = { ...ignoring, fileNames: names, ...(isPlain && { as: "bytes" }) };
+  const parts = { ...settings, fileNames: names, ...(isPlain && { as: "bytes" }) };
   const findings = await compareFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };

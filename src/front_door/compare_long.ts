@@ -1,7 +1,7 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
-import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { CutShort, isUnappliedName, NothingCompared } from "../diff/files/format_diff.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
@@ -45,13 +45,13 @@ type Block = readonly [expected: readonly Entry[], actual: readonly Entry[]];
 /** Compares two texts of any length block by block, as short files are compared, up to the first difference. */
 export async function compareLong(
   [a, b]: readonly [LongText, LongText],
-  ignoring: Ignoring,
+  settings: CompareSettings,
   command: string,
 ): Promise<Report> {
   const files = [a.open(), b.open()] as const;
   try {
     const [expected, actual] = [entriesOf(files[0]), entriesOf(files[1])];
-    const comparer = new BlockComparer(files, ignoring, command);
+    const comparer = new BlockComparer(files, settings, command);
     // Each block begins with the last entry of the one before, so that a wrong line has one before it.
     for (let shared: Block = [[], []]; ; ) {
       const one = taken(expected, BLOCK_ENTRIES, BLOCK_BYTES);
@@ -69,7 +69,7 @@ export async function compareLong(
       }
       shared = [one.slice(-1), other.slice(-1)];
     }
-    const { only = [] } = ignoring;
+    const { only = [] } = settings;
     if (
       comparer.hasPassedOver &&
       (await absentMembers(only, partsOfLong(a))).length === only.length
@@ -88,12 +88,12 @@ class BlockComparer {
   /** What differed in the blocks that agree, but may. */
   private readonly ignored = new Map<string, string>();
   private readonly files: readonly [TextLines, TextLines];
-  private readonly ignoring: Ignoring;
+  private readonly settings: CompareSettings;
   private readonly command: string;
 
-  constructor(files: readonly [TextLines, TextLines], ignoring: Ignoring, command: string) {
+  constructor(files: readonly [TextLines, TextLines], settings: CompareSettings, command: string) {
     this.files = files;
-    this.ignoring = ignoring;
+    this.settings = settings;
     this.command = command;
   }
 
@@ -141,7 +141,7 @@ class BlockComparer {
   /** Throws if the block may only differ because it is a block: it has no header, and its lines are taken in step. */
   private async confirmDifference(block: Block): Promise<void> {
     const { text } = await this.check(block);
-    const { fields, only = [], as } = this.ignoring;
+    const { fields, only = [], as } = this.settings;
     const limit = `text above ${LIMITS.file_bytes / 2 ** 20} MiB is compared line by line`;
     const isTable = as === "csv" || this.files.some(({ name }) => /\.[ct]sv$/i.test(name));
     if (isTable && text?.notes.some(isUnappliedName))
@@ -193,9 +193,9 @@ class BlockComparer {
   private check([one, other]: Block) {
     const { line = 0, offset = 0 } = other[0] ?? {};
     // After ignored members of another length, the same bytes have other offsets.
-    const spans = (one[0]?.offset ?? 0) === offset ? this.ignoring.spans : [];
-    const ignoring = { ...this.ignoring, start: { line, offset }, spans };
-    return compareFiles([bytesOf(one), bytesOf(other)], null, ignoring);
+    const spans = (one[0]?.offset ?? 0) === offset ? this.settings.spans : [];
+    const settings = { ...this.settings, start: { line, offset }, spans };
+    return compareFiles([bytesOf(one), bytesOf(other)], null, settings);
   }
 }
 

@@ -1,5 +1,5 @@
 import { areEqual } from "../base/bytes.ts";
-import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { haveSameValues } from "../diff/layout/read_both.ts";
 import { LEFTOVER_MARK } from "../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
@@ -28,10 +28,10 @@ export async function changedBetween(
   layout: LayoutFile | null,
   dump: Uint8Array,
   again: Uint8Array,
-  ignoring: Ignoring = { fields: [], spans: [] },
+  settings: CompareSettings = { fields: [], spans: [] },
 ): Promise<ChangeOfRuns | null> {
   if (agree(layout, dump, again)) return null;
-  const findings = await compareLabDumps([dump, again], layout, ignoring);
+  const findings = await compareLabDumps([dump, again], layout, settings);
   if (findings.comparison.verdict === "match") return null;
   if (layout === null && !findings.binary && dump.length !== again.length) {
     const what = `the size of the dump, ${dump.length} and ${again.length} bytes,`;

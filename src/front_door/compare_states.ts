@@ -1,7 +1,7 @@
 import { areEqual } from "../base/bytes.ts";
 import { countLines } from "../base/text/given_text.ts";
 import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
-import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { CompareSettings } from "../diff/files/files_findings.ts";
 import type { FormatDiff } from "../diff/files/format_diff.ts";
 import { LINE_ENDS } from "../formats/lines/text_value.ts";
 import { pathText } from "../formats/path.ts";
@@ -20,12 +20,12 @@ export interface StateDifference {
 
 /** Compares two states; null if they are equal, apart from what may differ. */
 export async function stateDifference(
-  { lab, ignoring }: { readonly lab: RecordedLab; readonly ignoring: Ignoring },
+  { lab, settings }: { readonly lab: RecordedLab; readonly settings: CompareSettings },
   expected: Uint8Array,
   actual: Uint8Array,
 ): Promise<StateDifference | null> {
   if (areEqual(expected, actual)) return null;
-  const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, ignoring);
+  const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, settings);
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
   const found = ofTexts(text);

@@ -4,14 +4,17 @@ import type { RunContext } from "../base/run_context.ts";
 import { CONFIG_FILE, LabFileError } from "../diagnose/recorded/lab_files.ts";
 import { goldenOf, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareOptions } from "../diff/compare_options.ts";
-import type { Ignoring } from "../diff/files/files_findings.ts";
+import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
 import { absentMembers, ignoringOf } from "./chosen_names.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
 
 /** How a lab's dumps are compared by its own options. Throws a LabFileError if they can't be used. */
-export async function labIgnoring(lab: RecordedLab, runContext?: RunContext): Promise<Ignoring> {
+export async function labIgnoring(
+  lab: RecordedLab,
+  runContext?: RunContext,
+): Promise<CompareSettings> {
   try {
     return await ignoringWith(lab, {}, runContext);
   } catch (error) {
@@ -24,7 +27,7 @@ export async function ignoringWith(
   { layout, options: own }: RecordedLab,
   given: CompareOptions,
   runContext?: RunContext,
-): Promise<Ignoring> {
+): Promise<CompareSettings> {
   const merged = mergeOptions(own, given);
   if (splitAs(merged.as).encoding !== undefined) {
     throw new OptionError(

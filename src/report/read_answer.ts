@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { SCHEMA_VERSION } from "../labs/version.ts";
-import { ofToday } from "./older_answer.ts";
+import { upgradeResponse } from "./upgrade_response.ts";
 
 /**
  * Reads the answers of an oracle of another version. Unknown members are ignored, but missing ones are errors. Our own answers are
@@ -14,7 +14,7 @@ export type ParsedResponse<T> =
 
 /** Reads an answer. One without `schema_version` is converted to today's form first. */
 export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResponse<T> {
-  const result = lenient(schema).safeParse(ofToday(answer));
+  const result = lenient(schema).safeParse(upgradeResponse(answer));
   if (result.success) return { isRead: true, value: result.data as T };
   const version = (answer as { schema_version?: unknown } | null)?.schema_version;
   if (Number.isInteger(version) && version !== SCHEMA_VERSION) {

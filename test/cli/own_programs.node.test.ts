@@ -152,10 +152,10 @@ describe("assay diff with a layout", () => {
 });
 
 test("an ignored bit field doesn't hide the other bits of its byte", async () => {
-  const ignoring = async (byte: number) =>
+  const settings = async (byte: number) =>
     (await diff(GAME, changed(8, 1, byte), "--layout", layout, "--ignore", "flags.level")).first;
-  expect(await ignoring(0x06)).toMatch(/^MATCH {2}/);
-  expect(await ignoring(0x86)).toBe(
+  expect(await settings(0x06)).toMatch(/^MATCH {2}/);
+  expect(await settings(0x86)).toBe(
     "MISMATCH  b.bin, byte 8: flags.is_won is true, expected false",
   );
 });

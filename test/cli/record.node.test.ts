@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { alone } from "../../src/cli/lab_folder/folder_lock.ts";
+import { withFolderLock } from "../../src/cli/lab_folder/folder_lock.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
 import { script, spawned, temporaryFolder, within, write } from "./support.ts";
 
@@ -163,7 +163,9 @@ test.each([
 ])("a recording that %s blocks nobody", async (_, owner) => {
   const place = temporaryFolder();
   write(place, ".assay-record", JSON.stringify(owner));
-  expect(await alone(place, async () => readdirSync(place), 300)).toEqual([".assay-record"]);
+  expect(await withFolderLock(place, async () => readdirSync(place), 300)).toEqual([
+    ".assay-record",
+  ]);
   expect(readdirSync(place)).toEqual([]);
 });
 

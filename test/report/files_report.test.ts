@@ -21,8 +21,8 @@ types:
   ship: { seq: [{ id: hull, type: ${hull} }, { id: name, type: str, encoding: ASCII, size: 4 }] }
 `;
   const layout = readLayout("fleet.ksy", text, () => null);
-  const ignoring = { fields: [], spans: [] };
-  const findings = await compareFiles([RIGHT, RIGHT.with(9, 90)], layout, ignoring);
+  const settings = { fields: [], spans: [] };
+  const findings = await compareFiles([RIGHT, RIGHT.with(9, 90)], layout, settings);
   const names = { expected: "a.bin", actual: "b.bin", layout: { name: "fleet", sha256: "" } };
   return filesSentence(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
 }

@@ -1,5 +1,5 @@
 import { compareFiles } from "../../src/diff/files/compare_files.ts";
-import type { Ignoring } from "../../src/diff/files/files_findings.ts";
+import type { CompareSettings } from "../../src/diff/files/files_findings.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
@@ -7,7 +7,7 @@ import { renderText } from "../../src/report/text.ts";
 export async function reported(
   expected: string,
   actual: string | Uint8Array,
-  names: Partial<Ignoring> = {},
+  names: Partial<CompareSettings> = {},
 ): Promise<string[]> {
   const texts = [expected, actual].map((text) =>
     typeof text === "string" ? new TextEncoder().encode(text) : text,

@@ -82,13 +82,13 @@ describe("two dumps", () => {
       expect(report.first_divergence).toMatchObject({ field: "heights[1]", offset: 4 });
       expect(report.files?.ignored).toEqual([{ field: "saved_at", reason: "the host's clock" }]);
     }
-    const ignoring = await send([
+    const settings = await send([
       ...BOTH,
       layout(LAYOUT),
       ["ignore", "heights"],
       ["ignore", "0..1"],
     ]);
-    expect((await ignoring.json<Report>()).verdict).toBe("match");
+    expect((await settings.json<Report>()).verdict).toBe("match");
   });
 
   test("may have a layout with imports, in any order", async () => {

@@ -71,8 +71,8 @@ describe("an MCP client", () => {
     expect((await use("diff", { ...dumps, layout })).text).toMatch(
       /^MISMATCH {2}actual, byte 1: b is 3, expected 2\n/,
     );
-    const ignoring = { ...dumps, layout, ignore: ["b"], format: "json" };
-    expect(JSON.parse((await use("diff", ignoring)).text).verdict).toBe("match");
+    const settings = { ...dumps, layout, ignore: ["b"], format: "json" };
+    expect(JSON.parse((await use("diff", settings)).text).verdict).toBe("match");
     const { isError, text } = await use("diff", { ...dumps, actual_base64: "?" });
     expect([isError, text]).toEqual([true, expect.stringMatching(/^actual_base64 is not base64/)]);
   });

@@ -1,5 +1,5 @@
 import type { Registry } from "../../labs/lab_entry.ts";
-import { asVersion02 } from "../../report/older_answer.ts";
+import { asVersion02 } from "../../report/upgrade_response.ts";
 import { JSON_TYPE } from "./media_type.ts";
 import { jsonText } from "./respond.ts";
 

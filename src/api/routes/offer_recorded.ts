@@ -223,7 +223,7 @@ function recordedRun(
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
       const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
       await runContext.queue();
-      const ignoring = await usable(id, labIgnoring(lab, runContext));
+      const settings = await usable(id, labIgnoring(lab, runContext));
       return answer(
         await checkRecorded(
           lab,
@@ -233,7 +233,7 @@ function recordedRun(
           "dump.bin",
           reproduce,
           runContext,
-          ignoring,
+          settings,
         ),
       );
     },

@@ -52,7 +52,7 @@ async function byRecordedDigests(
   const refuse = (why: string): never => {
     throw new UsageError(`--reference is missing; expected the right program${example}. ${why}`);
   };
-  if (!ignoresNothing(asked.ignoring)) return refuse("Recorded digests cover what may differ");
+  if (!ignoresNothing(asked.settings)) return refuse("Recorded digests cover what may differ");
   const expected = await right.digestsOf(one);
   if (expected === null) return refuse("Without it, bisect needs recorded digests");
   const examined = new RecordedLabProgram(asked, program);
@@ -143,7 +143,7 @@ class StepsOfReference implements SteppedCase {
     const run = this.stepsOf(expected ?? actual);
     const check = expected && actual && (await compareDigests(expected, actual));
     const isAlike =
-      ignoresNothing(asked.ignoring) && check && areComparable(expected, actual, check);
+      ignoresNothing(asked.settings) && check && areComparable(expected, actual, check);
     if (isAlike) this.digests = { listing: check };
     if (isAlike && (await this.bearOut(run, check.first_step))) {
       this.remark = ", by --digests";
@@ -208,8 +208,8 @@ class StepsOfReference implements SteppedCase {
     const { right, dump } = this.wrong as BothStates;
     const difference = await stateDifference(asked, right.dump, dump);
     const { only = [], line = null } = difference ?? {};
-    const ignoring = { ...asked.ignoring, only };
-    const report = await checkRecordedDump({ ...asked, ignoring }, program, one, right, dump);
+    const settings = { ...asked.settings, only };
+    const report = await checkRecordedDump({ ...asked, settings }, program, one, right, dump);
     const before = line === null ? [] : linesBefore(dump, line);
     const more = textOf([[block("before", ...before)]]);
     return wrongState(program.dumpCommand(one, step), note, report, more);

@@ -10,7 +10,7 @@ import { inParallel } from "../exam/examine.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
 import { folderCase, folderLineOf } from "../lab_folder/folder_line.ts";
-import { alone } from "../lab_folder/folder_lock.ts";
+import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
@@ -72,7 +72,7 @@ export async function run(call: Invocation): Promise<number> {
     throw new UsageError(`--lab ${name} isn't a folder; expected one with cases.tsv`);
   }
   const program = new OwnProgram(programOf(line), timeoutOf(line));
-  return alone(folder, () => recordIn(folder, line, program));
+  return withFolderLock(folder, () => recordIn(folder, line, program));
 }
 
 async function recordIn(folder: string, line: CommandLine, program: OwnProgram): Promise<number> {

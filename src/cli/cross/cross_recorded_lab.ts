@@ -21,7 +21,7 @@ import {
 
 /** A lab in a folder for --cross. It needs no recorded dumps; those that it has only say who agrees with them. */
 export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
-  const { lab, ignoring } = asked;
+  const { lab, settings } = asked;
   return {
     id: lab.id,
     versions: recordedVersions(lab),
@@ -29,7 +29,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
     hasSpecifiedDigests: false,
     caseOf: ({ one }) => one,
     commandOf: (program, { one }) => program.dumpCommand(one),
-    comparesDigests: () => ignoresNothing(ignoring),
+    comparesDigests: () => ignoresNothing(settings),
 
     async run(program, { one }) {
       const ended = await program.dump(one);
@@ -58,7 +58,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
         actual.name,
         reproduce,
         undefined,
-        ignoring,
+        settings,
       );
       return differenceIn({ report, is_swapped: isSwapped });
     },

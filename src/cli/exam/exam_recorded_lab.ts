@@ -123,7 +123,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     if (!Buffer.isBuffer(dump)) return { command, seconds, trouble: dump };
     const report = await checkRecordedDump(asked, program, one, right.dump, dump);
     const compareDigests = async () => {
-      const isCovered = right.digests !== null && !ignoresNothing(asked.ignoring);
+      const isCovered = right.digests !== null && !ignoresNothing(asked.settings);
       const obstacle = isCovered
         ? "digests also cover what may differ"
         : asked.right.digestsFailure(one);
@@ -173,6 +173,6 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     const { asked, program } = this;
     const [first, last] = [await program.dump(one, 0), await program.dump(one)];
     if (!Buffer.isBuffer(first) || !Buffer.isBuffer(last)) return false;
-    return (await changedBetween(asked.lab.layout, first, last, asked.ignoring)) !== null;
+    return (await changedBetween(asked.lab.layout, first, last, asked.settings)) !== null;
   }
 }

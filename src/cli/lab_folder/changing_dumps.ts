@@ -12,7 +12,7 @@ import { digestsOfProgram } from "./program_digests.ts";
  * failure.
  */
 export async function randomIn(
-  { lab, right, ignoring }: FolderLine,
+  { lab, right, settings }: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
   result: Case,
@@ -23,7 +23,7 @@ export async function randomIn(
     const dump = await suspect.dump(one);
     const again = await suspect.dump(one);
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
-    const changed = await changedBetween(lab.layout, dump, again, ignoring);
+    const changed = await changedBetween(lab.layout, dump, again, settings);
     if (changed !== null) return randomBy(who, changed.what, suspect.dumpCommand(one));
     if (!isListingFailure(result)) continue;
     const digests = await digestsOfProgram(suspect, one);

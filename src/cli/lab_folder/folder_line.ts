@@ -7,7 +7,7 @@ import {
   type RecordedLab,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
-import type { Ignoring } from "../../diff/files/files_findings.ts";
+import type { CompareSettings } from "../../diff/files/files_findings.ts";
 import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
 import { checkLabOptions, ignoringWith } from "../../front_door/lab_ignoring.ts";
 import type { Exam } from "../../report/exam/exam.ts";
@@ -37,7 +37,7 @@ export interface FolderLine {
   readonly lab: RecordedLab;
   readonly right: RightDumps;
   /** What may differ, beside the fields that the layout ignores. */
-  readonly ignoring: Ignoring;
+  readonly settings: CompareSettings;
 }
 
 /** The options of a comparison that apply to the dumps of a lab in a folder. */
@@ -73,8 +73,8 @@ export async function folderLineOf(
   // The lab's options are checked alone first, so that an error names the file and not a flag.
   await inFolder(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
-  const ignoring = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
-  return { line, folder, isGiven, lab, right, ignoring };
+  const settings = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
+  return { line, folder, isGiven, lab, right, settings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
@@ -127,7 +127,7 @@ export function caseOfFlags(flags: string): RecordedCase {
 }
 
 /** Whether nothing is ignored. Otherwise digests can't be compared, because they also cover what may differ. */
-export function ignoresNothing({ fields, only = [], spans, tolerance }: Ignoring): boolean {
+export function ignoresNothing({ fields, only = [], spans, tolerance }: CompareSettings): boolean {
   return fields.length + only.length + spans.length === 0 && tolerance === undefined;
 }
 

@@ -16,7 +16,7 @@ const SILENCE_MILLISECONDS = 60_000;
  * Does `work` while nobody else records in the folder. Waits for another `assay record`, and says so. A dead owner doesn't block
  * anybody.
  */
-export async function alone<T>(
+export async function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
   silence = SILENCE_MILLISECONDS,

@@ -7,22 +7,28 @@ import { alignmentLimits } from "../align/align.ts";
 import type { IgnoredField } from "../layout/layout_differences.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import { compareRaw } from "./compare_raw.ts";
-import type { ByteSpan, Compared, FilesFindings, Ignoring, TwoFiles } from "./files_findings.ts";
+import type {
+  ByteSpan,
+  Compared,
+  CompareSettings,
+  FilesFindings,
+  TwoFiles,
+} from "./files_findings.ts";
 import { CutShort, isUnappliedName, NothingCompared, selectionOf } from "./format_diff.ts";
 
 /** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
 export async function compareFiles(
   files: TwoFiles,
   layout: LayoutFile | null,
-  ignoring: Ignoring,
+  settings: CompareSettings,
   runContext?: RunContext,
 ): Promise<FilesFindings> {
-  const found = await compareOnce(files, layout, ignoring, runContext);
-  const ignoresParts = layout?.hasIgnored || !selectionOf(ignoring).isEmpty;
-  if (found.comparison.verdict === "match" || ignoring.spans.length === 0 || !ignoresParts)
+  const found = await compareOnce(files, layout, settings, runContext);
+  const ignoresParts = layout?.hasIgnored || !selectionOf(settings).isEmpty;
+  if (found.comparison.verdict === "match" || settings.spans.length === 0 || !ignoresParts)
     return found;
   // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
-  const whole = await compareOnce(files, layout, { ...ignoring, spans: [] }, runContext).catch(
+  const whole = await compareOnce(files, layout, { ...settings, spans: [] }, runContext).catch(
     (error) => {
       if (error instanceof NothingCompared || error instanceof CutShort) return found;
       throw error;
@@ -34,7 +40,7 @@ export async function compareFiles(
 async function compareOnce(
   files: TwoFiles,
   layout: LayoutFile | null,
-  ignoring: Ignoring,
+  settings: CompareSettings,
   runContext: RunContext | undefined,
 ): Promise<FilesFindings> {
   const [expected, actual] = files;
@@ -42,15 +48,15 @@ async function compareOnce(
     expected: { bytes: expected, sha256: await sha256Hex(expected) },
     actual: { bytes: actual, sha256: await sha256Hex(actual) },
   };
-  const before = ignoring.start?.offset ?? 0;
-  const spans = withoutSpans(files, ignoring.spans, before);
+  const before = settings.start?.offset ?? 0;
+  const spans = withoutSpans(files, settings.spans, before);
   const compared = [expected, spans.actual] as const;
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
-    let found = await compareRaw(compared, ignoring, runContext);
+    let found = await compareRaw(compared, settings, runContext);
     // The expected bytes may have broken the JSON, or moved its fault.
     if (spans.differing.length > 0 && isTakenForNoJson(found)) {
-      const whole = await compareFiles(files, null, { ...ignoring, spans: [] }, runContext);
+      const whole = await compareFiles(files, null, { ...settings, spans: [] }, runContext);
       const { text } = whole;
       if (text?.format === "json") {
         return { ...whole, text: { ...text, notes: [...text.notes, { why: "spans-break-json" }] } };
@@ -71,7 +77,7 @@ async function compareOnce(
   const { compareByLayout } = await import("../layout/compare_by_layout.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
   const found = await runInSlices(
-    compareByLayout(compared, actual, layout, ignoring, limits),
+    compareByLayout(compared, actual, layout, settings, limits),
     runContext,
   );
   return {

@@ -19,7 +19,7 @@ import { recurringBytes } from "../raw/recurring_bytes.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
-import type { Compared, Ignoring, TwoFiles } from "./files_findings.ts";
+import type { Compared, CompareSettings, TwoFiles } from "./files_findings.ts";
 import { type FormatDiff, isAboutLines } from "./format_diff.ts";
 import { recogniseFiles } from "./recognise_files.ts";
 
@@ -31,28 +31,28 @@ const LINE_BYTES = 1024;
 /** Compares two files without a layout: in a format of the table, or as bytes. */
 export async function compareRaw(
   [expected, given]: TwoFiles,
-  ignoring: Ignoring,
+  settings: CompareSettings,
   runContext: RunContext | undefined,
 ): Promise<Compared> {
   const ends = equalEnds(expected, given);
   const isEqual = ends.prefix === Math.max(expected.length, given.length);
-  const kind = await recogniseFiles([expected, given], ignoring, runContext);
+  const kind = await recogniseFiles([expected, given], settings, runContext);
   const areTexts = kind.contents[0].encoding !== null;
-  const text = isEqual ? null : await compareFormats([expected, given], kind, ignoring, runContext);
+  const text = isEqual ? null : await compareFormats([expected, given], kind, settings, runContext);
   // A part of a file has no binary format.
   const isPlain =
-    isEqual || kind.binary.length === 0 || ignoring.start || isAboutLines(text, ignoring);
+    isEqual || kind.binary.length === 0 || settings.start || isAboutLines(text, settings);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("../binary/compare_binary.ts").then(({ compareBinary }) =>
-        compareBinary([expected, given], kind.binary, ignoring, runContext),
+        compareBinary([expected, given], kind.binary, settings, runContext),
       );
   // What may differ counts as equal.
   const isSame = (binary ?? text)?.isSame === true;
   const actual = isSame ? expected : given;
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
-  const isUnexplained = !isEqual && !isSame && binary === null && ignoring.start === undefined;
+  const isUnexplained = !isEqual && !isSame && binary === null && settings.start === undefined;
   const observation = isUnexplained ? await observe([expected, actual], text, runContext) : null;
   const observed = observation !== null && "changes" in observation ? observation.changes : null;
   // Changes of whole lines or prefixes may reach into the equal ends.
@@ -69,7 +69,7 @@ export async function compareRaw(
   const cut = Math.max(0, after - SHOWN_BYTES);
   const parts = [expected, actual].map((bytes) => bytes.subarray(base, bytes.length - cut));
   const [expectedBytes, actualBytes] = parts as [Uint8Array, Uint8Array];
-  const { start = { line: 0, offset: 0 } } = ignoring;
+  const { start = { line: 0, offset: 0 } } = settings;
   const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
   const fields = new RawFields(expectedBytes, actualBytes, start.offset + base, linesBefore);
   const comparison = await compared(fields, expectedBytes, actualBytes, runContext);
@@ -103,7 +103,7 @@ export async function compareRaw(
     moved: mayBeMoved ? movedBytes(expected, actual, { prefix, suffix }) : null,
     // A part of a file says nothing about all of its differences.
     recurring:
-      text === null && ignoring.start === undefined ? recurringBytes(expected, actual, ends) : null,
+      text === null && settings.start === undefined ? recurringBytes(expected, actual, ends) : null,
     observation,
     ...(!areTexts && { differing_runs: countDifferingRuns(expectedBytes, actualBytes) }),
     text,

@@ -23,7 +23,7 @@ export interface ByteSpan {
 }
 
 /** Fields and bytes that may differ, in addition to those that the layout ignores. Without a layout, fields are members of JSON. */
-export interface Ignoring extends NamedParts {
+export interface CompareSettings extends NamedParts {
   readonly spans: readonly ByteSpan[];
 }
 

@@ -8,7 +8,7 @@ import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { AlignmentLimits } from "../align/edit_script.ts";
-import type { FilesFindings, Ignoring, TwoFiles } from "../files/files_findings.ts";
+import type { CompareSettings, FilesFindings, TwoFiles } from "../files/files_findings.ts";
 import { CutShort, selectionOf } from "../files/format_diff.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
@@ -39,11 +39,11 @@ export function* compareByLayout(
   [expected, actual]: TwoFiles,
   given: Uint8Array,
   layout: LayoutFile,
-  ignoring: Ignoring,
+  settings: CompareSettings,
   limits: AlignmentLimits,
   blockBytes = BLOCK_BYTES,
 ): Work<Found> {
-  const selection = selectionOf(ignoring);
+  const selection = selectionOf(settings);
   const kinds = new FieldKinds(layout, selection);
   const read = yield* readBoth(kinds, [expected, actual], blockBytes);
   const { difference, differences, isFit } = read;
@@ -105,7 +105,7 @@ export function* compareByLayout(
       has_ignored: kinds.hasIgnored,
       uncompared,
       reported: isReported
-        ? reportedFields(differences, ignoring.listed ?? LIMITS.listed_elements)
+        ? reportedFields(differences, settings.listed ?? LIMITS.listed_elements)
         : null,
       resized,
       // Floats that were misread have no distance.

@@ -9,10 +9,10 @@ import { versionsOf } from "../../../src/labs/version.ts";
 import { reportOf, reportOfGiven } from "../../../src/report/build.ts";
 import { describeRunbook } from "../../../src/report/diagnosis/field_hint.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
-import { asVersion02 } from "../../../src/report/older_answer.ts";
 import { readAnswer } from "../../../src/report/read_answer.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
+import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { expectedOf, joined, text } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 

@@ -33,7 +33,7 @@ export function rightAnswer(
   names: readonly string[] = [],
 ): RightAnswer {
   const parsedFiles = [expected, actual].map((file) =>
-    ignoring(readValues(layout, file), names),
+    settings(readValues(layout, file), names),
   ) as [ParseResult, ParseResult];
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
   // Unused bits are only compared with equally many at the same place.
@@ -177,7 +177,7 @@ function nameOf({ path, around }: Leaf): string {
 export const GIVEN = "--ignore";
 
 /** Marks the fields that `names` lets differ. What can't be read is never ignored. */
-function ignoring({ leaves, fault }: ParseResult, names: readonly string[]): ParseResult {
+function settings({ leaves, fault }: ParseResult, names: readonly string[]): ParseResult {
   const isFree = (leaf: Leaf, i: number) =>
     isNamed(leaf.path ?? leaf.around ?? "", names) && !(fault !== null && i === leaves.length - 1);
   const marked = leaves.map((leaf, i) =>

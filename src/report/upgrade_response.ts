@@ -9,9 +9,9 @@ import { SCHEMA_VERSION } from "../labs/version.ts";
 type Members = Readonly<Record<string, unknown>>;
 
 /** Adds today's members to an older answer. Returns anything else unchanged. */
-export function ofToday(answer: unknown): unknown {
-  if (!isObject(answer) || !("versions" in answer)) return answer;
-  const today = "schema_version" in answer ? answer : ofVersion1(answer);
+export function upgradeResponse(response: unknown): unknown {
+  if (!isObject(response) || !("versions" in response)) return response;
+  const today = "schema_version" in response ? response : ofVersion1(response);
   const { diagnosis, actual, first_divergence: first } = today;
   if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return today;
   const isHash = isObject(actual) && actual["size_bytes"] === null;
@@ -35,14 +35,14 @@ function givenBy({ certainty, bug }: Members, whole: string): string | null {
 }
 
 /** Adds the later members to an answer of version 0.2.0, as if nothing had been found for them. */
-function ofVersion1(answer: Members): Members {
-  const { part, diagnosis } = answer;
+function ofVersion1(response: Members): Members {
+  const { part, diagnosis } = response;
   return {
     schema_version: SCHEMA_VERSION,
     violations: [],
     alignment_skipped: null,
     unseen: null,
-    ...answer,
+    ...response,
     ...(isObject(part) && { part: { ...part, stride: part["step"] } }),
     diagnosis: isObject(diagnosis) ? diagnosisOfToday(diagnosis) : null,
   };
@@ -71,9 +71,9 @@ function diagnosisOfToday({ tried, ...rest }: Members): Members {
 }
 
 /** The answer with only the members of version 0.2.0. */
-export function asVersion02(answer: Members): Members {
+export function asVersion02(response: Members): Members {
   const later = ["schema_version", "step_name", "violations", "alignment_skipped", "unseen"];
-  const { diagnosis, ...rest } = without(answer, ...later);
+  const { diagnosis, ...rest } = without(response, ...later);
   const { part, reproduce, first_divergence: first } = rest;
   // A report on digests has always had a `shift`, of steps.
   const laterInFirst = "alignment" in rest ? ["published_row", "shift"] : [];
