@@ -114,6 +114,11 @@ function isCarried(
       return bytes.length < dump.length && !bytes.some((byte) => [0, 10, 13].includes(byte));
     case "text-mode":
       return withoutReturns(hex(bytes)) === withoutReturns(hex(dump));
+    case "debug-text": {
+      const at = Buffer.from(bytes).indexOf(dump);
+      const around = [...bytes.subarray(0, at), ...bytes.subarray(at + dump.length)];
+      return at >= 0 && around.every((byte) => byte >= 32 || [9, 10, 13].includes(byte));
+    }
     case "empty":
       return bytes.length === 0;
     case "truncated":

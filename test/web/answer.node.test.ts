@@ -248,7 +248,7 @@ test("a program with several bugs gets the nearest scenario, the right tick and 
   await confirm(page, "A");
   await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
   await page.getByText(`Runbook: Assay's row "a node's current_term"`).waitFor();
-  expect(await page.getByText("splitmix64").isVisible()).toBe(false);
+  expect(await page.getByText("splitmix64").isVisible()).toBe(true);
   await dropFile(page, "digests.txt", await listingOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("Another bug may then show.").waitFor();

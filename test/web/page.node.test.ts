@@ -87,7 +87,7 @@ describe("a dropped listing of events", () => {
     await page.locator(".verdict.match").waitFor();
     await expect
       .poll(() => textOf(sentence(page)))
-      .toBe("MATCH Your digests: all 2000 lines are right.");
+      .toBe("MATCH Your event log: all 2000 lines are right.");
     await dropFile(page, "dump.bin", await dumpOf("scenario=B", "kv"));
     await page.getByRole("heading", { name: "Your dump is right" }).waitFor();
     await expect.poll(() => page.locator(".events dd").count()).toBe(0);

@@ -165,7 +165,9 @@ test("files with any names are recognised, but two dumps of one run are compared
 }, async () => {
   const page = await open();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("B") });
-  await page.getByText("All 2 dumps are right.").waitFor();
+  await page
+    .getByText("All 2 dumps are right, with scenarios that were recognised: A, B.")
+    .waitFor();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("A", "heartbeat-no-commit") });
   await page.waitForURL(/#compare/);
 });
