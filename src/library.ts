@@ -21,15 +21,15 @@ export type { Report } from "./report/schema.ts";
 /** Commands in reports begin with npx: the package includes the command line. */
 const CONTEXT = { registry: REGISTRY, assay: "npx assay" };
 
-/** Names a scenario: either one of a suite by its id, or any by the lab's parameters. */
+/** Selects a scenario, either by its id in a suite or by the lab's parameters. */
 export interface ScenarioRequest {
   /** The lab's id, as `assay labs` lists it. */
   readonly lab: string;
   /** The id of a scenario in one of the lab's suites. */
   readonly scenario?: string;
   /**
-   * The lab's parameters by the names of the API. Pass numbers beyond 2^53 - 1 as a bigint or as decimal digits, and lists as
-   * text with commas.
+   * The lab's parameters, named as in the HTTP API. Pass numbers beyond 2^53 - 1 as a bigint or as decimal digits, and lists as
+   * comma-separated text.
    */
   readonly parameters?: Readonly<Record<string, string | number | bigint>>;
   /** Asks for the state after this step (tick, operation), from 0, instead of the final state. */
@@ -45,7 +45,7 @@ export interface ExpectedDump {
   readonly provenance: "published" | "computed";
 }
 
-/** Computes the right dump of a scenario. Throws a {@link Problem} that names what is wrong with the request. */
+/** Computes the expected dump of a scenario. Throws a {@link Problem} if the request is invalid. */
 export async function expected(request: ScenarioRequest): Promise<ExpectedDump> {
   const { sha256, dump, provenance } = await assay.expected(await scenarioOf(request));
   return { sha256, dump, provenance };
@@ -70,7 +70,7 @@ export async function verify(
 /** A file to compare: its bytes, its text, or its bytes with a name for the report. */
 export type DiffFile = Uint8Array | string | { readonly name: string; readonly bytes: Uint8Array };
 
-/** The options of `assay diff`, by the names of its flags. A file is given as its text, or as named texts if it has imports. */
+/** The options of `assay diff`, named after its flags. Pass a file as its text, or as a list of named texts if it has imports. */
 export type DiffOptions = OptionsBy<{
   flag: boolean;
   text: string;
@@ -91,7 +91,7 @@ export async function diff(
   return assay.compare(...files, checkedOptions(options), CONTEXT);
 }
 
-/** Formats a report as text, as `assay verify` and `assay diff` print it. Ends with a newline. With `details`, it has everything that was found. */
+/** Formats a report as `assay verify` and `assay diff` print it, with a final newline. `details` includes all findings. */
 export function asText(report: Report, options: { readonly details?: boolean } = {}): string {
   return renderText(report, undefined, options.details);
 }

@@ -35,7 +35,7 @@ export function createApp(registry: Registry = REGISTRY): Hono {
   return app;
 }
 
-/** An endpoint inside its middleware, in order: log, recent answers, URL check, CORS, rate limit, common headers. */
+/** Wraps an endpoint in its middleware, in order: logging, response cache, URL check, CORS, rate limit, common headers. */
 function handlerOf(endpoint: Endpoint, registry: Registry) {
   const hot = hotAnswersOf(registry);
   const access = accessOf(endpoint.path);

@@ -11,10 +11,9 @@ import { renderText } from "../report/text.ts";
 const DIAGNOSIS_WORK = 8_000;
 
 /**
- * Does once what most requests do, so that modules are loaded and code is compiled while the Worker starts. A start may take a
- * second; a request has only 10 ms on the free plan
- * (https://developers.cloudflare.com/workers/platform/limits/#worker-startup-time). Outside of a request there are no timers, no
- * random numbers and no responses with a body, so don't use them here.
+ * Runs the common request path once, so that modules are loaded and compiled during startup. Startup may take a second, but a
+ * request has only 10 ms on the free plan (https://developers.cloudflare.com/workers/platform/limits/#worker-startup-time). Timers,
+ * random numbers and responses with a body are unavailable outside a request, so don't use them here.
  */
 export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = false): Promise<void> {
   // Hono builds its router at the first match.
@@ -34,7 +33,7 @@ export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = fal
   }
 }
 
-/** Judges a right and a wrong dump, and writes both reports. */
+/** Verifies a correct and a wrong dump, and renders both reports. */
 async function checkTwice(lab: Lab, registry: Registry): Promise<void> {
   const listed = lab.suites[0].scenarios.at(-1);
   if (listed === undefined) return;

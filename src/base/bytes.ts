@@ -1,11 +1,11 @@
-/** From this length on, comparing four bytes at a time pays for the views. */
+/** From this length on, comparing four bytes at a time is worth the cost of creating DataViews. */
 const LONG = 1024;
 
 interface NodeGlobals {
   readonly Buffer?: { readonly compare: (a: Uint8Array, b: Uint8Array) => number };
 }
 
-/** Node's `memcmp`; null in other runtimes. For blocks of this size, it is several times as fast as a loop. */
+/** Node's `memcmp`; null in other runtimes. On blocks of BLOCK bytes, it is several times as fast as a loop. */
 const compareAtOnce = (globalThis as NodeGlobals).Buffer?.compare ?? null;
 const BLOCK = 1 << 16;
 
@@ -27,7 +27,7 @@ export function equalAfter(
   return size;
 }
 
-/** The same for the bytes before `i` and `j`. */
+/** Like {@link equalAfter}, but counts backwards from the bytes before `i` and `j`. */
 export function equalBefore(
   one: DataView,
   i: number,
@@ -40,7 +40,7 @@ export function equalBefore(
   return size;
 }
 
-/** The bytes in the whole blocks that are equal from `i` and `j` on; 0 outside of Node. */
+/** Like {@link equalAfter}, but counts only whole blocks. Returns 0 outside of Node. */
 function inEqualBlocks(one: DataView, i: number, other: DataView, j: number, max: number): number {
   if (compareAtOnce === null) return 0;
   const block = ({ buffer, byteOffset }: DataView, at: number) =>
@@ -83,7 +83,7 @@ export function areEqual(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && firstDifference(a, b) === a.length;
 }
 
-/** For short spans, two subarrays would take longer than the comparison. */
+/** Compares two ranges in place. For short ranges, creating subarrays would take longer than the comparison. */
 export function areEqualSpans(
   a: Uint8Array,
   start: number,
@@ -97,7 +97,7 @@ export function areEqualSpans(
   return true;
 }
 
-/** How many bytes differ at the same offsets. All bytes differ that only one sequence has. */
+/** Counts the offsets at which the bytes differ. Extra bytes of the longer sequence count too. */
 export function countDifferences(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
   let count = Math.max(a.length, b.length) - common;
@@ -113,7 +113,6 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return (a[at] as number) - (b[at] as number);
 }
 
-/** Byte sequences one after the other, as a new one. */
 export function concatenated(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const result = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let offset = 0;

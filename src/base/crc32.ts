@@ -4,7 +4,7 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return rest;
 });
 
-/** The checksum of zip and gzip. Browsers have none, and DecompressionStream doesn't offer its own. */
+/** The checksum of zip and gzip. Browsers have no API for it, and DecompressionStream doesn't expose its own. */
 export function crc32(bytes: Uint8Array): number {
   let crc = -1;
   for (let i = 0; i < bytes.length; i++) {

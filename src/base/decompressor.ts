@@ -14,9 +14,9 @@ const WINDOW_BITS = { gzip: 31, deflate: 15, "deflate-raw": -15 };
 
 export type Compression = keyof typeof WINDOW_BITS;
 
-/** One step writes at most this much… */
+/** Output limit of one step. */
 const MAX_OUTPUT_BYTES = 64 * 1024;
-/** …and reads at most this much, since empty blocks take time too. */
+/** Input limit of one step. It is needed because empty blocks take time but produce no output. */
 const MAX_INPUT_BYTES = 16 * 1024;
 
 /**
@@ -41,7 +41,7 @@ export class Decompressor {
     return this.state === "end" || this.state === "padding";
   }
 
-  /** Whether no further input can make it complete. */
+  /** Whether the input is corrupt, regardless of what follows. */
   get isDamaged(): boolean {
     return this.state === "damaged";
   }

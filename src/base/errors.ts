@@ -1,5 +1,5 @@
 /**
- * Every error code with its HTTP status and the command line's exit code. 4xx is the caller's fault, 500 is ours. A mismatch
+ * Every error code with its HTTP status and the command line's exit code. 4xx is a client error, 500 a server error. A mismatch
  * between two dumps is a result, not an error.
  */
 export const PROBLEMS = {
@@ -34,7 +34,7 @@ export const PROBLEMS = {
   "internal-error": { status: 500, exit: 2, title: "The oracle failed" },
 } as const;
 
-/** The status if the client has disconnected before the answer. Nobody reads it. */
+/** The status for a client that disconnected before the response. The client never sees it. */
 export const CLIENT_GONE = 499;
 
 export type ProblemCode = keyof typeof PROBLEMS;
@@ -50,11 +50,11 @@ export interface ProblemItem {
   readonly offset?: number;
 }
 
-/** A request that can't be answered, or a failure of ours. The API sends it as problem details (RFC 9457). */
+/** An invalid request or an internal failure. The API sends it as problem details (RFC 9457). */
 export class Problem extends Error {
   readonly code: ProblemCode;
   readonly items: readonly ProblemItem[];
-  /** Headers that the answer needs, for example Allow. */
+  /** Extra response headers, for example Allow. */
   readonly headers: Readonly<Record<string, string>>;
 
   constructor(
@@ -70,7 +70,7 @@ export class Problem extends Error {
   }
 }
 
-/** How to stay within a limit, and the parameter to change, if it is a single one. */
+/** Advice on staying within a limit. `parameter` is set if changing one parameter is enough. */
 export interface Remedy {
   readonly expected: string;
   readonly parameter?: string;
@@ -80,7 +80,7 @@ const LESS_WORK: Remedy = {
   expected: "a scenario with less work: fewer rounds, nodes, proposals or operations",
 };
 
-/** A simulation, a dump or an answer that would exceed one of {@link LIMITS}. */
+/** A simulation, dump or response would exceed one of {@link LIMITS}. */
 export class WorkLimitError extends Problem {
   constructor(what: string, limit: number, reached: string, remedy: Remedy = LESS_WORK) {
     const { expected, ...place } = remedy;

@@ -1,6 +1,6 @@
 import { enlarged } from "./memory.ts";
 
-/** Numbers in a row that grows. */
+/** A growable array of 32-bit integers. */
 export class GrowingRow {
   size = 0;
   private room = new Int32Array(16);
@@ -14,7 +14,7 @@ export class GrowingRow {
     return this.room[index] as number;
   }
 
-  /** All of them. The next `push` may free them. */
+  /** A view of all values. The next `push` may invalidate it. */
   get values(): Int32Array {
     return this.room.subarray(0, this.size);
   }

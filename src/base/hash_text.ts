@@ -1,7 +1,7 @@
-/** The SHA-256 of no bytes: what sha256sum prints if a program printed nothing. */
+/** The SHA-256 of empty input. sha256sum prints it if a program had no output. */
 export const HASH_OF_NOTHING = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
-/** A SHA-256 alone: 64 hex digits, upper or lower case. */
+/** Matches a bare SHA-256: 64 hex digits, upper or lower case. */
 export const SHA256_DIGITS = /^[0-9A-Fa-f]{64}$/;
 
 /**
@@ -11,9 +11,9 @@ export const SHA256_DIGITS = /^[0-9A-Fa-f]{64}$/;
 const PLAIN = /^(?:\\|sha256:)?([0-9a-f]{64})(?: [ *][^\n]+)?$/i;
 /** `SHA256 (dump.bin) = HASH`: BSD, sha256sum --tag; `SHA2-256(dump.bin)= HASH`: openssl dgst. */
 const TAGGED = /^\\?SHA(?:2-)?256 ?\([^\n]+\) ?= ([0-9a-f]{64})$/i;
-/** No program prints more than this for the hash of one file. */
+/** Upper bound on a hash tool's output for one file. */
 const MAX_CHARACTERS = 4_096;
-/** Hashes among the lines that Windows prints. Certutil speaks the user's language, and may put spaces between the bytes. */
+/** Match the multi-line output of Windows tools. Certutil's output is localised, and may have spaces between the bytes. */
 const AMONG_LINES = [
   // A row of Get-FileHash.
   /^SHA256 +([0-9a-f]{64})(?: .*)?$/gim,

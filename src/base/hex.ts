@@ -1,16 +1,16 @@
-/** Only texts up to this size are built with `+=`, because that keeps an object for each part until the text is read. */
+/** Maximum input size for building a string with `+=`, which retains an object per part until the string is read. */
 export const CHUNK_BYTES = 1024;
 
 const DECODER = new TextDecoder();
 
-/** The ASCII texts that a table has for the bytes, one after the other. */
+/** Looks up each byte in a table of ASCII strings, and joins the results. */
 export function spelled(bytes: Uint8Array, table: readonly string[]): string {
   if (bytes.length <= CHUNK_BYTES) {
     let text = "";
     for (const byte of bytes) text += table[byte];
     return text;
   }
-  // The byte 0 has the longest text.
+  // Byte 0 has the table's longest entry.
   const codes = new Uint8Array(bytes.length * (table[0] as string).length);
   let size = 0;
   for (let at = 0; at < bytes.length; at++) {
@@ -27,7 +27,7 @@ export function hex(bytes: Uint8Array): string {
   return spelled(bytes, HEX);
 }
 
-/** The bytes of hex digits without separators. */
+/** Decodes hex digits without separators. */
 export function bytesOfHex(digits: string): Uint8Array<ArrayBuffer> {
   const pair = (i: number): string => digits.slice(2 * i, 2 * i + 2);
   return new Uint8Array(digits.length >> 1).map((_, i) => Number.parseInt(pair(i), 16));

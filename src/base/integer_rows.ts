@@ -6,8 +6,8 @@ const CHUNK_BITS = 16;
 const CHUNK_ROWS = 1 << CHUNK_BITS;
 
 /**
- * A growing table of 32-bit integers. It lies outside the JavaScript heap, where the engine lets garbage grow to several times the
- * size of what is in use before it collects.
+ * A growable table of 32-bit integers. It is stored outside the JavaScript heap, because the heap can grow to several times its live
+ * size before garbage is collected.
  */
 export class IntegerRows {
   size = 0;

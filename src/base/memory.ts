@@ -9,15 +9,15 @@ export function release({ buffer }: { readonly buffer: ArrayBufferLike }): void 
   buffer.transfer(0);
 }
 
-/** One answer may take hundreds of arrays of this size, more than the engine collects in time. It collects smaller ones soon enough. */
+/** One request may allocate hundreds of arrays this large, faster than they are collected. Smaller arrays are collected in time. */
 const LARGE_BYTES = 64 * 1024;
 
-/** Frees those arrays that are large. Nobody else may use them, or other parts of their buffers. */
+/** Frees each array that is large. The caller must be the only user of its whole buffer. */
 export function releaseLarge(...arrays: readonly ArrayBufferView[]): void {
   for (const array of arrays) if (array.byteLength >= LARGE_BYTES) release(array);
 }
 
-/** A copy with room for `length` elements; new ones are 0. Frees the array if it is large. */
+/** Copies the array into one of `length` elements, padded with 0. Frees the original if it is large. */
 export function enlarged<C extends Column>(column: C, length: number): C {
   const larger = new (column.constructor as new (length: number) => C)(length);
   larger.set(column);
@@ -28,8 +28,8 @@ export function enlarged<C extends Column>(column: C, length: number): C {
 type Column = Uint8Array | Uint16Array | Int32Array | Uint32Array;
 
 /**
- * Returns the column with at least twice the room, and room for at least `room` elements. New elements are 0, and the old
- * column is freed. Throws WorkLimitError beyond {@link LIMITS.column_elements}: a buggy simulation may grow for ever.
+ * Returns a copy with at least twice the capacity and at least `room` elements, padded with 0. Frees the original. Throws
+ * WorkLimitError beyond {@link LIMITS.column_elements}, because a buggy simulation may grow for ever.
  */
 export function grown<C extends Column>(column: C, room = 0): C {
   const length = Math.max(2 * column.length, room);

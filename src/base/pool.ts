@@ -1,7 +1,7 @@
-/** Readers use a few items over and over, or else a new one each time, which isn't worth remembering. */
+/** Only the first items are deduplicated: a reader either reuses a few items or creates a new one each time. */
 const MAX_SHARED = 1024;
 
-/** Gives items numbers, so that a table of integers can refer to them. */
+/** Assigns an index to each item, so that a table of integers can refer to it. */
 export class Pool<T> {
   private readonly items: T[] = [];
   private readonly numbers = new Map<T, number>();
@@ -17,7 +17,7 @@ export class Pool<T> {
     return this.items[number] as T;
   }
 
-  /** Returns a function that frees the items that are added from here on, unless they are shared. */
+  /** Returns a function that removes the items added after this call, except for the pool's first MAX_SHARED items. */
   mark(): () => void {
     const size = Math.max(this.items.length, MAX_SHARED);
     return () => this.items.splice(size);

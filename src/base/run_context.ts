@@ -1,41 +1,35 @@
 import { finished, type Work, type YieldCounter } from "./work.ts";
 
-/** Lets long work take turns with other work. */
+/** Gives a long computation its budgets, and lets it yield to other work. */
 export interface RunContext {
-  /** The most work for a diagnosis; LIMITS.diagnosis_work by default. */
+  /** The work budget of a diagnosis; LIMITS.diagnosis_work by default. */
   readonly diagnosis_work?: number | undefined;
-  /** Whether the work shares a Worker's memory and time with others. Then lower limits hold. */
+  /** Whether the work shares a Worker's memory and time with other requests. Lower limits apply then. */
   readonly isServed?: true;
   /** Reads a file of the cause index, which saves a diagnosis most of its work; null if it is missing. */
   readonly readIndex?: ((path: string) => Promise<string | null>) | undefined;
   /** Multiplies the limits for searching mutations; 1 by default. */
   readonly patience?: number;
-  /**
-   * Counts the work since the last pause, over all runs: an answer may take thousands of short runs, none of which would pause
-   * by itself.
-   */
+  /** Counts the work since the last pause across all runs. A request may need thousands of runs, each too short to trigger a pause. */
   readonly counter: YieldCounter;
-  /** Is awaited before the work begins. */
+  /** Awaited before the work begins. */
   begin?(): Promise<void>;
-  /**
-   * Is awaited before work that may take seconds. Another request may meanwhile have found the same answer, so look again
-   * afterwards.
-   */
+  /** Awaited before work that may take seconds. Check caches again afterwards: another request may have computed the same result. */
   queue?(): Promise<void>;
-  /** Is awaited between two time slices. An error that it throws ends the work. */
+  /** Awaited between two time slices. Throws to abort the work. */
   pause(): Promise<void>;
   /** Replaces `pause` for work that needs little memory: see {@link lightRunContext}. */
   giveWay?(): Promise<void>;
 }
 
-/** The run context for work that takes little memory: it takes turns with others, but never waits until they have finished. */
+/** Adapts a context for work that needs little memory. Such work yields to other requests, but never waits for them to finish. */
 export function lightRunContext(runContext: RunContext | undefined): RunContext | undefined {
   return runContext?.giveWay === undefined
     ? runContext
     : { ...runContext, pause: runContext.giveWay.bind(runContext) };
 }
 
-/** Runs work with the pauses of `runContext`, or without any if there is none. */
+/** Runs work to its end, pausing between time slices. Without a `runContext`, it never pauses. */
 export async function runInSlices<T>(
   work: Work<T>,
   runContext: RunContext | undefined,

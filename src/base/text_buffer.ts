@@ -5,9 +5,9 @@ const MAX_BYTES = 3;
 const SPACE = 0x20;
 const DIGITS = ENCODER.encode("0123456789abcdef");
 
-/** Joins many short texts. Faster than strings, which JavaScript joins once more when they are written. */
+/** Builds text from many short strings. Faster than concatenation, whose result must be flattened before it is written. */
 export class TextBuffer {
-  /** How many bytes it holds. */
+  /** In bytes. */
   length = 0;
   private bytes = new Uint8Array(1 << 17);
 
@@ -34,7 +34,6 @@ export class TextBuffer {
     this.length = end;
   }
 
-  /** Removes the last spaces. */
   trimEnd(): void {
     while (this.length > 0 && this.bytes[this.length - 1] === SPACE) this.length--;
   }
@@ -63,7 +62,7 @@ export class TextBuffer {
     this.length = length;
   }
 
-  /** Returns the text and begins anew. */
+  /** Returns the text and empties the buffer. */
   take(): string {
     const text = DECODER.decode(this.bytes.subarray(0, this.length));
     this.length = 0;

@@ -1,4 +1,4 @@
-/** UTF-8 as bytes (RFC 3629, section 4), and what happens to a dump that is decoded as such text. */
+/** UTF-8 encoding and validation (RFC 3629, section 4), and the corruption of a dump that is decoded as UTF-8. */
 
 const ENCODER = new TextEncoder();
 
@@ -37,7 +37,7 @@ export function utf8Bytes(text: string): Uint8Array {
   return ENCODER.encode(text);
 }
 
-/** The size of a text in UTF-8, for the length field before it. */
+/** The size of a string in UTF-8 bytes. */
 export function utf8Length(text: string): number {
   return ENCODER.encode(text).length;
 }

@@ -2,19 +2,19 @@ import { bare, type Node, nameOf, ownField } from "./ast.ts";
 import { asPublished } from "./published_names.ts";
 import { isShort, type Phrase, phrase, shareWord } from "./wording.ts";
 
-/** Another text for an expression. */
+/** Replacement code for an expression: one possible mutation. */
 export interface Alternative {
   readonly mutator: string;
   readonly text: string;
-  /** Says what is different. It completes a sentence. */
+  /** Describes the change, as part of a sentence. */
   readonly what: Phrase;
-  /** For the initial value of a constant or a field: the wrong number and the right one. */
+  /** For the initial value of a constant or field: the mutated number and the original. */
   readonly values?: readonly [own: string, right: string];
   /** Whether it exchanges `===` and `!==`. Like a negated condition, that is a rare mistake. */
   readonly isTurned?: boolean;
 }
 
-/** What the alternatives of an expression depend on. */
+/** The context of an expression, which determines its possible mutations. */
 export interface MutationSite {
   readonly source: string;
   /** The surrounding nodes, outermost first. */
@@ -60,7 +60,7 @@ const ASSIGNMENTS: Readonly<Record<string, readonly string[]>> = {
   "&=": ["|="],
 };
 
-/** All alternatives that an expression's own kind of node allows. */
+/** The replacements for an expression, by its node type. */
 export function alternatives(node: Node, place: MutationSite): Alternative[] {
   switch (node.type) {
     case "BinaryExpression":
@@ -293,7 +293,7 @@ function isSameType(callee: Node, i: number, { signatures }: MutationSite): bool
   return known.length > 0 && known.every((types) => types[i] !== null && types[i] === types[i + 1]);
 }
 
-/** Whether it is a named constant, for example `message.ACK` or `HI`: nobody would exchange such arguments. */
+/** Whether it is a named constant, such as `message.ACK` or `HI`. Swapping such arguments isn't a plausible mistake. */
 function isNamedConstant(node: Node): boolean {
   return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
 }
@@ -402,7 +402,7 @@ const ORDER: readonly string[] = [
   "assignment",
 ];
 
-/** How likely a kind of mistake is, from 0. Those that can only be made in code of our own come last. */
+/** Ranks a kind of mistake; 0 is the likeliest. Mistakes in code specific to Assay's implementation come last. */
 export function plausibilityRank(mutator: string, isOurs: boolean): number {
   const found = ORDER.indexOf(mutator);
   const rank = found < 0 ? ORDER.length : found;

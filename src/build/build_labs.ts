@@ -31,8 +31,8 @@ import { listFiles } from "./list_files.ts";
 type Check = (lab: RecordedLab) => Promise<unknown>;
 
 /**
- * Copies the labs in the folders of `labs` into a built page, with only the files that an oracle reads. Throws an Error that
- * names the first file that can't be used. `check` may refuse a lab too.
+ * Copies each lab folder under `labs` into the built web UI at `page`, with only the files that the server reads. Throws an Error
+ * that names the first invalid file. `check` may throw to reject a lab.
  */
 export async function buildLabs(labs: string, page: string, check?: Check): Promise<void> {
   const built = join(page, "labs");

@@ -45,7 +45,7 @@ export interface InstrumentedSources {
   readonly modules: ReadonlyMap<string, string>;
 }
 
-/** Generates the instrumented simulations of all labs and the table of their rules, unless they are there for the current sources. */
+/** Generates the instrumented simulations of all labs and the table of their rules, unless they are up to date. */
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED, "index.js");
   const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
@@ -84,7 +84,7 @@ classes: () => import("./${lab}/classes.js"),
   stamp.write();
 }
 
-/** What `node scripts/mutants.ts classify` found of a lab's mutants; null before it has been run. */
+/** Reads the lab's mutation table, written by `node scripts/mutants.ts classify`; null if it doesn't exist. */
 export function readTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
   return existsSync(file) ? tableOf(JSON.parse(readFileSync(file, "utf8"))) : null;
@@ -96,7 +96,7 @@ function writeIfNew(file: string, text: string): void {
   if (before !== text) replace(file, text);
 }
 
-/** Replaces a file in one step, since other processes may be reading it. */
+/** Replaces a file atomically, since other processes may be reading it. */
 function replace(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true });
   const fresh = `${file}.${process.pid}`;
@@ -175,7 +175,7 @@ function readJson(path: string) {
   return JSON.parse(readFileSync(join(ROOT, path), "utf8"));
 }
 
-/** Adds the new names of all simulations to the published ones. Renamed ones stay as they are. */
+/** Adds newly declared names to data/published_names.json. Renamed identifiers keep their published names. */
 export async function publishNames(): Promise<void> {
   const names: Record<string, ModuleNames> = {};
   for (const lab of simulatedLabs()) {
@@ -257,7 +257,7 @@ function redirected(code: string, lab: string, path: string, copied: ReadonlySet
   });
 }
 
-/** Code for a list by the number of a mutant, of numbers that mostly grow. */
+/** Generates code for an array indexed by mutation number. It is delta-encoded, because the values mostly increase. */
 function growing(numbers: readonly number[]): string {
   return `sumsOf(${JSON.stringify(differencesOf([0, ...numbers]))})`;
 }

@@ -13,7 +13,7 @@ import { basename, dirname, join } from "node:path";
 
 const ROOT = join(import.meta.dirname, "../..");
 
-/** The files in a folder of the checkout, at any depth and in order. A file stands for itself. */
+/** Lists the files under a repository path, recursively and sorted. If the path is a file, returns just that file. */
 export function filesIn(path: string): string[] {
   if (!statSync(join(ROOT, path)).isDirectory()) return [path];
   return readdirSync(join(ROOT, path), { withFileTypes: true })
@@ -25,16 +25,16 @@ export function filesIn(path: string): string[] {
 }
 
 /**
- * Remembers from which sources something was built: by their contents, since times are wrong after a clock was set back. Make it
- * before you build, so that a change during the build counts.
+ * Records a hash of a build's sources. Timestamps would be wrong after a clock is set back. Create the stamp before building, so
+ * that an edit during the build invalidates it.
  */
 export class BuildStamp {
-  /** Whether the product is there and was built from today's sources. */
+  /** Whether the output exists and was built from the current sources. */
   readonly isCurrent: boolean;
   private readonly file: string;
   private readonly hash: string;
 
-  /** `product` is a path; `sources` are files and folders of the checkout. Throws a system error if it must be built and can't. */
+  /** `product` is the output's path; `sources` are repository paths. Throws if a build is needed but build/stamps isn't writable. */
   constructor(product: string, sources: readonly string[]) {
     this.file = join(ROOT, "build/stamps", `${basename(dirname(product))}-${basename(product)}`);
     const hash = createHash("sha256");
@@ -45,7 +45,7 @@ export class BuildStamp {
     const isBuilt = existsSync(product) && existsSync(this.file);
     this.isCurrent = isBuilt && readFileSync(this.file, "utf8") === this.hash;
     if (this.isCurrent) return;
-    // Builders fail in ways of their own where they can't write.
+    // Check write access first, because each build tool reports its absence differently.
     mkdirSync(dirname(this.file), { recursive: true });
     accessSync(dirname(this.file), constants.W_OK);
   }

@@ -12,7 +12,7 @@ const ROOT = join(import.meta.dirname, "../..");
 /** The properties of an endpoint's declaration that only the OpenAPI document needs, at any depth. */
 const SAID = new Set(["summary", "description", "responses", "schema", "example"]);
 
-/** Removes them, and with them most of the schemas. */
+/** Strips DOC_PROPERTIES from endpoint declarations, which also drops most schemas. */
 const WITHOUT_DOCUMENTATION: Plugin = {
   name: "without-documentation",
   enforce: "post",
@@ -26,7 +26,7 @@ const WITHOUT_DOCUMENTATION: Plugin = {
   },
 };
 
-/** The start loads every file that is imported, even if nothing uses it any more. */
+/** Removes unused imports, which would still be loaded at startup. */
 function withoutUnusedImports(code: string): string {
   return code.replace(/^import \{ (\w+) \} from "[^"]+";$/gm, (line, name: string) =>
     code.replace(line, "").includes(name) ? line : "",
@@ -38,7 +38,7 @@ interface Span {
   readonly end: number;
 }
 
-/** The places of these properties in the arguments of defineEndpoint, in order. Handlers are skipped. */
+/** The source ranges of DOC_PROPERTIES in calls of defineEndpoint, in order. Handlers are skipped. */
 function saidIn(node: unknown, isGiven: boolean): Span[] {
   if (Array.isArray(node)) return node.flatMap((one) => saidIn(one, isGiven));
   if (typeof node !== "object" || node === null) return [];
@@ -58,9 +58,8 @@ function saidIn(node: unknown, isGiven: boolean): Span[] {
 }
 
 /**
- * Builds a Worker into a folder of its own, unless it is there for the current sources. The folder has the main module,
- * `<name>.js`, and `modules` with code that is shared or loaded on first use (labs, alignment, diagnosis). Returns the path of
- * the main module.
+ * Builds a Worker into its own folder, unless it is up to date. The folder has the main module, `<name>.js`, and `modules` with code
+ * that is shared or loaded on first use (labs, alignment, diagnosis). Returns the path of the main module.
  */
 export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
   const name = basename(main, ".ts");
@@ -102,8 +101,8 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
         output: {
           entryFileNames: "[name].js",
           chunkFileNames: "modules/[name].js",
-          // One module for all that a start loads is smaller than dozens that import each other. The main module stays
-          // apart: while it waits for the labs, these import that one.
+          // One chunk for all startup code is smaller than dozens that import each other. The main module stays separate, because
+          // the labs import that chunk while the main module awaits them.
           codeSplitting: {
             groups: [
               { name: "start", tags: ["$initial"], test: (id) => id !== resolve(ROOT, main) },

@@ -27,14 +27,14 @@ import { clean, isShort, isSpoken, type Phrase, phrase, shortHash } from "./word
 export interface InstrumentedMutation extends Mutation {
   /** The region that a run must execute for the change to matter. Every run executes region 0. */
   readonly region: number;
-  /** How likely the mistake is, from 0. */
+  /** How plausible the mistake is; 0 is the likeliest. */
   readonly rank: number;
-  /** Whether it only changes code of our own. */
+  /** Whether it changes code specific to Assay: 64-bit arithmetic on halves or, for `ofMemory`, the memory layout. */
   readonly ofHalves: boolean;
   readonly ofMemory: boolean;
   /** Whether it changes a constant of the module. */
   readonly inConstant: boolean;
-  /** The first mutant at the same place. Only one mutant per place can be on. */
+  /** The number of the first mutation at the same site. Only one mutation per site can be active. */
   slot: number;
   /** The function or method that contains it; 0 if it is outside of functions. */
   body: number;
@@ -48,7 +48,7 @@ export interface SimulationFile {
   readonly only?: readonly string[] | undefined;
 }
 
-/** What all sources of a lab share, and the mutants found in them. */
+/** State shared while instrumenting a lab's sources, including the mutations found so far. */
 export interface Found {
   readonly specification: Specification;
   readonly except: ReadonlySet<string>;
@@ -61,14 +61,14 @@ export interface Found {
   readonly signatures: MutationSite["signatures"];
   readonly mutations: InstrumentedMutation[];
   regions: number;
-  /** How many functions have been written in two versions. */
+  /** How many function bodies have been emitted both with and without mutations. */
   bodies: number;
   readonly ids: Set<string>;
-  /** The few ids that were published with a comment in their hash, by the id without it. */
+  /** Maps computed ids to published ids, for the few whose published hash included a comment. */
   readonly publishedIds: Readonly<Record<string, string>>;
 }
 
-/** How to declare and how to call the separate function with the mutants. */
+/** Code that declares and calls the mutated copy of a function. */
 interface Changed {
   readonly head: string;
   readonly call: string;
@@ -150,18 +150,18 @@ function typeOf(node: Node, text: string): string | null {
     : null;
 }
 
-/** Rewrites one source so that each of its mutants can be switched on, and records the mutants. */
+/** Rewrites one source file so that each of its mutations can be switched on, and records the mutations. */
 export class Instrumenter {
   private readonly file: SimulationFile;
   private readonly source: Source;
   private readonly found: Found;
   private readonly ancestors: Node[] = [];
-  /** Additional alternatives for expressions, because of the place where they are used. */
+  /** Additional alternatives that depend on an expression's position, such as being a condition. */
   private readonly extra = new Map<Node, (place: MutationSite) => Alternative[]>();
   private names: readonly string[] = [];
   private scope: Scope;
   private region: Region = EVERYWHERE;
-  /** Functions with mutants that must follow the current function. */
+  /** Mutated function copies to emit after the current function. */
   private changed = "";
   private off = 0;
   private inConstant = false;
@@ -173,7 +173,7 @@ export class Instrumenter {
     this.scope = { name: "", section: null, fields: NO_TYPES, parameters: NO_TYPES };
   }
 
-  /** The source with its mutants. The caller must add an import of `$`. */
+  /** Returns the instrumented source. The caller must add an import of `$`. */
   run(): string {
     const parts = (this.source.program["body"] as Node[]).map((statement) =>
       this.topLevel(statement),
@@ -193,7 +193,7 @@ export class Instrumenter {
     return this.slice({ ...statement, end: declared.start }) + this.emit(declared);
   }
 
-  /** Wraps constants that have mutants in a function, which sets them again when a mutant is switched. */
+  /** Wraps constants that have mutations in a function, which recomputes them when a mutation is switched. */
   private constants(declaration: Node): string {
     const before = this.found.mutations.length;
     this.inConstant = true;
@@ -229,7 +229,7 @@ export class Instrumenter {
 
   private sectionOf(name: string, node: Node): string | null {
     const { program } = this.source;
-    // The comments above a module's first declaration are about all of it.
+    // Comments above the first declaration apply to the whole module.
     const first = (program["body"] as Node[]).find(({ type }) => type !== "ImportDeclaration");
     const head = this.source.comments.filter(
       ({ end }) => this.names.length === 1 && end <= (first?.start ?? 0),
@@ -340,7 +340,7 @@ export class Instrumenter {
     return text + this.source.text.slice(at, node.end);
   }
 
-  /** Writes code without mutants. Only its loops and arrays cost fuel. */
+  /** Emits code without mutations. Its loops and arrays still use up fuel, the budget that stops runaway mutants. */
   private untouched<T>(write: () => T): T {
     this.off++;
     const written = write();
@@ -360,7 +360,7 @@ export class Instrumenter {
     );
   }
 
-  /** Writes a function, followed by its version with mutants if there is one. */
+  /** Emits a function, followed by its mutated copy, if any. */
   private withChanged(write: () => string): string {
     const outer = this.changed;
     this.changed = "";
@@ -398,7 +398,7 @@ export class Instrumenter {
     );
   }
 
-  /** The statements of a block. The body of a function may also have a mutant that leaves out everything. */
+  /** Emits the statements of a block. A function body may also get a mutation that skips all of them. */
   private body(node: Node): string {
     const [around, owner] = [this.ancestors.at(-2), this.ancestors.at(-3)];
     const statements = node["body"] as Node[];
@@ -412,7 +412,7 @@ export class Instrumenter {
       : write();
   }
 
-  /** The separate function for the version with mutants; null if it can't be called with the same parameters. */
+  /** The signature and call of a function's mutated copy; null for generators and for parameters that can't be forwarded by name. */
   private changedOf(around: Node, owner: Node | undefined): Changed | null {
     const names = (around["params"] as Node[]).map(
       (one): string | undefined => one["name"] ?? one["left"]?.name,
@@ -429,16 +429,16 @@ export class Instrumenter {
   }
 
   /**
-   * Writes a function's body twice, without and with its mutants. The first version runs unless one of these mutants is on: with
-   * a check in every expression it would take twice as long, and would be compiled again for each mutant elsewhere. If possible,
-   * the second version becomes a function of its own, because engines only inline short functions.
+   * Emits a function's body twice, without and with its mutations. The plain version runs unless one of these mutations is active.
+   * Checks in every expression would double its run time, and cause recompilation for each mutation elsewhere. If possible, the
+   * mutated version becomes a separate function, because engines only inline short functions.
    */
   private twice(statements: readonly Node[], write: () => string, apart: Changed | null): string {
     const { mutations } = this.found;
     const first = mutations.length;
     const changed = write();
     const own = mutations.slice(first);
-    // An inner function that was written twice checks for its own mutants.
+    // An inner function that was emitted twice checks for its own mutations.
     if (own.length === 0 || own.some(({ body }) => body !== 0)) return changed;
     const body = ++this.found.bodies;
     for (const mutant of own) mutant.body = body;
@@ -500,7 +500,7 @@ export class Instrumenter {
     return number === null ? "" : `if ($.s[${number}] !== 0) return;`;
   }
 
-  /** Adds a mutant that exchanges two statements, if that can matter. */
+  /** Adds a mutation that swaps two statements, if their order can matter. */
   private exchange(first: Node, second: Node): number | null {
     const movable = (statement: Node): boolean =>
       /^(ExpressionStatement|IfStatement|ForOfStatement)$/.test(statement.type) &&
@@ -565,7 +565,7 @@ export class Instrumenter {
     return number === null ? text : `if ($.s[${number}] === 0) { ${text} }`;
   }
 
-  /** False for a lone `return` in an `if`: leaving it out is the same as negating the condition. */
+  /** Whether the statement has siblings. Omitting the only `return` in an `if` would duplicate a mutation of the condition. */
   private isOneOfSeveral(node: Node): boolean {
     const around = this.ancestors.at(-1);
     const list: Node[] | undefined = around?.["body"] ?? around?.["consequent"];
@@ -602,7 +602,7 @@ export class Instrumenter {
     return this.pieces(node, parts, (part) => {
       if (part === body) return `{${fuel}${this.branch(body)}}`;
       const other = reversed?.parts.get(part);
-      // A loop that counts in the wrong direction never ends, which teaches nothing.
+      // Don't mutate the update: a loop that counts in the wrong direction just never ends.
       const text = part === node["update"] ? this.slice(part) : this.emit(part);
       if (other === undefined) return text;
       if (part === node["init"]) return other(text);
@@ -610,7 +610,7 @@ export class Instrumenter {
     });
   }
 
-  /** Adds a mutant that runs the loop backwards. Returns how it rewrites the parts of the loop's head. */
+  /** Adds a mutation that runs the loop backwards. Returns its number and a rewrite for each part of the loop header. */
   private reversed(
     node: Node,
   ): { number: number; parts: Map<Node, (text: string) => string> } | null {
@@ -697,7 +697,7 @@ export class Instrumenter {
     return `($.s[${first}] === 0 ? ${text} : ${others}(${chosen.at(-1)?.[1]}))`;
   }
 
-  /** Records a mutant and returns its number; null if nothing may be changed here. */
+  /** Records a mutation and returns its number; null if mutations are disabled here. */
   private register(
     node: Node,
     { mutator, text, what, values, isTurned = false }: Alternative,
@@ -742,7 +742,7 @@ export class Instrumenter {
     );
   }
 
-  /** What the specification's readers can be told about a change. */
+  /** Describes a mutation in terms of the specification's rules. */
   private ruleOf(
     node: Node,
     where: string,
@@ -756,7 +756,7 @@ export class Instrumenter {
       where === rulesIn && property !== undefined
         ? asPublished(nameOf(property["key"]) ?? "")
         : null;
-    // Names in the kernel are our own, and only its modules have a place.
+    // Kernel function names are specific to Assay, so `places` lists kernel code only by module.
     const names = KERNEL_MODULES.includes(this.file.path) ? [module] : [rule, where, module];
     const place = names.find((name) => name !== null && Object.hasOwn(places, name)) ?? null;
     // If a call is left out, or made under another condition, the rule of the called function is broken.

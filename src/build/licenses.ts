@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
-/** The licences of bundled libraries ask for their notices. Each bundle has a file with those of its own. */
+/** Each bundle ships this file with the notices that its libraries' licences require. */
 export const LICENSES_FILE = "LICENSES.md";
 
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
 
 /**
- * Plugins that derive the notices from the modules of a build. Give both to the build, and `collect` to those of its web workers
+ * Plugins that collect the licence notices of a build's modules. Add both to the main build, and `collect` to its web worker builds
  * too. Vite's own `build.license` doesn't see web workers.
  */
 export function licensePlugins(): [collect: Plugin, write: Plugin] {

@@ -9,7 +9,7 @@ import { isLfsPointer } from "../diagnose/recorded/recorded_lab.ts";
 export function listFiles(folder: string, patterns: readonly FilePattern[]): ListedFile[] {
   const root = join(realpathSync(folder), sep);
   const listed: ListedFile[] = [];
-  /** `above` has the real paths of the folders on the way here, so that a link to one of them is no endless loop. */
+  /** `above` has the real paths of the ancestor folders, to detect symlink cycles. */
   const visit = (prefix: string, above: readonly string[]): void => {
     const real = reading(prefix, () => realpathSync(root + prefix));
     if (above.includes(real)) return;

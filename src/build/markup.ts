@@ -36,7 +36,6 @@ function attributesOf(props: Readonly<Record<string, unknown>>): string {
     .join("");
 }
 
-/** Text as markup shows it. */
 export function escaped(text: string): string {
   return text
     .replaceAll("&", "&amp;")

@@ -1,16 +1,18 @@
 import { children, isFunction, type Node, nameOf, parse } from "./ast.ts";
 
 /**
- * The ids and sentences of mutations quote code, and users store them. So they have no comments, and keep the names that a
- * simulation had when they were published: data/published_names.json lists the names of each module and function, in order. A name that
- * stands in the place of a listed one is a renaming. While a source is instrumented it is written `new$was$old`: code gets one half,
- * words the other.
+ * Keeps mutation ids and descriptions stable. Both quote code and users store them, so they omit comments and use the names that the
+ * simulation had when they were published.
+ *
+ * data/published_names.json lists the names of each module and function in order. A new name at the position of a listed name counts
+ * as a rename. During instrumentation it is written `new$was$old`: generated code uses the new name, and ids and descriptions use
+ * the old name.
  */
 
-/** The published names by the new ones. */
+/** Maps current names to published names. */
 type Renamings = ReadonlyMap<string, string>;
 
-/** A module's names, joined by spaces: by function its parameters and variables, and all others under {@link SHARED}. */
+/** A module's names as space-separated lists: locals under their function's name, and all others under {@link SHARED}. */
 export type ModuleNames = Readonly<Record<string, string>>;
 const SHARED = "*";
 
@@ -65,7 +67,7 @@ function boundNames(pattern: Node): string[] {
   return (part ? [part] : children(pattern)).flatMap(boundNames);
 }
 
-/** Pairs each name that isn't listed with the nearest missing one that had the same name before it. */
+/** Detects renames: pairs each unlisted name with the nearest missing name that had the same predecessor. */
 export function renamingsOf(listed: readonly string[], declared: readonly string[]): Renamings {
   const count = (names: readonly string[], name: string) =>
     names.filter((one) => one === name).length;
@@ -82,7 +84,7 @@ export function renamingsOf(listed: readonly string[], declared: readonly string
   return found;
 }
 
-/** The renamings that hold in all modules of a simulation. A new name that another module has published can't be told from that one. */
+/** The renames that apply to all modules of a simulation. Skips a new name that another module has published, as it is ambiguous. */
 export function sharedRenamings(modules: readonly (readonly [Node, ModuleNames])[]): Renamings {
   const taken = new Set(modules.flatMap(([, listed]) => wordsOf(listed[SHARED])));
   const all = modules.flatMap(([program, listed]) => [
@@ -141,10 +143,10 @@ function wordsOf(names: string | undefined): string[] {
   return names?.split(" ") ?? [];
 }
 
-/** A string, which stays; a comment with the lines that it has to itself; or a comment beside code. */
+/** Matches a string (captured, to preserve it), a whole-line comment with its newline, or an inline comment. */
 const COMMENTED = new RegExp(`(${STRING})|^[ ]*(?:${COMMENT})\\n|[ ]*(?:${COMMENT})`, "gm");
 
-/** Code or a name as users know it. */
+/** Strips comments, and resolves each `new$was$old` to the published name. */
 export function asPublished(text: string): string {
   return text
     .replace(COMMENTED, "$1")
@@ -152,7 +154,7 @@ export function asPublished(text: string): string {
     .replace(/\w+\$was\$/g, "");
 }
 
-/** Code as it runs. */
+/** Resolves each `new$was$old` to the current name. */
 export function asCurrent(text: string): string {
   return text.replace(/\$was\$\w+/g, "");
 }

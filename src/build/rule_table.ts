@@ -9,10 +9,10 @@ const FOLDER = join(import.meta.dirname, "../../docs/specification");
 /** The sections whose steps run in order. */
 const SEQUENCES = ["on_tick", "Cluster loop", "Workload"];
 
-/** The links behind a step that say which suite fails a program that breaks it. */
+/** Matches a link after a step that names the suite which catches violations of the step. */
 const BUG_LINK = /\s*\[(?:\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\([^#)]*#([^)]*)\)/g;
 
-/** The module with the specification as a table, and with what the labs say about its steps. */
+/** Generates the module with the specification's rules and each lab's references to their steps. */
 export async function rulesModule(labs: readonly string[]): Promise<string> {
   const rules = ["kernel", ...labs].flatMap((page) =>
     rulesOfPage(page, readFileSync(join(FOLDER, `${page}.md`), "utf8")),

@@ -21,7 +21,7 @@ export class Specification {
     this.words = new Set(all.toUpperCase().match(/[A-Z]+/g));
   }
 
-  /** Whether its readers know a name, or understand it: `vote_epoch`, `LEADER`. */
+  /** Whether readers of the specification would recognise a name, such as `vote_epoch` or `LEADER`. */
   has(name: string): boolean {
     if (this.names.has(name)) return true;
     const words = name.toUpperCase().split("_");

@@ -19,7 +19,7 @@ const OVERVIEW = "README";
 /** The manual of the API. It isn't part of the specification, but served beside it. */
 const API = "api";
 
-/** The theme that was chosen in Assay, before anything is drawn. */
+/** A script that applies the theme chosen in the web UI before the first paint. */
 const THEME = `try {
   const theme = localStorage.getItem("assay-theme");
   if (theme === "light" || theme === "dark") document.documentElement.dataset.theme = theme;
@@ -36,8 +36,8 @@ interface Heading {
 }
 
 /**
- * The specification as it is served, by path: each page as HTML and as the plain text that it is written in, and their style.
- * `page` is the built page of Assay, whose style they share.
+ * The served files of the specification, by path: each page as HTML and as its Markdown source, plus their assets. `page` is the web
+ * UI's built HTML, whose stylesheets they share.
  */
 export function specificationPages(labs: Labs, page: string): ReadonlyMap<string, string> {
   const names = new Map([
@@ -181,13 +181,13 @@ function addAnchors(tokens: readonly Token[]): void {
   }
 }
 
-/** Whether it is a list of links to the sections: every page has one beside its text. */
+/** Whether the token is a table of contents. It is dropped, because every page has one in its sidebar. */
 function isContents(token: Token): boolean {
   if (token.type !== "list") return false;
   return (token as Tokens.List).items.every(({ text }) => /^\[[^\]]*\]\(#[^)]*\)$/.test(text));
 }
 
-/** `folder` has the document with the link. */
+/** Renders a link. `folder` contains the linking document, and is the base for relative paths. */
 function linkOf(href: string, markup: string, labs: Labs, folder: string): string {
   const [path = "", anchor] = href.split("#");
   const fragment = anchor === undefined ? "" : `#${anchor}`;

@@ -2,7 +2,7 @@ import type { Token, Tokens } from "marked";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
 import { escaped } from "./markup.ts";
 
-/** A step as the page has it. */
+/** A step of a rule, as written in the specification. */
 export interface WrittenStep {
   readonly id: RuleId;
   /** Its Markdown, with its number and indentation. */
@@ -20,10 +20,10 @@ export interface WrittenRule {
   readonly steps: WrittenStep[];
 }
 
-/** Sections that explain, and add no rule. Neither do those from "Invariants" on. */
+/** Explanatory sections that define no rules. Everything from "Invariants" on is skipped too. */
 const NOTES = /^(In words|Example|Published scenarios)/;
 const END = "Invariants";
-/** The end of a paragraph that the next list, table or code belongs to. Links may follow it. */
+/** Matches the end of a paragraph that introduces a list, table or code block. Links may follow. */
 const LEADS_ON = /(:|with)(\s*\[[^\]]*\]\([^)]*\))*$/;
 
 /** The rules of a page such as `kernel`, in their order. Gives each rule and step its {@link RuleId}. */
@@ -65,7 +65,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
     const own = name === undefined || names.has(name) ? String.fromCharCode(97 + letters++) : name;
     names.add(own);
     const id: RuleId = `${owner}.${own}`;
-    // An `else` says nothing without its `if`.
+    // An `else` step needs its `if` as context, so that becomes its parent.
     const above = /^(\d+\. |- )?else\b/i.test(text) ? previous : parent;
     steps.push({ id, text: text.replace(/^/gm, indent), parent: above, prepend });
     previous = id;

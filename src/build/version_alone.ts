@@ -1,6 +1,6 @@
 import type { Plugin } from "vite";
 
-/** Reduces package.json to its version. The Worker and the page need nothing else of it. */
+/** Reduces package.json to its version, the only field that the Worker and the web UI need. */
 export const VERSION_ALONE: Plugin = {
   name: "version-alone",
   enforce: "pre",

@@ -1,8 +1,8 @@
 import type { Plugin } from "vite";
 
 /**
- * Replaces the schema library, which would be a third of the Worker and of the page. Neither uses a schema: they only serve to
- * make the OpenAPI document, which is built separately. Declaring a schema does nothing; using one throws an error.
+ * Stubs out the schema library, which would be a third of the Worker and of the web UI. Schemas are only needed for the OpenAPI
+ * document, which is built separately. Declaring a schema does nothing; using one throws an error.
  */
 export const WITHOUT_SCHEMAS: Plugin = {
   name: "without-schemas",

@@ -18,17 +18,17 @@ export function clean(code: string): string {
   }
 }
 
-/** The most characters of code in a sentence. */
+/** Longer code is truncated in a sentence. */
 const LONGEST = 90;
 
-/** Words with code between them. */
+/** Text that alternates with code snippets, like the parts of a tagged template. */
 export interface Phrase {
   readonly words: readonly string[];
-  /** One less than there are words, each as the sentence shows it. */
+  /** The snippets, formatted for display. There is one fewer than in `words`. */
   readonly code: readonly string[];
 }
 
-/** Makes a phrase of a template. Texts in it are code. */
+/** A template tag that builds a Phrase. Interpolated values are code. */
 export function phrase(words: readonly string[], ...code: readonly string[]): Phrase {
   return { words, code: code.map(quoted) };
 }
@@ -64,10 +64,10 @@ export function shortHash(text: string): string {
 /** Names in code that need no specification. */
 const PLAIN =
   /^(Math|max|min|size|length|has|add|clear|fill|remove|if|true|false|id|index|peer|end|\d\w*)$/;
-/** Operators and values that a specification doesn't write like this. */
+/** Matches syntax that the specification doesn't use, such as shifts and ternaries. */
 const OF_CODE = /\b[a-z]+\.[A-Z]|<<|>>|[^&|][&|][^&|]| \? |, (true|false)\b/;
 
-/** Whether the code in a phrase only uses names that readers know, so that they can be told. */
+/** Whether a phrase can be shown to users: its code has only names and syntax that readers of the specification know. */
 export function isSpoken({ code }: Phrase, isKnown: (name: string) => boolean): boolean {
   const names = code.flatMap((one) => one.match(/\w+/g) ?? []);
   return (

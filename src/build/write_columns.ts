@@ -3,7 +3,7 @@ import { differencesOf, joinSentence, splitSentence } from "../labs/mutations/mu
 import { keyOf, type MutationTable } from "../labs/parts/mutation_table.ts";
 import type { InstrumentedMutation } from "./instrument.ts";
 
-/** Writes the modules with what is known of each mutant, as src/labs/mutations/mutation_columns.ts describes it. */
+/** Generates the modules with each mutation's metadata, in the format of src/labs/mutations/mutation_columns.ts. */
 
 /** Shorter texts aren't worth an import. */
 const MIN_SHARED = 100;
@@ -26,10 +26,7 @@ export function textRow(mutant: InstrumentedMutation): Record<TextColumn, string
   };
 }
 
-/**
- * The modules `<lab>/<name>.js` with the columns of each lab. Labs share source files, and so the parts of columns that come from
- * these: `<name>.js` has them once.
- */
+/** Generates `<lab>/<name>.js` with each lab's columns. Parts that come from shared source files are stored once, in `<name>.js`. */
 export function columnModules(
   name: string,
   labs: ReadonlyMap<string, readonly InstrumentedMutation[]>,
@@ -65,8 +62,8 @@ export function columnModules(
 }
 
 /**
- * The module with the classes worth trying. Mutants that are known to change no dump, or to crash or never end, are left out. A
- * mutant that the table doesn't have gets a class of its own.
+ * Generates the module with the equivalence classes of mutations worth trying. Omits mutations known to change no dump, crash or
+ * hang. A mutation that isn't in the table gets its own class.
  */
 export function classesModule(
   mutations: readonly InstrumentedMutation[],

@@ -6,10 +6,10 @@ import { versionsOf } from "../labs/version.ts";
 import { type BisectAnswer, bisectAnswer } from "../report/runs/bisect_answer.ts";
 
 interface BisectContext {
-  /** The most bytes to hash. */
+  /** Maximum number of bytes to hash. */
   readonly byteLimit?: number;
   readonly runContext?: RunContext;
-  /** The server that the answer's commands ask. */
+  /** The server URL for suggested commands. */
   readonly origin?: string | null;
 }
 

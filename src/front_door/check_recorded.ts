@@ -11,14 +11,12 @@ import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.t
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 
-/** The versions in an answer about the lab. */
+/** The `versions` member of reports and responses for a recorded lab. */
 export function recordedVersions({ sha256 }: RecordedLab): Versions {
   return { engine: ENGINE_VERSION, specification: "layout", suite_sha256: sha256 };
 }
 
-/**
- * Compares a program's dump with the right one. `name` is the dump's name in messages; `reproduce` has commands for the reader.
- */
+/** Compares a program's dump with the expected dump. `name` labels the dump in messages; `reproduce` has commands to rerun it. */
 export async function checkRecorded(
   lab: RecordedLab,
   one: RecordedCase,
@@ -54,7 +52,7 @@ export async function checkRecorded(
   };
 }
 
-/** Compares two dumps of a case. If `only` chooses nothing in them, all is compared, so that a mistyped name makes no pass. */
+/** Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo can't cause a pass. */
 export function compareLabDumps(
   dumps: TwoFiles,
   layout: LayoutFile | null,
@@ -68,7 +66,8 @@ export function compareLabDumps(
 }
 
 /**
- * Compares a hash with the right one. Throws a Problem if they differ but some fields may differ: only the dump can tell then.
+ * Compares a hash with the expected hash. Throws a Problem if they differ and the lab ignores some fields, because the verdict then
+ * needs the dump.
  */
 export function checkRecordedHash(
   lab: RecordedLab,

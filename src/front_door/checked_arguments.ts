@@ -10,7 +10,7 @@ import {
   optionsFrom,
 } from "./compare_options.ts";
 
-/** Checks the arguments of the library's functions. JavaScript callers have no compiler that does. */
+/** Validates the library's arguments at run time, since JavaScript callers have no type checking. */
 
 export function checkedFile(parameter: string, file: unknown): NamedFile {
   if (typeof file === "string") return { name: parameter, bytes: new TextEncoder().encode(file) };
@@ -73,7 +73,7 @@ export function refused(parameter: string, value: unknown, expected: string): Pr
   return new Problem("invalid-parameters", [{ parameter, detail }]);
 }
 
-/** Objects are not spelled out: they may be long, or not be JSON. */
+/** Omits the contents of objects, which may be large or not serialisable. */
 function shownValue(value: unknown): string {
   return typeof value === "object" && value !== null ? "an object" : String(value);
 }

@@ -19,8 +19,8 @@ function refuse(option: Choice, text: string, fault: string): never {
 }
 
 /**
- * Reads what is ignored or chosen: ranges of bytes FROM..TO, and names. These are fields of a layout or, without one, paths in
- * the format of the files, if they have one. A lab's dumps only take ranges. Throws an OptionError.
+ * Parses `ignore`, `only`, `tolerance` and `as`. Values to ignore are byte ranges (FROM..TO) or names. A name is a field of the
+ * layout or, without a layout, a path in the files' format. Dumps of built-in labs only accept ranges. Throws an OptionError.
  */
 export function ignoringOf(
   { ignore = [], only = [], tolerance = [], as }: Pick<CompareOptions, Choice | "tolerance" | "as">,
@@ -66,7 +66,7 @@ export function needsFormat(options: CompareOptions): boolean {
   return givenValues({ ...options, ignore }).some(([{ selects }]) => selects);
 }
 
-/** Whether some format reads two files. A binary one is tried for that. */
+/** Whether two files have a known format. May parse them to confirm a binary format. */
 export async function haveFormat(
   files: TwoFiles,
   parts: Pick<NamedParts, "as" | "fileNames" | "reader">,
@@ -97,7 +97,7 @@ function toleranceOf(
   throw new OptionError("tolerance", text, "needs a layout: nothing says which bytes are floats");
 }
 
-/** Says why a text names nothing in the files; null if it may. */
+/** Explains why `text` can't be a name in these files; null if it can. */
 function nameError(
   option: Choice,
   text: string,
@@ -133,7 +133,7 @@ export interface FilePart {
   readonly linesBefore?: number;
 }
 
-/** The names that are no members or columns in any of the parts. Reads no further part once all are found. */
+/** Returns the names that no part has as a member or column. Stops reading once all names are found. */
 export async function absentMembers(
   names: readonly string[],
   parts: Iterable<FilePart>,
@@ -154,10 +154,10 @@ export async function absentMembers(
 
 type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }>>;
 
-/** Finds a mistyped --only among right ones. Without a layout, only the files tell which names there are. */
+/** Detects a typo among several --only names. Without a layout, the valid names are only known from the files. */
 export class OnlyNames {
   private readonly given: readonly string[];
-  /** The names that no file has had so far. */
+  /** The names not yet found in any file. */
   private absent: readonly string[];
   private hasHidden = false;
 
@@ -166,7 +166,10 @@ export class OnlyNames {
     this.absent = this.given;
   }
 
-  /** Takes the report on two files, and the contents of one: files that match have the same chosen members. A binary format has `notes` instead. */
+  /**
+   * Records which names occur in a matching pair. `parts` is the content of either file, since both have the same selected members.
+   * For a binary format, pass `notes` instead.
+   */
   async take(
     { verdict, expected, actual }: Hashes & { readonly verdict: string },
     parts: Iterable<FilePart>,
@@ -183,7 +186,7 @@ export class OnlyNames {
           );
   }
 
-  /** A name that no file has, if files that differ were taken for a match; else null. */
+  /** A name found in no file, provided that some pair matched despite different bytes; otherwise null. */
   get mistyped(): string | null {
     // If no name was found, the files are plain text, and all their lines were compared.
     const hasNames = this.absent.length < this.given.length;
@@ -193,7 +196,7 @@ export class OnlyNames {
 
 const SPAN = /^(0x[0-9a-f]+|\d+)\.\.(0x[0-9a-f]+|\d+)$/i;
 
-/** Reads `16..23` or `0x10..0x17`; null for anything else. It may end before it begins. */
+/** Parses `16..23` or `0x10..0x17`; null for anything else. Doesn't check that the bounds are in order. */
 function readSpan(text: string): ByteSpan | null {
   const [, from, until] = SPAN.exec(text) ?? [];
   return from === undefined ? null : { from: Number(from), until: Number(until) };

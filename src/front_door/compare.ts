@@ -23,22 +23,22 @@ import { withProto } from "./with_proto.ts";
 
 export type { NamedFile };
 
-/** What the front end brings to a comparison. Options are what the user brings. */
+/** Settings that the front end supplies. The user's settings are in CompareOptions. */
 export interface CompareContext {
   /** The labs whose dumps are recognised. */
   readonly registry: Registry;
   /** The word that begins the rerun command. */
   readonly assay?: string;
   readonly runContext?: RunContext | undefined;
-  /** The most steps for reading a file by a layout, where others wait. */
+  /** Step limit for parsing a file with a layout. Servers set it because other requests are waiting. */
   readonly layoutSteps?: number;
   /** How many differences are listed without `details`. */
   readonly listed?: number;
-  /** The user didn't say which file is the expected one, so a lab's known correct dump is. */
+  /** The user didn't say which file is expected. If either is a lab's known correct dump, it becomes the expected side. */
   readonly isUnordered?: boolean;
-  /** As `isUnordered`, and both files may have outgrown their lab's layout. They are then compared without it. */
+  /** Implies `isUnordered`. If neither file fits its lab's layout, they are compared without the layout. */
   readonly arePeers?: boolean;
-  /** Ignored names that the files can't have are dropped, not refused: the front end shows which. */
+  /** Drop invalid `ignore` names instead of throwing. The front end shows which names were dropped. */
   readonly isLenient?: boolean;
 }
 
@@ -55,11 +55,11 @@ export async function compare(
   return report;
 }
 
-/** Compares any number of pairs with the same options. It alone decides what names the fields: a layout, a lab, or the files. */
+/** Compares pairs of files with the same options. Decides whether field names come from a layout, a lab or the files. */
 export class Comparer {
   readonly layout: LayoutFile | null;
   private readonly lab: Lab | null;
-  /** Reads the files by a .proto file, if one is given. */
+  /** The reader for the user's .proto file, if any. */
   private readonly reader: BinaryFormat | null;
   private readonly options: CompareOptions;
   /** The format that the user has named. */
@@ -67,7 +67,7 @@ export class Comparer {
   private readonly context: CompareContext;
   private readonly only: OnlyNames;
 
-  /** Reads the options. Throws a Problem for one that no files can make valid. */
+  /** Parses the options. Throws a Problem for an option that is invalid regardless of the files. */
   static async of(given: CompareOptions, context: CompareContext): Promise<Comparer> {
     const { registry, runContext, layoutSteps } = context;
     const options = optionsFrom(({ name, kind }) =>
@@ -125,7 +125,7 @@ export class Comparer {
     return compared;
   }
 
-  /** Says what two different files would show if they were decoded. */
+  /** Adds a hint to the report if differing files look like encoded bytes, such as hex or base64. */
   private async hintAtBytes(
     compared: ComparedPair,
     given: readonly NamedFile[],
@@ -169,7 +169,7 @@ export class Comparer {
       const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
       const found = await compareBytes(files, runContext).catch(refuseNothing);
       await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
-      // A format that the user has named is no sign of a misfit.
+      // An explicit format bypasses the lab's layout, so the files may still fit it.
       const outgrown =
         context.arePeers &&
         layout === null &&
@@ -204,7 +204,7 @@ export class Comparer {
     return { ...found, lab, apart, ignored: ignore ?? [] };
   }
 
-  /** Whether `name` can be ignored in these files. `lab` is that of {@link labOf}. */
+  /** Whether `name` can be ignored in these files. `lab` is the result of {@link labOf}. */
   canIgnore(name: string, lab: Lab | null, hasFormat: boolean): boolean {
     try {
       ignoringOf({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);
@@ -215,7 +215,7 @@ export class Comparer {
     }
   }
 
-  /** Whether the options let texts be compared that are too long for memory. */
+  /** Whether the options allow a streaming comparison with {@link compareLong}. */
   get takesLongTexts(): boolean {
     return this.layout === null && this.lab === null && !isDecoding(this.options.as);
   }
@@ -231,7 +231,7 @@ export class Comparer {
     return report;
   }
 
-  /** Call it before a match of all pairs is reported. Throws if the files may only match because of a mistyped name. */
+  /** Call before reporting that all pairs match. Throws if a mistyped `only` name may have hidden a difference. */
   confirmMatch(): void {
     const { mistyped } = this.only;
     if (mistyped === null) return;
@@ -248,7 +248,7 @@ export class Comparer {
 
 type Compared = Omit<DecodedFile, "form">;
 
-/** Says how the expected and the actual file were decoded. A report on dumps of a lab has no `files`. */
+/** Records in the report how each file was decoded. Uses `notes` if the report has no `files`, as for a lab's dumps. */
 function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
   const [expected = null, actual = null] = files.map(({ form }) => form);
   if (report.files !== undefined) report.files.decoded_from = { expected, actual };
@@ -261,7 +261,7 @@ function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
   }
 }
 
-/** The layout language is half of the code that a comparison can need, so it only loads for a layout. */
+/** Parses the layout, if any. The parser is imported on demand, because it is half of all comparison code. */
 async function layoutIn(
   files: readonly OptionFile[],
   runContext?: RunContext,

@@ -19,13 +19,13 @@ interface ComparedBytes {
   readonly command: string;
 }
 
-/** Compares two files of any program that are in memory. Throws as {@link compareFiles}. */
+/** Compares two arbitrary files in memory. Throws like {@link compareFiles}. */
 export async function compareBytes(
   { names, dumps, layout, settings, command }: ComparedBytes,
   runContext?: RunContext,
 ) {
   const damage = await damageOf(dumps);
-  // In a damaged file, a format would only find values that nobody has written.
+  // Compare a corrupted file as raw bytes: parsing it would report meaningless values.
   const { fields, only = [], as } = settings;
   const isAsText = FORMATS.some(({ name }) => name === as);
   const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
@@ -33,7 +33,7 @@ export async function compareBytes(
   const findings = await compareFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
   const files = { expected: names[0], actual: names[1], layout: known };
-  // Damage explains the bytes better than what they have in common.
+  // Known corruption is a better explanation than a pattern in the differing bytes.
   const report = reportOfFiles(
     damage === null ? findings : { ...findings, observation: null },
     files,
@@ -47,10 +47,10 @@ export async function compareBytes(
   return { findings, report, damage };
 }
 
-/** Each kind of damage takes a copy of the dump. */
+/** Larger dumps aren't checked for corruption, because trying each kind copies the dump. */
 const MAX_DAMAGED_BYTES = 256 * 1024;
 
-/** The damage on the way that turns a binary dump into exactly the other; null if none does. Texts have their own findings. */
+/** Finds a transport corruption that turns `expected` into exactly `actual`, or null. Skips text, which has its own checks. */
 async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
   if (Math.max(expected.length, actual.length / 4) > MAX_DAMAGED_BYTES || isText(expected)) {
     return null;

@@ -13,7 +13,7 @@ interface LabDumps {
   readonly dumps: TwoFiles;
   /** Bytes that may differ. */
   readonly spans: readonly ByteSpan[];
-  /** If it is false, a known correct dump is the expected side, even if it is the second. */
+  /** If false, a known correct dump becomes the expected side even if it comes second. */
   readonly isOrdered: boolean;
   /** The command that compares these two files, in this order or in the other. */
   commandFor(isSwapped: boolean): string;
@@ -60,7 +60,7 @@ export async function compareInLab(
   return { findings, report };
 }
 
-/** The findings without the differences in `spans`, and the spans that have some. */
+/** Removes the differences within `spans` from the findings. Also returns the spans that had differences. */
 async function apartFrom(
   spans: readonly ByteSpan[],
   whole: GivenFindings,

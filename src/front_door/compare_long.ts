@@ -10,9 +10,9 @@ import { absentMembers, type FilePart } from "./chosen_names.ts";
 
 /** How many entries after the first difference are compared, to see whether one was inserted or lost. */
 const ENTRIES_AFTER = 20;
-/** A block ends after so many entries, or bytes. */
+/** A block ends when it reaches either limit. */
 const [BLOCK_ENTRIES, BLOCK_BYTES] = [4096, 1 << 20];
-/** The most empty lines in an entry. */
+/** Maximum number of empty lines in an entry. */
 const MAX_LINES = 1000;
 const SHOWN_CHARACTERS = 200;
 
@@ -24,22 +24,22 @@ export interface LongText {
 
 export interface TextLines {
   readonly name: string;
-  /** The hash of what was read, and the size of the whole text. */
+  /** The hash of the bytes read so far, and the size of the whole text. */
   readonly summary: { readonly sha256: string; readonly size_bytes: number };
-  /** The next line with its end; null after the last one. */
+  /** The next line, including its line ending; null at the end of the text. */
   next(): Uint8Array | null;
   close(): void;
 }
 
-/** A line with the empty ones before it: in JSON they don't count, so they mustn't put two files out of step. */
+/** A line and the empty lines before it. JSON ignores empty lines, so they must not misalign the two files. */
 interface Entry {
   readonly lines: readonly Uint8Array[];
-  /** The lines and bytes of the file before it. */
+  /** The entry's position: how many lines and bytes precede it. */
   readonly line: number;
   readonly offset: number;
 }
 
-/** The same stretch of two files. */
+/** Corresponding ranges of the two files. */
 type Block = readonly [expected: readonly Entry[], actual: readonly Entry[]];
 
 /** Compares two texts of any length block by block, as short files are compared, up to the first difference. */
@@ -52,7 +52,7 @@ export async function compareLong(
   try {
     const [expected, actual] = [entriesOf(files[0]), entriesOf(files[1])];
     const comparer = new BlockComparer(files, settings, command);
-    // Each block begins with the last entry of the one before, so that a wrong line has one before it.
+    // Blocks overlap by one entry, so that the line before a wrong line is available as context.
     for (let shared: Block = [[], []]; ; ) {
       const one = taken(expected, BLOCK_ENTRIES, BLOCK_BYTES);
       const other = taken(actual, one.length || 1);
@@ -83,9 +83,9 @@ export async function compareLong(
 }
 
 class BlockComparer {
-  /** Whether a block had none of the chosen members. */
+  /** Whether a block was skipped because `only` selected nothing in it. */
   hasPassedOver = false;
-  /** What differed in the blocks that agree, but may. */
+  /** The ignored differences so far, as a map from path to reason. */
   private readonly ignored = new Map<string, string>();
   private readonly files: readonly [TextLines, TextLines];
   private readonly settings: CompareSettings;
@@ -110,7 +110,7 @@ class BlockComparer {
     return true;
   }
 
-  /** Finds the first wrong entry of a block by halving, and reports on those around it. `longer` goes on after the block. */
+  /** Bisects a block for its first wrong entry, and reports on the entries around it. `longer` is the block plus lookahead. */
   async reportOnFirst(block: Block, longer: Block): Promise<Report> {
     const cut = ([one, other]: Block, from: number, until: number): Block => [
       one.slice(from, until),
@@ -138,7 +138,7 @@ class BlockComparer {
     ]);
   }
 
-  /** Throws if the block may only differ because it is a block: it has no header, and its lines are taken in step. */
+  /** Throws if the difference may be an artefact of streaming: a block has no CSV header, and lines are paired by position. */
   private async confirmDifference(block: Block): Promise<void> {
     const { text } = await this.check(block);
     const { fields, only = [], as } = this.settings;
@@ -179,7 +179,7 @@ class BlockComparer {
       actual,
       files: report.files && {
         ...report.files,
-        // The block may end in the middle of what follows.
+        // Omit further differences: the end of the block may cut through them.
         besides: [],
         besides_total: 0,
         unlisted: 0,
@@ -192,14 +192,14 @@ class BlockComparer {
 
   private check([one, other]: Block) {
     const { line = 0, offset = 0 } = other[0] ?? {};
-    // After ignored members of another length, the same bytes have other offsets.
+    // Ignored byte ranges only apply while the offsets agree. Ignored members of different lengths shift them.
     const spans = (one[0]?.offset ?? 0) === offset ? this.settings.spans : [];
     const settings = { ...this.settings, start: { line, offset }, spans };
     return compareFiles([bytesOf(one), bytesOf(other)], null, settings);
   }
 }
 
-/** A long file, a block at a time. */
+/** Reads a long file one block at a time. */
 export function* partsOfLong(text: LongText): Generator<FilePart> {
   const file = text.open();
   try {
@@ -223,7 +223,7 @@ function* entriesOf(file: TextLines): Generator<Entry, undefined> {
   if (entry.lines.length > 0) yield entry;
 }
 
-/** The next entries: as many as `count`, or until they have `bytes`. */
+/** Reads up to `count` entries. Stops early once they exceed `bytes`. */
 function taken(
   entries: Iterator<Entry, undefined>,
   count: number,

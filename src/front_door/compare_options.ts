@@ -1,2 +1,2 @@
-// Front ends take the table from here. It lies in the engine, because a lab's own file has these options too.
+// Re-exported for front ends. The table is in diff/ because lab.yaml uses the same options.
 export * from "../diff/compare_options.ts";

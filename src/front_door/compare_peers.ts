@@ -27,7 +27,7 @@ export function differenceIn(compared: ComparedPeers): PairDifference | null {
   return compared.report.verdict === "match" ? null : compared;
 }
 
-/** The files that are a built-in lab's dump of a listed scenario. Nothing if there are none, or they are of several scenarios. */
+/** Finds the files that equal the expected dump of a built-in scenario. Returns {} if none do, or if they match different dumps. */
 export async function baselineOfPeers(
   comparer: Comparer,
   files: readonly NamedFile[],
@@ -44,7 +44,7 @@ export async function baselineOfPeers(
   return { baseline: { provenance, sha256, agreeing, scenario } };
 }
 
-/** The expected side names the fields, so it should be one that the layout can read. */
+/** Whether only `b` parses with the layout. It should then be the expected side, which supplies the field names. */
 export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint8Array): boolean {
   return (
     layout !== null && readDump(layout, a).fault !== null && readDump(layout, b).fault === null

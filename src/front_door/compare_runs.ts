@@ -16,14 +16,14 @@ function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Arr
   return layout !== null && haveSameValues(layout, expected, actual);
 }
 
-/** What changes from run to run, as text. */
+/** Describes the output that varies between runs of one command. */
 export interface ChangeOfRuns {
   readonly what: string;
-  /** The advice depends on it: a layout can't ignore values of JSON. */
+  /** Selects the advice. For example, a layout can't ignore JSON values. */
   readonly kind: "fields" | "json" | "order" | "leftover";
 }
 
-/** What changed between two runs of one command; null if nothing did but ignored fields. */
+/** Compares the dumps from two runs of one command. Returns null if they differ at most in ignored fields. */
 export async function changedBetween(
   layout: LayoutFile | null,
   dump: Uint8Array,

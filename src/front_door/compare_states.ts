@@ -10,15 +10,15 @@ import { absentMembers } from "./chosen_names.ts";
 
 /** How two states differ. */
 export interface StateDifference {
-  /** `form`: the values are the same, but members of JSON are in another order, or lines have other ends. */
+  /** `form`: the values are equal, and only the order of JSON members or the line endings differ. */
   readonly kind: "values" | "form";
-  /** The members of JSON that have other values, if others are only in another order. */
+  /** The JSON members whose values differ. Empty unless there are also differences of form. */
   readonly only: readonly string[];
   /** The number of the first wrong line in the actual text; null for anything else. */
   readonly line: number | null;
 }
 
-/** Compares two states; null if they are equal, apart from what may differ. */
+/** Compares two states. Returns null if they differ at most in ignored fields. */
 export async function stateDifference(
   { lab, settings }: { readonly lab: RecordedLab; readonly settings: CompareSettings },
   expected: Uint8Array,
@@ -29,7 +29,7 @@ export async function stateDifference(
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
   const found = ofTexts(text);
-  // The whole file has no path.
+  // A difference in the root value has no path that `only` could select.
   const absent = await absentMembers(found.only, [{ bytes: expected }, { bytes: actual }]);
   return absent.length === 0 ? found : { ...found, only: [] };
 }

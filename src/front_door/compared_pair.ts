@@ -14,7 +14,7 @@ export type ComparedPair = {
   | {
       readonly lab: null;
       readonly findings: FilesFindings;
-      /** What turns the expected file into exactly the other. */
+      /** The transport corruption that turns the expected file into exactly the actual file. */
       readonly damage: Bug | null;
     }
   | {

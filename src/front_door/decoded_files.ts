@@ -12,11 +12,11 @@ export interface NamedFile {
   readonly isPasted?: boolean;
 }
 
-/** A file as it is compared. */
+/** A file after any decoding, ready to compare. */
 export interface DecodedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** How the bytes were written as text; null if they are the file's own. */
+  /** The text encoding that was decoded, such as hex; null if the file is used unchanged. */
   readonly form: string | null;
   /** For a pasted text, the argument that gives the same bytes on a command line. */
   readonly argument?: string;
@@ -28,9 +28,9 @@ export function isDecoding(as: string | undefined): boolean {
 }
 
 /**
- * The bytes that one or two files stand for under `as`. An encoding decodes every text, and a binary format those that have a form
- * and aren't in that format already.
- * Throws a Problem with an item for each text that has a fault; its parameter is `expected` for the first file, else `actual`.
+ * Decodes one or two files as `as` requires. If it names an encoding, every text is decoded. If it names a binary format, texts are
+ * decoded that look encoded and aren't already in that format.
+ * Throws a Problem with an item for each invalid text. Its parameter is `expected` for the first file, else `actual`.
  */
 export async function decodedFiles<const Files extends readonly NamedFile[]>(
   files: Files,
@@ -78,7 +78,7 @@ async function decode(
     const refuse = (fault: string) =>
       faults.push({ parameter: i === 0 ? "expected" : "actual", detail: `${name} ${fault}` });
     if (form === null) {
-      // PEM is a format, whose reader takes the text.
+      // PEM stays undecoded, because its format reader parses the text.
       const isRefused = isPasted && !text.includes("-----BEGIN ");
       if (isRefused) refuse("can't be read as bytes; expected hex, base64 or a list of numbers");
       decoded.push(undecoded(file));

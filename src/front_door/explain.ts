@@ -5,7 +5,7 @@ import { versionsOf } from "../labs/version.ts";
 import { explainAnswer } from "../report/explain/explain_document.ts";
 import type { ExplainAnswer } from "../report/explain/explain_schema.ts";
 
-/** Finds the bug that explains all observations of one program, or the scenarios to run next. `origin` is the server's, if there is one. */
+/** Finds the bug that explains all observations of a program, or the scenarios to run next. `origin` is the server URL, if any. */
 export async function explain(
   lab: Lab,
   observations: readonly Observation[],

@@ -12,11 +12,14 @@ import type { BehindState } from "../report/exam/fault_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 
-/** What led to a program's first wrong event or field, read from the report and the expected run. */
+/** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
 
 export type FieldTest = (field: string) => boolean;
 
-/** The fields of the sender's dump that a wrong message may follow from: its role, or the others if it copies a part of the state. */
+/**
+ * Returns a predicate for the sender's fields that could explain a wrong message: its role or, if the wrong value is copied from its
+ * state, all other fields. Null if no field in the dump could.
+ */
 export function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): FieldTest | null {
   const [wrong, [member]] = [wrongEvent(first), first.members];
   if (wrong["kind"] !== "sent" || first.timer !== null) return null;
@@ -29,7 +32,7 @@ export function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): 
   return (field) => field.startsWith(node) && !isRole(field);
 }
 
-/** Makes a wrong field that passes `isBehind` the report's first difference. Null if the first wrong node has no such field. */
+/** Makes a wrong field that satisfies `isCause` the report's first divergence. Null if the first wrong node has no such field. */
 export function reportOnField(report: Report, isBehind: FieldTest): Report | null {
   const { first_divergence: first, differences } = report;
   if (first === null) return null;
@@ -44,7 +47,7 @@ export function reportOnField(report: Report, isBehind: FieldTest): Report | nul
   return { ...report, first_divergence: shown, alignment: null };
 }
 
-/** What the node did before an event that shows a hidden value; null for other events. */
+/** The node's actions before an event that reveals state which isn't in the dump; null for other events. */
 export function intervalBehind(
   scenario: Scenario,
   first: EventDifferenceDocument,
@@ -58,7 +61,7 @@ export function intervalBehind(
   return actions.length === 0 ? null : { since: null, actions };
 }
 
-/** What the node with the first wrong field did in the first wrong step, and the timer that may be behind it. */
+/** Collects context for the first wrong field: its node's state and actions in that step, and any timer that may be the cause. */
 export function behindState(
   scenario: Scenario,
   { first_divergence: first, after }: Report,

@@ -25,7 +25,7 @@ export interface GivenProto {
   readonly main: OptionFile;
 }
 
-/** An error lists so many messages. */
+/** Maximum number of message names listed in an error. */
 const LISTED = 20;
 
 /** Reads a .proto file with its imports, for files that hold the message `name`. Throws a Problem that names the wrong file or name. */
@@ -71,7 +71,7 @@ function* mainOf(files: readonly OptionFile[]): Work<OptionFile> {
   throw new ProtoError(`${fault}; expected one file and those that it imports`);
 }
 
-/** The given file that an import means. Browsers and curl send names without their folders. */
+/** Resolves an import among the supplied files. Also matches by suffix, because browsers and curl omit folders. */
 function fileAt(path: string, from: ProtoFile, files: readonly OptionFile[]): OptionFile | null {
   const others = files.filter((file) => file !== from);
   return (
@@ -81,7 +81,7 @@ function fileAt(path: string, from: ProtoFile, files: readonly OptionFile[]): Op
   );
 }
 
-/** A name may leave out its package and outer messages, if only one message ends so. */
+/** Finds a message type by name. The package and outer messages may be omitted if the rest is unambiguous. */
 function chosen(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
   const own = all.filter(({ filename }) => filename === main.name);
   const messages = new Set<unknown>(all);

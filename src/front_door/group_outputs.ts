@@ -35,7 +35,7 @@ export async function groupOutputs<Output extends { readonly name: string }>(
   const differences: GroupDifference[] = [];
   for (const group of rest) {
     const [a, b] = pairsOf(largest, group).find((pair) => !agree(pair)) as [Output, Output];
-    // A report depends on the order of its sides, and must speak of the smaller group.
+    // Reports are directional, and this one must describe how the smaller group differs.
     const found =
       between(a, b) ?? (await compare(a, b)) ?? reversed(between(b, a) as PairDifference);
     differences.push({ ...found, name: b.name, from: a.name });
@@ -49,7 +49,7 @@ export async function groupOutputs<Output extends { readonly name: string }>(
   };
 }
 
-/** For a pair that differs in one order only. It still counts as different. */
+/** Flips a difference. Used for a pair that differs in only one direction, which still counts as different. */
 function reversed(found: PairDifference): PairDifference {
   return { ...found, is_swapped: !found.is_swapped };
 }

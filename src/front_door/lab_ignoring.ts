@@ -10,7 +10,7 @@ import { absentMembers, ignoringOf } from "./chosen_names.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
 
-/** How a lab's dumps are compared by its own options. Throws a LabFileError if they can't be used. */
+/** The comparison settings from a lab's own options. Throws a LabFileError if they are invalid. */
 export async function labIgnoring(
   lab: RecordedLab,
   runContext?: RunContext,
@@ -22,7 +22,7 @@ export async function labIgnoring(
   }
 }
 
-/** The same with more options, which were `given` for one command. Throws a Problem. */
+/** Like {@link labSettings}, merged with the options `given` for one command. Throws a Problem if they are invalid. */
 export async function ignoringWith(
   { layout, options: own }: RecordedLab,
   given: CompareOptions,
@@ -51,7 +51,7 @@ export async function ignoringWith(
   };
 }
 
-/** What is given to `ignore` adds to the lab's own list. Any other option replaces the lab's. */
+/** `ignore` extends the lab's list. Every other option overrides the lab's value. */
 function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOptions {
   const set = Object.entries(given).filter(([, value]) =>
     Array.isArray(value) ? value.length > 0 : value,
@@ -72,7 +72,7 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
     absent = await absentMembers(absent, [{ bytes: golden.dump, name: one.expected?.path ?? "" }]);
     if (absent.length === 0) return;
   }
-  // Without any of the names, the dumps are in a format whose names aren't known here.
+  // If no name was found, assume that the dumps have a format whose names can't be checked here.
   if (absent.length === only.length) return;
   throw new LabFileError(
     `${CONFIG_FILE}: only has ${JSON.stringify(absent[0])}, which is in no expected dump`,

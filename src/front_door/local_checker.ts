@@ -23,7 +23,7 @@ export class LocalChecker {
     this.runContext = runContext;
   }
 
-  /** `onPlace` gets a first report that says where the submission differs, before the search for the cause. */
+  /** `onPlace` receives an early report that locates the difference, before the search for the cause. */
   async onHash(
     scenario: Scenario,
     sha256: string,
@@ -42,7 +42,7 @@ export class LocalChecker {
     return this.report(scenario, dump, until, onPlace);
   }
 
-  /** The right dump of a scenario. Asking again for the same scenario object returns the same result. */
+  /** The expected dump of a scenario, cached per scenario object. */
   expected(scenario: Scenario): Promise<Expected> {
     const known = this.known.get(scenario) ?? expected(scenario);
     this.known.set(scenario, known);
@@ -61,7 +61,7 @@ export class LocalChecker {
   }
 }
 
-/** A simulated lab, as the commands see it that work with any lab. */
+/** Adapts a simulated lab for commands that work with any kind of lab. */
 export function simulatedLab({ field_map }: Lab): AnyLab<Scenario> {
   return {
     async dumpOf(scenario, after = null) {

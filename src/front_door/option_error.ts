@@ -1,12 +1,12 @@
 import { Problem } from "../base/errors.ts";
 import type { CompareOptionName } from "./compare_options.ts";
 
-/** An option that can't be used. It keeps the parts of its sentence, since the command line writes options as flags. */
+/** An invalid option. Exposes the parts of its message, so that the command line can rephrase it with flag names. */
 export class OptionError extends Problem {
   readonly option: CompareOptionName;
-  /** Null if no single value is at fault. */
+  /** The invalid value; null if the error is about the option as a whole. */
   readonly value: string | null;
-  /** Completes a sentence about the value, or else about the option. */
+  /** The rest of the message after the value or option, such as "is not a format". */
   readonly fault: string;
 
   constructor(option: CompareOptionName, value: string | null, fault: string) {

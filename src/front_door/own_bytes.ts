@@ -4,14 +4,14 @@ import { recognise } from "../diff/binary/recognise.ts";
 import { TOP } from "../formats/binary/node_table.ts";
 import { type BinaryRow, isPromised } from "../formats/index.ts";
 
-/** A file that looks like printed bytes. `decoded` is null if its text has a fault. */
+/** A file that looks like bytes encoded as text. `decoded` is null if decoding failed. */
 export interface PrintedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
   readonly decoded: Uint8Array | null;
 }
 
-/** Whether files only look like hex or base64, and have the named format as they are: `cabc` is CBOR for "abc". */
+/** Whether files that look like hex or base64 are already in the binary format. For example, `cabc` is CBOR for "abc". */
 export async function areOwnBytes(
   files: readonly PrintedFile[],
   row: BinaryRow,
@@ -23,7 +23,7 @@ export async function areOwnBytes(
   };
   const own = await readAll(files.map(({ bytes }) => bytes));
   if (own === null) return false;
-  // Nearly any text is a row of small numbers, so parsing alone is no sign.
+  // Almost any text parses as a sequence of small numbers, so a successful parse proves little.
   const areSingle = own.every(({ table }) => table.parts(TOP, 2).length === 1);
   const areNamed = isPromised(
     row,
@@ -31,7 +31,7 @@ export async function areOwnBytes(
   );
   if (areSingle && areNamed) return true;
   if (!areSingle && !areNamed) return false;
-  // In doubt, decoding must give valid files, and must not be what makes them match.
+  // When in doubt, decode only if the results are valid files that still differ.
   const decoded = files.flatMap((file) => file.decoded ?? []);
   const [expected, actual] = decoded;
   if (decoded.length < files.length || (expected && actual && areEqual(expected, actual)))

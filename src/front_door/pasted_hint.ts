@@ -9,7 +9,7 @@ import type { NamedFile } from "./decoded_files.ts";
 
 type Compare = (a: NamedFile, b: NamedFile) => Promise<ComparedPair>;
 
-/** What two files would show if their texts were decoded; null if they can't be, or if they may as well be something else. */
+/** Builds a hint from comparing the decoded files. Null if they can't be decoded, or aren't clearly encoded bytes. */
 export async function pastedHint(
   files: readonly NamedFile[],
   compare: Compare,
@@ -40,10 +40,10 @@ function decodedAlone(file: NamedFile) {
   return { ...file, bytes, form, isEvident: isEvident(text.trim(), form, bytes.length) };
 }
 
-/** A word of up to so many bytes may be a number, a checksum or an id. */
+/** A single word that decodes to at most this many bytes may be a number, a checksum or an id. */
 const NUMBER_BYTES = 8;
 
-/** Whether a text is hardly anything but printed bytes. */
+/** Whether a text is almost certainly encoded bytes. */
 function isEvident(text: string, form: Form, size: number): boolean {
   if (!/\s/.test(text) && (size <= NUMBER_BYTES || DIGEST_BYTES.includes(size))) return false;
   if (form.name === "base64") return /[A-Z]/.test(text) && /\d.*\d|[+=]/s.test(text);

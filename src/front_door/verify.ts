@@ -21,17 +21,17 @@ import type { Report } from "../report/schema.ts";
 export type DumpOrHash = Uint8Array | string | DumpStream;
 
 export interface VerifyContext {
-  /** The labs from which a dump may come by mistake. */
+  /** Used to recognise a dump that was submitted to the wrong lab. */
   readonly registry: Registry;
-  /** How far to look for the cause; all the way by default. */
+  /** The last stage to run. By default, the full diagnosis. */
   readonly until?: Stage;
   readonly runContext?: RunContext | undefined;
-  /** The server that the report's commands ask. Without one, they begin with `assay`. */
+  /** The server URL for the report's commands. Without it, they use the `assay` command line. */
   readonly origin?: string | null;
   readonly assay?: string | undefined;
-  /** Gets a first report that says where the dump differs, before the search for the cause. */
+  /** Receives an early report that locates the difference, before the search for the cause. */
   readonly onPlace?: ((report: Report) => void) | undefined;
-  /** An earlier result. If it is about the same dump, its work isn't done again. */
+  /** Earlier findings, reused if they are for the same submission. */
   readonly earlier?: Findings | null;
 }
 
@@ -64,7 +64,7 @@ export async function verifyWithFindings(
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
     earlier.submission.sha256 === submission.sha256;
-  // The first line of a report needs the alignment: it may name a width in place of a value.
+  // Align before the early report: its first line may then blame a field's width instead of its value.
   const stage = until === "place" ? until : "alignment";
   const located = isKnown
     ? earlier

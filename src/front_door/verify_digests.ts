@@ -5,7 +5,7 @@ import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { type DigestsReport, digestsReport } from "../report/runs/digests_report.ts";
 
-/** Checks a program's digests while they arrive, and finds the first wrong step. `origin` is the server's, if there is one. */
+/** Checks a stream of digests, and finds the first wrong step. `origin` is the server URL, if any. */
 export async function verifyDigests(
   scenario: Scenario,
   range: StepRange,

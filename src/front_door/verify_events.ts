@@ -7,7 +7,7 @@ import { versionsOf } from "../labs/version.ts";
 import { type EventsReport, eventsReport } from "../report/runs/events_report.ts";
 
 interface EventsContext extends EventsOptions {
-  /** The server that the report's commands ask. */
+  /** The server URL for the report's commands. */
   readonly origin?: string | null;
   /** The command of the user's program, if it is known. */
   readonly program?: string;

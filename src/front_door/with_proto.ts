@@ -8,7 +8,7 @@ import { OptionError } from "./option_error.ts";
 
 const PROTOBUF = "protobuf";
 
-/** The options with the format that a .proto file implies, and the reader for that file. Its parser only loads for one. */
+/** If a .proto file is given, builds its reader and sets the format to protobuf. The parser is imported on demand. */
 export async function withProto(
   options: CompareOptions,
   runContext?: RunContext,

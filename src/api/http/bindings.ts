@@ -8,12 +8,11 @@ export type Bindings = Partial<Env> & {
   readonly LABS?: Pick<Fetcher, "fetch">;
 };
 
-/** The bindings of a request's Worker. */
 export function bindingsOf(c: Context): Bindings {
   return (c.env as Bindings | undefined) ?? {};
 }
 
-/** The most work for a diagnosis; undefined if only LIMITS applies. Variables set in the dashboard are text. */
+/** The configured work budget of a diagnosis; undefined if only LIMITS applies. Dashboard variables arrive as strings. */
 export function diagnosisWorkIn(bindings: Bindings): number | undefined {
   const work = Number(bindings.DIAGNOSIS_WORK ?? Number.NaN);
   return work >= 0 && work < LIMITS.diagnosis_work ? Math.floor(work) : undefined;

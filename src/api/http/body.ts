@@ -3,12 +3,12 @@ import { checkDigest, type PromisedDigest, parseContentDigest, StreamedDigest } 
 
 /** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
 const CHUNK_BYTES = 64 * 1024;
-/** Pause after this many bytes: reading what has already arrived never waits, so other requests would get no turn. */
+/** Yield after this many bytes. Reading buffered data never blocks, so other requests would otherwise starve. */
 const BYTES_AT_ONCE = 256 * 1024;
 
 type Take = (chunk: Uint8Array) => void | Promise<void>;
 
-/** What a request's headers say about its body. */
+/** A body's encoding and digests, as declared in the request headers. */
 export interface BodyPlan {
   readonly isGzip: boolean;
   readonly promised: readonly PromisedDigest[];
@@ -87,7 +87,7 @@ function isGzipped(contentEncoding: string | null): boolean {
   );
 }
 
-/** How errors describe the size of a stream, and a stream that breaks off. */
+/** Error wording for a stream: `size` qualifies its byte count, and `broken` describes a read failure. */
 interface StreamKind {
   readonly size: string;
   readonly broken: string;
@@ -102,7 +102,7 @@ const INFLATED: StreamKind = {
   broken: "the body is not one complete gzip stream, as Content-Encoding says it is",
 };
 
-/** Passes on the chunks of a stream: counts them against the limit, and lets other requests work in between. */
+/** Forwards chunks to a sink, enforces the size limit, and periodically yields to other requests. */
 class Intake {
   private readonly kind: StreamKind;
   private readonly limit: number;
@@ -130,7 +130,7 @@ class Intake {
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
 
-  /** Waits for the stream. If that fails, throws a Problem that says how far it came. */
+  /** Awaits a read, and turns a failure into a Problem with the current offset. */
   unbroken<T>(promise: Promise<T>): Promise<T> {
     return promise.catch(() => {
       throw this.broken();

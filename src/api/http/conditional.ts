@@ -6,31 +6,28 @@ import { bindingsOf } from "./bindings.ts";
 import { setHeaders } from "./headers.ts";
 
 /**
- * An answer depends only on its parameters and the versions, and its tag includes the versions. The URL doesn't, so a client
- * may keep an answer for an hour and must then revalidate it.
+ * A response depends only on its parameters and the versions. The ETag includes the versions but the URL doesn't, so a client may
+ * cache a response for an hour and must then revalidate it.
  */
 const CACHE_CONTROL = "public, max-age=3600, must-revalidate";
 
-/** For answers that depend only on the versions, for example the list of labs. */
+/** For responses that depend only on the versions, for example the list of labs. */
 export const DOCUMENT_CACHE = { "Cache-Control": CACHE_CONTROL };
 
-/** An answer varies by Accept unless the query has `format`. With `format`, all clients share a cached answer. */
+/** A response varies by Accept unless the query has `format`. With `format`, all clients share one cache entry. */
 export function variesBy({ req }: Context): Readonly<Record<string, string>> {
   // The query has been checked already, so the parameter belongs to the endpoint.
   return /[?&]format=/.test(req.url) ? {} : { Vary: "Accept" };
 }
 
-/**
- * The id of the deployment; empty for a local start. It keeps two deployments with the same version number from using each
- * other's cached answers.
- */
+/** The deployment id; empty when running locally. It keeps deployments with the same version number from sharing cached responses. */
 export function deploymentOf(c: Context): string {
   return bindingsOf(c).CF_VERSION_METADATA?.id ?? "";
 }
 
 /**
- * Answers with the result of `make`, or with 304 if the client has that answer already; then nothing is simulated. The tag is
- * made from `parts`, everything besides the versions that the answer depends on.
+ * Returns the response of `make`, or 304 without simulating if the client's ETag matches. The ETag is derived from the versions and
+ * `parts`, which must cover everything else that the response depends on.
  */
 export async function conditional(
   c: Context,
@@ -43,7 +40,7 @@ export async function conditional(
   return revalidated(c, facts, DOCUMENT_CACHE, () => make(versions));
 }
 
-/** Like {@link conditional}, for an answer that depends on `facts`. `cache` says how long a client may keep it. */
+/** Like {@link conditionalResponse}, with the ETag derived from `facts`. `cache` has the Cache-Control header. */
 export async function revalidated(
   c: Context,
   facts: readonly string[],
@@ -51,7 +48,7 @@ export async function revalidated(
   make: () => Promise<Response>,
 ): Promise<Response> {
   if (c.req.method === "POST") {
-    // The answer depends on the body, so it can't be cached by its URL.
+    // The response depends on the request body, so it can't be cached by URL.
     const response = await make();
     setHeaders(response, { "Cache-Control": "no-store", ...variesBy(c) });
     return response;
@@ -61,13 +58,13 @@ export async function revalidated(
   const condition = c.req.header("If-None-Match");
   if (isNoneMatchHit(condition, etag)) return new Response(null, { status: 304, headers });
   const response = await make();
-  // "*" matches any existing answer, so the answer must be made first.
+  // "*" matches only if the resource exists, so `make` must succeed first.
   if (condition?.trim() === "*") return new Response(null, { status: 304, headers });
   setHeaders(response, headers);
   return response;
 }
 
-/** A strong entity tag for an answer that depends on `parts`. It is known without simulating anything. */
+/** Derives a strong ETag from a response's inputs, so no simulation is needed. */
 async function strongEtag(parts: readonly string[]): Promise<string> {
   const digest = await textSha256(JSON.stringify(parts));
   return `"${digest.slice(0, 32)}"`;

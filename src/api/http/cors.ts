@@ -2,14 +2,14 @@ import type { Context } from "hono";
 import { cors } from "hono/cors";
 import { isOwnOrigin } from "./origin.ts";
 
-/** What all endpoints of one path accept. */
+/** The methods and origins that a path allows. */
 export interface PathAccess {
   readonly methods: readonly string[];
-  /** Whether the oracle's own pages, and pages on the user's machine, may read answers to POST. */
+  /** Whether same-origin and localhost pages may read responses to POST. */
   readonly isForOwnPages: boolean;
 }
 
-/** Pages of any origin may read answers to GET, and to a POST of a scenario that is too long for a URL. Only programs post dumps. */
+/** Any origin may read responses to GET, and to its POST variant for long scenarios. Dumps are only posted by programs. */
 const ORIGIN = "*";
 const EXPOSED = ["ETag", "Repr-Digest", "Assay-Provenance", "Assay-Expected", "Assay-Ignored"];
 const EXPOSED_TEXT = EXPOSED.join(",");
@@ -28,7 +28,7 @@ const preflightOf = (allowMethods: string[]) =>
     exposeHeaders: EXPOSED,
     maxAge: 86_400,
   });
-/** Answers preflight requests of the oracle's own pages and of pages on the user's machine. Clients of agents send these headers. */
+/** Handles preflight requests from same-origin and localhost pages. The allowed headers are those that MCP clients send. */
 const preflightOfOwnPages = cors({
   origin: (origin, { req }) => (isOwnOrigin(origin, req.url) ? origin : null),
   allowMethods: ["POST"],
@@ -44,7 +44,7 @@ const preflightOfOwnPages = cors({
   ],
   maxAge: 86_400,
 });
-/** The origin of the pages that may read the answer to a POST. */
+/** The allowed origin for each POST request. */
 const readers = new WeakMap<Request, string>();
 
 /** The handler of OPTIONS for a path. */
@@ -59,7 +59,7 @@ export function preflight({ methods, isForOwnPages }: PathAccess) {
   };
 }
 
-/** Notes whose pages may read the answer to a POST, even if it is an error. */
+/** Records which origin may read the response to a POST, including an error response. */
 export function allowReaders({ req }: Context, { methods, isForOwnPages }: PathAccess): void {
   if (methods.includes("GET")) {
     readers.set(req.raw, ORIGIN);

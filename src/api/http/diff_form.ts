@@ -99,7 +99,7 @@ function fault(name: string, what: string): ProblemItem {
   return { parameter: name.slice(0, 80), detail: `${name.slice(0, 80)} ${what}` };
 }
 
-/** What is wrong with the parts of one name. */
+/** Validates all form parts with this name. */
 function faultsOf(name: string, parts: readonly FormPart[]): ProblemItem[] {
   if (OF_THE_URL.includes(name)) {
     return [fault(name, `is a part; expected it in the URL: /v1/diff?${name}=…`)];

@@ -62,7 +62,7 @@ const KEPT_BYTES = 4_096;
 /** Computes a digest chunk by chunk with workerd's crypto.DigestStream. */
 export class StreamedDigest {
   private readonly name: string;
-  /** Everything written so far, until it exceeds {@link KEPT_BYTES}; then null. */
+  /** Everything written so far, until it exceeds {@link MAX_BUFFERED_BYTES}; then null. */
   private buffered: Uint8Array<ArrayBuffer> | null = new Uint8Array(0);
   private stream: DigestStream | null = null;
   private writer: WritableStreamDefaultWriter<ArrayBuffer | ArrayBufferView> | null = null;
@@ -96,7 +96,7 @@ export class StreamedDigest {
   }
 }
 
-/** Throws `digest-mismatch` unless the body has the promised digest. */
+/** Throws `digest-mismatch` unless the body has the declared digest. */
 export function checkDigest({ algorithm, digest }: PromisedDigest, actual: Uint8Array): void {
   if (hex(digest) === hex(actual)) return;
   throw new Problem("digest-mismatch", [

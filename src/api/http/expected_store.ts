@@ -15,22 +15,22 @@ import type { RequestRunContext } from "./request_run_context.ts";
 /** Whether an expected dump was computed for this request or for an earlier one. */
 export type Origin = "computed" | "cached";
 
-/** The dumps that current requests use, so that requests for the same one share it. */
+/** Weak references to the dumps in use, so that concurrent requests share them. */
 const held = new Map<string, WeakRef<Expected>>();
-/** Above this many entries, those that nobody uses any more are removed. */
+/** At this many entries, dead references are removed. */
 const HELD_ENTRIES = 100;
 
-/** The most recently used dumps. They may take a part of the isolate's memory. */
+/** Memory budget for recently used dumps. */
 const HOT_BYTES = 8 * 1024 * 1024;
 const hot = new RecentlyUsed<Expected>(HOT_BYTES);
-/** Counted in addition to each dump's bytes: its scenario and everything derived from it. */
+/** Estimated overhead per dump: its scenario and everything derived from it. */
 const ENTRY_BYTES = 4 * 1024;
-/** Larger dumps aren't kept. */
+/** Larger dumps don't enter the LRU cache. */
 const LARGEST_HOT = HOT_BYTES / 4;
 
 /**
- * The expected dump of a scenario. It is simulated unless this isolate still has it. The platform also caches answers to GET
- * requests, but POST requests need the dump here.
+ * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
+ * POST requests need the dump too.
  */
 export async function expectedOf(
   c: Context,
@@ -48,7 +48,7 @@ export async function expectedOf(
   const dump = await runInSlices(simulateInSlices(scenario), runContext);
   const sha256 = await sha256Of(dump, runContext);
   if (dump.length > LIMITS.cached_dump_bytes) {
-    // No other request shares it, so free it after the answer.
+    // No other request shares this dump, so free it after the response.
     runContext.whenAnswered(() => release(dump));
     return { expected: sealed(scenario, dump, sha256), origin: "computed" };
   }
@@ -71,7 +71,7 @@ async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promis
   return hex(await digest.finish());
 }
 
-/** If several requests have computed the same dump, they all use the first one, and with it what a diagnosis has found. */
+/** Caches a dump. If another request has computed it first, returns that copy, so that both share its diagnosis results. */
 function hold(key: string, made: Expected): Expected {
   const expected = held.get(key)?.deref() ?? made;
   if (held.size >= HELD_ENTRIES) {
@@ -82,7 +82,6 @@ function hold(key: string, made: Expected): Expected {
   return expected;
 }
 
-/** Marks a dump as the latest. */
 function warm(key: string, expected: Expected): void {
   const bytes = expected.dump.byteLength + ENTRY_BYTES;
   if (bytes <= LARGEST_HOT) hot.use(key, expected, bytes);

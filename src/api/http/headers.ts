@@ -1,6 +1,6 @@
 /**
- * Security headers for all answers. They are prepared once and then copied: setting them one by one in a middleware takes
- * longer than finding the answer.
+ * Security headers for all responses. They are prepared once and copied, because setting them one by one in a middleware takes
+ * longer than computing the response.
  */
 
 const PLAIN = "default-src 'none'; frame-ancestors 'none'";
@@ -24,17 +24,16 @@ function securityHeaders(contentSecurityPolicy: string, resourcePolicy: string):
   };
 }
 
-/** For answers of the API. */
 export const API_HEADERS = securityHeaders(PLAIN, "cross-origin");
 const API_PROTOTYPE = new Headers(API_HEADERS);
-/** For drawings (SVG), which contain their own style element. */
+/** For SVG diagrams, which contain an inline style element. */
 export const DRAWING_HEADERS = securityHeaders(
   `${PLAIN}; style-src 'unsafe-inline'`,
   "cross-origin",
 );
 /** The hash of the inline script in src/web/index.html; a test compares them. */
 export const EARLY_SCRIPT = "sha256-uqBy6PD3fxFQhbZ2l5yNSVYwnczVmYGUJU8wD09Zmwg=";
-/** For the page and its files. They only load each other and the API. */
+/** For the web UI, which only loads its own files and calls the API. */
 export const PAGE_HEADERS = securityHeaders(
   [
     "default-src 'none'",
@@ -51,7 +50,7 @@ export const PAGE_HEADERS = securityHeaders(
   "same-origin",
 );
 
-/** Lets clients keep files forever whose names contain a hash of their contents. */
+/** Cache-Control for files with a content hash in their name. */
 export const FOREVER = "public, max-age=31536000, immutable";
 
 /** A response with {@link API_HEADERS} and `headers`. */

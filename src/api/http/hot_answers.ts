@@ -2,10 +2,10 @@ import type { Context } from "hono";
 import { areEqual } from "../../base/bytes.ts";
 import { RecentlyUsed } from "./recently_used.ts";
 
-/** The most bytes that an isolate keeps, and the largest answer that it keeps: popular answers are small. */
+/** The cache's total size and maximum entry size. Frequently requested responses are small. */
 const KEPT_BYTES = 1024 * 1024;
 const LARGEST_KEPT = 32 * 1024;
-/** Counted in addition to each answer's body and key: its headers. */
+/** Estimated size of an entry's headers, counted in addition to its body and key. */
 const HEADERS_BYTES = 2 * 1024;
 
 interface CachedResponse {
@@ -16,28 +16,28 @@ interface CachedResponse {
   readonly to: SubmittedDump | null;
 }
 
-/** The request body that an answer belongs to, and its Content-Type. */
+/** The request body that a cached response belongs to, and its Content-Type. */
 interface SubmittedDump {
   readonly dump: Uint8Array;
   readonly contentType: string | null;
 }
 
-/** Answers to larger bodies aren't kept. */
+/** Responses to larger request bodies aren't cached. */
 const LARGEST_BODY = 16 * 1024;
-/** How many bodies of one URL have their answers kept: the correct dump, and wrong ones of jobs that still fail. */
+/** Distinct request bodies cached per URL: the correct dump, and wrong dumps from CI jobs that keep failing. */
 const MAX_BODIES = 16;
 
 /**
- * Recent answers of an isolate, to be sent again without being made again. Only answers that depend on nothing but the request's
- * method, URL, Accept header and body are kept; their handlers say so with {@link HotAnswers.mayKeep}.
+ * An isolate's cache of recent responses. Handlers opt in with {@link ResponseCache.markCacheable} if a response depends only on the
+ * request's method, URL, Accept header and body.
  */
 export class HotAnswers {
-  /** By key, the latest first. */
+  /** The responses for each key, most recently used first. */
   private readonly answers = new RecentlyUsed<readonly CachedResponse[]>(KEPT_BYTES);
-  /** Answers that may be kept, each with the submitted dump it belongs to, if there is one. */
+  /** Responses marked as cacheable, each with its submitted dump, if any. */
   private readonly keepable = new WeakMap<Response, Uint8Array | null>();
 
-  /** The kept answer to a request without a body. Null if there is none, or if the client wants to revalidate. */
+  /** The cached response to a request without a body. Null on a miss, or if the client is revalidating. */
   get(c: Context): Response | null {
     const { raw } = c.req;
     const key = keyOf(raw);
@@ -47,8 +47,8 @@ export class HotAnswers {
   }
 
   /**
-   * The kept answer to a request with a body, or null. To compare the bodies, this reads the request's body and puts it back.
-   * Large or compressed bodies, those with a Content-Digest and those of another media type are left to the handler.
+   * The cached response to a request with a body, or null. Reads the body to compare it, and restores it on a miss. Large or
+   * compressed bodies, bodies with a Content-Digest and other media types always miss.
    */
   async getTo(c: Context): Promise<Response | null> {
     const { raw } = c.req;
@@ -68,7 +68,7 @@ export class HotAnswers {
       return null;
     }
     const body = await raw.arrayBuffer().catch(() => null);
-    // The body broke off. The handler can't read it either and reports that.
+    // Reading the body failed. The handler will fail too, and report the error.
     if (body === null) return null;
     const answer = candidates.find(({ to }) => to && areEqual(new Uint8Array(body), to.dump));
     if (answer !== undefined) return this.given(key, answer);
@@ -77,7 +77,7 @@ export class HotAnswers {
     return null;
   }
 
-  /** Makes an answer the latest of its key, in place of another to the same body. */
+  /** Moves a response to the front of its key's list, replacing any entry for the same request body. */
   private use(key: string, answer: CachedResponse): void {
     const others = (this.answers.peek(key) ?? []).filter(
       ({ to }) => to && answer.to && !areEqual(to.dump, answer.to.dump),
@@ -94,14 +94,14 @@ export class HotAnswers {
   }
 
   /**
-   * Allows keeping a response for all requests with the same URL, method and Accept header. If `dump` is given, only for requests
-   * with that body.
+   * Allows reusing a response for requests with the same URL, method and Accept header. If `dump` is given, the request body must
+   * equal it too.
    */
   mayKeep(response: Response, dump: Uint8Array | null = null): void {
     if (dump === null || dump.length <= LARGEST_BODY) this.keepable.set(response, dump);
   }
 
-  /** Keeps a response with its headers if that is allowed. Returns the response or an equal one. */
+  /** Caches a response if it is marked as cacheable. Returns the response, or a copy if its body was consumed. */
   async keep(c: Context, response: Response): Promise<Response> {
     const dump = this.keepable.get(response);
     if (dump === undefined) return response;
@@ -125,7 +125,7 @@ function keyOf({ method, url, headers }: Request): string {
 
 const byRegistry = new WeakMap<object, HotAnswers>();
 
-/** The kept answers of an application, which is identified by its registry of labs. */
+/** The response cache of the app with this lab registry. */
 export function hotAnswersOf(labs: object): HotAnswers {
   const known = byRegistry.get(labs) ?? new HotAnswers();
   byRegistry.set(labs, known);

@@ -1,7 +1,7 @@
 import type { Context } from "hono";
 import { bindingsOf } from "./bindings.ts";
 
-/** By path. All files together have less than 2 MB, and they change only with a deployment. */
+/** Cached files by path. They total less than 2 MB, and change only with a deployment. */
 const files = new Map<string, string>();
 
 /** Reads a file of the cause index from the static assets. Null if that fails: a diagnosis can do without it. */

@@ -2,7 +2,7 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { BodyShape, Path, ValidationIssue } from "./json_shape.ts";
 
-/** How many characters of a name an error repeats. */
+/** Error messages truncate names to this length. */
 const SHOWN_NAME = 80;
 
 /**
@@ -46,7 +46,7 @@ function nameOf(path: Path): string {
 /** Brackets, commas and strings. Strings are matched as a whole, because they may contain the others. */
 const TOKENS = /"(?:[^"\\]+|\\.)*"|[{}[\],]/g;
 
-/** An object or array that hasn't ended. `part` is the name or index of its current value. */
+/** An open object or array. `part` is the name or index of its current value. */
 interface Level {
   readonly names: Set<string> | null;
   part: string | number;

@@ -1,13 +1,13 @@
 import { isObject } from "../../base/text/given_text.ts";
 
 /**
- * Checks the shape of JSON bodies. The few shapes of the API are declared in code, since a schema library would be a third of
- * the Worker. The schemas in the documentation stand beside the endpoints; a test compares the two.
+ * Validators for JSON bodies. They are hand-written because a schema library would be a third of the Worker's size. Each endpoint
+ * also declares a schema for documentation, and a test checks that the two agree.
  */
 
 export type Path = readonly PropertyKey[];
 
-/** A wrong value in a body, and what is wrong; null if the value speaks for itself. */
+/** An invalid value in a body. `what` is null if showing the value explains the error. */
 export interface ValidationIssue {
   readonly path: Path;
   readonly what:
@@ -16,7 +16,7 @@ export interface ValidationIssue {
     | null;
 }
 
-/** Reads a value and adds what is wrong with it to `issues`. Use the result only if there are none. */
+/** Validates a value and appends any errors to `issues`. The result is only usable if nothing was appended. */
 export type BodyShape<T> = (value: unknown, path: Path, issues: ValidationIssue[]) => T;
 
 /** Accepts every value. */
@@ -33,7 +33,7 @@ export function text(pattern = /^/): BodyShape<string> {
   return holds((value) => typeof value === "string" && pattern.test(value));
 }
 
-/** An integer that is exact as a number. */
+/** Accepts a safe integer of at least `min`. */
 export function integer(min = Number.MIN_SAFE_INTEGER): BodyShape<number> {
   return holds((value) => Number.isSafeInteger(value) && (value as number) >= min);
 }
@@ -59,7 +59,7 @@ export function listOf<T>(entry: BodyShape<T>, max: number): BodyShape<T[]> {
   };
 }
 
-/** An object with any names. */
+/** Accepts an object with arbitrary keys. */
 export function recordOf<T>(member: BodyShape<T>): BodyShape<Record<string, T>> {
   return (value, path, issues) => {
     if (!isObject(value)) {

@@ -9,9 +9,9 @@ import { PAGE_FILES } from "./page.ts";
 import { isLogged, logRequest } from "./request_log.ts";
 import { problemResponse } from "./respond.ts";
 
-/** What happens around every handler. These are plain functions: Hono's `app.use` would take longer than a small answer itself. */
+/** Middleware as plain functions, because Hono's `app.use` would take longer than building a small response. */
 
-/** Checks the URL, and adds the common headers to a handler's answer. */
+/** Wraps a handler: checks the URL first, and adds the common headers to the response. */
 export function complete(handle: (c: Context) => Response | Promise<Response>) {
   return async (c: Context): Promise<Response> => {
     requireUrl(c.req.url);
@@ -22,7 +22,7 @@ export function complete(handle: (c: Context) => Response | Promise<Response>) {
 /** Adds the headers for security, caching and CORS. */
 export function withHeaders(c: Context, response: Response): Response {
   setHeaders(response, headersOf(c.req.path));
-  // Without the header, Cloudflare would cache the answer for two hours, and for all host names.
+  // Without this header, Cloudflare would cache the response for two hours, across all host names.
   if (isRead(c) && !response.headers.has("Cache-Control")) {
     response.headers.set("Cache-Control", "no-store");
   }
@@ -36,10 +36,9 @@ function headersOf(path: string) {
   return path.endsWith(".svg") ? DRAWING_HEADERS : API_HEADERS;
 }
 
-/** The answer to an error. */
 export function failed(error: Error, c: Context): Response {
   if (error instanceof Problem) return withHeaders(c, problemResponse(error));
-  // The client has disconnected. That is no failure, so don't log one.
+  // A client disconnect isn't a server error, so don't log it.
   if (c.req.raw.signal.aborted) return new Response(null, { status: CLIENT_GONE });
   console.error(error);
   const problem = new Problem("internal-error", [
@@ -48,7 +47,7 @@ export function failed(error: Error, c: Context): Response {
   return withHeaders(c, problemResponse(problem));
 }
 
-/** Writes a line to the log for each request, if there is a log. */
+/** Wraps a handler to log each request, if logging is enabled. */
 export function logged(
   operation: string,
   registry: Registry,

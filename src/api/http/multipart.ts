@@ -11,7 +11,7 @@ export interface FormPart {
 const DASH = 0x2d;
 const CR = 0x0d;
 const LF = 0x0a;
-/** The most bytes for the headers of a part. */
+/** Maximum size of a part's headers. */
 const HEADER_BYTES = 4096;
 
 /** Reads the parts of a form. If the form is malformed, throws a Problem that says where. */

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 
-/** The most characters of an origin: 253 for a DNS name, plus scheme and port. */
+/** 253 characters for a DNS name, plus scheme and port. */
 const LONGEST_ORIGIN = 267;
 
 /**

@@ -3,7 +3,7 @@ import { asVersion02 } from "../../report/upgrade_response.ts";
 import { JSON_TYPE } from "./media_type.ts";
 import { jsonText } from "./respond.ts";
 
-/** Answers a request, as the whole application does. */
+/** The app's fetch handler. */
 export type Api = (request: Request, env: unknown) => Response | Promise<Response>;
 
 /** Applications by registry, so that an endpoint can call other endpoints of its own application. */
@@ -20,10 +20,10 @@ export function apiOf(registry: Registry): Api {
   return api;
 }
 
-/** The path at which command lines of version 0.2.0 get answers that they can read: `--endpoint URL/0.2`. */
+/** Path prefix for responses compatible with version 0.2.0 of the command line: `--endpoint URL/0.2`. */
 export const VERSION_02 = "/0.2";
 
-/** Answers a request under that path like the API, but with JSON in the form of that version. */
+/** Forwards a request under {@link VERSION_02} to the API, and converts a JSON response to that version's format. */
 export async function answerAsVersion02(
   request: Request,
   env: unknown,

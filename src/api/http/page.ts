@@ -5,21 +5,21 @@ import { bindingsOf } from "./bindings.ts";
 import { DOCUMENT_CACHE } from "./conditional.ts";
 import { apiResponse } from "./headers.ts";
 
-/** The folder of the page's built files, whose names change with their contents. */
+/** The URL prefix of the web UI's built files, which have content hashes in their names. */
 export const PAGE_FILES = "/assets/";
 
-/** The file with a page of the specification: addresses of pages have no `.html`. */
+/** Maps a specification URL, which omits `.html`, to its file. */
 export function specificationFile(path: string): string {
   if (path === SPECIFICATION || path === `${SPECIFICATION}/`) return `${SPECIFICATION}/README.html`;
   return path.includes(".") ? path : `${path}.html`;
 }
 
-/** Whether this oracle can serve the page. */
+/** Whether this server has the web UI's assets. */
 export function hasPage(c: Context): boolean {
   return bindingsOf(c).ASSETS !== undefined;
 }
 
-/** A built file of the page with additional headers; null if there is none at that path. */
+/** Serves a file of the web UI with additional headers; null if it doesn't exist. */
 export async function pageFile(
   c: Context,
   path: string,
@@ -32,9 +32,7 @@ export async function pageFile(
   return response;
 }
 
-/**
- * A document that is built together with the page. Throws `not-found` if the Worker runs without these files.
- */
+/** Serves a document that is built with the web UI. Throws `not-found` if the Worker runs without these assets. */
 export async function builtDocument(c: Context, path: string, type: string): Promise<Response> {
   const answer = await asset(c, path, new Headers());
   if (answer === null || answer.body === null) {

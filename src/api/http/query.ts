@@ -24,7 +24,7 @@ export type QueryValues<D> = {
 
 const ZERO_OR_ONE = choice("0", "1");
 
-/** A switch: `0` or `1`. */
+/** A boolean parameter: `0` or `1`. */
 export const SWITCH: ParameterType<boolean> = {
   ...ZERO_OR_ONE,
   parse: (text) => (ZERO_OR_ONE.parse(text) === null ? null : text === "1"),
@@ -109,7 +109,7 @@ function namedTexts(url: string): Map<string, string[]> {
   return given;
 }
 
-/** Reads a query without escapes, like URLSearchParams. Creating one of those would take longer than everything else here. */
+/** Parses a query without escapes. Constructing a URLSearchParams would take longer than all other query handling. */
 function plainPairs(query: string): (readonly [name: string, text: string])[] {
   const pairs: (readonly [string, string])[] = [];
   for (const pair of query.split("&")) {

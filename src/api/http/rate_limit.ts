@@ -4,9 +4,8 @@ import { RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import { bindingsOf } from "./bindings.ts";
 
 /**
- * Lets a request compute something, or throws `too-many-requests`. Requests are counted by the client's address, if the platform
- * does that. It counts roughly, and separately in each of its locations
- * (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
+ * Throws `too-many-requests` if the client's IP address is over the rate limit, if one is configured. Cloudflare counts
+ * approximately, and separately in each location (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
  */
 export async function admit(c: Context): Promise<void> {
   const limit = bindingsOf(c).RATE_LIMIT;

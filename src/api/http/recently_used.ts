@@ -1,6 +1,6 @@
 /** Keeps values up to a number of bytes, and drops the least recently used ones first. */
 export class RecentlyUsed<Value> {
-  /** The latest is last. */
+  /** Ordered from least to most recently used. */
   private readonly entries = new Map<string, { readonly value: Value; readonly bytes: number }>();
   private readonly maxBytes: number;
   private bytes = 0;
@@ -14,7 +14,7 @@ export class RecentlyUsed<Value> {
     return this.entries.get(key)?.value;
   }
 
-  /** Makes a value the latest. */
+  /** Stores a value as the most recently used, and evicts entries until the cache fits. */
   use(key: string, value: Value, bytes: number): void {
     this.drop(key);
     this.entries.set(key, { value, bytes });

@@ -21,7 +21,7 @@ async function asset(c: Context, path: string): Promise<Response | null> {
   url.pathname = path.split("/").map(encodeURIComponent).join("/");
   const answer = await (LABS ?? ASSETS)?.fetch(new Request(url));
   if (answer?.ok) return answer;
-  // An unread answer would keep its connection open.
+  // An unread response would keep its connection open.
   await answer?.body?.cancel();
   return null;
 }

@@ -2,20 +2,19 @@ import type { Context } from "hono";
 import type { ProblemCode } from "../../base/errors.ts";
 import { bindingsOf } from "./bindings.ts";
 
-/** The context variable in which a handler leaves its time slices for the log. */
+/** The context variable in which a handler stores its number of time slices for the log. */
 export const PIECES = "pieces";
 
-/** What the log says about an answered request. */
 export interface Answered {
   readonly operation: string;
-  /** The lab, if it is one of ours. */
+  /** The lab's id if it is built in; otherwise null. */
   readonly lab: string | null;
   readonly status: number;
-  /** The problem's code, if the answer is one. */
+  /** The Problem's code, for an error response. */
   readonly code: ProblemCode | null;
 }
 
-/** Whether to log requests. A local start doesn't. Variables set in the dashboard are text. */
+/** Whether to log requests; off when running locally. Dashboard variables arrive as strings. */
 export function isLogged(c: Context): boolean {
   return String(bindingsOf(c).REQUEST_LOG) === "true";
 }

@@ -6,32 +6,32 @@ import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
-/** The right to take much memory. One request has it at a time: two of the largest don't fit into an isolate (`scripts/worst.ts`). */
+/** A lock that runs memory-heavy requests one at a time: two of the largest don't fit into an isolate (`scripts/worst.ts`). */
 const MUCH_MEMORY: Claim = { pool: { capacity: 1 }, amount: 1 };
-/** A request is heavy if it may need more memory than this… */
+/** A request that may need more memory than this is heavy. */
 const LIGHT_BYTES = 256 * 1024;
-/** …or has done more time slices, since what it has made so far takes memory too… */
+/** A request becomes heavy after this many time slices, since its partial results take memory. */
 const LIGHT_SLICES = 10;
-/** …or simulates more steps… */
+/** A request that simulates more steps than this is heavy. */
 const LIGHT_STEPS = 20_000;
-/** …or parses a longer text, such as hundreds of outages. */
+/** A request that parses more characters than this, such as hundreds of outages, is heavy. */
 const LIGHT_TEXT = 16_384;
 
-/** The bodies that are in memory. Large ones have a pool of their own, because the others are mostly answered soon. */
+/** Memory for buffered request bodies. Large bodies have a separate pool, because smaller requests usually finish quickly. */
 const BODIES: Pool = { capacity: LIMITS.held_bodies_bytes };
 const LARGE_BODIES: Pool = { capacity: LIMITS.held_bodies_bytes };
 const LARGE_BODY = 1024 * 1024;
-/** Smaller bodies don't count. */
+/** Bodies up to this size bypass the pools. */
 const SMALL_BODY = 64 * 1024;
 
-/** How long a client may take to send a body or to receive an answer while others wait for that memory. */
+/** How long a client may take to send a body or receive a response while other requests wait for that memory. */
 const TRANSFER_MS = 10_000;
 
 /**
- * Tells the scheduler what one request needs. If the client has gone away, the work ends with the signal's reason as an error.
+ * Connects one request to the scheduler. If the client disconnects, the work is aborted with the signal's reason.
  *
- * workerd reports a lost client only if its connection was reset. If the connection was closed, the request runs to its end. The
- * limit on waiting bounds what many such clients can cost.
+ * workerd only reports a disconnect if the connection was reset. After a normal close, the request runs to its end.
+ * LIMITS.waiting_seconds bounds the cost of many such clients.
  */
 export class RequestRunContext implements RunContext {
   readonly isServed = true;
@@ -54,29 +54,28 @@ export class RequestRunContext implements RunContext {
     signal.addEventListener("abort", () => scheduler.leave(this.task));
   }
 
-  /** Waits for the first turn. */
   arrive(): Promise<void> {
     return this.turn(null);
   }
 
-  /** Says how much memory the request may need, in bytes, and how many steps it simulates at least. */
+  /** Declares the request's maximum memory in bytes and its minimum number of simulated steps. */
   weigh(bytes: number, steps = 0): void {
     this.isHeavy ||= bytes > LIGHT_BYTES || steps > LIGHT_STEPS;
   }
 
-  /** If the request may need much memory, waits for it. */
+  /** Acquires HEAVY_LOCK if the request is heavy. */
   async begin(): Promise<void> {
     if (this.isHeavy && !this.task.held.has(MUCH_MEMORY.pool)) await this.turn(MUCH_MEMORY);
   }
 
-  /** Waits for much memory, unless the diagnosis is limited to so little work that it needs no more than other requests. */
+  /** Acquires HEAVY_LOCK, unless a reduced diagnosis budget keeps the request light. */
   async queue(): Promise<void> {
     if (this.diagnosis_work !== undefined) return;
     this.isHeavy = true;
     await this.begin();
   }
 
-  /** Waits for much memory before a long text is parsed. */
+  /** Acquires HEAVY_LOCK, like `queue`, if the text to parse is long. */
   async beginReading({ length }: string): Promise<void> {
     if (length > LIGHT_TEXT) await this.queue();
   }
@@ -86,12 +85,12 @@ export class RequestRunContext implements RunContext {
     return this.turn(this.isHeavy || this.worked > LIGHT_SLICES ? MUCH_MEMORY : null);
   }
 
-  /** Pauses work that takes no memory however long it lasts, such as hashing a body while it arrives. */
+  /** Yields without acquiring HEAVY_LOCK. For work with constant memory, such as hashing a streamed body. */
   giveWay(): Promise<void> {
     return this.turn(null);
   }
 
-  /** Reads a body of up to `bytes` when there is room for it. The room is free again when the request has been answered. */
+  /** Reserves `bytes` in a body pool, waiting if needed, then calls `read`. The reservation lasts until the request ends. */
   async reading<T>(bytes: number, read: () => Promise<T>): Promise<T> {
     if (bytes <= SMALL_BODY) return read();
     await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODIES : BODIES, amount: bytes });
@@ -105,8 +104,8 @@ export class RequestRunContext implements RunContext {
   }
 
   /**
-   * Keeps the request's memory while its answer is sent in pieces. Call the returned function when everything has been sent. If the
-   * client is too slow while others wait, `breakOff` is called.
+   * Holds the request's memory while its response is streamed. Call the returned function when everything has been sent. Calls
+   * `abort` if the client is too slow while other requests wait.
    */
   sending(breakOff: () => void): () => void {
     this.isSending = true;
@@ -115,17 +114,17 @@ export class RequestRunContext implements RunContext {
     return () => this.end(true);
   }
 
-  /** Lets others take much memory, for example while this request waits for its client. */
+  /** Releases HEAVY_LOCK, for example while this request waits for its client. */
   release(): void {
     scheduler.release(this.task, MUCH_MEMORY.pool);
   }
 
-  /** Registers a function to call when the request has been answered, for example to free memory. */
+  /** Registers a callback for the end of the request, for example to free memory. */
   whenAnswered(ending: () => void): void {
     this.endings.push(ending);
   }
 
-  /** Ends the request after its answer, unless that is still being sent. */
+  /** Ends the request. If the response is still being streamed, only gives up the turn. */
   end(isSent = false): void {
     if (this.isSending && !isSent) {
       scheduler.handOver(this.task);

@@ -6,7 +6,7 @@ import type { RequestRunContext } from "./request_run_context.ts";
 /** How many bytes to make or send at a time. */
 const CHUNK_BYTES = 64 * 1024;
 
-/** Indented, because people read the answers in a terminal. */
+/** Indented, because people read responses in a terminal. */
 export function jsonText(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
@@ -30,7 +30,7 @@ export function textResponse(
 
 const ENCODER = new TextEncoder();
 
-/** Makes a text in chunks and only then sends it. It is kept as bytes, which take less memory than strings. */
+/** Generates the whole text, pausing between chunks, then streams it. Buffers bytes, which take less memory than strings. */
 export async function textInChunks(
   chunks: Iterable<string>,
   runContext: RequestRunContext,
@@ -49,7 +49,7 @@ export async function textInChunks(
   return streamed(() => made.shift() ?? null, size, runContext);
 }
 
-/** For answers that depend on a request's body. */
+/** For responses that depend on the request body. */
 export const NOT_STORED = { "Cache-Control": "no-store", Vary: "Accept" };
 
 /** The status and headers for a verdict. A mismatch is a valid result, so the status is 200, or 422 if `fail` is on. */
@@ -60,7 +60,7 @@ export function verdictStatus({ verdict }: { readonly verdict: string }, fail = 
   };
 }
 
-/** Answers a request with a body: with `value` as JSON, or with its text. */
+/** Responds with `value` as JSON or with `text()`. By default, the response isn't cacheable. */
 export function jsonOrText(
   format: "json" | "text",
   value: unknown,
@@ -119,7 +119,7 @@ function streamed(
   return chunks.pipeThrough(new FixedLengthStream(size));
 }
 
-/** An answer lists this many errors and counts the rest. */
+/** A response lists this many errors and counts the rest. */
 const LISTED_ERRORS = 20;
 
 /**

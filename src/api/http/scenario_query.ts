@@ -56,5 +56,5 @@ function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
   return scenario;
 }
 
-/** Scenarios of suites that were asked for by id, so that their parameters are read only once. */
+/** Caches suite scenarios by id, so that their parameters are parsed only once. */
 const byId = new WeakMap<Lab, Map<string, Scenario>>();

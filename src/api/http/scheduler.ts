@@ -1,18 +1,19 @@
 /**
- * Decides which request of an isolate works next.
+ * A cooperative scheduler for the requests of an isolate.
  *
- * Requests take turns, one time slice each, and a turn ends when new requests have been read, so they get in between any two.
- * After its first two turns, a request gives way to as many later turns as it has had, so cheap requests go first and costly ones still finish.
- * A request that needs memory from a pool waits until there is room, and keeps that room until it is answered or overdue.
+ * Requests take turns of one time slice. The runtime reads new requests between any two turns. After its first two turns, a request
+ * moves back in the queue by one place per turn used, so cheap requests go first and costly requests still finish. A request that
+ * needs memory from a pool waits for free capacity, and holds it until the request ends or is overdue.
  *
- * Nobody polls for a turn: workerd resumes a request whose promise another request resolves (`handle_cross_request_promise_resolution`, on since
- * 2024-10-14). A timer, though, ends with the request that set it, so each request sets its own.
+ * There is no polling for turns: workerd resumes a request whose promise another request resolves
+ * (`handle_cross_request_promise_resolution`, on since 2024-10-14). Timers end with the request that set them, so each request sets
+ * its own.
  *
- * The runtime kills a request that exceeds its CPU limit, and tells nobody. So waiting requests watch those that they wait for. They
- * count their own heartbeats and never compare times: deployed, each request has its own clock, which may stand still.
+ * The runtime silently kills a request that exceeds its CPU limit, so waiting requests monitor the requests that block them. They
+ * count their own heartbeats instead of comparing times: in production, each request has its own clock, which may not advance.
  */
 
-/** Memory that requests share. A claim that is larger than the pool gets it alone. */
+/** A memory budget that requests share. A claim above the capacity is granted only when the pool is unused. */
 export interface Pool {
   readonly capacity: number;
 }
@@ -22,31 +23,31 @@ export interface Claim {
   readonly amount: number;
 }
 
-/** How often a waiting request shows that it is alive, and looks at the others. Without a timer, workerd would also end it as hung. */
+/** How often a waiting request signals that it is alive and checks on others. Without a timer, workerd would end it as hung. */
 const HEARTBEAT_MS = 40;
 /** How long a request may be silent between two turns, for example to fetch a file, while another waits for its memory. */
 export const SILENT_MS = 2_000;
-/** A turn lasts one {@link afterSockets}. If it outlasts this many, its timers are gone. */
+/** A turn lasts one {@link afterSockets} round. After this many rounds, its request is presumed killed. */
 const MAX_ROUNDS_OF_A_TURN = 4;
 
 /** One request, as the scheduler sees it. */
 export class Task {
   turns = 0;
-  /** Its place in line. The lowest goes first. */
+  /** Position in the queue. The lowest rank runs first. */
   rank = 0;
-  /** Whether much work is known to come. Then it gives way as if it had done that work. */
+  /** Whether the task is known to be expensive. It then gets the lowest priority at once. */
   isCostly = false;
   readonly held = new Map<Pool, number>();
-  /** Whether it seems to be dead, or its client too slow. Then others may take its memory. */
+  /** Whether the task seems dead or its client is too slow. Other tasks may then take its memory. */
   isOverdue = false;
-  /** Called if it loses its memory because it is overdue. */
+  /** Called when an overdue task loses its memory. */
   onOverdue: (() => void) | null = null;
   private timer: ReturnType<typeof setTimeout> | null = null;
   private maxSilentMs = SILENT_MS;
-  /** For how long each waiting task has seen no sign of life. */
+  /** How long this task has been silent, as counted by each waiting task. */
   private readonly silentMs = new Map<Task, number>();
 
-  /** Shows that it is alive, and says how soon it will show that again. */
+  /** Marks the task as alive. It becomes overdue after `milliseconds` without another call. */
   expectBack(milliseconds = SILENT_MS, onOverdue: (() => void) | null = null): void {
     this.isOverdue = false;
     this.silentMs.clear();
@@ -55,7 +56,7 @@ export class Task {
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
     if (onOverdue === null) return;
-    // It times a slow client itself, so that the time before anybody waits counts too.
+    // A slow client gets a real timer, so that time also counts while no other task is waiting.
     this.timer = setTimeout(() => {
       this.isOverdue = true;
     }, milliseconds);
@@ -72,14 +73,14 @@ export class Task {
 interface Wait {
   readonly task: Task;
   readonly claim: Claim | null;
-  /** Null while it lasts. */
+  /** Null while the task is still waiting. */
   isGranted: boolean | null;
   wake(): void;
 }
 
-/** Most cheap requests need no more turns than this. In a rush they would otherwise wait for the whole line twice. */
+/** A request keeps its rank for this many turns, enough for most cheap requests. Under load they would otherwise queue twice. */
 const TURNS_IN_PLACE = 2;
-/** A request gives way for at most this many turns, so a flood of cheap requests can't starve it. */
+/** A request moves back by at most this many places, so a flood of cheap requests can't starve it. */
 const MAX_TURNS_GIVEN = 20;
 
 export class Scheduler {
@@ -87,10 +88,9 @@ export class Scheduler {
   private readonly holders = new Set<Task>();
   /** The wait that was granted the current turn. */
   private running: Wait | null = null;
-  /** How many turns have been asked for. */
   private asked = 0;
 
-  /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false if it has waited `patienceMs` in vain. */
+  /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false after `timeoutMs`. */
   async turn(task: Task, claim: Claim | null, patienceMs: number): Promise<boolean> {
     task.rank = this.rankOf(task);
     const wait: Wait = {
@@ -105,7 +105,7 @@ export class Scheduler {
       await new Promise<void>((resolve) => {
         wait.wake = resolve;
       });
-      // Woken without a turn: the task that had it has handed it over.
+      // Woken by `handOver` without a turn, so this task must schedule the next dispatch.
       if (wait.isGranted === null) afterSockets().then(() => this.dispatch());
     }
     clearInterval(heartbeat);
@@ -113,13 +113,13 @@ export class Scheduler {
     return wait.isGranted;
   }
 
-  /** Counts memory that the task has taken, whether it fits or not. */
+  /** Records that the task holds memory, even if that exceeds the pool's capacity. */
   hold(task: Task, { pool, amount }: Claim): void {
     task.held.set(pool, amount);
     this.holders.add(task);
   }
 
-  /** Gives back what the task holds of one pool. */
+  /** Releases the task's share of one pool. */
   release(task: Task, pool: Pool): void {
     task.held.delete(pool);
     this.dispatch();
@@ -133,7 +133,7 @@ export class Scheduler {
     this.handOver(task);
   }
 
-  /** Ends the turn of a task that has its answer. Its timers end with it, so a waiting task is woken to set one. */
+  /** Ends the turn of a task whose response is ready. Its timers die with it, so a waiting task is woken to dispatch. */
   handOver(task: Task): void {
     if (this.running?.task === task) this.running = null;
     if (this.running === null) this.waiting.values().next().value?.wake();
@@ -160,7 +160,7 @@ export class Scheduler {
     }, HEARTBEAT_MS);
   }
 
-  /** The time since the last heartbeat proves nothing: one long time slice may have taken all of it. */
+  /** Watches the turn for a few more rounds. A missed heartbeat isn't proof: one long time slice can cause it too. */
   private async endTurnIfKilled(turn: Wait): Promise<void> {
     for (let round = 0; round < MAX_ROUNDS_OF_A_TURN; round++) {
       await afterSockets();
@@ -184,10 +184,10 @@ export class Scheduler {
     this.dispatch();
   }
 
-  /** Gives the turn to the first task that can run, unless somebody has it. */
+  /** Gives the turn to the first task that can run, unless a task is running. */
   private dispatch(): void {
     if (this.running !== null) return;
-    // Later claims don't pass one that has to wait: small ones would keep a large one out for ever.
+    // Claims on a pool are granted in order. Otherwise small claims could starve a large one.
     const full = new Set<Pool>();
     const line = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
     for (const wait of line) {
@@ -240,8 +240,8 @@ export class Scheduler {
 const afterTimer = () => new Promise((resolve) => setTimeout(resolve, 0));
 
 /**
- * Resolves when answers have been sent and new requests are in line. workerd reads its sockets only when nothing else is ready, and
- * runs timers right after that. So a first timer lets it read, and a second lets what it has read begin. Neither sleeps.
+ * Resolves once pending responses are sent and new requests are queued. workerd reads its sockets only when idle, and runs timers
+ * right after that. The first timer lets it read, and the second lets the new requests start. Neither sleeps.
  */
 function afterSockets(): Promise<unknown> {
   return afterTimer().then(afterTimer);

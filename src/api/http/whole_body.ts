@@ -8,12 +8,12 @@ import { parseJson } from "./json_body.ts";
 import { membersOf, text as textOf } from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
-/** Room for the first bytes of a body whose length is unknown. */
+/** Initial buffer size for a body of unknown length. */
 const FIRST_BYTES = 16 * 1024;
 
 /**
- * Reads a whole body into memory, when there is room for it. It is freed when the request has been answered. `remedy` tells what to
- * do if it is too large. Throws like {@link readBody}.
+ * Reads a whole body into memory, waiting for capacity if needed. The buffer is freed when the request ends. `remedy` is the advice
+ * for a body that is too large. Throws like {@link readBody}.
  */
 export async function readWhole(
   request: Request,
@@ -62,7 +62,7 @@ export async function readText(
 const EXPECTED_HASH =
   '{"sha256": "<64 hex digits>"}, since application/json means a hash; a dump is sent as application/octet-stream';
 
-/** A hash alone. Some tools print upper-case digits. */
+/** A body with only a hash. Upper case is accepted, because some tools print it. */
 export const hashBodyShape = membersOf({ sha256: textOf(SHA256_DIGITS) });
 
 /** Reads the hash from a JSON body. */

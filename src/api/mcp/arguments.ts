@@ -54,7 +54,7 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
   if (missing !== undefined) throw new ArgumentError(`${within}${missing} is missing`);
 }
 
-/** The schema's demand that the value itself fails; null if it fits. */
+/** Describes the first constraint that the value violates; null if it is valid. Doesn't check nested values. */
 function missedBy(schema: ArgumentSchema, value: unknown): string | null {
   const { type, anyOf, enum: choices, pattern, minimum } = schema;
   if (type !== undefined && !TYPES[type](value)) return `the type ${type}`;

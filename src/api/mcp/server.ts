@@ -14,8 +14,8 @@ import {
 } from "./transport.ts";
 
 /**
- * The methods of the Model Context Protocol that a server with nothing but tools needs. The protocol's SDK would make the Worker
- * much larger, so we add new revisions ourselves.
+ * Implements the Model Context Protocol for a tools-only server. The official SDK would make the Worker much larger, so new
+ * revisions must be added here.
  */
 
 /** Calls the API as a client would. */
@@ -29,7 +29,7 @@ const INSTRUCTIONS =
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
 const ABOUT = { capabilities: { tools: { listChanged: false } }, instructions: INSTRUCTIONS };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
-/** Served labs may change at any time. */
+/** Disables client caching, because the served labs may change at any time. */
 const NOT_KEPT = { ttlMs: 0, cacheScope: "private" };
 
 type Content = { content: { type: "text"; text: string }[]; isError?: true };
@@ -98,7 +98,7 @@ async function answered(tool: Tool, given: Arguments, askApi: AskApi): Promise<C
   }
 }
 
-/** The body as text; null if it is larger than an answer may be. */
+/** The body as text; null if it exceeds LIMITS.mcp_answer_bytes. */
 async function textOf(response: Response): Promise<string | null> {
   const decoder = new TextDecoder();
   let text = "";

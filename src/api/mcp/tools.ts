@@ -21,7 +21,7 @@ export interface Tool {
   readonly title: string;
   readonly description: string;
   readonly input: ArgumentSchema;
-  /** The API request that answers a call. Throws an {@link ArgumentError} if the arguments contradict each other. */
+  /** Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments contradict each other. */
   ask(given: Arguments): Ask;
 }
 

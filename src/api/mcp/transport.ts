@@ -2,15 +2,15 @@ import { isObject } from "../../base/text/given_text.ts";
 import type { Arguments } from "./arguments.ts";
 
 /**
- * How the Model Context Protocol travels over HTTP without sessions: https://modelcontextprotocol.io/specification/2026-07-28, and
- * the revisions before it. test/api/mcp/server.node.test.ts compares the answers with those of the protocol's SDK.
+ * The sessionless HTTP transport of the Model Context Protocol: https://modelcontextprotocol.io/specification/2026-07-28 and earlier
+ * revisions. test/api/mcp/server.node.test.ts compares its responses with the official SDK's.
  */
 
 /** From this revision on, every request names its revision, in `_meta` and in a header. */
 export const MODERN = "2026-07-28";
 /** The revisions that begin with `initialize`, the newest first. */
 export const LEGACY = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05", "2024-10-07"];
-/** How the protocol's own members of `_meta` begin. */
+/** The prefix of the protocol's own keys in `_meta`. */
 export const META = "io.modelcontextprotocol/";
 
 /** The code of each error, and its HTTP status. */
@@ -73,7 +73,7 @@ export async function answerBody(
   const [first] = requests;
   if (first === undefined) return new Response(null, { status: 202 });
   if (first.isModern) return asJson(await answerOf(first, resultOf));
-  // Earlier revisions get the answer to a valid request as an event, even if it is an error.
+  // Legacy revisions get the response to a valid request as a server-sent event, even if it is an error.
   let events = "";
   for (const request of requests) {
     const { message } = await answerOf(request, resultOf);
@@ -93,7 +93,7 @@ async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<RpcRes
   }
 }
 
-/** The answer for an RpcError. Throws any other error again. */
+/** Converts an RpcError to a response. Rethrows any other error. */
 function refusal(error: unknown, id: RpcRequest["id"] | null): RpcResponse {
   if (!(error instanceof RpcError)) throw error;
   const [code, status] = ERRORS[error.kind];
@@ -116,7 +116,7 @@ function isId(id: unknown): id is string | number {
   return typeof id === "string" || Number.isInteger(id);
 }
 
-/** Checks a message and its headers. Returns null for a notification or a response, which need no answer. */
+/** Validates a message and its headers. Returns null for notifications and responses, which need no reply. */
 function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): RpcRequest | null {
   if (!/^application\/json\s*(;|$)/i.test(headers.get("Content-Type") ?? "")) {
     throw new RpcError("media-type", "Content-Type must be application/json");
@@ -152,7 +152,7 @@ function checkLegacy(headers: Headers, revision: string | null): void {
   }
 }
 
-/** Proxies route by the headers, so these must say what the body says. */
+/** Checks `_meta` and the revision, and that the headers match the body, because proxies route by the headers. */
 function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arguments): void {
   const requested = meta[`${META}protocolVersion`];
   if (typeof requested !== "string" || !isObject(meta[`${META}clientCapabilities`])) {

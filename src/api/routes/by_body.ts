@@ -43,7 +43,7 @@ export function byBody(endpoint: Endpoint): Endpoint {
       content: CONTENT,
     },
     headers: { "Content-Encoding": "gzip, if the body is compressed" },
-    // The built Worker has no responses: build_worker.ts removes everything that only documents an endpoint.
+    // `responses` is undefined in the built Worker: build_worker.ts strips properties that only document an endpoint.
     responses: responses === undefined ? {} : { 200: withoutTag(responses[200] as ResponseDoc) },
   };
   return {

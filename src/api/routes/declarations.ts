@@ -5,7 +5,7 @@ import { choice } from "../../labs/parts/parameter_types.ts";
 import type { Offers } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 
-/** What several endpoints share: parts of their declarations, and the search for what a path names. */
+/** Shared parts of endpoint declarations, and the lookup of path parameters. */
 
 /** The headers of requests with a body. */
 export const BODY_HEADERS = {
@@ -23,7 +23,7 @@ export function formatOf<Name extends string>(offers: Offers<Name>, what = "answ
   };
 }
 
-/** For answers that a client may keep. */
+/** Documents the request header for cacheable responses. */
 export const REVALIDATION = { "If-None-Match": "ETags of answers that you already have" };
 export const ETAG = {
   ETag: "A strong entity tag of the parameters, the representation and the versions",
@@ -34,7 +34,7 @@ export const NOT_MODIFIED = {
   headers: ETAG,
 };
 
-/** The query parameter with which a wrong submission becomes an HTTP error. */
+/** The query parameter that turns a mismatch into an HTTP error. */
 export const FAIL = {
   type: SWITCH,
   description: "With 1, the status is 422 unless the verdict is `match`",
@@ -45,7 +45,7 @@ export const DETAILS = {
   description: "With 1, the text has everything that was found. JSON always has",
 };
 
-/** The responses of an endpoint that judges. `verdicts` lists the possible ones. */
+/** Documents the responses of an endpoint that returns a verdict. `verdicts` lists the possible values. */
 export function verdictResponses<Content extends object>(content: Content, verdicts: string) {
   const headers = { "Assay-Verdict": verdicts };
   return {
@@ -58,7 +58,7 @@ export function verdictResponses<Content extends object>(content: Content, verdi
   };
 }
 
-/** A representation in an answer: JSON has a schema, which may depend on the lab; others have an example. */
+/** Documents one media type of a body. JSON has a schema, which may depend on the lab; other types have an example. */
 export type Content =
   | { readonly schema: z.ZodType | ((lab: Lab) => z.ZodType) }
   | { readonly example: string | null };
@@ -68,12 +68,12 @@ export function plain(...mediaTypes: readonly string[]): Record<string, Content>
   return Object.fromEntries(mediaTypes.map((type) => [type, { example: null }]));
 }
 
-/** JSON of this schema, and other representations. Call it within `responses`: the Worker's build drops those, with their schemas. */
+/** Documents a JSON body and other media types. Call it inside `responses`, so that the Worker's build strips the schema. */
 export function json(schema: z.ZodType, ...others: readonly string[]): Record<string, Content> {
   return { "application/json": { schema }, ...plain(...others) };
 }
 
-/** The responses of an endpoint whose answer a client may keep. */
+/** Documents the 200 and 304 responses of an endpoint with ETags. */
 export function revalidated(description: string, content: Record<string, Content>) {
   return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
 }

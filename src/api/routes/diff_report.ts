@@ -10,7 +10,7 @@ import { type DiffForm, fileOf, readDiffForm } from "../http/diff_form.ts";
 import { diffUrl } from "../http/diff_url.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 
-/** How much memory a comparison takes for a byte of a dump, at most. */
+/** Worst-case memory use of a comparison, in bytes per byte of input. */
 const HELD_BY_A_BYTE = 16;
 
 /** Compares the two dumps of a request. Throws a Problem that names the part that can't be used. */
@@ -23,7 +23,7 @@ export async function reportOnTwo(
   const form = await readDiffForm(request, runContext);
   const { options } = form;
   const [a, b] = [form.expected.bytes, form.actual.bytes];
-  // Comparing equal dumps takes no memory, and so little time that nobody should wait for a turn.
+  // Equal dumps need no extra memory and little time, so they don't count as heavy.
   if (!areEqual(a, b)) runContext.weigh(HELD_BY_A_BYTE * (a.length + b.length));
   await runContext.begin();
   const { layout = [], proto = [] } = options;

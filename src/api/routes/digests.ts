@@ -26,7 +26,7 @@ const LINES: Readonly<Record<Format, (digest: StepDigest) => string>> = {
   ndjson: (digest) => `${JSON.stringify(digest)}\n`,
 };
 
-/** Join this many lines at a time. Kept separately, they would take five times as much memory. */
+/** Join this many lines at a time. As separate strings, they would take five times as much memory. */
 const LINES_PER_CHUNK = 500;
 
 export const getDigests = defineEndpoint({

@@ -169,7 +169,7 @@ export const expectedSchema = z
 export type LabDocument = z.infer<typeof labSchema>;
 export type ScenarioDocument = z.infer<typeof scenarioSchema>;
 export type SuiteDocument = z.infer<typeof suiteSummarySchema>;
-/** The members of an answer that describe the case, not its dump. */
+/** The members of an `expected` response that describe the case rather than its dump. */
 export type AboutCase = Omit<
   z.infer<typeof expectedSchema>,
   "sha256" | "size_bytes" | "provenance"

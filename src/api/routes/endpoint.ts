@@ -20,7 +20,7 @@ export type RequestContent = Content & { readonly is?: Description };
 export interface ResponseDoc {
   readonly description: string;
   readonly content: Readonly<Record<string, Content>>;
-  /** Descriptions of the answer's headers, by name. */
+  /** Descriptions of the response headers, by name. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -42,7 +42,7 @@ export interface EndpointDoc<
   readonly summary: string;
   readonly description: string;
   readonly takes: T;
-  /** Whether it also answers for labs without a simulation. */
+  /** Whether the endpoint also supports recorded labs, which have no simulation. */
   readonly isForAnyLab?: boolean | undefined;
   /** The endpoint's own query parameters, in addition to those that `takes` implies. */
   readonly query: Q;
@@ -51,17 +51,14 @@ export interface EndpointDoc<
     readonly description: string;
     readonly content: Readonly<Record<string, RequestContent>>;
   };
-  /**
-   * Whether the oracle's own pages, and pages on the user's machine, may read answers to POST. If the path also answers GET, all
-   * pages may.
-   */
+  /** Whether same-origin and localhost pages may read responses to POST. If the path also supports GET, any origin may. */
   readonly isForOwnPages?: true;
-  /** Descriptions of the request headers that change the answer, by name. */
+  /** Descriptions of the request headers that affect the response, by name. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly responses: Readonly<Record<number, ResponseDoc>>;
 }
 
-/** A parsed request. If `Any` is true, the handler sees only what every lab offers. */
+/** A parsed request. If `Any` is true, the handler gets the interfaces common to simulated and recorded labs. */
 export interface Call<T extends Takes, Q extends QueryDeclaration, Any = false> {
   readonly c: Context;
   readonly registry: Registry;
@@ -111,7 +108,7 @@ export function defineEndpoint<
         // `lab` and `scenario` are null exactly where T requires it, but the compiler can't prove that.
         return await handle({ c, registry, runContext, ...subject, ...given } as Call<T, Q, Any>);
       } finally {
-        // The body of an answer to HEAD is never read, so don't wait until it has been sent.
+        // The body of a response to HEAD is never read, so don't wait for it to be sent.
         runContext.end(c.req.method === "HEAD");
         c.set(PIECES, runContext.worked);
       }

@@ -101,10 +101,10 @@ export const getAnnotated = defineEndpoint({
   },
 });
 
-/** Answers about larger dumps are not cached. */
+/** Responses for larger dumps are not cached. */
 const HOT_DUMP_BYTES = 16 * 1024;
 
-/** Answers with a rendering of the right dump. */
+/** Responds with the expected dump as formatted by `render`, and adds the provenance and caching headers. */
 function answer(
   { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
   variant: string,
@@ -115,10 +115,10 @@ function answer(
     const response = render(right);
     response.headers.set("Assay-Provenance", right.provenance);
     if (origin !== undefined) response.headers.set("Assay-Expected", origin);
-    // With ignored fields, other hashes may be right too.
+    // With ignored fields, a correct dump may have a different hash.
     const { ignored } = scenario;
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
-    // Only what was requested before is kept. A POST's URL doesn't identify its scenario.
+    // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
     const isKept = origin === "cached" && right.dump.length <= HOT_DUMP_BYTES;
     if (isKept && c.req.method !== "POST") hotAnswersOf(registry).mayKeep(response);
     return response;

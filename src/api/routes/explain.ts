@@ -90,7 +90,7 @@ export const explainProgram = defineEndpoint({
       steps: LIMITS.rounds,
       bytes: LIMITS.observed_bytes,
     };
-    // This is much code, and no other endpoint needs it.
+    // Imported on demand: these modules are large, and no other endpoint needs them.
     const [{ explain }, { renderAnswerText }, { renderAnswerMarkdown }] = await Promise.all([
       import("../../front_door/explain.ts"),
       import("../../report/explain/explain_text.ts"),

@@ -52,7 +52,7 @@ export const mcp = defineEndpoint({
     const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
     // Each message counts for the rate limit. The first was counted with the request.
     if (Array.isArray(messages)) for (const _ of messages.slice(1)) await admit(c);
-    // The requests that follow from the message have places of their own.
+    // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
     runContext.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = apiOf(registry);
@@ -70,15 +70,15 @@ export const mcp = defineEndpoint({
   },
 });
 
-/** JSON.parse with what the types of ES2024 lack: the text of a number, before it is rounded. */
+/** JSON.parse with the reviver's `source` argument, which the ES2024 types lack. It gives a number's unrounded text. */
 const parse = JSON.parse as (
   text: string,
   reviver: (name: string, value: unknown, context: { readonly source: string }) => unknown,
 ) => unknown;
 
 /**
- * Gives messages the exact integers of their text: JSON.parse rounds those above 2^53. In the arguments of a tool they become texts,
- * which stand for numbers of any size.
+ * Replaces integers beyond 2^53 - 1 in tool arguments with their source text, because JSON.parse rounds them. Lab parameters accept
+ * numbers of any size as strings.
  */
 function withExactIntegers(body: Message | Message[], text: string): Message | Message[] {
   const exact = parse(text, (_, value, { source }) =>

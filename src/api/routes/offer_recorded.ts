@@ -88,7 +88,7 @@ export async function fileOfRecorded(
   return new Response(file.body, { headers });
 }
 
-/** Waits for work on a lab's files. Throws a Problem for a file that can't be used. */
+/** Awaits `work`, and converts a LabFileError to a Problem. */
 function usable<T>(id: string, work: Promise<T>): Promise<T> {
   return work.catch((error) => {
     if (!(error instanceof LabFileError)) throw error;
@@ -133,7 +133,7 @@ function describeCases(cases: readonly RecordedCase[]): string {
   return `${names.join(", ")}${cases.length > SHOWN_CASES ? ", …" : ""}`;
 }
 
-/** Throws a Problem unless every case is recorded: a job that got only the others would pass without it. */
+/** Throws a Problem unless every case is recorded. Otherwise a CI job could pass without running the missing cases. */
 function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   const scenarios = recordedScenarios(lab);
   const recorded = new Set(scenarios.map(({ id }) => id));
@@ -161,7 +161,7 @@ function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedC
   throw new Problem("invalid-parameters", [{ parameter: "scenario", detail }]);
 }
 
-/** The next recording may change the answer, so clients must ask each time. */
+/** Uses `no-cache`, because recording the lab again may change the response. */
 function tagged(
   c: Context,
   lab: RecordedLab,
@@ -249,7 +249,7 @@ function recordedRun(
   };
 }
 
-/** Reads a listing. Throws a Problem if it is none, or has no step of the run. */
+/** Parses submitted digests. Throws a Problem if they are invalid or cover no step of the run. */
 function stepsOfRun(text: string, { first, words }: DigestList): DigestList {
   const actual = readDigests(text);
   if (!("words" in actual)) throw new Problem("invalid-body", [{ detail: actual.fault }]);

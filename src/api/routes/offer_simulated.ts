@@ -100,7 +100,8 @@ function simulatedRun(
       const { report, findings } = await verifyWithFindings(expected, given, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;
-      // A CI job posts the same wrong dump until its bug is fixed. Without mutations tried, the index may only have failed to load.
+      // Cache final diagnoses, since a CI job posts the same wrong dump until its bug is fixed. If no mutations were tried, the
+      // cause index may have failed to load, and a retry could find more.
       const { diagnosis } = report;
       const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
       return { report, command, lasting: isFinal || bytes === expected.dump ? bytes : null };

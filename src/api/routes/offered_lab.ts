@@ -9,12 +9,12 @@ import type { Origin } from "../http/expected_store.ts";
 import type { AboutCase, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
 import type { RangeQuery } from "./range.ts";
 
-/** Adds the headers that say how long an answer holds, or answers 304. `facts` is what it depends on beside the lab or the run. */
+/** Adds caching headers to a response, or returns 304. `facts` lists the response's inputs other than the lab or run. */
 type Tagging = (facts: readonly unknown[], make: () => Promise<Response>) => Promise<Response>;
 
 /**
- * A lab of any kind as one request sees it: offer_simulated.ts and offer_recorded.ts make one. Methods throw a Problem for what
- * the lab doesn't have.
+ * A request's view of a simulated or recorded lab, implemented in offer_simulated.ts and offer_recorded.ts. Methods throw a Problem
+ * if the requested item doesn't exist.
  */
 export interface OfferedLab {
   readonly id: string;
@@ -27,7 +27,7 @@ export interface OfferedLab {
   scenario(id: string): ScenarioDocument;
   suites(): Promise<SuiteDocument[]>;
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
-  /** All cases, if they are input files. Those that must be rejected have no dump, so they are no scenarios. */
+  /** All cases, if they are input files. Includes inputs that must be rejected, which have no dump and so aren't scenarios. */
   readonly inputs?: readonly RecordedCase[];
   /** The flags of the program for a scenario of a suite. */
   flagsOf(id: string): string;
@@ -44,12 +44,12 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   /** `origin` is missing if the dump needn't be computed. */
   dump(): Promise<RightDump & { readonly origin?: Origin }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
-  /** Judges the request's body, a hash or a dump. `lasting` is the body, if it is likely to come again and always gets this report. */
+  /** Checks the hash or dump in the request body. `cacheableDump` is the body if it will likely recur and its report is final. */
   check(
     isHash: boolean,
     until: Stage,
   ): Promise<{ report: Report; command: string; lasting: Uint8Array | null }>;
-  /** Judges the request's body, a listing. */
+  /** Checks the digests in the request body. */
   checkDigests(
     range: RangeQuery,
     diagnoses: boolean,

@@ -22,8 +22,8 @@ type Json = Record<string, unknown>;
 const COMPONENTS = "#/components/schemas/";
 
 /**
- * The OpenAPI 3.1 document, made from the same declarations that the app uses. An endpoint for a lab appears once for each lab,
- * because the parameters are the lab's. If it answers for users' own labs too, it appears once more, with the lab as a parameter.
+ * Builds the OpenAPI 3.1 document from the app's endpoint declarations. A lab endpoint appears once per built-in lab, because the
+ * parameters differ. If it supports recorded labs too, it appears once more with the lab as a path parameter.
  */
 function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
   const paths: Record<string, Json> = {};
@@ -179,11 +179,11 @@ function textSchema({ pattern, values }: ParameterType<unknown>): Json {
   return values === undefined ? { type: "string", pattern } : { type: "string", enum: values };
 }
 
-/** The media types of a body. Generators make a call for the first one only, so those with a schema come first. */
+/** The media types of a request body. Client generators only use the first, so types with a schema come first. */
 function requestContents(endpoint: Endpoint, lab: Lab | null): Json {
   const content = contents(endpoint.requestBody?.content ?? {}, lab);
-  // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The older paths keep it, because
-  // other generators name their calls after it.
+  // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The per-lab paths keep the exact type,
+  // because other generators name their methods after it.
   const isJsonRespelled = BYTES_TYPE in content && isOfAnyLab(endpoint, lab);
   const spell = (type: string) =>
     isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
@@ -213,7 +213,7 @@ function contents(content: Readonly<Record<string, Content>>, lab: Lab | null): 
   );
 }
 
-/** A reference to the schema's component. Every schema of an answer has an id. */
+/** A reference to the schema's component. Every response schema must have an id. */
 function schemaOf(schema: z.ZodType): Json {
   const id = schema.meta()?.id;
   if (id === undefined) throw new Error("a schema of an answer has no id");
@@ -249,7 +249,7 @@ function requestSchemas(paths: Readonly<Record<string, Json>>): Set<string> {
   return new Set(operations.flatMap(({ requestBody = {} }) => referencesOf(requestBody as Json)));
 }
 
-/** Allows additional members in the schema of an answer, because later versions may add some. */
+/** Allows additional members in a response schema, because later versions may add some. */
 function openSchema(schema: object): Json {
   return JSON.parse(JSON.stringify(schema), (key, value) =>
     key === "additionalProperties" && value === false ? undefined : value,
@@ -257,8 +257,8 @@ function openSchema(schema: object): Json {
 }
 
 /**
- * The same schema, spelled so that generated Rust clients can read a report. They take a constant `number` for a string, and a list of
- * types for an empty struct.
+ * Rewrites a schema into an equivalent form that generated Rust clients can use. They treat a constant `number` as a string, and a
+ * list of types as an empty struct.
  */
 function forGenerators(schema: Json): Json {
   return JSON.parse(JSON.stringify(schema), (_, value) => {
@@ -280,7 +280,7 @@ function referencesOf(json: Json): string[] {
   );
 }
 
-/** The documents made from schemas, by path. They are built with the page, so that the Worker needs no schema library. */
+/** The documents generated from schemas, by path. They are built with the web UI, so the Worker needs no schema library. */
 export function builtDocuments(labs: Labs): ReadonlyMap<string, string> {
   return new Map([
     [OPENAPI, jsonText(openApiDocument(ENDPOINTS, labs))],

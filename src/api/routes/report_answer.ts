@@ -14,7 +14,7 @@ const OFFERS = (["json", ...FORMAT_NAMES] as const)
   Offer<FormatName>,
 ];
 
-/** Written out, because the Worker is built without schemas. Generated clients expect the first. */
+/** A literal, because the Worker is built without schemas. Generated clients expect the first media type. */
 const REPORT_CONTENT = {
   "application/json": { schema: reportSchema },
   "text/plain": { example: null },

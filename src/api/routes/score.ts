@@ -122,7 +122,7 @@ export const scoreSuite = defineEndpoint({
   },
 });
 
-/** Few requests need the sentences of an exam, so the Worker starts without them. */
+/** Imported on demand, because few requests need an exam's conclusion. */
 const loadConclusion = () => import("../../report/exam/conclusion.ts");
 
 /** Scores the hashes and diagnoses the wrong ones. */
@@ -227,8 +227,8 @@ function givenHashes(sha256: string, digests: string | undefined): GivenHashes {
 }
 
 /**
- * Reads lines `ID sha256`, or `ID sha256 sha256` with the listing's hash, perhaps with the `-` that sha256sum adds. An id alone means
- * that there is no hash: a shell loop prints that if the program crashed. Errors have the offset of the line.
+ * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; the latter may end with sha256sum's `-`. A bare id means no hash, which a
+ * shell loop prints if the program crashed. Errors include the line's offset.
  */
 function hashesOfLines(lab: Lab, suite: Suite, given: GivenText): HashesOfSuite {
   const hashes = new Map<string, GivenHashes | null>();

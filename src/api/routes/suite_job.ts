@@ -7,8 +7,8 @@ import { visible } from "../../report/words/visible.ts";
 import type { OfferedLab } from "./offered_lab.ts";
 
 /**
- * A suite for conformance/examples/post_dumps.sh. Each line begins with its kind, and the job skips kinds that it doesn't know.
- * The total comes first, so that a cut-off answer can't pass for a smaller suite.
+ * Formats a suite for conformance/examples/post_dumps.sh. Each line begins with its kind, and the script skips unknown kinds. The
+ * total comes first, so that a truncated response can't be mistaken for a smaller suite.
  */
 export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
   if (lab.inputs !== undefined) return renderInputs(lab.id, lab.inputs);
@@ -28,7 +28,7 @@ export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** These lines have their own kinds, so that a job that knows no inputs never reaches the total. */
+/** Input files use separate line kinds, so that a script without support for them falls short of the total. */
 function renderInputs(lab: string, cases: readonly RecordedCase[]): string {
   const lines = cases.flatMap(({ name, input, isRejected }) => {
     if (input === undefined) return [];
@@ -38,7 +38,7 @@ function renderInputs(lab: string, cases: readonly RecordedCase[]): string {
   return `total ${cases.length}\n${lines.join("")}`;
 }
 
-/** The words that an exam gives the program. Throws a Problem if only a shell knows them. */
+/** The arguments that an exam passes to the program. Throws a Problem if they need shell expansion. */
 function argumentsOf(lab: OfferedLab, id: string): string[] {
   const flags = lab.flagsOf(id);
   if (shellSyntaxIn(flags) === null) return [...splitWords(flags), "--dump"];

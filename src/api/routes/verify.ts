@@ -89,7 +89,7 @@ export const verifyAny = defineEndpoint({
     const sha256 = bodyType === JSON_TYPE ? await readHash(c.req.raw, runContext) : null;
     const dump =
       sha256 === null ? await readWhole(c.req.raw, LIMITS.kept_submission_bytes, runContext) : null;
-    // Few requests need it.
+    // Imported on demand, because few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
     const found =
       dump === null

@@ -1,8 +1,8 @@
 const DECODER = new TextDecoder("latin1");
-/** A reused array for each short length. There, the decoder and joining single characters both take longer. */
+/** A reusable array for each short length. For short strings, both TextDecoder and concatenation are slower. */
 const CODES = Array.from({ length: 32 }, (_, length) => Array.from({ length }, () => 0));
 
-/** A character for each byte, so that indexes count bytes. Only those of ASCII have a meaning. */
+/** Decodes one character per byte, so that string indexes are byte offsets. Only ASCII characters are meaningful. */
 export function charactersOf(bytes: Uint8Array, start: number, end: number): string {
   const codes = CODES[end - start];
   if (codes === undefined) return DECODER.decode(bytes.subarray(start, end));

@@ -3,7 +3,7 @@ import { losslessText } from "./lossless_text.ts";
 
 /** Longer texts are cut. */
 export const SHOWN_BYTES = 4096;
-/** How many equal bytes are kept before the first difference. */
+/** Bytes of context shown before the first difference. */
 export const EQUAL_BYTES_SHOWN = 64;
 
 /** Where the character with this byte begins. In UTF-8, that is at most three bytes earlier. */
@@ -13,7 +13,7 @@ export function characterStart(bytes: Uint8Array, offset: number): number {
   return at;
 }
 
-/** The text of some bytes, from `from` on; `…` stands for what is cut off. */
+/** Decodes the bytes starting at `from`, up to SHOWN_BYTES. `…` marks omitted text. */
 export function excerpt(bytes: Uint8Array, from = 0): string {
   const start = from === 0 ? 0 : characterStart(bytes, from);
   for (let size = SHOWN_BYTES; ; size >>>= 1) {
@@ -29,7 +29,7 @@ function isLong(bytes: Uint8Array): boolean {
   return bytes.length > SHOWN_BYTES || losslessText(bytes).length > SHOWN_BYTES;
 }
 
-/** Two texts that differ, as far as they fit, and how many of their first bytes are equal. */
+/** Returns excerpts of two texts around their first difference, and the length of their common prefix in bytes. */
 export function excerpts(
   one: Uint8Array,
   other: Uint8Array,

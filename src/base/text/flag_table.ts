@@ -1,18 +1,18 @@
 import { CASE_HEADING, FORMULA_END, FORMULA_FAULT } from "./line_cells.ts";
 
-/** A line of a table with the flags of a program: a case or a scenario. */
+/** A row in a table of command-line flags. It defines a case or a scenario. */
 export interface FlagRow {
   /** The number of its line, from 1. */
   readonly line: number;
   /** Flags and name, or the four columns of a suite: flags, size, hash, name. */
   readonly cells: readonly string[];
-  /** Whether something separates the columns. If not, the line may have a separator that isn't recognised as one. */
+  /** Whether the line has several cells. If not, it may use a separator that wasn't recognised. */
   readonly isDivided: boolean;
 }
 
 type Separator = "\t" | ";" | ",";
 
-/** The first line of a file for Excel. */
+/** Excel's optional first line, which declares the separator. */
 const SEPARATOR = /^sep=([,;\t])\r?\n/i;
 /** Names of columns in headings. */
 const COLUMNS = {
@@ -23,8 +23,8 @@ const COLUMNS = {
 };
 
 /**
- * Reads a table as people have it: with tabs, or from a spreadsheet with commas or semicolons, quoted cells, a title and a heading.
- * Leaves out empty lines and comments, which begin with `#`. `refuse` gets a line that can't be read, and why.
+ * Parses a tab-separated table, or a spreadsheet export with commas or semicolons, quoted cells, a title and a heading. Skips empty
+ * lines and `#` comments. Calls `refuse` with the number of an invalid line and the reason.
  */
 export function readFlagTable(
   given: string,
@@ -38,7 +38,7 @@ export function readFlagTable(
   const isHeaded = at >= 0 && rows.slice(0, at).every(isTitle);
   const heading = isHeaded ? (rows[at]?.cells ?? []) : null;
   const found = heading && orderOf(heading);
-  // With several tabs before the names, they are not below their heading.
+  // Names may be aligned with several tabs, so their column index can differ from the heading's.
   const order = separator === "\t" && found?.join() === "0,1" ? null : found;
   return rows.slice(isHeaded ? at + 1 : 0).map(({ line, cells }) => {
     const [flags = "", ...others] = order === null ? cells : order.map((at) => cells[at] ?? "");
@@ -59,12 +59,12 @@ export function readFlagTable(
   });
 }
 
-/** Only a title may stand above a heading. */
+/** Whether a row is a title, the only kind of row allowed above the heading. */
 function isTitle({ cells }: Row): boolean {
   return cells.filter(Boolean).length === 1 && !cells.some((cell) => cell.startsWith("-"));
 }
 
-/** The columns in our order, if the cells are a heading; else null. */
+/** The column indexes in the order of {@link FlagRow.cells}; null if the cells aren't a heading. */
 function orderOf(cells: readonly string[]): number[] | null {
   const [flags, name, size, hash] = [COLUMNS.flags, COLUMNS.name, COLUMNS.size, COLUMNS.hash].map(
     (names) => cells.findIndex((cell) => names.test(cell)),
@@ -74,8 +74,8 @@ function orderOf(cells: readonly string[]): number[] | null {
 }
 
 /**
- * What separates the columns; null if nothing certainly does. Commas and semicolons may belong to flags: they separate only if there
- * is a heading, a quoted cell or a hash beside them, or a word after a semicolon.
+ * Detects the column separator; null if unsure. Flags may contain commas and semicolons, so these count only in a heading, next to a
+ * quoted cell or a hash, or (semicolons only) before a line's last word.
  */
 function separatorOf(text: string): Separator | null {
   const lines = text.split("\n").filter((line) => !/^\s*("?#|$)/.test(line));

@@ -2,7 +2,6 @@ import { viewOf } from "../bytes.ts";
 import { utf8Length } from "../utf8_bytes.ts";
 import { isSilent } from "./line_cells.ts";
 
-/** How a text was saved. */
 export type TextEncoding = "utf-8" | "utf-16le" | "utf-16be";
 
 /** How many bytes {@link encodingOf} needs. */
@@ -34,7 +33,7 @@ export interface TextLine {
   readonly text: string;
 }
 
-/** A text that a user has sent or saved. Ignores what Windows, editors and spreadsheets add: marks, CRs, white space. */
+/** Text that a user has sent or saved. Ignores the byte-order marks, CRs and white space that editors and spreadsheets add. */
 export class GivenText {
   /** Whether the text is valid UTF-8 or UTF-16. Anything else is read as windows-1252, which includes ASCII. */
   readonly isUnicode: boolean;
@@ -94,14 +93,14 @@ export function hasUtf8Mark(bytes: Uint8Array): boolean {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
 }
 
-/** Whether a value that was read from JSON has members. */
+/** Whether a value is an object other than null or an array. */
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 const LINE_FEED = 0x0a;
 
-/** The number of line ends between two bytes. */
+/** Counts the line feeds in a range of bytes. */
 export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): number {
   let [lines, at] = [0, from];
   // Four bytes at a time: `indexOf` would take longer for short lines.
@@ -116,7 +115,7 @@ export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): n
 function describeFeeds(view: DataView, from: number, until: number): number {
   let count = 0;
   for (let at = from; at < until; at += 4) {
-    // A line feed becomes a zero byte, and that alone keeps its high bit clear.
+    // XOR turns each line feed into a zero byte. `feeds` has the high bit set in exactly those bytes.
     const word = view.getInt32(at, true) ^ 0x0a0a0a0a;
     const feeds = ~(((word & 0x7f7f7f7f) + 0x7f7f7f7f) | word) & 0x80808080;
     count += Math.imul(feeds >>> 7, 0x01010101) >>> 24;

@@ -1,7 +1,4 @@
-/**
- * The entries of a line, which have no spaces: separated by these, or by commas or semicolons if a spreadsheet has saved it. Its empty
- * cells stay, except at the end.
- */
+/** Splits a line at semicolons or commas, as spreadsheets write them, or else at white space. Drops trailing empty cells. */
 export function cellsOf(line: string): string[] {
   const separator = line.includes(";") ? ";" : line.includes(",") ? "," : null;
   const cells = separator === null ? line.trim().split(/\s+/) : line.split(separator);
@@ -9,16 +6,16 @@ export function cellsOf(line: string): string[] {
   return texts.slice(0, texts.findLastIndex(Boolean) + 1);
 }
 
-/** The heading of a column with cases. */
+/** Matches the heading of the column with case names. */
 export const CASE_HEADING =
   /^(names?|ids?|cases?|(case|test) (name|id)|test cases?|scenarios?|titles?|tests?|labels?)$/i;
 
-/** How the texts end that a spreadsheet shows after `#` if it takes one that begins with `-` or `=` for a formula. */
+/** The part after `#` of a spreadsheet's formula error. Spreadsheets take a cell that begins with `-` or `=` for a formula. */
 export const FORMULA_END = String.raw`(?:¿?\p{Lu}+\?|(?:REF|VALUE|NUM|NULL|DIV/0|BEZUG|WERT)!|N/A)`;
 /** `#NAME?`, `#REF!` or `Err:508`. */
 export const FORMULA_FAULT = new RegExp(String.raw`^(?:#${FORMULA_END}|Err:\d+)$`, "u");
 
-/** Whether a line says nothing: it is empty or a comment, or a spreadsheet has added it. */
+/** Whether a line is empty, a comment, or spreadsheet filler (only separators, or `sep=`). */
 export function isSilent(line: string): boolean {
   if (line.startsWith("#")) return !FORMULA_FAULT.test(cellsOf(line)[0] ?? "");
   return /^[\s,;]*$|^sep=.$/i.test(line);

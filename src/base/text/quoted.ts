@@ -1,4 +1,4 @@
-/** A text with double quotes in it gets single ones, so that they need no backslashes. */
+/** Quotes a string as JSON does, but uses single quotes if that avoids escaping double quotes. */
 export function quoted(text: string): string {
   const double = JSON.stringify(text);
   if (!text.includes('"') || text.includes("'")) return double;

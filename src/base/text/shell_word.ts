@@ -1,14 +1,14 @@
-/** Any text as one quoted word of a shell. */
+/** Quotes text as a single shell argument. */
 export function quotedWord(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-/** The same, without quotes if the shell needs none. */
+/** Like {@link quotedWord}, but only quotes if needed. */
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : quotedWord(text);
 }
 
-/** A file's name as a word of a shell that no command takes for an option. */
+/** Turns a file name into a shell argument that can't be mistaken for an option. */
 export function fileWord(name: string): string {
   return shellWord(/^-./.test(name) ? `./${name}` : name);
 }

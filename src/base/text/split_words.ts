@@ -6,7 +6,7 @@ export class OpenQuoteError extends Error {
   }
 }
 
-/** A part of a word. A backslash before a letter or digit is no escape, so that `\d` and `C:\saves` stay whole. */
+/** A quoted string or one character. A backslash doesn't escape letters or digits, so `\d` and `C:\saves` stay intact. */
 const PIECE =
   /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>[^A-Za-z0-9])|(?<bare>.)/gs;
 
@@ -32,10 +32,10 @@ export function splitWords(line: string, { hasComments = false } = {}): string[]
   return word === null ? words : [...words, word];
 }
 
-/** What a shell takes as it is, outside of quotes. */
+/** Characters that need no quoting in a shell. */
 const PLAIN = /[\w@%+=:,./ \t-]|[^\0-\x7f\s]/;
 
-/** The first character for which a shell may get other words than {@link splitWords}, or run something; null if there is none. */
+/** The first character that a shell might expand, execute or split differently from {@link splitWords}; null if there is none. */
 export function shellSyntaxIn(line: string): string | null {
   for (const { groups } of line.matchAll(PIECE)) {
     const { double, escaped, bare } = groups ?? {};

@@ -10,8 +10,8 @@ const CARRIAGE_RETURN = 0x0d;
 const SPACES: readonly (number | undefined)[] = [0x20, 0x09, CARRIAGE_RETURN];
 
 /**
- * Splits a long text into lines while it arrives in chunks of any size. Each line is passed on as UTF-8 and is valid only
- * during the call. Accepts the encodings that `GivenText` accepts and skips the same lines. The longest line bounds memory.
+ * Splits streamed text into lines. Each line is passed on as UTF-8 and is valid only during the call. Accepts the same encodings and
+ * skips the same lines as `InputText`. Buffers only one line.
  */
 export class SubmittedLines {
   /** The current line's number, from 1, and the byte at which it begins in the original text. */
@@ -120,7 +120,7 @@ export class SubmittedLines {
   }
 }
 
-/** The first characters of lines that may say nothing: `#`, `,`, `;` and `sep=`. */
+/** The bytes that an ignorable line can start with: `#`, `,`, `;` and the `s` of `sep=`. */
 const SILENT = new Set([0x23, 0x2c, 0x3b, 0x73, 0x53]);
 
 function saysNothing(words: Uint8Array): boolean {
