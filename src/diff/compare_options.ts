@@ -27,23 +27,23 @@ export interface OptionValues {
 }
 
 type Declaration = {
-  /** The name of its control. */
+  /** The label of the option's control in the web UI. */
   readonly label: string;
-  /** What an empty value should have been. */
+  /** Describes a valid value, for the error about an empty one. */
   readonly expected: string;
   /** Each form of its value, and what that does. */
   readonly forms: readonly (readonly [value: string, meaning: string])[];
   /** Values that a control offers. */
   readonly choices?: readonly string[];
-  /** It only says how much of the result is listed, so rerun commands and the web UI leave it out. */
+  /** The option only sets how much of the result is listed, so rerun commands and the web UI leave it out. */
   readonly isOfOutput?: true;
-  /** It is a part of the selection, so it needs files whose parts have names and types. */
+  /** The option is part of the selection, so it needs files whose values have names and types. */
   readonly selects?: true;
-  /** The commands for a lab in a folder don't take it. */
+  /** The commands for recorded labs don't accept the option. */
   readonly isOnlyForDiff?: true;
 } & (
   | { readonly kind: "flag" | "text" | "list" }
-  /** `fileName` names a text that comes without a name. */
+  /** `fileName` is the default name for content that is passed without one. */
   | { readonly kind: "file"; readonly fileName: string }
 );
 
@@ -197,7 +197,7 @@ export function givenValues(options: CompareOptions): (readonly [CompareOption, 
   });
 }
 
-/** What an option does, as one paragraph. */
+/** The option's help text, as one paragraph. */
 export function describeOption({ forms }: CompareOption): string {
   return forms
     .map(([value, meaning]) => (forms.length > 1 ? `\`${value}\`: ${meaning}` : meaning))

@@ -33,9 +33,9 @@ import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isCutShort, isOfBytes, leadOf, spanOf } from "./walk/spans.ts";
 import { Values } from "./walk/values.ts";
 
-/** What differs deeper is told as one value: the stack has no room for more. */
+/** Deeper nodes are reported as one changed value, to avoid a stack overflow. */
 export const MAX_DEPTH = 256;
-/** Locating and telling a part that differs takes as long as passing this many equal ones. */
+/** Locating and reporting a difference takes as long as skipping this many equal parts. */
 const UNITS_OF_A_DIFFERENCE = 16;
 /** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
 const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
@@ -50,7 +50,7 @@ export function diff(
   return new Differ(expected, actual, selection, options).run();
 }
 
-/** Two nodes with the same place. One may be NONE. */
+/** An expected node (`one`) and an actual node (`other`) at the same position. Either may be NONE. */
 interface Pair {
   readonly one: number;
   readonly other: number;
@@ -64,10 +64,10 @@ interface Paired {
   readonly actual: Pick<Elements, "parts" | "from" | "size">;
   readonly partners: Int32Array;
   readonly isMoved: boolean;
-  /** Where parts that a file lacks at its end would stand. Each is looked up once: a tree may have to scan its last part for that. */
+  /** The offset at which each file would have its missing last parts. Cached, because a tree may have to scan its last part to find it. */
   expectedEnd?: number | null;
   actualEnd?: number | null;
-  /** The place and scope of our part `i` and their part `j`. One index may be -1. */
+  /** The position and scope of expected part `i` and actual part `j`. One index may be -1. */
   locate(i: number, j: number): Pick<Pair, "place" | "scope">;
 }
 
@@ -154,7 +154,7 @@ class Differ {
     return null;
   }
 
-  /** Whether the options might excuse a difference in two values, if those weren't nested too deep to look inside. */
+  /** Whether two values are nested too deep to inspect, although the options might allow their difference. */
   private isTooDeep({ one, other, scope }: Pair): boolean {
     if (!this.expected.isDeep?.(one) || !this.actual.isDeep?.(other)) return false;
     const { selection } = this;
@@ -178,7 +178,7 @@ class Differ {
     return isSame;
   }
 
-  /** `isRespelled` says that the bytes differ for no other reason, whatever the styles are. */
+  /** Reports differences in how two nodes are written. `isRespelled` reports a different spelling even if the styles are equal. */
   private compareStyles(pair: Pair, isRespelled = false): void {
     const { expected, actual } = this;
     const { one, other, place, scope } = pair;
@@ -230,7 +230,7 @@ class Differ {
       else findings.add(finding);
     }
     if (!(isSame || isTolerated) || !this.areWholeBytes(pair)) return;
-    // If 1.0000001 may stand for 1, so may 1.0.
+    // If the tolerance accepts 1.0000001 for 1, it must accept the spelling 1.0 too.
     const excused = isTolerated ? VALUE_SPELLING : null;
     this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other), excused);
   }
@@ -349,7 +349,7 @@ class Differ {
 
   private *pairElements(lists: TwoLists, whole: Pair): Work<ListPairing> {
     const { scope } = whole;
-    // The search would take the places where a limit cut the lists for their ends.
+    // The search would mistake the point where a limit cut a list for its real end.
     if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key)
       return pairedByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
@@ -364,7 +364,7 @@ class Differ {
     return found.isMoved && isInOrder ? pairedByIndex(lists) : found;
   }
 
-  /** Visits the parts in the order of the files. `order` learns whether anything else differs. */
+  /** Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added. */
   private *compareParts(
     whole: Pair,
     paired: Paired,
@@ -404,7 +404,7 @@ class Differ {
       if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
       if (rest !== null) yield* rest;
-      // A lead may hold a length, which only follows from a wrong value.
+      // The name or tag before a value may include its length, so it is only compared if the value is right.
       if (!isLeadSame && findings.wrong === before) this.compareLead(pair);
     }
     for (let j = isMoved ? 0 : next; j < actual.size; j++) {
@@ -414,14 +414,14 @@ class Differ {
     }
     const isRight = findings.wrong === wrong;
     if (order !== null) order.isWhole = isRight;
-    // So may the bytes before the first part.
+    // The bytes before the first part may include a length too.
     if (isAllPaired && isRight) this.compareGap(whole, paired, 0, 0);
     if (expected.size > 0 && actual.size > 0 && partners[expected.size - 1] === actual.size - 1) {
       this.compareGap(whole, paired, expected.parts.length, actual.parts.length);
     }
   }
 
-  /** Adds our part `i` or their part `j`, which the other file lacks before its part `next`. */
+  /** Reports expected part `i` as missing, or actual part `j` as added. In the other file it would precede part `next`. */
   private addUnmatched(whole: Pair, paired: Paired, i: number, j: number, next: number): void {
     const isMissing = j < 0;
     const [tree, lacking] = isMissing ? [this.expected, this.actual] : [this.actual, this.expected];
@@ -429,7 +429,7 @@ class Differ {
       ? [paired.expected, paired.actual]
       : [paired.actual, paired.expected];
     const around = isMissing ? whole.other : whole.one;
-    // The part may stand after the limit.
+    // The other file may have the part beyond the limit where parsing stopped.
     if (isCutShort(lacking, around)) return;
     const after = lacks.parts[lacks.from + next];
     const side = isMissing ? "actualEnd" : "expectedEnd";
@@ -476,7 +476,7 @@ class Differ {
     } else this.findings.add(finding);
   }
 
-  /** Returns the order if it is listed, so that it can learn later whether anything else differs. */
+  /** Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole` later. */
   private addOrder(
     { one, other, place }: Pair,
     { expected, actual, partners }: Paired,
@@ -516,7 +516,7 @@ class Differ {
     return listed;
   }
 
-  /** Compares the bytes before our part `i` and their part `j`. After the last part, they reach to the end of the whole. */
+  /** Compares the gap before expected part `i` and actual part `j`. The gap after the last part extends to the end of the parent. */
   private compareGap(whole: Pair, { expected, actual }: Paired, i: number, j: number): void {
     if (whole.scope.isOnly || this.expected.hasFreeGaps) return;
     const expectedSpan = gapBefore(this.expected, whole.one, expected.parts, i);
@@ -588,7 +588,7 @@ class Differ {
     );
   }
 
-  /** The span of an archive's entry doesn't hold all its bytes, so its parts decide. */
+  /** An archive entry has bytes outside its span, so this compares its members one by one. */
   private haveSameScatteredBytes(one: number, other: number): boolean {
     const { expected, actual } = this;
     const about = expected.about?.(one);
@@ -672,7 +672,7 @@ function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | 
   return tree.about?.(list).hasEntries ? { key, value, isEntry: true } : { key, value };
 }
 
-/** The first two parts that stand in the same place and aren't partners. Only parts that both files have count. */
+/** The indexes of the parts at which the two orders first diverge. Only parts that both files have count. */
 function firstMoved(partners: Int32Array): [expected: number, actual: number] {
   let [i, j, min] = [0, 0, Infinity];
   for (let at = partners.length - 1; at >= 0; at--) {

@@ -5,77 +5,77 @@ import type { Distance } from "../formats/tolerance.ts";
 import type { Span } from "../formats/tree.ts";
 import type { Among, TreePosition } from "./walk/place.ts";
 
-/** "moved" is said of a list or record whose parts are in another order; "respelled" of other bytes that mean the same. */
+/** "moved": a list or record has its parts in another order. "respelled": different bytes have the same meaning. */
 export type What = "changed" | "missing" | "added" | "moved" | "respelled";
 
-/** A node of one file. For "respelled", the span and text are those of the piece that differs. */
+/** A node of one file. For "respelled", the span and text cover only the region that differs. */
 export interface Side extends Span {
   readonly node: number;
   readonly text: string;
 }
 
-/** The first place with a difference, and how many like it there are. */
+/** A group of similar differences: its first occurrence, and a count. */
 export interface Difference {
   readonly what: What;
-  /** In the actual file; of what is missing, in the expected one. */
+  /** The path in the actual file, or in the expected file for a missing node. */
   readonly path: Path;
   /** null if that file lacks the node. */
   readonly expected: Side | null;
   readonly actual: Side | null;
-  /** Where it begins in each file, or would stand. */
+  /** The node's offset in each file. If a file lacks the node, the offset where it belongs. */
   readonly offsets: readonly [expected: number, actual: number];
   /** The start of the actual record that lacks this member; null unless a member is missing. */
   readonly holder: number | null;
   /** The name under which `--ignore` hides it, if no value differs: "member order", "line ends". Otherwise null. */
   readonly form: string | null;
-  /** Whether it is a size, count, offset or checksum. */
+  /** Whether the value derives from others: a size, count, offset, checksum or metadata. */
   readonly follows: boolean;
-  /** The number of places, this one included. */
+  /** The number of occurrences, this one included. */
   readonly count: number;
-  /** Whether it only says something about a packed file, as its time does. */
+  /** Whether the value is metadata of a packed file, such as its modification time. */
   readonly isMetadata?: true;
   /** Whether a schema might show that both values are the same. */
   readonly mayBeSame?: true;
-  /** Whether all these places have the same two values. */
+  /** Whether all occurrences have the same two values. */
   readonly isUniform: boolean;
-  /** Of missing or added elements: the paths of the next ones, as many as are listed. */
+  /** For missing or added elements: the paths of further occurrences, up to the `listed` limit. */
   readonly others: readonly Path[];
   /** If the path leads through exactly one list, its size; otherwise null. */
   readonly among: Among | null;
   /** null unless "moved". */
   readonly order: Order | null;
   /**
-   * What the texts show, unless it is the value. Of "respelled": the piece that differs, or the "style" in which the value is written.
-   * Of "changed": "bytes" of a packed file without a format, from the first that differs.
+   * Set if the texts show something other than the value. For "respelled": the region that differs, or the "style" in which the
+   * value is written. For "changed": the "bytes" of a packed file without a format, from the first mismatch on.
    */
   readonly piece: "lead" | "gap" | "style" | "bytes" | null;
-  /** If it is in a packed file, where it begins in the unpacked bytes. Then `offsets` are those of the packed file. */
+  /** For a difference inside a packed file: its offsets in the unpacked bytes. `offsets` then locate the packed file. */
   readonly innerOffsets?: Difference["offsets"];
 }
 
 export interface Order {
   readonly of: "members" | "elements" | "entries";
-  /** How many the actual file has. */
+  /** The number of parts in the actual list or record. */
   readonly count: number;
   /** The number of the first line that has moved, in a text or table. */
   readonly firstLine?: number;
-  /** Whether nothing else differs in them. */
+  /** Whether the parts differ only in order: no value is wrong, missing or added. */
   readonly isWhole: boolean;
   /** The member by which elements were paired; null if by their whole values. */
   readonly key: string | null;
-  /** Whether each file looks sorted, by a rule of its own. */
+  /** Whether both files look sorted, each by its own rule. */
   readonly areSorted: boolean;
-  /** Whether a name that is a number stands for a field of protobuf. */
+  /** Whether numeric names are protobuf field numbers. */
   readonly hasFieldNumbers?: boolean;
-  /** Where the two orders part: the element, or the member's name, that each file has there. */
+  /** The element or member name that each file has where the two orders first diverge. */
   readonly parting: readonly [expected: Side, actual: Side];
 }
 
-/** Something that differs, but may. */
+/** A difference that the options or the format allow. */
 export interface Ignored {
   /** The text of the rule, or the form. If the tree gave the reason, the path of the node, without indexes if there are several. */
   readonly name: string;
-  /** "--ignore", "--only", "--tolerance", or what the tree says. */
+  /** "--ignore", "--only", "--tolerance", or a reason from the tree. */
   readonly reason: string;
   readonly count: number;
 }
@@ -90,18 +90,18 @@ export interface FloatSummary {
 }
 
 export interface Diff {
-  /** Whether all that is compared agrees. Bytes confirm it; hashes only pair. */
+  /** Whether all compared values agree. This never relies on hashes, which only pair elements. */
   readonly isSame: boolean;
   /**
-   * As many as are listed, in this order: wrong, missing and moved things; members that only the actual file has; what follows from
-   * other fields; spellings; the order of members. Within each, in the order of the file.
+   * The first `listed` differences, by rank: wrong, missing and moved values; added members; derived values such as checksums;
+   * spellings; member order. Within a rank, they are in file order.
    */
   readonly differences: readonly Difference[];
-  /** How many there would be without that limit. */
+  /** The number of differences, listed or not. */
   readonly total: number;
   /** The number of places at which a value is wrong, missing or added. */
   readonly wrong: number;
-  /** How many of `total` are about an order or a form, and so have no place in `wrong`. */
+  /** How many of `total` concern only an order or a form, which `wrong` doesn't count. */
   readonly otherwise: number;
   readonly ignored: readonly Ignored[];
   /** The floats that count as different; null if there are none. */
@@ -148,7 +148,7 @@ export interface PackedPair {
   readonly scope: Scope;
 }
 
-/** One place that differs. It is only valid during the call that passes it. */
+/** One occurrence of a difference, as passed to `DiffOptions.each`. It is only valid during that call. */
 export interface Found {
   readonly what: What;
   /** Nodes; NONE if the file lacks it. */
@@ -156,29 +156,32 @@ export interface Found {
   readonly actual: number;
   readonly offsets: Difference["offsets"];
   readonly form: Difference["form"];
-  /** Why it may differ; null if it counts. */
+  /** The reason why the difference is ignored; null if it counts. */
   readonly ignoredBy: string | null;
-  /** Of "moved": for each expected part, the index of its actual partner, or -1. Both count from part `from`; those before and after are equal. */
+  /**
+   * For "moved": the index of each expected part's actual partner, or -1. Indexes count from part `from`; parts outside the array
+   * are equal.
+   */
   readonly partners: Int32Array | null;
   readonly from: number;
-  /** Of "moved" elements: the member by which they were paired; otherwise null. */
+  /** For "moved" elements: the member by which they were paired; otherwise null. */
   readonly key: string | null;
-  /** If one file lacks the node, it would stand between these parts there. Each may be NONE. */
+  /** If one file lacks the node: its would-be neighbours in that file. Each may be NONE. */
   readonly beside: readonly [before: number, after: number];
-  /** It stays valid, and leads to the nodes around it. */
+  /** Stays valid after the call, and links to the enclosing nodes. */
   readonly place: TreePosition;
   path(): Path;
 }
 
 export interface DiffOptions {
-  /** How many differences are kept; LIMITS.listed_elements by default. */
+  /** The maximum number of differences to list; LIMITS.listed_elements by default. */
   readonly listed?: number | undefined;
   /**
-   * What counts as one difference. "kinds", the default: all places whose paths differ only in their indexes. "places": each place by
-   * itself, but one for a run of missing or added elements, and one for each form.
+   * How occurrences are grouped into differences. "kinds", the default, groups paths that differ only in their indexes. "places"
+   * groups only a run of missing or added elements, and all occurrences of a form.
    */
   readonly group?: "kinds" | "places";
-  /** Sees every place, listed or not, ignored ones too: for guesses and for edits of bytes. */
+  /** Called for every occurrence, even unlisted and ignored ones. Hints and byte edits need them all. */
   readonly each?: (found: Found) => void;
   /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
   readonly maxPaired?: number;
@@ -186,9 +189,9 @@ export interface DiffOptions {
   readonly isByIndex?: boolean;
   /** Pairs elements by their indexes where the best pairing would move some. */
   readonly isInOrder?: boolean;
-  /** Pairs the elements instead of the search: for each expected item, the index of its partner among the actual ones, or -1. Partners must rise. */
+  /** Replaces the search for pairs. Returns the index of each expected element's actual partner, or -1. The indexes must increase. */
   readonly partnersOf?: (expected: readonly number[], actual: readonly number[]) => Int32Array;
-  /** Compares what two packed files hold; null if that is equal. Without it, their packed bytes are compared. */
+  /** Compares the contents of two packed files, and returns null if they are equal. By default the packed bytes are compared. */
   readonly packed?: (pair: PackedPair) => Work<Diff | null>;
   /** For trees whose depth has its own bound. The default is MAX_DEPTH. */
   readonly maxDepth?: number;

@@ -19,13 +19,13 @@ export interface Alignment {
    * list can't show that.
    */
   readonly changes: readonly Change[] | null;
-  /** The same as edits of fields, in order. Fields that are merely shifted are not edits. */
+  /** The changes as edits of fields, in order. A field that is merely shifted has no edit. */
   readonly edits: readonly Edit[];
   /** Edits that occur several times, the most frequent first. */
   readonly patterns: readonly EditPattern[];
   readonly reordered: readonly Reordering[];
   readonly swapped: readonly Swap[];
-  /** Bytes found in both dumps, and the rest of either dump. */
+  /** The number of bytes that both dumps share, and the number left over in each. */
   readonly equal_bytes: number;
   readonly unaligned_expected_bytes: number;
   readonly unaligned_actual_bytes: number;
@@ -48,15 +48,15 @@ const LIMITS_OF_ALIGNMENT: AlignmentLimits = {
   steps: LIMITS.align_steps,
 };
 
-/** The limits of an alignment within a diagnosis. If the diagnosis may do less work than usual, so may the alignment. */
+/** The alignment limits for a diagnosis. The step limit shrinks in proportion to a reduced `work` budget. */
 export function alignmentLimits(work: number = LIMITS.diagnosis_work): AlignmentLimits {
   const share = Math.min(1, work / LIMITS.diagnosis_work);
   return { ...LIMITS_OF_ALIGNMENT, steps: Math.floor(LIMITS.align_steps * share) };
 }
 
 /**
- * Aligns a submission with the expected dump. The fields are those of the expected dump; the submission is only bytes, unless
- * `isOfLayout` says that it has the same layout. The time is proportional to the dumps, plus the search between their equal ends, which `limits` bounds.
+ * Aligns a submission with the fields of the expected dump. The submission is treated as plain bytes unless `fitsLayout` accepts it.
+ * Takes linear time, plus a search between the common prefix and suffix, which `limits` bounds.
  */
 export function* alignFields(
   map: FieldSource,
@@ -78,7 +78,7 @@ export function* alignFields(
   return yield* alignmentOf(interpretation, map, expected, actual);
 }
 
-/** The alignment that consists of changes found by other means. They must turn the expected dump into the actual one. */
+/** Builds an alignment from known changes, without a search. They must turn the expected dump into the actual one. */
 export function* alignBy(
   found: readonly Change[],
   map: FieldSource,

@@ -3,8 +3,8 @@ import type { Work } from "../../base/work.ts";
 import { type Costs, GAP_BYTE_COST, type Meter, STEP, searchWay } from "./wavefront.ts";
 
 /**
- * Limits of the search for an alignment: bytes that remain between the dumps' equal ends, bytes of a dump that is searched
- * for other orders, cost of the answer, and work. See LIMITS.align_bytes, ordered_bytes, align_cost and align_steps.
+ * Limits of the alignment search: the bytes between the common prefix and suffix, the size of a dump that is searched for
+ * reorderings, the cost of the edit script, and the work. See LIMITS.align_bytes, ordered_bytes, align_cost and align_steps.
  */
 export interface AlignmentLimits {
   readonly bytes: number;
@@ -15,7 +15,7 @@ export interface AlignmentLimits {
   readonly steps: number;
 }
 
-/** How many bytes are equal at the beginning and at the end. The two never overlap. */
+/** The lengths of the common prefix and suffix, which never overlap. */
 export interface EqualEnds {
   readonly prefix: number;
   readonly suffix: number;
@@ -182,7 +182,7 @@ export class ChangeList {
     this.exchange(expected.length - shorter, actual.length - shorter);
   }
 
-  /** Adds the changes that {@link searchWay} has found between `from` and `to`, the bytes of both dumps from the start on. */
+  /** Adds the changes for the steps of {@link findEditSteps}. `from` and `to` are the dumps' bytes from this list's start offset. */
   follow(steps: readonly number[], from: Uint8Array, to: Uint8Array): void {
     for (const step of steps) {
       const extendsGap = step === STEP.extendInsertion || step === STEP.extendRemoval;
@@ -203,7 +203,7 @@ export class ChangeList {
   }
 }
 
-/** A piece of both dumps. An insertion has an expected size of 0. */
+/** A byte range of the expected dump and its counterpart in the actual one. An insertion has an expected size of 0. */
 export interface Stretch {
   readonly kind: "equal" | "inserted" | "removed" | "replaced";
   readonly expected_offset: number;
@@ -212,12 +212,12 @@ export interface Stretch {
   readonly actual_size: number;
 }
 
-/** A stretch that differs. */
+/** A range in which the dumps differ. */
 export interface Change extends Stretch {
   readonly kind: "inserted" | "removed" | "replaced";
 }
 
-/** Adds the equal stretches between the changes. `size` is that of the expected dump. */
+/** Adds the equal ranges between the changes. `size` is the length of the expected dump. */
 export function tile(changes: readonly Change[], size: number): Stretch[] {
   const stretches: Stretch[] = [];
   let [expected_offset, actual_offset] = [0, 0];

@@ -34,7 +34,7 @@ export type EditDetail =
   /** Whole elements are missing, up to and including `last`. */
   | { readonly what: "elements-missing"; readonly last: string }
   | { readonly what: "part-missing"; readonly part: "start" | "end" | "inside" }
-  /** The rest of the dump is missing. The first field keeps its first `kept` bytes. */
+  /** The rest of the dump is missing, after the first `remaining` bytes of the field. */
   | { readonly what: "rest-missing"; readonly kept: number }
   /** The fields up to and including `last` are missing. The first and the last may be missing only in part. */
   | { readonly what: "fields-missing"; readonly last: string; readonly isWhole: boolean }
@@ -45,7 +45,7 @@ export type EditDetail =
   /** An integer has another width. */
   | { readonly what: "width-changed"; readonly isSameValue: boolean };
 
-/** A root with its description. */
+/** A {@link FieldChange} with the details that a report needs to describe it. */
 export interface Edit {
   readonly root: Root;
   /** The bytes that it affects: views into the dumps, not copies. */
@@ -62,7 +62,7 @@ export interface EditPattern {
   readonly count: number;
 }
 
-/** Describes the roots of a submission, in order. */
+/** Turns each field change into an edit, in order. */
 export function editsOf(table: FieldTable, actual: Uint8Array, roots: readonly Root[]): Edit[] {
   const insertions = new Map<string, number>();
   for (const root of roots) {
@@ -87,7 +87,7 @@ export function patternsOf(edits: readonly Edit[]): EditPattern[] {
   return [...alike.values()].map((all) => ({ edit: all[0] as Edit, count: all.length }));
 }
 
-/** The patterns of several edits, the most frequent first. */
+/** The patterns that occur more than once, the most frequent first. */
 export function recurring(patterns: readonly EditPattern[]): EditPattern[] {
   return patterns.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
 }
@@ -114,7 +114,7 @@ export function likeness({ root, site, detail, expected, actual }: Edit): string
         return null;
     }
   };
-  // "5 of the 43 unnamed bytes" says nothing: without names, only places tell.
+  // Don't group unnamed bytes: "5 of the 43 unnamed bytes" is useless without their offsets.
   const parts = isUnnamed(site.kind) ? null : same();
   if (parts === null) return null;
   const { kind, expected_size, actual_size } = root;
@@ -241,7 +241,7 @@ function removal(table: FieldTable, root: Root, fields: NonNullable<Root["fields
   };
 }
 
-/** The field with a byte. Without a name, the byte's own offset: the start of its row would read as another place. */
+/** The path of the field that holds a byte. An unnamed byte is named by its own offset, since the start of its row would mislead. */
 function pathOfByte(table: FieldTable, field: number, offset: number): string {
   const { kind, place } = table.leaf(field);
   return isUnnamed(kind) && place !== undefined ? place(offset) : table.path(field);

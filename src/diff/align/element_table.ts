@@ -2,7 +2,7 @@ import { IntegerRows } from "../../base/integer_rows.ts";
 import { firstOf } from "../../base/search.ts";
 import type { FieldSteps } from "../../formats/dump/field_source.ts";
 
-/** A repeat of a dump, with the elements that are in the table. */
+/** A list (repeated field) of a dump, with the elements that the table stores. */
 export interface Repeat {
   /** The path without indexes, `nodes[].history`, and with those of the surrounding elements, `nodes[2].history`. */
   readonly kind: string;
@@ -37,8 +37,8 @@ const FIRST_FIELD = 4;
 const END_FIELD = 5;
 
 /**
- * Follows a walk over the fields: counts all elements and keeps some. Their rows are in the order of their first bytes, and an element
- * comes before those inside it.
+ * Records list elements during a walk over the fields. It counts all, but stores only those for which `keep` is called. Rows are
+ * sorted by offset, outer elements first.
  */
 export class ElementTable {
   /** The repeats in the same order, without empty ones. */
@@ -50,7 +50,7 @@ export class ElementTable {
   private readonly kinds: string[] = [];
   private readonly indexes: Int32Array;
   private readonly starts: Int32Array;
-  /** By depth: the number of the current repeat and the row of the current element, if they are kept. */
+  /** By depth: the number of the current repeat and the row of the current element, if they are stored. */
   private readonly openRepeats: (number | undefined)[] = [];
   private readonly openElements: (number | undefined)[] = [];
 
@@ -126,7 +126,7 @@ export class ElementTable {
     this.close(kinds.length);
   }
 
-  /** Keeps the elements around the current field, whose index in the table of fields is `field`. */
+  /** Stores the elements that enclose the current field. `field` is its index in the field table. */
   keep(kinds: readonly string[], field: number): void {
     for (const [depth, kind] of kinds.entries()) {
       const row = this.openElements[depth] ?? this.beginElement(kind, depth, field);

@@ -23,7 +23,7 @@ export function haveSameFields(
   return true;
 }
 
-/** Whether the edits insert, remove and replace whole fields of the submission. `actualCursor` walks through these. */
+/** Whether every edit inserts, removes or replaces whole fields of the submission, which `actualCursor` iterates over. */
 export function isOfFields(
   { table, edits }: { readonly table: FieldTable; readonly edits: readonly { root: Root }[] },
   actual: Uint8Array,

@@ -8,7 +8,7 @@ import { diff } from "../differ.ts";
 import type { Found } from "../difference.ts";
 import { type Change, ChangeList } from "./edit_script.ts";
 
-/** A dump with the fields that it has by its own counts and lengths. */
+/** A dump and the source that reads its fields, using the dump's own counts and lengths. */
 export type NamedDump = readonly [source: FieldSource, dump: Uint8Array];
 
 export const [PAIRED, UNNAMED] = [-1, -2];
@@ -24,8 +24,8 @@ export interface PairedFields {
 }
 
 /**
- * Puts each field beside the field of the same name in another dump of the layout. The differ pairs the elements of a list, unless
- * `guide` says "index", or has changes: then elements are paired as those pair their bytes.
+ * Pairs the fields of two dumps of one layout by name. `guide` says how list elements are paired: by the differ's search (null), by
+ * "index", or in line with the given byte changes.
  */
 export function* pairFields(
   expected: NamedDump,
@@ -37,7 +37,7 @@ export function* pairFields(
   yield* diff(...trees, undefined, {
     listed: 0,
     each: (found) => pairs.take(found),
-    // Changes of bytes can't show another order.
+    // A list of byte changes can't express a reordering.
     isInOrder: true,
     isByIndex: guide === "index",
     ...(guide !== null &&
@@ -46,12 +46,12 @@ export function* pairFields(
   return yield* pairs.finish();
 }
 
-/** Takes the fields that only one dump has. All others have their partners in the same order. */
+/** Collects the fields that only one dump has, then pairs all others in order. */
 class FieldPartners {
   private readonly changes = new ChangeList(0, 0);
   private readonly expected: DumpTree;
   private readonly actual: DumpTree;
-  /** For each named field, how many paired elements are around it if it is alone; else PAIRED. */
+  /** For each named field: PAIRED, or, if it is unmatched, the number of paired elements that enclose it. */
   private readonly alone: readonly [expected: Int32Array, actual: Int32Array];
   /** The fields after the last pair. */
   private next = { expected: 0, actual: 0 };

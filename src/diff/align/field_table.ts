@@ -9,7 +9,7 @@ import {
 } from "../../formats/dump/field_source.ts";
 import { type Element, ElementTable } from "./element_table.ts";
 
-/** Offsets of a dump, both included, whose surroundings a table must contain. */
+/** An inclusive range of offsets whose fields a table must contain. */
 export interface Extent {
   readonly from: number;
   readonly until: number;
@@ -23,10 +23,11 @@ const LEAF = 3;
 const INDEXES = 4;
 
 /**
- * The fields of one of our dumps around some offsets, to be found by offset. The table has the fields that have a byte in
- * one of the `extents`, or begin or end there, and the elements around them. Other fields are only counted, so a change in a
- * dump of many megabytes costs one walk and little memory. A field is known by its index in the table. An empty field is at
- * no offset. Offsets outside of the extents give meaningless answers.
+ * Looks up fields of the expected dump by offset. It stores only the fields that overlap or touch one of the `extents`, and their
+ * enclosing elements. Other fields are only counted, so a change in a dump of many megabytes costs one walk and little memory.
+ *
+ * A field is identified by its index in the table. No offset maps to an empty field. Offsets outside the extents give meaningless
+ * results.
  */
 export class FieldTable {
   readonly dump: Uint8Array;
@@ -43,7 +44,7 @@ export class FieldTable {
     this.rows = new IntegerRows(INDEXES + depth);
   }
 
-  /** Makes the table, with pauses. */
+  /** Builds the table in one walk over the dump. */
   static *of(
     map: FieldSource,
     dump: Uint8Array,

@@ -31,7 +31,7 @@ import type { Costs, Meter } from "./wavefront.ts";
 const FEW_GAPS: Costs = { substitution: 1, gap: 2 };
 const MANY_GAPS: Costs = { substitution: 3, gap: 1 };
 
-/** Dumps of equal size are only aligned if that halves the cost of comparing by offset: a wrong digit is no shift. */
+/** Dumps of equal size are only aligned if that halves the cost of comparing by offset, so a wrong digit isn't taken for a shift. */
 const SAVING = 2;
 /**
  * At most one byte in four of the shorter dump may need an edit. Otherwise the dumps have too little in common, for example
@@ -75,7 +75,7 @@ export interface ExplainedChanges {
   readonly patterns: readonly EditPattern[];
 }
 
-/** An explanation that may include another order. The rest of it then compares the restored order. */
+/** An explanation that may include a reordering. If so, its changes apply to the submission with the expected order restored. */
 export interface Interpretation extends ExplainedChanges {
   /** Includes the table of the whole dump. Null if nothing is in another order. */
   readonly order: (Order & { readonly whole: FieldTable }) | null;
@@ -158,7 +158,7 @@ function lengthOf({ table, patterns }: ExplainedChanges, actual: Uint8Array): nu
   return length;
 }
 
-/** Whether a reading is shorter than another, or as short with fewer unaligned bytes. */
+/** Whether one explanation is shorter than another, or equally short with fewer unaligned bytes. */
 function isBetter(
   explained: ExplainedChanges,
   than: ExplainedChanges,

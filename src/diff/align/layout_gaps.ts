@@ -8,7 +8,7 @@ import {
 
 /** A way in which a program's layout may differ: it has a new field, or lacks some neighbouring ones. */
 export interface Gap {
-  /** The index of the instruction before which the new field stands, or of the first lost field. */
+  /** The index of the instruction that follows the new field, or of the first lost field. */
   readonly at: number;
   readonly size: number;
   /** Empty for a new field. */
@@ -59,7 +59,7 @@ export function withGap(walk: Walk, { at, size, lost }: Gap): Walk | null {
   return { ...walk, program };
 }
 
-/** What follows a gap, without indexes: a field, a list, or the group that begins there. Null at the end of an element or the dump. */
+/** The path, without indexes, of the field, list or group after a gap. Null at the end of an element or of the dump. */
 export function kindAfter({ program, leaves }: Walk, { at, lost }: Gap): string | null {
   const step = program[at + lost.length];
   if (step === undefined || step.op === "next") return null;

@@ -10,7 +10,7 @@ export interface FoundOrder {
   readonly order: readonly number[];
 }
 
-/** Two neighbours in a group. */
+/** Two adjacent fields or subgroups of one group. */
 export interface Siblings {
   readonly first: LeafRange;
   readonly second: LeafRange;
@@ -32,7 +32,7 @@ export interface FoundSwap extends Siblings {
   readonly total: number;
 }
 
-/** What is in another order, and the submission with the expected order restored. */
+/** The reordered lists and swapped fields, and the submission with the expected order restored. */
 export interface Order {
   readonly repeats: readonly FoundOrder[];
   readonly swaps: readonly FoundSwap[];
@@ -172,8 +172,9 @@ function agrees(table: FieldTable, field: number, actual: Uint8Array, shift: num
 }
 
 /**
- * The swap of two neighbours, if the submission has them swapped everywhere. `fields` are the first of each place. The field before or after them must be in its
- * place: otherwise a few bytes inserted before two small numbers would look like a swap.
+ * Detects and undoes a swap of two siblings, if the submission has them swapped everywhere. `fields` has the first field of each
+ * occurrence. The field before or after the pair must match: otherwise a few bytes inserted before two small numbers would look like
+ * a swap.
  */
 function findSwap(
   table: FieldTable,

@@ -11,7 +11,7 @@ export interface Reordering {
   readonly path: string;
   /** The indexes of the expected elements, in the submission's order. */
   readonly order: readonly number[] | Uint32Array;
-  /** The first field that differs between all elements, to name them by; null if there is none. */
+  /** The first field whose value is unique to each element, for naming them; null if there is none. */
   readonly names: ElementNames | null;
   /** How many repeats of this kind are in another order. The others aren't listed. */
   readonly places: number;
@@ -35,7 +35,7 @@ export interface Swap {
   /** In how many places the swap is visible, because the two hold different bytes, and how many places there are. */
   readonly count: number;
   readonly total: number;
-  /** The first visible place: the path of its group, and the expected fields of both. */
+  /** The first occurrence where the swap is visible: the path of its group, and the expected fields of both siblings. */
   readonly owner: string;
   readonly first_values: readonly FieldSample[];
   readonly second_values: readonly FieldSample[];

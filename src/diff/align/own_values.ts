@@ -6,7 +6,7 @@ import type { Comparison, FieldDifference } from "../stream/comparator.ts";
 import type { Alignment, NoAlignment } from "./align.ts";
 import type { Change } from "./edit_script.ts";
 
-/** Two dumps of a lab. `actual` is null if it wasn't kept, and `alignment` if none was searched for. */
+/** Two dumps of a lab. `actual` is null if it wasn't buffered; `alignment` is null if no alignment was attempted. */
 interface Dumps {
   readonly map: FieldMap;
   readonly expected: Uint8Array;
@@ -73,7 +73,7 @@ function valuesByPath(
   return values;
 }
 
-/** Reads each field where the changes moved it. One that lost or gained bytes has no value. */
+/** Reads each field at the offset to which the changes moved it. A field that lost or gained bytes gets no value. */
 function valuesByChanges(
   listed: readonly FieldDifference[],
   { map, expected }: Dumps,

@@ -5,8 +5,8 @@ import type { FieldTable } from "./field_table.ts";
 import { isNarrowing, isWidening } from "./widths.ts";
 
 /**
- * What happened at one place of the dump, in terms of its fields. For `inserted` and `removed`, offsets and sizes cover just
- * those bytes; for the other kinds, whole fields.
+ * A change in terms of the dump's fields. For `inserted` and `removed`, offsets and sizes cover just those bytes; for the other
+ * kinds, whole fields.
  */
 export interface Root {
   readonly kind: "inserted" | "removed" | "replaced" | "widened" | "narrowed";
@@ -18,7 +18,7 @@ export interface Root {
   readonly fields: { readonly first: number; readonly last: number } | null;
 }
 
-/** The roots of changes that {@link slideGaps} has placed, in order. No two are in the same field. */
+/** Groups the byte changes from {@link slideGaps} into field changes, in order. No two results share a field. */
 export function rootsOf(table: FieldTable, actual: Uint8Array, changes: readonly Change[]): Root[] {
   const pieces = changes.flatMap((change) => splitAtFields(table, change));
   const clusters: Cluster[] = [];
@@ -33,7 +33,7 @@ export function rootsOf(table: FieldTable, actual: Uint8Array, changes: readonly
   return clusters.map((cluster) => rootOf(table, actual, cluster));
 }
 
-/** The roots in a file without names. Its fields are only rows of a listing, so they neither split nor join changes. */
+/** The field changes of a file without a layout. Its fields are only rows of a hex dump, so they neither split nor join changes. */
 export function rootsOfBytes(
   table: FieldTable,
   actual: Uint8Array,
@@ -106,7 +106,7 @@ function rootOf(table: FieldTable, actual: Uint8Array, { pieces, fields }: Clust
   return isGap && isPart ? { ...first, fields } : { ...whole, kind };
 }
 
-/** Whether both have the same bytes, as far as the shorter one reaches. */
+/** Whether the expected and actual bytes agree up to the length of the shorter side. */
 function isSameValue(table: FieldTable, actual: Uint8Array, whole: Omit<Root, "kind">): boolean {
   const actualBytes = bytesOf(actual, whole);
   const end = whole.expected_offset + Math.min(whole.expected_size, whole.actual_size);

@@ -38,10 +38,10 @@ export interface ComparedDumps {
   readonly comparison: Comparison;
 }
 
-/** For each unit of work that a diagnosis may do, a searched dump may have this many bytes. */
+/** The largest dump that is searched, in bytes per unit of the diagnosis's work budget. */
 const BYTES_PER_WORK = 2;
 
-/** The values of this many elements of each list tell the possible places apart. */
+/** How many elements of each list are compared to choose between candidate gaps. */
 const SAMPLED_ELEMENTS = 32;
 
 /**
@@ -58,7 +58,7 @@ export function* findShift(
   if (first === null || verdict !== "mismatch") return null;
   if (Math.max(expected.length, actual.length) > maxBytes) return null;
   const isSmall = actual.length <= LIMITS.weighed_dump_bytes;
-  // A small dump may be readable by chance. Only a gap that leaves no wrong value says more than its own counts.
+  // A small dump may parse by chance. If it parses, accept only a gap that leaves no wrong value.
   const mustBeExact = isReadable(map, actual);
   if (mustBeExact && (!isSmall || actual.length === expected.length)) return null;
   const all = yield* new GapSearch(dumps).fits(isSmall && !mustBeExact);
@@ -70,7 +70,7 @@ export function* findShift(
   const best = closest.filter(({ gap }) => gap.size === smallest);
   // The first difference may be a wrong value, with a gap further on.
   if (best.some(({ offset }) => offset > first.offset)) return null;
-  // If the fields beside a gap are still wrong, it only has the size of several other mistakes together.
+  // If the fields beside a gap are still wrong, its size only happens to equal the sum of several other mistakes.
   const likely = best.filter(({ wrong, next }) => !wrong.has(first.path) && !wrong.has(next));
   // The place nearest to the first difference comes first, but programs seldom split a group.
   const splitsGroup = ({ place }: Fit) => Number(groupOf(place.field) !== null);
@@ -87,7 +87,7 @@ export function* findShift(
   };
 }
 
-/** The first edit as a shift, for what no mutation of the layout explains: bytes in one node only, or several new fields. */
+/** Reports the first edit as a shift. This covers what {@link findShift} can't: extra bytes in one node only, or several new fields. */
 export function shiftOfAlignment(
   dumps: ComparedDumps,
   alignment: Alignment | NoAlignment,
@@ -99,7 +99,7 @@ export function shiftOfAlignment(
   if (root.kind !== "inserted" && root.kind !== "removed") return null;
   // If a dump can be read, its lengths and counts account for the bytes.
   if (dumps.comparison.verdict !== "mismatch" || isReadable(dumps.map, dumps.actual)) return null;
-  // The few bytes of a dump that lacks most of them fit somewhere by chance.
+  // If most of the dump is missing, the few remaining bytes align somewhere by chance.
   if (2 * dumps.actual.length < dumps.expected.length) return null;
   const growth = root.actual_size - root.expected_size;
   const alike = alignment.edits.filter(
@@ -120,7 +120,7 @@ export function shiftOfAlignment(
 /** A gap with which the actual dump can be read to its last byte. */
 interface Fit {
   readonly gap: Gap;
-  /** Where it first occurs, and the path of the field after that. */
+  /** The offset of the gap's first occurrence. `next` is the path of the field after it. */
   readonly offset: number;
   readonly place: ShiftPlace;
   readonly next: string;
@@ -139,7 +139,10 @@ class GapSearch {
     this.dumps = dumps;
   }
 
-  /** If the lists have other lengths too, the dump's size doesn't tell that of the gap. `mayGuess` tries usual ones, at a walk each. */
+  /**
+   * Finds the gaps with which the dump parses. The size difference gives the gap's size, unless list lengths differ too. For that
+   * case `mayGuess` also tries other sizes, at the cost of one walk each.
+   */
   *fits(mayGuess: boolean): Work<Fit[]> {
     const { map, expected, actual } = this.dumps;
     const totals = map.leaves.map(() => 0);
@@ -204,7 +207,7 @@ class GapSearch {
     return isEqual && start !== null ? { ...start, gap, next: "", wrong: new Set() } : null;
   }
 
-  /** Describes the gap at which `cursor` stands, as if its bytes were zeros. */
+  /** Describes the gap at `cursor`, assuming that its bytes are zeros. */
   private startOf(gap: Gap, cursor: FieldCursor): Start {
     const { walk } = this.dumps.map;
     const after = kindAfter(walk, gap);

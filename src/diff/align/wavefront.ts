@@ -2,9 +2,9 @@ import { release } from "../../base/memory.ts";
 import type { Work } from "../../base/work.ts";
 
 /**
- * Finds the cheapest way from one sequence of bytes to another by furthest-reaching points (Ukkonen; Landau and Vishkin),
- * with affine gaps (Marco-Sola's wavefronts). Affine gaps make a missing history entry one gap rather than a dozen small
- * ones that are equally short in total.
+ * Finds the cheapest edit script between two byte sequences by furthest-reaching points (Ukkonen; Landau and Vishkin), with affine
+ * gaps (Marco-Sola's wavefronts). Affine gaps make a missing history entry one gap rather than a dozen small ones of the same total
+ * length.
  */
 
 /** The costs of edits: whole numbers from 1. Each byte of a gap also costs {@link GAP_BYTE_COST}. */
@@ -32,9 +32,9 @@ export interface Meter {
 }
 
 export interface SearchLimits {
-  /** The highest cost of an answer. */
+  /** The maximum cost of an edit script. */
   readonly cost: number;
-  /** The highest meter reading; beyond it the search gives up. */
+  /** The search gives up once the meter exceeds this. */
   readonly steps: number;
 }
 
@@ -59,9 +59,9 @@ interface Trace {
 }
 
 /**
- * The steps ({@link STEP}) of the cheapest way from `from` to `to`. Before each step that doesn't extend a gap, all equal
- * bytes are skipped. Returns null if the way costs more than `limits.cost` or the search takes more than `limits.steps`.
- * Memory: one byte for each cost and diagonal.
+ * The cheapest steps ({@link STEP}) that turn `from` into `to`. Before each step that doesn't extend a gap, all equal bytes are
+ * skipped. Returns null if they cost more than `limits.cost` or the search takes more than `limits.steps`. Memory: one byte for each
+ * cost and diagonal.
  */
 export function* searchWay(
   from: Uint8Array | Uint32Array,
@@ -72,12 +72,12 @@ export function* searchWay(
 ): Work<number[] | null> {
   const traces: Trace[] = [];
   const way = yield* traceWay(from, to, costs, limits, meter, traces);
-  // Together they take up to 16 MiB, and have lived so long that the engine would collect them late.
+  // The traces take up to 16 MiB, and are old enough that the garbage collector would free them late.
   for (const { reachedBy } of traces.slice(FEW_TRACES)) release(reachedBy);
   return way;
 }
 
-/** The first ones are so small that freeing them isn't worth its time. */
+/** The first traces are too small to be worth freeing. */
 const FEW_TRACES = 256;
 
 function* traceWay(

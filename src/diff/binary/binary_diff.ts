@@ -4,35 +4,35 @@ import type { Path } from "../../formats/path.ts";
 import type { Diff } from "../difference.ts";
 import type { FormatNote } from "../files/format_diff.ts";
 
-/** Where a file can't be read. If that is inside a packed file, `offset` is where that one begins. */
+/** A parse error in either file. For an error inside a packed file, `offset` is the start of that packed file. */
 export interface FileParseError extends BinaryParseError {
   readonly file: "expected" | "actual";
   readonly format: string;
-  /** The path of the packed file; null if the fault is in the file itself. */
+  /** The path of the packed file; null if the error is in the outer file. */
   readonly path: Path | null;
 }
 
 /** How two files differ in a binary format. */
 export interface BinaryDiff {
-  /** Its name in the table of formats. */
+  /** The name in the table of formats. */
   readonly format: string;
   readonly sign: Sign;
   /** The formats in which packed files were compared. */
   readonly inner: readonly string[];
   readonly diff: Diff;
   readonly faults: readonly FileParseError[];
-  /** Whether everything agrees that is compared. Never without something ignored: the bytes differ. */
+  /** Whether all compared values agree. Always false with an empty selection, because the bytes differ. */
   readonly isSame: boolean;
-  /** If the files are wrappers around equal contents, the size of those; otherwise null. */
+  /** The size of the content, if both files wrap the same content; otherwise null. */
   readonly sameContent: number | null;
-  /** Whether they are archives, packed or not, whose entries have the same names and contents. */
+  /** Whether the files are archives, compressed or not, whose entries have the same names and contents. */
   readonly hasSameEntries: boolean;
   readonly notes: readonly FormatNote[];
 }
 
-/** What a look for a binary format has found. */
+/** The result of trying to compare two files in a binary format. */
 export interface BinaryFindings {
   readonly binary: BinaryDiff | null;
-  /** If there is none, what the user may want to know about that. */
+  /** If `binary` is null: notes on formats that failed to parse, or that might fit. */
   readonly doubts: readonly FormatNote[];
 }

@@ -50,18 +50,18 @@ import {
 import { tooDeep } from "./opened_file.ts";
 import { type Recognised, recognise } from "./recognise.ts";
 
-/** What the comparison of a packed file shares with that of the file around it. */
+/** State that a comparison passes down to the comparisons of its packed files. */
 interface Shared {
   readonly runContext: RunContext | undefined;
   readonly inflate: Inflate;
   readonly depth: number;
-  /** The members of entries that are ignored in an archive around the file. */
+  /** Entry members, such as `time`, that an enclosing archive ignores. */
   readonly ofEntries: readonly string[];
   /** A file is compared with itself, only to learn which names it has. */
   readonly isLookup?: true;
 }
 
-/** What it costs to recognise and compare a packed file, however small it is. */
+/** The fixed work units for recognising and comparing a packed file, however small. */
 const UNITS_OF_A_FILE = 500;
 const NOT_CHOSEN: Diff = {
   ...NO_DIFF,
@@ -69,7 +69,7 @@ const NOT_CHOSEN: Diff = {
 };
 const SIDES = ["expected", "actual"] as const;
 
-/** Compares two different files in a binary format, if they have one. Throws NothingCompared and CutShort. */
+/** Compares two different files in a binary format, if they have one. Throws NothingCompared and LimitReached. */
 export async function compareBinary(
   files: TwoFiles,
   candidates: readonly Candidate[],
@@ -79,9 +79,9 @@ export async function compareBinary(
 ): Promise<BinaryFindings> {
   const { read, possible, failed } = await recognise(files, candidates, parts.reader, runContext);
   const binary = read && (await new Comparison(read, parts, shared).run());
-  // A packed file leaves this to the outermost one, which may have a difference elsewhere.
+  // Only the outermost file throws, because it may have a difference outside the packed file that hit a limit.
   if (binary !== null && shared.depth === 0 && !selectionOf(parts).isEmpty) refuseCutShort(binary);
-  // If neither content unpacks, the magic may have been chance.
+  // If neither content unpacks, the magic number may have matched by chance.
   const wrapped = binary?.faults.filter(
     ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
   );
@@ -114,7 +114,7 @@ async function compareContents(files: TwoFiles, parts: NamedParts, shared: Share
   return { found: binary ?? text, text, binary, doubts };
 }
 
-/** Bytes without a format have no names. A form may be meant for the wrapper. */
+/** Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no note: they may apply to the wrapper. */
 function unappliedNotes({ fields, only = [] }: NamedParts): FormatNote[] {
   const names = [...fields, ...only].filter((name) => !FORMS.includes(name));
   return names.map((name) => ({ why: "no-names", name }));
@@ -171,7 +171,7 @@ class Comparison {
       yield;
       return found;
     }
-    // What is ignored may differ too.
+    // Ignored differences also mean that the entries aren't the same.
     const each = ({ form, expected, actual }: Found) => {
       const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
@@ -185,7 +185,7 @@ class Comparison {
     }
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
     const found = withPaths(named, (path) => this.shown(path));
-    // Nobody knows which names follow a fault.
+    // After a parse error, a name that wasn't found may be in the unread rest.
     const uncompared = faults.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
     const idle =
       faults.length > 0
@@ -204,7 +204,7 @@ class Comparison {
       sameContent: this.wrapped === "file" ? this.sameContent : null,
       hasSameEntries: this.hasSameEntries,
       notes: [
-        // The content's own note may know which name was meant.
+        // Prefer the content's own note, which may suggest the intended name.
         ...idle.filter((note) => !("name" in note) || !lacks([...this.notes.values()], note.name)),
         ...this.notes.values(),
         ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
@@ -212,7 +212,7 @@ class Comparison {
     };
   }
 
-  /** The rules of `--only` that compare nothing. Before a match, that takes a look into the packed files that the differ passed over. */
+  /** The `--only` rules that select nothing. Before a match is reported, this also opens the packed files that the differ skipped. */
   private async findUncompared(isSame: boolean, counter: YieldCounter): Promise<Rule[]> {
     const { trees, selection, comparedInside, shared } = this;
     const isAllEqual = this.wrapped === "file" && !this.hasOtherContent && !shared.isLookup;
@@ -232,7 +232,7 @@ class Comparison {
     return absent.filter(({ text }) => !comparedInside.has(text));
   }
 
-  /** Notes which chosen names a packed file has. Comparing it with itself tells that. */
+  /** Records which `--only` names a packed file has, by comparing it with itself. */
   private async lookUp(file: Packed, scope: Scope): Promise<void> {
     const { givenAs, ...parts } = this.partsInside([file, file], scope);
     try {
@@ -323,7 +323,7 @@ class Comparison {
     }
   }
 
-  /** Compares two different files as if they had been given. */
+  /** Compares the differing contents of two packed files like top-level files. */
   private async compareUnpacked(
     files: TwoFiles,
     parts: NamedParts,

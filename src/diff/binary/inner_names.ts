@@ -12,9 +12,9 @@ import {
 import { NONE } from "../../formats/tree.ts";
 import { FORMS, type NamedParts, selectionOf } from "../files/format_diff.ts";
 
-/** How the names that users give reach the nodes of binary trees, and the files packed in them. */
+/** Maps the names of `--ignore` and `--only` to the nodes of binary trees, and into packed files. */
 
-/** What the files wrap: another file, as gzip does, or the entries of an archive. Paths leave out the step to it. */
+/** Whether the files wrap one file, as gzip does, or the entries of an archive. Shown paths omit the step into that content. */
 export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | null {
   const allHave = (fits: (tree: BinaryTree, content: number) => unknown) =>
     trees.every((tree) => {
@@ -25,7 +25,10 @@ export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | nu
   return allHave((tree, content) => tree.about(content).hasEntries) ? "entries" : null;
 }
 
-/** A name that a wrapper doesn't have belongs to its content. In a list, a name stands for that member of all elements. */
+/**
+ * Resolves the user's names in these trees. A name that a wrapper lacks refers to its content; in a list, to that member of every
+ * element.
+ */
 export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Selection {
   const wrapped = wrappedIn(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
@@ -48,7 +51,7 @@ export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Se
   return selectionOf(parts).mapRules((rule) => placed(withoutMagicTag(rule, trees)));
 }
 
-/** CBOR's magic tag is no node, but stored paths may begin with it. */
+/** CBOR's magic tag has no node, but paths that users have saved may begin with it. */
 function withoutMagicTag(rule: Rule, trees: readonly BinaryTree[]): Rule {
   const isAlias =
     /^tag55799[.[]/.test(rule.text) &&
@@ -74,7 +77,7 @@ function entriesNamed(trees: readonly BinaryTree[], text: string): Step[] {
   return [...steps.values()];
 }
 
-/** The ignored names of members, such as `time`. They hold for the entries of archives in an archive too, but not for its other files. */
+/** The ignored members of archive entries, such as `time`. They also apply to nested archives, but not to other packed files. */
 export function namesOfMembers({ ignored }: Selection): string[] {
   return ignored
     .filter(
@@ -88,7 +91,10 @@ export function withoutContent(path: Path): Path {
   return first !== undefined && "name" in first && first.name === CONTENT ? path.slice(1) : path;
 }
 
-/** The names for a packed file: the rest of each path that leads into it, and all forms. `givenAs` tells what the user wrote for one. */
+/**
+ * The names that apply inside a packed file: the rest of each path that leads into it, and all forms. `givenAs` maps a name back to
+ * what the user wrote.
+ */
 export function namesInside(scope: Scope, { fields }: NamedParts) {
   const given = new Map<string, string>();
   const textOf = ({ rule, rest }: Reached) => {
@@ -104,7 +110,7 @@ export function namesInside(scope: Scope, { fields }: NamedParts) {
   };
 }
 
-/** What tells the format of two packed files. One without a name of its own has that of the outer file, without its ending. */
+/** The options that determine the format of two packed files. An unnamed file takes the outer file's name, minus its extension. */
 export function readingInside(
   packed: readonly Packed[],
   outerFormat: string,
@@ -112,7 +118,7 @@ export function readingInside(
 ): Pick<NamedParts, "as" | "fileNames"> {
   const nameOf = (i: number) =>
     packed[i]?.fileName || (fileNames?.[i] ?? "").replace(/\.[^./]*$/, "");
-  // A named format that isn't the outer one is that of the content.
+  // If `--as` doesn't name the outer format, it applies to the content.
   return {
     as: packed[0]?.as ?? (as === outerFormat ? undefined : as),
     fileNames: [nameOf(0), nameOf(1)],

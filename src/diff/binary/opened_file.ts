@@ -8,7 +8,7 @@ import type { NamedParts } from "../files/format_diff.ts";
 import { readingInside } from "./inner_names.ts";
 import { recognise } from "./recognise.ts";
 
-/** One file with all that is packed in it, to list its values. */
+/** A parsed file with its packed files unpacked recursively, for listing its values. */
 export interface OpenedFile {
   readonly bytes: Uint8Array;
   /** null if it has no binary format. */

@@ -5,7 +5,7 @@ import { type ReadFile, readFile } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { Candidate, Sign } from "../../formats/index.ts";
 
-/** Without a magic or a file name, a format needs this much evidence. scripts/wrong_guesses.ts measures the errors. */
+/** The bits of evidence that a format needs without a magic number or file name. scripts/wrong_guesses.ts measures the error rate. */
 const SURE = 20;
 /** With fewer bits, the format isn't even suggested. */
 const POSSIBLE = 8;
@@ -17,15 +17,18 @@ export interface Recognised {
 }
 
 export interface Recognition {
-  /** null if the files have no format, or if it isn't sure. */
+  /** null if no format fits, or if the evidence is too weak or ambiguous. */
   readonly read: Recognised | null;
-  /** Then these formats read all files to their ends. */
+  /** If `read` is null: the formats that parse all files completely, as suggestions. */
   readonly possible: readonly string[];
-  /** A format that the magic or the name promised, but in which no file can be read. */
+  /** A format that the magic number or file name indicates, but in which no file parses. */
   readonly failed: Recognised | null;
 }
 
-/** Reads one or two files in the first candidate that has a sign, or else in the only one that parses them. `given` replaces the named one's reader. */
+/**
+ * Parses one or two files in the first format that an option, magic number or file name indicates, or else in the only one that
+ * fits. `given` replaces the reader of the format that the option names.
+ */
 export async function recognise(
   files: readonly Uint8Array[],
   candidates: readonly Candidate[],
@@ -38,7 +41,7 @@ export async function recognise(
   for (const { row, sign } of candidates) {
     const format = (sign === "option" && given) || (await row.load());
     await runContext?.begin?.();
-    // Most readers don't pause, so each long file is a piece of its own.
+    // Most readers never yield, so yield before and after each long file.
     if (runContext?.counter.shouldYieldAfter(files[0]?.length ?? 0)) await runContext.pause();
     const known = format.prepare?.(files, maxNodes);
     const read: ReadFile[] = [];
@@ -62,7 +65,10 @@ export async function recognise(
   return { read: null, possible: possible.map(({ name }) => name), failed };
 }
 
-/** Nearly any bytes are a row of plain values, so those don't count. A limit doesn't speak against a format. */
+/**
+ * Almost any bytes parse as a sequence of scalars, so every top-level value must be a container. Hitting a limit doesn't disqualify
+ * a format.
+ */
 function isWhole({ table, fault }: ReadFile): boolean {
   return (
     (fault === null || fault.isLimit) &&
@@ -70,7 +76,7 @@ function isWhole({ table, fault }: ReadFile): boolean {
   );
 }
 
-/** Two compared files are mostly alike, so the second one adds nothing. */
+/** The minimum, not the sum: two compared files are mostly alike, so the second adds no evidence. */
 function evidenceOf({ files }: Recognised): number {
   return Math.min(...files.map(({ table }) => table.evidence));
 }

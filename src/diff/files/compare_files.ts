@@ -54,7 +54,7 @@ async function compareOnce(
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
     let found = await compareRaw(compared, settings, runContext);
-    // The expected bytes may have broken the JSON, or moved its fault.
+    // Overwriting the ignored ranges with the expected bytes may have broken the JSON, or moved its parse error.
     if (spans.differing.length > 0 && isTakenForNoJson(found)) {
       const whole = await compareFiles(files, null, { ...settings, spans: [] }, runContext);
       const { text } = whole;
@@ -92,13 +92,13 @@ async function compareOnce(
   };
 }
 
-/** Whether the report would say that the actual file may be no JSON. */
+/** Whether the report would suggest that the actual file isn't valid JSON. */
 function isTakenForNoJson({ text }: Compared): boolean {
   if (text === null || text.isSame) return false;
   return text.broken?.file === "actual" || text.notes.some(isUnappliedName);
 }
 
-/** Shows the file's real bytes. For the comparison, ignored ones were replaced with the expected ones. */
+/** Restores the actual file's bytes in the hex context. The comparison saw the expected bytes in all ignored ranges. */
 export function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array): Comparison {
   const { first } = comparison;
   if (first === null) return comparison;
@@ -109,7 +109,7 @@ export function inGivenBytes(comparison: Comparison, base: number, actual: Uint8
   return { ...comparison, first: { ...first, context } };
 }
 
-/** `before` bytes of the files come before the given parts. */
+/** Overwrites the ignored `spans` in a copy of `actual` with the expected bytes. `before` is the file offset at which both arrays start. */
 export function withoutSpans(
   [expected, actual]: TwoFiles,
   spans: readonly ByteSpan[],

@@ -29,14 +29,17 @@ import { LinePlaces } from "./line_places.ts";
 import { noticeVarying } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
 
-/** Two files that a format has read. */
+/** Two files that parsed in one format. */
 interface Read extends Opened {
   readonly trees: TwoTrees;
   readonly row: FormatRow;
   readonly format: Format;
 }
 
-/** Compares two different files in the first format that reads both; null if none does. Throws {@link NothingCompared} and {@link CutShort}. */
+/**
+ * Compares two different files in the first format that parses both; null if none does. Throws {@link NothingCompared} and {@link
+ * LimitReached}.
+ */
 export async function compareFormats(
   files: TwoFiles,
   kind: Kind,
@@ -114,7 +117,7 @@ export async function compareFormats(
     contents,
     masks,
     changes: lines?.places?.changes ?? null,
-    // Some lines of a valid file need not be JSON by themselves.
+    // An excerpt of a valid JSON file need not be valid JSON.
     broken: (start === undefined && [read, ...refusals].find((one) => one.broken)?.broken) || null,
     hasText: read.hasText === true,
     isSame,
@@ -125,7 +128,10 @@ export async function compareFormats(
   };
 }
 
-/** `--ignore timestamps` makes a log of JSON Lines with a banner. That must not undo a match that the other options give. */
+/**
+ * Retries without line masks. With `--ignore timestamps`, JSON Lines with a banner are read as a text log, which must not undo a
+ * match that the other options give.
+ */
 async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunContext | undefined) {
   const parts = { ...given, fields: given.fields.filter((name) => !isMaskName(name)) };
   if (selectionOf(parts).isEmpty) return null;
@@ -133,7 +139,7 @@ async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunCo
   return found?.isSame ? found : null;
 }
 
-/** Those of `only` that a file, or some whole lines of one, doesn't have. Plain text has no names. */
+/** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
 export async function absentNames(
   bytes: Uint8Array,
   parts: NamedParts,
@@ -155,7 +161,7 @@ export async function absentNames(
   return absent.map(({ text }) => text);
 }
 
-/** Tries the formats in their order. `refusals` has what those said that didn't read both files. */
+/** Tries the formats in order. `refusals` has the results of the formats that didn't parse both files. */
 async function firstReading(
   contents: Contents,
   rows: Iterable<FormatRow>,
@@ -196,7 +202,10 @@ function* passOver(
   };
 }
 
-/** The plain lines of the files as they are saved, for the edits of their bytes. Of large files, the values say all. */
+/**
+ * Diffs the files as plain lines, to get byte edits. Returns null unless they are UTF-8, and for large files, where the differing
+ * values are enough.
+ */
 async function linesOf(
   files: TwoFiles,
   contents: Contents,
@@ -227,7 +236,7 @@ function* unappliedNames({ trees, selection, row }: Read, given: ParseOptions): 
   return yield* idleNames(trees, selection, uncompared, row.hasLines, given.counter);
 }
 
-/** Whether a name is meant as a path, and not as a form or as a part of lines. */
+/** Whether a rule is a path, rather than a form ("member order") or a line mask ("timestamps"). */
 function isPath({ text }: Rule, hasLines: boolean): boolean {
   return !FORMS.includes(text) && !(hasLines && isMaskName(text));
 }
@@ -255,7 +264,7 @@ export function* idleNames(
   }));
 }
 
-/** A report names an ignored part of lines by what differs in it. */
+/** Replaces the name of a line mask with its description for reports. */
 function describeMask(ignored: Ignored): Ignored {
   const { name } = ignored;
   if (!isMaskName(name)) return ignored;
@@ -265,7 +274,10 @@ function describeMask(ignored: Ignored): Ignored {
   };
 }
 
-/** Gives the differences the offsets of the files, the paths that users know, and for a form of a line only the part that differs. */
+/**
+ * Prepares a diff for display: offsets in the original files, paths as users write them, and, where lines differ in form, only the
+ * differing part.
+ */
 function asShown(
   { diff: found, places }: Pass,
   { row, shownPath = (path) => path }: Read,

@@ -47,7 +47,7 @@ export async function compareRaw(
     : await import("../binary/compare_binary.ts").then(({ compareBinary }) =>
         compareBinary([expected, given], kind.binary, settings, runContext),
       );
-  // What may differ counts as equal.
+  // If only ignored parts differ, treat the files as equal.
   const isSame = (binary ?? text)?.isSame === true;
   const actual = isSame ? expected : given;
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
@@ -101,7 +101,7 @@ export async function compareRaw(
     alignment: skipped === null ? await runInSlices(aligning, runContext) : { skipped },
     changes: changes ?? null,
     moved: mayBeMoved ? movedBytes(expected, actual, { prefix, suffix }) : null,
-    // A part of a file says nothing about all of its differences.
+    // An excerpt can't show that a pattern holds for the whole file.
     recurring:
       text === null && settings.start === undefined ? recurringBytes(expected, actual, ends) : null,
     observation,
@@ -131,7 +131,7 @@ async function observe(
   return isLine ? findDigestLines(files, first.offsets) : null;
 }
 
-/** The comparator counts fields, and those also end with each row of 16 bytes. */
+/** The comparator's count won't do, because it splits a run at each row of 16 bytes. */
 function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
   const end = Math.min(expected.length, actual.length);
   let runs = 0;
@@ -157,7 +157,7 @@ function* alignRaw(
       ? alignFields(map, expected, actual, limits)
       : alignBy(changes, map, expected, actual);
   }
-  // The format has told the differences, so a long search would add little.
+  // The format has already explained the differences, so a long search would add little.
   const steps = Math.min(limits.steps, STEPS_BESIDE_A_FORMAT);
   const search = alignFields(map, expected, actual, { ...limits, steps });
   const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
@@ -174,7 +174,7 @@ function* alignRaw(
   return yield* alignBy(changes, map, expected, actual);
 }
 
-/** How many bytes are compared between two looks at whether others wait. */
+/** How many bytes are compared before checking whether to yield. */
 const CHUNK_BYTES = 64 * 1024;
 
 async function compared(

@@ -10,19 +10,18 @@ import type { RecurringBytes } from "../raw/recurring_bytes.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FormatDiff, NamedParts } from "./format_diff.ts";
 
-/** A dump that was given, and its hash. */
 export interface GivenDump {
   readonly bytes: Uint8Array;
   readonly sha256: string;
 }
 
-/** Bytes that may differ, both included. */
+/** An inclusive range of bytes that may differ. */
 export interface ByteSpan {
   readonly from: number;
   readonly until: number;
 }
 
-/** Fields and bytes that may differ, in addition to those that the layout ignores. Without a layout, fields are members of JSON. */
+/** The options of a comparison, with the ignored byte ranges. They add to what a layout ignores. */
 export interface CompareSettings extends NamedParts {
   readonly spans: readonly ByteSpan[];
 }
@@ -39,9 +38,9 @@ export interface FilesFindings extends Partial<BinaryFindings> {
   readonly left_out: number;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
-  /** All bytes that differ by the layout or by lines, ignored ones too: put into the expected file, they give the actual one. */
+  /** All byte changes found by layout or by line, ignored ones too. Applied to the expected file, they give the actual one. */
   readonly changes?: readonly Change[] | null;
-  /** The parts at the first difference that are only in another order; null if something else differs there. */
+  /** The reordered elements or bytes at the first difference; null if that difference isn't a reordering. */
   readonly moved: ReorderedList | MovedBytes | null;
   /** Without a layout: the fixed distance at which bytes differ, if there is one. */
   readonly recurring?: RecurringBytes | null;
@@ -52,7 +51,7 @@ export interface FilesFindings extends Partial<BinaryFindings> {
   /** The first ignored fields that differ. */
   readonly ignored: readonly IgnoredField[];
   readonly ignored_total: number;
-  /** How the files differ in their format of text; null if they are equal or have none, or with a layout. */
+  /** The diff in a text format; null if the files are equal, have no text format, or have a layout. */
   readonly text: FormatDiff | null;
   /** Null without a layout, and for equal files. */
   readonly layout: LayoutFindings | null;
@@ -60,5 +59,5 @@ export interface FilesFindings extends Partial<BinaryFindings> {
 
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
-/** What the comparison of two files finds, beside the files themselves. */
+/** The findings without the files and the ignored fields. */
 export type Compared = Omit<FilesFindings, "expected" | "actual" | "ignored" | "ignored_total">;

@@ -17,14 +17,14 @@ import type { Diff, Ignored } from "../difference.ts";
 import type { LinePlaces } from "./line_places.ts";
 import type { WrongValues } from "./wrong_values.ts";
 
-/** Names for `--ignore` that no file needs to have. */
+/** Forms are differences of representation, not of value. `--ignore` accepts their names for any file. */
 export const FORMS = [MEMBER_ORDER, VALUE_SPELLING, KEY_TYPES, LINE_ENDS, TEXT_ENCODING];
 
-/** How to compare files without a layout. Names are paths in their format, or forms. */
+/** How to parse and compare two files. */
 export interface NamedParts {
-  /** These may differ. */
+  /** The names from `--ignore`: paths, {@link FORMS} and line masks. */
   readonly fields: readonly string[];
-  /** If there are any, only these are compared. */
+  /** The paths from `--only`. If empty, everything is compared. */
   readonly only?: readonly string[];
   /** How far floats may be apart. */
   readonly tolerance?: Tolerance;
@@ -32,11 +32,11 @@ export interface NamedParts {
   readonly as?: string | undefined;
   /** A reader that knows the user's schema. It replaces the usual reader of that format. */
   readonly reader?: BinaryFormat;
-  /** Their endings may tell the format. */
+  /** The extensions may identify the format. */
   readonly fileNames?: readonly [expected: string, actual: string];
-  /** The most differences to list; LIMITS.listed_elements by default. */
+  /** The maximum number of differences to list; LIMITS.listed_elements by default. */
   readonly listed?: number;
-  /** What comes before the given parts in their files, and agrees. Absent for whole files. */
+  /** For excerpts: the number of matching lines and bytes that precede them. Absent for whole files. */
   readonly start?: { readonly line: number; readonly offset: number };
 }
 
@@ -44,17 +44,20 @@ export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selec
   return new Selection(fields.map(ruleOf), only.map(ruleOf), tolerance);
 }
 
-/** Whether the user's names are about the lines of two texts. They would mean nothing in a binary format of those, such as PEM. */
+/**
+ * Whether two texts already match, or the options name lines. Lines would mean nothing if the texts were decoded as a binary format,
+ * such as PEM.
+ */
 export function isAboutLines(text: FormatDiff | null, { fields, only = [] }: NamedParts): boolean {
   const namesLines = [...fields, ...only].some((name) => /^line(\[|$)/.test(name));
   return text !== null && (text.isSame || namesLines);
 }
 
-/** Why less was compared, or more, than the files and the options let expect. */
+/** Explains why the comparison covered less, or more, than the user would expect. */
 export type FormatNote =
   /** The files aren't both of the format that the user has named. */
   | { readonly why: "other-format"; readonly name: string }
-  /** The magic or the file name promises a format, but neither file can be read in it. The fault is that of the expected one. */
+  /** The magic number or file name indicates a format in which neither file parses. The error is from the expected file. */
   | { readonly why: "unread"; readonly name: string; readonly fault: ParseError }
   /** Both files parse in these formats, but that may be chance. */
   | { readonly why: "possible"; readonly names: readonly string[] }
@@ -64,7 +67,7 @@ export type FormatNote =
   | { readonly why: "all-lines"; readonly name: string }
   /** Assay replaced the ignored bytes with the expected ones before it read the actual text. */
   | { readonly why: "spans" }
-  /** The ignored bytes were compared, because the actual text is no JSON with the expected ones in their place. */
+  /** The ignored bytes were compared after all, because overwriting them with the expected bytes breaks the actual JSON. */
   | { readonly why: "spans-break-json" }
   /** Neither file has a value of this name. `near` is the path that was probably meant. */
   | { readonly why: "not-found"; readonly name: string; readonly near: string | null }
@@ -72,7 +75,7 @@ export type FormatNote =
   | { readonly why: "ambiguous-table"; readonly separators: readonly string[] }
   /** The JSON is nested too deep, so that it was compared line by line. */
   | { readonly why: "too-deep" }
-  /** Not all inserted and missing lines or elements were searched for. */
+  /** The search for inserted and missing lines or elements stopped early. */
   | { readonly why: "given-up" };
 
 /** Whether a note says that a name did nothing, because the files were read as plain text. */
@@ -88,9 +91,12 @@ export interface Pass {
   readonly places: LinePlaces | null;
 }
 
-/** How two files differ in their format. The `offsets` of a difference count the bytes of the files; all else counts those of the contents. */
+/**
+ * How two files differ in their format. A difference's `offsets` refer to the original files; all other offsets to the decoded
+ * `contents`.
+ */
 export interface FormatDiff extends Pass {
-  /** Its name in the table of formats. */
+  /** The name in the table of formats. */
   readonly format: string;
   readonly contents: Contents;
   /** The ignored parts of lines. */
@@ -98,16 +104,16 @@ export interface FormatDiff extends Pass {
   /** The bytes of the files that differ, line by line; null if there are too many, or if lines are in another order. */
   readonly changes: readonly Change[] | null;
   readonly broken: BrokenJson | null;
-  /** Whether some lines among those of JSON are plain text. */
+  /** Whether plain text lines are mixed in with JSON lines. */
   readonly hasText: boolean;
-  /** Whether everything agrees that is compared. */
+  /** Whether all compared values agree. */
   readonly isSame: boolean;
-  /** Whether the texts are saved in different ways, and that counts. */
+  /** Whether the text encodings differ and aren't ignored. */
   readonly hasOtherEncoding: boolean;
-  /** Names whose values differ, but may. */
+  /** The ignored names whose values differ. */
   readonly ignored: readonly Pick<Ignored, "name" | "reason">[];
   readonly notes: readonly FormatNote[];
-  /** What comes before the compared parts; null for whole files. Counts of parts say nothing about their files. */
+  /** For excerpts: the lines and bytes that precede them; null for whole files. Counts then cover only the excerpts. */
   readonly start: NonNullable<NamedParts["start"]> | null;
 }
 
@@ -122,7 +128,7 @@ export class CutShort extends Problem {
   }
 }
 
-/** Neither file has what the user wants to compare. */
+/** Thrown if `--only` leaves nothing to compare. */
 export class NothingCompared extends Error {
   constructor(names: readonly string[], why = `neither file has ${names.join(" or ")}`) {
     super(why);

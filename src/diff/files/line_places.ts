@@ -6,29 +6,29 @@ import type { Found } from "../difference.ts";
 /** A report shows no more changes than this, and each takes some hundred bytes. */
 const MAX_CHANGES = 1000;
 
-/** A place that differs. Offsets count the bytes of the trees. */
+/** The position of a difference. Offsets refer to the trees' bytes. */
 export interface LinePlace extends Pick<Found, "what" | "offsets"> {
-  /** Whether it is a cell of a table, and no whole line. */
+  /** Whether the difference is in a table cell rather than a whole line. */
   readonly isCell?: boolean;
 }
 
 /** Lines in another order, from the first that has moved to the last. */
 export interface MovedLines {
-  /** The number of the first in the actual file, and where it begins. */
+  /** The number and offset of the first moved line in the actual file. */
   readonly line: number;
   readonly start: number;
   readonly count: number;
 }
 
-/** Watches the differ on two files with lines. It ranks differences by their weight; this keeps what depends on their place. */
+/** Tracks where two line-based files differ. The differ ranks its results by importance, which loses the file order. */
 export class LinePlaces {
-  /** The earliest place that counts, and the earliest that differs in more than a grouped part. */
+  /** The earliest difference that isn't ignored, and the earliest outside the `grouped` parts. */
   first: LinePlace | null = null;
   firstOther: LinePlace | null = null;
   moved: MovedLines | null = null;
-  /** The parts of lines that are told together, though they aren't ignored. */
+  /** Parts of lines, such as timestamps, whose differences are reported as one group but not ignored. */
   readonly grouped: readonly string[];
-  /** In how many places each of them differs, and any of them. */
+  /** How often each grouped part differs. `varying` counts the nodes in which any of them does. */
   readonly counts = new Map<string, number>();
   varying = 0;
   private lastVarying = NONE;
@@ -37,7 +37,7 @@ export class LinePlaces {
   /** Where the changes so far end in the actual file. */
   private done = 0;
 
-  /** Changes are only kept if the differing nodes `areLines`. */
+  /** Byte changes are only collected if the nodes are whole lines (`areLines`). */
   constructor(trees: TwoTrees, grouped: readonly string[], areLines: boolean) {
     this.trees = trees;
     this.grouped = grouped;

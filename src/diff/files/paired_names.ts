@@ -1,4 +1,4 @@
-/** Names of two groups of files that belong together. */
+/** The file names of two groups, matched up. */
 export interface PairedNames {
   /** In natural order: 9.bin before 10.bin. */
   readonly pairs: readonly (readonly [a: string, b: string])[];
@@ -28,7 +28,7 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
     notes.push(`${one} is there ${how}: ${other}`);
     pair(one, other);
   }
-  // Beside equal names, job1.passed and job1.failed are a difference and no pattern.
+  // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming pattern.
   const words = pairs.length === 0 ? commonNames(a, b) : null;
   if (words !== null) {
     for (const [one, other] of words.pairs) pair(one, other);
@@ -39,7 +39,7 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
   return { pairs, only: [[...left], [...right]], notes };
 }
 
-/** The same for names that some systems don't tell apart: in another case, or with é as two characters. */
+/** Folds case and Unicode composition (é as one or two code points), which some file systems ignore. */
 function sameInPlain(name: string): string {
   return name.normalize("NFC").toLowerCase();
 }
@@ -47,7 +47,7 @@ function sameInPlain(name: string): string {
 /** Pairs names that are the same but for one word, such as the name of a project, which only one side may have. */
 function commonNames(expected: readonly string[], actual: readonly string[]) {
   const [expectedNames, actualNames] = [namesByRest(expected), namesByRest(actual)];
-  /** By the words that stand for each other: the files that they pair. */
+  /** For each substitution of a word, the file names that it pairs. */
   const found = new Map<string, Map<string, string>>();
   for (const [rest, one] of expectedNames) {
     const other = actualNames.get(rest);
@@ -69,7 +69,7 @@ function isOtherNumber(word: string, other: string): boolean {
   return word.replaceAll(/\d+/g, "") === other.replaceAll(/\d+/g, "");
 }
 
-/** Names by what remains without one of their words; null if several have the same rest. */
+/** Indexes each name by what remains when one word is removed. A key that several names share maps to null. */
 function namesByRest(names: readonly string[]) {
   const found = new Map<string, { readonly name: string; readonly word: string } | null>();
   for (const name of names) {
@@ -77,12 +77,12 @@ function namesByRest(names: readonly string[]) {
     for (const { 0: word, index } of name.matchAll(/[^\s_./\\-]*\p{L}[^\s_./\\-]*/gu)) {
       const [before, after] = [name.slice(0, index), name.slice(index + word.length)];
       rests.push({ rest: `${before}*${after}`, word });
-      // With the separator beside it.
+      // Also drop the separator beside the word.
       rests.push({ rest: before.replace(/[\s_-]$/, "") + after, word });
       if (before === "") rests.push({ rest: after.replace(/^[\s_-]/, ""), word });
     }
     for (const { rest, word } of rests) {
-      // An extension alone has nothing in common.
+      // A shared extension isn't enough to pair two names.
       if (!/[\p{L}\d]/u.test(rest.replace(/\.[^.]*$/, ""))) continue;
       const known = found.get(rest);
       found.set(rest, known === undefined || known?.name === name ? { name, word } : null);

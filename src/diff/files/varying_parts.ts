@@ -6,14 +6,14 @@ import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Diff } from "../difference.ts";
 import type { Pass } from "./format_diff.ts";
 
-/** A word varies if it differs in this share of the lines, and in at least so many. */
+/** A word counts as varying if it differs in this share of the lines, and in at least MIN_LINES. */
 const NEARLY_ALL = 0.8;
 const FEWEST_LINES = 5;
 const MAX_WORDS = 4;
 
 /**
- * Compares `lineCount` lines as they are. If timestamps differ, or a word in nearly every line, it groups these parts, provided that this
- * leaves no more differences.
+ * Compares the lines unchanged first. If timestamps differ, or one word does in nearly every line, compares again with those parts
+ * grouped, and uses that result unless it has more differences.
  */
 export function* noticeVarying(
   compare: (grouped: readonly string[]) => Work<Pass>,
@@ -46,7 +46,7 @@ export function* noticeVarying(
   return plain;
 }
 
-/** The names of the parts that may vary, judged by the first changed lines. */
+/** The mask names of the parts that may vary, guessed from the first changed lines. */
 function suspectsIn({ differences }: Diff): string[] {
   const times = LineMask.of([TIMESTAMPS]) as LineMask;
   const pairs = differences
@@ -55,7 +55,7 @@ function suspectsIn({ differences }: Diff): string[] {
       what === "changed" && expected && actual ? [[expected.text, actual.text] as const] : [],
     );
   const hasTimes = pairs.some(([a, b]) => times.differing(utf8Bytes(a), utf8Bytes(b)).size > 0);
-  // A timestamp stays one, also as the value of a word.
+  // Mask timestamps first, so that `time=10:00:00` doesn't also count as a varying word.
   const read = (line: string) => wordsIn(new TextDecoder().decode(times.over(utf8Bytes(line))));
   // After a lost line, a counter differs in every line too, but both files have its values.
   const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));

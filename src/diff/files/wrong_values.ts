@@ -4,16 +4,16 @@ import type { Found } from "../difference.ts";
 
 /** A value in both files, as it is written. Its text is empty if a file lacks it, or if it can't be a number. */
 export interface WrongValue {
-  /** What all values of its kind are called, such as `units[].hp` or `hp=`; empty if nothing names them. */
+  /** The name shared by all values of this kind, such as `units[].hp` or `hp=`; empty if they have none. */
   readonly name: string;
   readonly expected: string;
   readonly actual: string;
 }
 
-/** A difference that is no pair of values. */
+/** Placeholder for a difference that isn't a pair of values. */
 const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
 
-/** Hints rest on at most so many values. */
+/** The maximum number of values collected for hints. */
 const MAX_VALUES = 1000;
 /** Longer lines aren't searched for wrong numbers. */
 const MAX_SEARCHED = 1024;
@@ -21,10 +21,10 @@ const MAX_SEARCHED = 1024;
 /** The first wrong values of two texts, for hints about numbers. */
 export class WrongValues {
   readonly list: WrongValue[] = [];
-  /** Whether there are no others. */
+  /** Whether `list` has every wrong value. */
   isAll = true;
 
-  /** `read` is only called while there is room. */
+  /** `read` isn't called once the list is full. */
   add(read: () => readonly WrongValue[]): void {
     const room = MAX_VALUES - this.list.length;
     const values = room === 0 ? [NO_VALUE] : read();
@@ -32,7 +32,7 @@ export class WrongValues {
     this.isAll &&= values.length <= room;
   }
 
-  /** Takes the wrong values from the differ. If its values `areLines`, the words in them. */
+  /** Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong words in them. */
   collector(inExpected: Tree, inActual: Tree, areLines = false): (found: Found) => void {
     const textOf = (tree: Tree, node: number) =>
       node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
@@ -49,11 +49,11 @@ export class WrongValues {
   }
 }
 
-/** A word, or a number with its sign. Fractions, exponents, dates, times and groups of thousands stay in one piece. */
+/** A word, or a number with its sign. Fractions, exponents, dates, times and groups of thousands stay one token. */
 const WORD =
   /((?:(?<![\w)\]])-)?(?:(?<![,\d])\d{1,3}(?:,\d{3})+(?![,\d])|\.?\w+)(?:(?<=\d[eE]?)[-+.:/]\d\w*)*)/;
 
-/** The words that differ in two lines. If more differs than words and the spaces around them, that is {@link NO_VALUE}. */
+/** The words that differ in two lines. Gives {@link NO_VALUE} if anything but words and surrounding spaces differs. */
 export function wrongWords(expected: string, actual: string): WrongValue[] {
   const [inExpected, inActual] = [expected.split(WORD), actual.split(WORD)];
   const isAlike = (part: string, i: number) => i % 2 === 1 || part.trim() === inActual[i]?.trim();

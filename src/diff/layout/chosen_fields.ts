@@ -14,7 +14,7 @@ export function* uncomparedIn(both: Both, selection: Selection): Work<string[]> 
   const trees = both.map((fields) => new LayoutTree(fields));
   const absent = yield* selection.uncompared(trees);
   for (const tree of trees) tree.release();
-  // A structure may be there, and have only ignored fields.
+  // A structure may exist but contain only ignored fields.
   const isIdle = (rule: Rule) =>
     absent.includes(rule) || !both[0].kinds.all.some((kind) => isComparedBy(rule, kind));
   return selection.only.filter(isIdle).map(({ text }) => text);

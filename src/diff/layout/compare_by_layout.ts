@@ -28,7 +28,7 @@ import { type DifferentWidths, explainFiles } from "./written_otherwise.ts";
 import { wrongField } from "./wrong_field.ts";
 import { wrongInstance } from "./wrong_instance.ts";
 
-/** What the comparison finds, beside the files themselves. */
+/** The findings without the files themselves. */
 type Found = Omit<FilesFindings, "expected" | "actual"> & { readonly layout: LayoutFindings };
 
 /**
@@ -127,7 +127,7 @@ export function* compareByLayout(
   return found;
 }
 
-/** Throws if only bytes beyond a limit differ: nobody knows whether they belong to fields that may. */
+/** Throws if the dumps differ only beyond a parse limit, where the bytes might belong to ignored fields. */
 function refuseCutShort(
   { expected, actual }: LayoutDifferences,
   first: FirstDifference | null,
@@ -168,8 +168,8 @@ function extraFields({ actual, kept: [end] }: LayoutDifferences): LayoutFindings
 }
 
 /**
- * The differences of a dump that the layout doesn't fit. If the cause leaves every field in its place, a wrong count or length only makes
- * the layout misread right fields, so the dump is read with the fields of the expected one.
+ * Recomputes the differences of a dump that the layout doesn't fit. If the cause moves no field, a wrong count or length only makes
+ * the layout misread correct fields, so the dump is read at the expected dump's offsets.
  */
 function* withoutMisread(
   differences: LayoutDifferences,
@@ -181,7 +181,7 @@ function* withoutMisread(
   return yield* compareFields(expected, expected.in(actual.written));
 }
 
-/** With other `widths`, the `differences` are those of a corrected dump. `first` is a place in the real one, of `actualSize` bytes. */
+/** With `widths`, `differences` refer to the corrected dump, while `first` and `actualSize` refer to the original. */
 function comparisonOf(
   differences: LayoutDifferences,
   first: FirstDifference | null,
@@ -235,7 +235,7 @@ function isShifted(alignment: Alignment | NoAlignment): boolean {
 
 type Read = readonly [fields: ReadFields, dump: Uint8Array];
 
-/** The first texts after whose terminators two dumps have different bytes, where the layout allows that. */
+/** The first fields whose bytes differ after the terminator, where the layout ignores those bytes. */
 function differingLeftovers(one: Read, other: Read): IgnoredField[] {
   const [expected, actual] = [leftoversOf(one), leftoversOf(other)];
   const reasons = new Map<string, string>();

@@ -87,7 +87,7 @@ function* valuesIn(
   }
 }
 
-/** The compared fields of some neighbours, with those inside structures. */
+/** The compared leaf fields in a range of siblings, nested ones included. */
 function* fieldsIn(fields: ReadFields, [from, until]: FieldRange, around: readonly number[]) {
   const inside = [...around];
   for (let at = from; at < until; ) {

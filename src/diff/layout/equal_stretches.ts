@@ -6,8 +6,8 @@ import type { TwoFiles } from "../files/files_findings.ts";
 export const BLOCK_BYTES = 1 << 14;
 
 /**
- * The long parts that two files have in common, as spans of each: those at the same offsets, and their end. What lies between
- * an insertion and the next difference isn't found.
+ * The long ranges that two files share, as spans of each: equal blocks at the same offsets, and the common suffix. Equal bytes
+ * between an insertion and the next difference aren't found.
  */
 export function equalStretches([expected, actual]: TwoFiles, block: number): [Span[], Span[]] {
   const shorter = Math.min(expected.length, actual.length);

@@ -1,14 +1,14 @@
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { type Path, pathText } from "../../formats/path.ts";
 
-/** A structure on the way to a field, by its number in each dump. `key` is the field that names it in a keyed list. */
+/** A structure that encloses a field, by its row in each dump. `key` is the field that identifies it in a keyed list. */
 export interface Step {
   readonly expected: number;
   readonly actual: number;
   readonly key: string | null;
 }
 
-/** The path of one of our fields, inside the structures of `way`. */
+/** The path of the expected dump's field `at`. */
 export function pathOf(expected: ReadFields, way: readonly Step[], at: number): string {
   const around = way.map((step) => step.expected);
   return expected.path(at, around);

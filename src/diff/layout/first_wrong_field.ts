@@ -4,7 +4,7 @@ import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Verdict } from "../stream/comparator.ts";
 import { type LayoutDifferences, rowsOf } from "./layout_differences.ts";
 
-/** Numbers of fields in both dumps. */
+/** A field's row in each dump. */
 interface FieldPair {
   readonly expected: number;
   readonly actual: number;
@@ -25,8 +25,8 @@ export interface FirstDifference {
 }
 
 /**
- * The first difference of two dumps whose elements were compared by index; null if there is none. One that can be read to its end
- * differs from one that can't.
+ * The first difference of two dumps whose elements were compared by index; null if there is none. A dump that parses to its end
+ * always differs from one that doesn't.
  */
 export function firstWrong(found: LayoutDifferences): FirstDifference | null {
   const { first, excused } = found;
@@ -43,7 +43,7 @@ export function firstWrong(found: LayoutDifferences): FirstDifference | null {
   return named(both, { expected: nextCompared(expected, i), actual: nextCompared(actual, j) });
 }
 
-/** The first field from `from` on that is compared, or the outermost structure that begins on the way and has it. */
+/** The first compared field at or after `from`, or its outermost enclosing structure that starts at or after `from`. */
 function nextCompared(fields: ReadFields, from: number): number {
   const leaf = fields.firstCompared(from);
   let at = from;
@@ -59,7 +59,7 @@ function named(values: BothDumps, found: FieldPair): FirstDifference {
   const j = isUnread(actual, found.actual) ? actual.unread : found.actual;
   const order = orderOf(expected, i, actual, j);
   const [isExpectedUnread, isActualUnread] = [isUnread(expected, i), isUnread(actual, j)];
-  // A field before the place that can't be read is missing all the same, or too many.
+  // A field that precedes the parse error still counts as missing or added.
   const isBefore =
     order < 0 ? !isExpectedUnread && i < expected.size : order > 0 && !isActualUnread;
   const isOnlyInOne = isBefore && hasPlace(expected, i) && hasPlace(actual, j);
@@ -94,8 +94,8 @@ function hasSize(fields: ReadFields, at: number): boolean {
 }
 
 /**
- * The field in front of which a dump would have the field `lacking` of the other dump. `next` is its next compared field; ignored ones
- * before that may come later in the layout too.
+ * The row at which `fields` would have the other dump's field `lacking`. That may be before `next`, the next compared field, because
+ * ignored fields before `next` may also follow `lacking` in the layout.
  */
 function placeOfLacking(
   fields: ReadFields,
@@ -118,7 +118,7 @@ function placeOfLacking(
   return place;
 }
 
-/** Whether the layout has a place for a field. Bytes without a name have none. */
+/** Whether a row is a field of the layout, rather than unnamed bytes or the end of the dump. */
 function hasPlace(fields: ReadFields, at: number): boolean {
   return at < fields.size && fields.kind(at).field !== null;
 }
@@ -155,12 +155,12 @@ function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): First
     actual_offset: other + equal,
   };
   const verdict = verdictOf(expected, actual, found);
-  // What follows a field that can't be read isn't too much.
+  // Bytes after a field that doesn't parse are a mismatch, not trailing bytes.
   const isField = verdict === "trailing-bytes" && !isOurs && i >= 0;
   return { ...found, verdict: isField ? "mismatch" : verdict };
 }
 
-/** The field inside another one that holds a byte, or its last one; null if no case of its switch matches. */
+/** The leaf inside field `from` that holds byte `offset`, or else its last leaf; null if no case of its switch matches. */
 function leafAt(fields: ReadFields, from: number, offset: number): number | null {
   let at = from;
   while (fields.kind(at).leaf === null) at++;
@@ -184,7 +184,7 @@ function orderOf(expected: ReadFields, i: number, actual: ReadFields, j: number)
   }
 }
 
-/** The same for two parts of structures that are at the same place. */
+/** Like {@link compareLayoutOrder}, for direct children of two corresponding structures. */
 function orderInStructure(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
   const places = expected.kind(i).place - actual.kind(j).place;
   return places === 0 ? expected.index(i) - actual.index(j) : places;

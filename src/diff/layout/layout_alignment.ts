@@ -13,10 +13,7 @@ import { byteChanges, countedBytes, rangeOf } from "./layout_changes.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 import { reorderingsIn } from "./layout_orders.ts";
 
-/**
- * What was inserted, lost or reordered in a dump that was compared field by field. There is no alignment if only values differ, or
- * if the dumps have too little in common.
- */
+/** Builds an alignment from a field-by-field comparison. There is none if only values differ, or if the dumps have too little in common. */
 export function* alignByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
   const { expected: expectedFields, actual: actualFields, kept, total, moved } = differences;
   if (total + moved.length === 0) return { skipped: "equal" };
@@ -24,13 +21,13 @@ export function* alignByLayout(differences: LayoutDifferences): Work<Alignment |
   if (total > kept.length || moved.some(({ isSame }) => !isSame)) {
     return { skipped: "too-different" };
   }
-  // Several bit fields may have a byte together. The first one stands for them.
+  // Several bit fields may share a byte. Only the first gets an edit.
   const edits = kept
     .map((difference) => editOf(differences, difference))
     .filter(({ root }) => root.expected_size + root.actual_size > 0);
   const isInPlace = edits.every(({ root }) => root.expected_size === root.actual_size);
   if (isInPlace && moved.length === 0) return { skipped: "by-offset-is-as-good" };
-  // Only a list of edits that gives the actual dump is an explanation.
+  // Give up unless the changes reproduce the actual dump.
   const changes = moved.length === 0 ? byteChanges(differences) : null;
   if (changes === null && moved.length === 0) return { skipped: "too-different" };
   const counter = new YieldCounter();
@@ -91,7 +88,7 @@ export function* alignMisread(
   limits: AlignmentLimits,
 ): Work<Alignment | NoAlignment> {
   const chunks: Uint8Array[] = [];
-  /** How much further each piece is in the actual dump. */
+  /** For each chunk of the patched dump, the shift back to offsets in the actual dump. */
   const shifts: { readonly until: number; readonly shift: number }[] = [];
   let [at, size] = [0, 0];
   for (const span of ignoredSpans) {
@@ -111,7 +108,7 @@ export function* alignMisread(
   const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
   return {
     ...found,
-    // These don't have the ignored fields.
+    // The changes refer to the patched dump, so they omit the ignored fields.
     changes: null,
     edits: found.edits.map((edit) => {
       const { actual_offset } = edit.root;
@@ -159,7 +156,7 @@ function described(
   return { site, detail: { what: "elements-missing", last: pathOf(expected, way, last) } };
 }
 
-/** Names what was inserted by the next element of the same list, or else by what is before it in its structure. */
+/** Locates an insertion relative to the next element of the same list, or else to its previous sibling. */
 function insertion(
   expected: ReadFields,
   actual: ReadFields,

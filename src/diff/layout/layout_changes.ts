@@ -4,7 +4,7 @@ import { type Change, ChangeList } from "../align/edit_script.ts";
 import type { Edit } from "../align/edits.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
 
-/** Bytes by their offsets; the last one is excluded. */
+/** Byte offsets; `until` is exclusive. */
 type Range = readonly [from: number, until: number];
 
 /**
@@ -17,8 +17,8 @@ export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isUnmatch
 }
 
 /**
- * The bytes to change in the expected dump, so that it gives the actual one: null if they don't, or if there are too many. If many
- * ignored fields differ, those of the same size are left out.
+ * The byte changes that turn the expected dump into the actual one; null if the differences don't reproduce it, or are too many. If
+ * many ignored fields differ, those of unchanged size are left out.
  */
 export function byteChanges(differences: LayoutDifferences): Change[] | null {
   const { expected, actual, kept, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
@@ -94,7 +94,7 @@ class EqualParts {
   }
 }
 
-/** How many bytes differ in fields that may not. */
+/** The number of changed bytes in the edits, on each side. */
 export function countedBytes(edits: readonly Edit[]): { expected: number; actual: number } {
   let [expected, actual] = [0, 0];
   for (const edit of edits) {

@@ -22,14 +22,17 @@ export function* compareFields(expected: ReadFields, actual: ReadFields): Work<L
   return yield* new LayoutDiff(expected, actual, []).run(false);
 }
 
-/** The ignored elements without which the lists of two dumps agree, if any do. Here the differ gets the rules, and searches by them. */
+/**
+ * Finds the ignored elements whose removal makes the lists of two dumps agree. Only this pass gives the selection's rules to the
+ * differ.
+ */
 export function* findExcused(expected: ReadFields, actual: ReadFields): Work<LayoutDifference[]> {
   return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
 }
 
 /**
- * Compares with elements paired by their indexes, as if their lists lacked the `excused` ones. It ends soon after the first difference,
- * so it only has all if there is none.
+ * Compares with elements paired by index, skipping the `excused` ones. It stops soon after the first difference, so the result is
+ * only complete for matching dumps.
  */
 export function* compareInOrder(
   expected: ReadFields,
@@ -48,11 +51,11 @@ class LayoutDiff {
   private readonly actual: LayoutTree;
   private readonly namesElements: boolean;
   private readonly found: LayoutDifferences;
-  /** Missing or added elements, which the next one may continue. */
+  /** The pending run of missing or added elements, which the next difference may extend. */
   private unmatched: Unmatched | null = null;
   /** The lists in another order, by their places. */
   private readonly moved = new Map<TreePosition, MovedList>();
-  /** The last structure that differs or is ignored as a whole. Nothing is told of its parts. */
+  /** The last structure that differs or is ignored as a whole. Differences inside it aren't reported. */
   private replaced: TreePosition | null = null;
 
   constructor(expected: ReadFields, actual: ReadFields, excused: readonly LayoutDifference[]) {
@@ -66,7 +69,7 @@ class LayoutDiff {
 
   *run(isInOrder: boolean, hasRules = false): Work<LayoutDifferences> {
     const { expected, actual, found } = this;
-    // A server has no memory to search long lists for other explanations.
+    // A server lacks the memory to search long lists for inserted or moved elements.
     const isServed = expected.fields.kinds.layout.max_steps !== undefined;
     // The kinds of the fields already say what the selection leaves out.
     const { selection } = expected.fields.kinds;
@@ -109,7 +112,7 @@ class LayoutDiff {
     } else this.takePair(place, ignoredBy);
   }
 
-  /** The outermost place at or around this one that a rule for certain elements leaves out in both dumps; null if there is none. */
+  /** The outermost position, at or above `place`, that a rule for specific elements excludes in both dumps; null if there is none. */
   private leftOutAround(place: TreePosition): TreePosition | null {
     const { expected, actual } = this.found;
     let found: TreePosition | null = null;
@@ -118,7 +121,7 @@ class LayoutDiff {
       const [one, other] = [this.expected.rows(at.one), this.actual.rows(at.other)];
       const [kind, otherKind] = [expected.kind(one[0]), actual.kind(other[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
-      // Of a list, the first element may be left out alone.
+      // The rule may exclude only a list's first element, not the whole list.
       if (at.one < 0 && (at !== place || hasCompared(expected, one) || hasCompared(actual, other)))
         continue;
       found = at;
@@ -142,7 +145,7 @@ class LayoutDiff {
       if (!haveSameBytes(expected, i, actual, j)) this.found.ignore(way, one, other, ignoredBy);
       return;
     }
-    // One field may be ignored at only one of its indexes. Then it is compared.
+    // A field whose index is ignored in only one of the dumps is still compared.
     const isNothing = kind.ignored === IS_NOTHING || otherKind.ignored === IS_NOTHING;
     const areCompared =
       (kind.field === otherKind.field && !isNothing) ||
@@ -250,7 +253,7 @@ class LayoutDiff {
     const isCompared =
       !isUnmatched || hasCompared(found.expected, expected) || hasCompared(found.actual, actual);
     if (isCompared) found.first ??= difference;
-    // What follows an unreadable place isn't missing.
+    // Fields after a parse error are unknown, not missing.
     if (what === "missing" && found.actual.isUnread(actual[0])) return;
     if (what === "added" && found.expected.isUnread(expected[0])) return;
     if (isCompared) {
@@ -276,7 +279,7 @@ class LayoutDiff {
     return way.reverse();
   }
 
-  /** The key that names an element in both dumps. One that the differ has found may itself be what is wrong. */
+  /** The key that identifies an element in both dumps. A guessed key only counts if its values agree: it may itself be the wrong field. */
   private keyOf({ key, one, other }: TreePosition): string | null {
     const { expected, actual } = this.found;
     if (key === null || key === expected.kind(one).field?.key) return key;
@@ -284,7 +287,7 @@ class LayoutDiff {
     return i >= 0 && j >= 0 && haveSameBytes(expected, i, actual, j) ? key : null;
   }
 
-  /** The row of one of our fields, or of the last element of a list; -1 for no node. Unused bits stand for their bit field. */
+  /** The row of an expected field, or of a list's last element; -1 for NONE. Unused bits map to the bit field before them. */
   private lastField(node: number): number {
     if (node === NONE) return -1;
     if (node >= 0) return this.found.expected.kind(node).isUnused ? node - 1 : node;

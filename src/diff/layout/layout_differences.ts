@@ -8,16 +8,16 @@ import type { Diff } from "../difference.ts";
 import { areBlocks, differingRuns } from "../stream/block_parts.ts";
 import { keyedElementsIn, type Step } from "./field_paths.ts";
 
-/** Where two dumps of one layout differ. What only one dump has is an empty span of the other, at its place there. */
+/** One difference between two dumps of a layout. A dump that lacks the fields has an empty range where they belong. */
 export interface LayoutDifference {
   readonly what: "different" | "missing" | "added";
-  /** The structures around it, beginning with the whole dump. */
+  /** The enclosing structures, beginning with the whole dump. */
   readonly way: readonly Step[];
   readonly expected: FieldRange;
   readonly actual: FieldRange;
   /** The field that names these elements if they are in a keyed list. */
   readonly key: string | null;
-  /** Our field or element before it in the same structure; -1 if there is none. */
+  /** For added fields: the previous sibling in the expected dump. Otherwise, or if there is none, -1. */
   readonly before: number;
 }
 
@@ -28,10 +28,10 @@ export interface MovedList {
   readonly actual: FieldRange;
   /** The field by which the elements were paired; null if by their whole values. */
   readonly key: string | null;
-  /** The indexes of our elements in the order of the actual dump, from index `from` on. It only holds if they are the same. */
+  /** The indexes of the expected elements in the actual dump's order, from index `from` on. Only valid if `isSame`. */
   readonly order: Uint32Array;
   readonly from: number;
-  /** How many differences came before. If there were none, and no other order, this one is the first. */
+  /** The number of differences found before this list, not counting reorderings. */
   readonly before: number;
   /** Whether the elements themselves are the same. */
   isSame: boolean;
@@ -39,7 +39,7 @@ export interface MovedList {
   isKeyed: boolean;
 }
 
-/** A field that may differ, and does. */
+/** An ignored field that differs. */
 export interface IgnoredField {
   readonly path: string;
   readonly reason: string;
@@ -70,12 +70,12 @@ export class LayoutDifferences {
   bytes = 0;
   readonly kinds = new Map<FieldKind, KindCount>();
   readonly moved: MovedList[] = [];
-  /** Fields that may differ, and do: the first of them. */
+  /** The first ignored fields that differ. */
   readonly ignored: IgnoredField[] = [];
   ignoredTotal = 0;
-  /** Where the first of them are. */
+  /** The ranges of the ignored fields that differ, up to MAX_IGNORED. */
   readonly ignoredSpans: Pick<LayoutDifference, "expected" | "actual">[] = [];
-  /** Those with another size, which shift what follows. */
+  /** The ignored fields whose size differs, which shift later bytes. */
   readonly shifts: Pick<LayoutDifference, "expected" | "actual">[] = [];
   shiftsTotal = 0;
   /** The elements that only one dump has, and that a rule leaves out by their index or key. */
@@ -84,7 +84,7 @@ export class LayoutDifferences {
   readonly byIndex = new Set<string>();
   /** Differing elements of keyed lists. */
   keyedTotal = 0;
-  /** Whether keys say more than edits of bytes: the layout names one, or an element with a guessed one has changed. */
+  /** Whether keys explain more than byte edits do: the layout declares a key, or an element with a guessed key has changed. */
   areKeysTelling = false;
   /** Whether a difference has elements that weren't read. */
   hasSkipped = false;
@@ -115,7 +115,7 @@ export class LayoutDifferences {
   }
 
   ignore(way: readonly Step[], expected: FieldRange, actual: FieldRange, reason?: string): void {
-    // Nobody knows what differs in a part that can't be read.
+    // Differences after a parse error are unknown.
     if (this.expected.isUnread(expected[1] - 1) || this.actual.isUnread(actual[1] - 1)) return;
     const size = sizeOf(this.expected, expected);
     const other = sizeOf(this.actual, actual);
@@ -164,7 +164,7 @@ export class LayoutDifferences {
   }
 }
 
-/** The rows of some elements that only one dump has: expected, and actual. */
+/** The rows of unmatched elements, in the expected and in the actual dump. */
 export function rowsOf(unmatched: readonly LayoutDifference[]): [Set<number>, Set<number>] {
   const rows = (side: "expected" | "actual") =>
     new Set(unmatched.flatMap(({ [side]: [from, until] }) => (from < until ? from : [])));

@@ -8,10 +8,10 @@ import type { WrongField } from "./wrong_field.ts";
 export interface LayoutParseResult {
   /** A message if the layout ends before the dump; otherwise null. */
   readonly shortness: string | null;
-  /** What was passed over in the layout itself. */
+  /** Warnings about parts of the layout that were skipped. */
   readonly warnings: readonly string[];
   readonly fault: string | null;
-  /** The path of the field at which the reading stopped; null if it didn't. */
+  /** The path of the field at which parsing stopped; null if it didn't. */
   readonly unread: string | null;
   readonly breaches: readonly string[];
 }
@@ -22,9 +22,9 @@ export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly wrong: WrongField | null;
   /** The fields or elements that the layout reads after the expected end; null if those bytes may be other output. */
   readonly extra: { readonly path: string; readonly count: number } | null;
-  /** Whether fields were compared although they may differ, because the layout doesn't fit where they end. */
+  /** Whether ignored fields were compared anyway, because the dumps differ in bytes that the layout can't read. */
   readonly ignores_nothing?: boolean;
-  /** Whether anything may differ. Then a cause says nothing about those bytes. */
+  /** Whether any fields or bytes are ignored. A cause says nothing about those. */
   readonly has_ignored: boolean;
   /** The differing fields; null if the layout doesn't fit, or if a guess explains them. */
   readonly reported: ReportedFields | null;
@@ -32,7 +32,7 @@ export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
   readonly resized: ResizedField | null;
   /** How far the floats differ. */
   readonly distances?: Pick<Diff, "floats" | "tolerated">;
-  /** Chosen fields that neither file has, or that are ignored. */
+  /** The `--only` names that neither file has, or that are ignored. */
   readonly uncompared: readonly string[];
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index: readonly string[];

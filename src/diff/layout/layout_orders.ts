@@ -24,14 +24,14 @@ export interface ReorderedList {
   readonly isSame: boolean;
   /** Whether `key` sorts the elements of the expected dump. */
   readonly isSorted: boolean;
-  /** A field with wrong values that sorts the elements of both dumps, so that the order follows from it; null if there is none. */
+  /** A wrong field by which both dumps are sorted, so that its values explain the order; null if there is none. */
   readonly sortedBy: string | null;
 }
 
-/** Fewer elements than this are sorted by nearly any field. That doesn't matter if the layout names the key. */
+/** Shorter lists are sorted by almost any field by chance. This minimum doesn't apply if the layout declares the key. */
 const TELLING_ELEMENTS = 4;
 
-/** What the lists in another order explain: all differences as their `cause`, and the first one as the list that has `moved`. */
+/** Explains reordered lists. `cause` is set if their order explains all differences, `moved` if it explains the first. */
 export function* findOrders(
   differences: LayoutDifferences,
 ): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
@@ -47,7 +47,7 @@ export function* findOrders(
   return { cause, moved: yield* findReordered(differences, isAlone ? sorted : null) };
 }
 
-/** null if the first difference is no order. `known` says how its list is sorted, if that was found before. */
+/** null unless the first difference is a reordering. `known` is the list's sort order, if already computed. */
 function* findReordered(
   differences: LayoutDifferences,
   known: SortedBy | null,

@@ -27,7 +27,7 @@ interface ReadBoth {
  * reads everything.
  */
 export function* readBoth(kinds: FieldKinds, files: TwoFiles, blockBytes: number): Work<ReadBoth> {
-  // A server bounds its time by the steps of one reading.
+  // A server's step limit covers one parse, so it can't risk a second.
   const isServed = kinds.layout.max_steps !== undefined;
   // The element that --only names must be found.
   const isChosen = kinds.selection.only.some(({ path }) => path?.some(isCertainElement));

@@ -10,7 +10,7 @@ import type { LayoutDifference, LayoutDifferences } from "./layout_differences.t
 export interface ReportedFields {
   readonly differences: readonly Difference[];
   readonly total: number;
-  /** Whether the first field that differs only follows from another difference, which comes before it here. */
+  /** Whether the list starts with the cause of the first wrong field, rather than with that field. */
   readonly isReordered: boolean;
 }
 

@@ -11,10 +11,10 @@ export interface ResizedField {
   readonly differences: LayoutDifferences;
 }
 
-/** A shorter equal end, or one of zeros, may be chance. */
+/** A shorter common suffix, or one of only zeros, may match by chance. */
 const TELLING_BYTES = 4;
 
-/** Explains a dump that the layout doesn't fit, if it ends with all that follows its first wrong field; otherwise null. */
+/** Explains a dump that the layout doesn't fit by the size of its first wrong field; null unless all later bytes match. */
 export function resizedField({ expected, actual, first }: LayoutDifferences): ResizedField | null {
   const shift = actual.dump.length - expected.dump.length;
   if (first?.what !== "different" || shift === 0 || expected.fault !== null) return null;

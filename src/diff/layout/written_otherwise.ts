@@ -42,7 +42,7 @@ const NOTHING: WrittenOtherwise = {
   widths: null,
 };
 
-/** The width with which the fewest fields differ. Those that only one file has have other places, so nothing is said then. */
+/** The number width that leaves the fewest differing fields. A width is rejected if fields are still missing, added or moved. */
 function* findWidths({
   expected,
   actual,
@@ -74,7 +74,10 @@ function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: num
   return corrected.dump.length + count * (bytesOf(actual) - bytesOf(expected)) === size;
 }
 
-/** Whether a padded struct is in a part with a size of its own. The guess leaves that size as it is, but a program would change it. */
+/**
+ * Whether a padded struct is inside a structure with a declared size. The guess leaves that size as it is, but a program would
+ * change it.
+ */
 function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
   const isInPart = (at: FieldKind | null): boolean =>
     at !== null &&
@@ -85,7 +88,7 @@ function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): b
   );
 }
 
-/** Whether the differences have the shape of a mistake that only all fields of both dumps can confirm. */
+/** Whether the differences suggest a cause that can only be confirmed by reading the skipped fields too. */
 export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
   const { expected, actual, moved } = differences;
   const more = actual.dump.length - expected.dump.length;
@@ -98,7 +101,7 @@ export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
   );
 }
 
-/** Finds out how a program wrote a differing file. */
+/** Looks for the mistake behind the differences: byte order, text lengths, NULs, padding, number widths or element order. */
 export function* explainFiles(
   differences: LayoutDifferences,
   isFit: boolean,
@@ -119,7 +122,7 @@ export function* explainFiles(
   if (cause !== null && !isPaddingInPart(cause, expectedFields)) return { ...NOTHING, cause };
   const widths = yield* findWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };
-  // A text that ends with a NUL may hide that the length before it is wrong: then the file can be read to its end all the same.
+  // A NUL-terminated text can hide a wrong length prefix, so even a file that parses may have miscounted lengths.
   const counted =
     mayBeCounted && expectedFields.fault === null
       ? yield* readByCharacters(expectedFields, actualFields)

@@ -24,7 +24,7 @@ export interface WrongField {
   /** The values for people to read; null for a dump that lacks the field. */
   readonly expected: string | null;
   readonly actual: string | null;
-  /** What the layout says of the field, and its hint at the cause. */
+  /** The layout's documentation for the field, and its hint at the cause. */
   readonly doc: string | null;
   readonly culprit: string | null;
 }
@@ -93,7 +93,7 @@ export function wrongField(
   const [right, given] = [one.value(), other.value()];
   // Only bytes that are no part of the value differ, such as those after a terminator.
   const isHidden = right !== null && right === given;
-  // A field that isn't expected is there, even if it can't be read.
+  // Show an unexpected field in hex if it can't be decoded.
   const shown = one.leaf === null ? (given ?? hex(actual)) : given;
   const listed = isHidden ? listedValues(hex(expected), hex(actual)) : listedValues(right, shown);
   const type = isHidden ? "hex" : (leaf.label ?? leaf.type);

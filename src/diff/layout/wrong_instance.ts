@@ -13,7 +13,7 @@ interface WrongInstance {
   readonly wrong: WrongField;
 }
 
-/** Names a difference in bytes that only an instance describes; null if none does. */
+/** Names a difference in bytes that only a Kaitai instance describes; null if no instance covers them. */
 export function* wrongInstance(
   layout: LayoutFile,
   [expected, actual]: TwoFiles,
@@ -53,7 +53,7 @@ export function* wrongInstance(
   };
 }
 
-/** The first field of an instance with a position that `isWanted`; null if there is none. */
+/** The first field that satisfies `isWanted` in a Kaitai instance with a `pos`; null if there is none. */
 export function* placedField(
   layout: LayoutFile,
   dump: Uint8Array,
@@ -67,7 +67,7 @@ export function* placedField(
       else if (walk.isInInstance && isWanted(walk.found)) return walk.found;
     }
   } catch (error) {
-    // Then no instance is read any more.
+    // A parse error just ends the search.
     if (!(error instanceof DumpParseError)) throw error;
   }
   return null;

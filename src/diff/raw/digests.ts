@@ -9,7 +9,7 @@ const DIGEST_LINE = /^(?:[\w-]* ?\(.*\) ?= |(?:sha|md)\d+:|0x)?((?:[\da-f]{2})+)
 /** In random bytes of these sizes, nearly always more than this percentage is distinct. */
 const MIN_DISTINCT = 70;
 
-/** Looks at the lines that begin at these offsets. */
+/** Checks whether the lines that begin at `offsets` both hold a hex digest. */
 export function findDigestLines(files: TwoFiles, offsets: readonly number[]): Digests | null {
   const digestIn = (side: 0 | 1) => {
     const line = new TextDecoder().decode(lineAt(files[side], offsets[side] ?? 0));

@@ -55,7 +55,10 @@ export function* findLengthPrefixes(
   return null;
 }
 
-/** Any small number is the length of some bytes after it. So a part must end with the file, with a text, or at the next prefix. */
+/**
+ * Any small number could pass for a length. So the bytes that it counts must end at the next prefix or the end of the file, or be a
+ * whole text.
+ */
 function* matchPrefixes(
   [expected, actual]: TwoFiles,
   from: number,

@@ -1,21 +1,21 @@
 import { LIMITS } from "../../base/limits.ts";
 
-/** A range of bytes that are the same in another order, including the last one. */
+/** An inclusive range in which both files have the same bytes in a different order. */
 export interface MovedBytes {
   readonly of: "bytes";
   readonly from: number;
   readonly until: number;
 }
 
-/** The shortest piece that is moved, in bytes. */
+/** The shortest run of bytes that counts as moved. */
 const PIECE = 4;
-/** The most places to try for a piece. */
+/** The maximum number of source offsets tried for a segment. */
 const MAX_TRIED = 64;
-/** This percentage of the bytes must be in pieces. Otherwise the numbers probably have another byte order. */
+/** Matched segments must cover this percentage of the bytes. Otherwise the cause is more likely byte order. */
 const MAX_IN_PIECES = 75;
 const HASHES = 1 << 16;
 
-/** Checks whether the part between the equal ends of two files of the same size consists of the same pieces in another order. */
+/** Checks whether two files of equal size have the same segments in another order, between their common prefix and suffix. */
 export function movedBytes(
   expected: Uint8Array,
   actual: Uint8Array,
@@ -42,14 +42,14 @@ function haveSameBytes(expected: Uint8Array, actual: Uint8Array): boolean {
   return counts.every((count) => count === 0);
 }
 
-/** How many of the actual bytes are in pieces of the expected file, and whether the pieces are in another order. */
+/** Matches segments of `actual` in `expected`. Returns how many bytes they cover, and whether any are out of order. */
 function piecesOf(expected: Uint8Array, actual: Uint8Array): { bytes: number; isMoved: boolean } {
   const hashAt = (bytes: Uint8Array, at: number): number => {
     let hash = 0;
     for (let i = at; i < at + PIECE; i++) hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x9e3779b1);
     return hash >>> 16;
   };
-  /** For each hash its last place, and for each place the previous one with the same hash. */
+  /** Hash chains: the last offset of each hash, and for each offset the previous one with the same hash. */
   const last = new Int32Array(HASHES).fill(-1);
   const before = new Int32Array(expected.length);
   for (let at = 0; at + PIECE <= expected.length; at++) {

@@ -1,8 +1,8 @@
 import type { Change } from "../align/edit_script.ts";
 
 /**
- * What accounts for every differing byte of two files without a format. There are only three on purpose: nothing says where the
- * values are, so further rules fit by chance as often as they are right.
+ * A pattern that explains every differing byte of two files without a format. There are only three on purpose: value boundaries are
+ * unknown, so further patterns would match by chance as often as correctly.
  */
 export type RawObservation = ByteOrder | LengthPrefixes | Zeros;
 
@@ -24,7 +24,7 @@ export interface Zeros {
 export interface LengthPrefixes {
   readonly kind: "length-prefix";
   readonly isAdded: boolean;
-  /** How they are written, such as `u32le`. */
+  /** The encoding of the prefixes, such as `u32le`. */
   readonly type: string;
   readonly count: number;
   readonly first: Prefix;
@@ -39,7 +39,7 @@ export interface Prefix {
   readonly length: number;
 }
 
-/** What differs looks like two digests, so the place of the difference means nothing. */
+/** The differing data looks like two digests, so the offset of the first difference means nothing. */
 export interface Digests {
   readonly kind: "digests";
   readonly bits: number;

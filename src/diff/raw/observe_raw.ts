@@ -6,14 +6,14 @@ import { findLengthPrefixes } from "./length_prefixes.ts";
 import type { ByteOrder, RawObservation, Zeros } from "./observation.ts";
 
 const WIDTHS = [2, 4, 8, 16, 32];
-/** The loops over bytes may pause after so many. */
+/** How many bytes a loop reads before checking whether to yield. */
 const CHUNK_BYTES = 4096;
 
 /** The files must differ. */
 export function* observeRaw(files: TwoFiles, counter: YieldCounter): Work<RawObservation | null> {
   if (files.some(({ length }) => length === 0)) return null;
   const ends = equalEnds(...files);
-  // Small numbers in the other byte order only move zeros too, so the order of these matters.
+  // Byte order must be tested first: reversing a small number also looks like moved zeros.
   return (
     (yield* findByteOrder(files, ends, counter)) ??
     (yield* findLengthPrefixes(files, ends.prefix, counter)) ??

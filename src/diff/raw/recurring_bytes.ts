@@ -3,19 +3,19 @@ export interface RecurringBytes {
   readonly offset: number;
   readonly size: number;
   readonly distance: number;
-  /** How many of these places differ, and whether they follow each other without an equal one between them. */
+  /** How many of these positions differ, and whether they are consecutive. */
   readonly places: number;
   readonly isUnbroken: boolean;
 }
 
-/** The widest number. */
+/** The size of the widest number type. */
 const FIELD_BYTES = 8;
 /** A distance that occurs less often may be chance. */
 const FEWEST_REPEATS = 3;
 /** How many differences are looked at to choose the distance. */
 const SAMPLED = 200;
 
-/** Checks whether two files of the same size only differ at a fixed distance, as one field of records does. */
+/** Checks whether two files of equal size differ only at a fixed stride, as when one field of fixed-size records is wrong. */
 export function recurringBytes(
   expected: Uint8Array,
   actual: Uint8Array,

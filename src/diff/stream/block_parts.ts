@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { isUnnamed, rowEnd, unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 
-/** Blocks of up to this many bytes are compared as one value: hashes and keys are. */
+/** Blocks of up to this many bytes, such as hashes and keys, are compared as one value. */
 export const WHOLE_BYTES = 32;
 
 /** Bytes of a block that differ: `from` .. `until` - 1, counted in the block. */
@@ -18,7 +18,7 @@ export function areBlocks({ type, kind }: Leaf, expected: Uint8Array, actual: Ui
   return isUnnamed(kind) || expected.length > WHOLE_BYTES;
 }
 
-/** The parts of two blocks that differ, each within a row. */
+/** The runs of differing bytes in two blocks, split at the rows of a hex dump. */
 export function* differingRuns(expected: Uint8Array, actual: Uint8Array): Generator<DifferingRun> {
   for (let from = 0; from < expected.length; from++) {
     if (expected[from] === actual[from]) continue;
@@ -41,7 +41,7 @@ export function shownRun(leaf: Leaf, bytes: Uint8Array): string {
   return (bytes.length === 1 ? "0x" : "") + (hex(bytes).match(/../g) ?? []).join(" ");
 }
 
-/** How much of long values is listed before their first difference. */
+/** How many characters of a long value are shown before its first difference. */
 const LISTED_BEFORE = 64;
 
 /** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
@@ -65,7 +65,7 @@ export function listedValues(
   return { expected_value: part(expected), actual_value: part(actual) };
 }
 
-/** The place, or the one before it if it is in the middle of a character. */
+/** Moves `at` back by one if it would split a surrogate pair. */
 function wholeAt(text: string, at: number): number {
   return (text.codePointAt(at - 1) ?? 0) > 0xffff ? at - 1 : at;
 }

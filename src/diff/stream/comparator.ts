@@ -7,7 +7,7 @@ import { decodeValue, type FieldValue } from "../../formats/dump/value.ts";
 /** How a submitted dump relates to the expected one. */
 export type Verdict = "match" | "mismatch" | "truncated" | "trailing-bytes";
 
-/** Stands in for a field's path and kind when the mismatch lies after the last field. */
+/** Used as the path and kind of a mismatch after the last field. */
 export const END_OF_DUMP = "end_of_dump";
 
 /** A report shows rows of 16 bytes: two before the first mismatch and two after it. */
@@ -15,7 +15,7 @@ const ROW_BYTES = 16;
 const CONTEXT_ROWS = 2;
 /** How many bytes after the expected end are shown. */
 const TRAILING_SHOWN = 16;
-/** Bytes kept to recognise a submission that isn't a dump at all. Enough for a hex hash in UTF-16. */
+/** Bytes buffered to recognise a submission that isn't a dump at all. Enough for a hex hash in UTF-16. */
 const HEAD_BYTES = 192;
 
 /** One row of both dumps in hex. At the end of a dump its row is shorter. */
@@ -171,7 +171,7 @@ export class Comparator {
     this.open = { end, listing: { into: group.fields, actual } };
   }
 
-  /** Counts the current field in its group. Returns null if the report has no room for that group. */
+  /** Counts the current field in its group. Returns null if that group is beyond LIMITS.listed_groups. */
   private countInGroup(): DifferenceGroup | null {
     const leaf = this.cursor.leaf as Leaf;
     const node = this.cursor.node();

@@ -31,7 +31,7 @@ export class DividedBlocks implements FieldSource {
     return new DividedSteps(this.source.cursor(dump), this.leaves, this.known);
   }
 
-  /** Spreads a number for each undivided field over the divided ones. Parts of blocks get -1. */
+  /** Converts an array indexed by undivided field into one indexed by divided field. Parts of blocks get -1. */
   spread(dump: Uint8Array, numbers: Int32Array): Int32Array {
     const [steps, all] = [this.cursor(dump), [] as number[]];
     while (steps.next()) all.push(steps.leaf?.whole ? -1 : (numbers[steps.field] as number));
@@ -86,7 +86,7 @@ class DividedSteps extends FieldSteps {
     return isOffset ? this.offset - this.inner.offset : this.inner.indexAt(depth);
   }
 
-  /** Enters the part that begins at `start`, or the whole field if it is no large block. */
+  /** Enters the part that begins at `start`, or the whole field if it isn't a large block. */
   private enter(start: number): void {
     const { offset, size, leaf } = this.inner;
     this.offset = start;
@@ -98,7 +98,7 @@ class DividedSteps extends FieldSteps {
     }
     this.leaf = this.leaves[this.leaves.length / 2 + leaf.index] as Leaf;
     const isWrong = this.known.isWrong(start);
-    // Wrong bytes are shown, so there are at most a row of them.
+    // Wrong bytes are displayed, so a wrong part is limited to one row.
     const limit = isWrong ? offset + rowEnd(start - offset, size) : offset + size;
     let end = start + 1;
     while (end < limit && this.known.isWrong(end) === isWrong) end++;

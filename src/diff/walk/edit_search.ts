@@ -6,7 +6,7 @@ export interface Gap {
   readonly end: number;
 }
 
-/** How many items may be compared for each item of the sequences. */
+/** The search budget, in comparisons per item of the sequences. */
 const MAX_STEPS = 8;
 
 /** The gap without the items that are equal at its beginning and at its end. */

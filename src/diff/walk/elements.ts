@@ -15,7 +15,7 @@ export interface Elements {
   readonly indexes?: ArrayLike<number>;
   readonly from: number;
   readonly size: number;
-  /** How many of these are known to be equal, and only stay as a margin. */
+  /** How many of the `size` elements are known to be equal, and are only included as a margin. */
   readonly spare: number;
 }
 
@@ -30,7 +30,7 @@ export function scopeAt(list: Elements, i: number, around: Scope): Scope {
   return around.element(list.tree, list.list, index, elementAt(list, i));
 }
 
-/** So many equal records stay on both sides of what differs. They show whether a member is a key. */
+/** The number of equal records retained on each side of the differing ones. They help to decide whether a member is a key. */
 const MARGIN = 32;
 
 /** Cuts off the first and last elements that have equal bytes, without reading them. `isByIndex` keeps elements at their index. */
@@ -61,7 +61,7 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
     for (let i = 0; i < last; i++)
       if (!isAlike(expected.size - 1 - i, actual.size - 1 - i)) last = i;
   }
-  // The bytes between two elements are compared with them, so at least one equal element stays.
+  // Gaps are compared along with their neighbouring elements, so at least one equal element must remain.
   const min = expected.tree.hasFreeGaps ? 0 : 1;
   const margin = expected.tree.shape(elementAt(expected, 0)) === "record" ? MARGIN : min;
   const spare = Math.min(first, margin) + Math.min(last, margin);

@@ -22,7 +22,7 @@ export class EqualBytes {
     this.actual = viewOf(actual);
   }
 
-  /** How many bytes are equal from our byte `i` and their byte `j` on; at most `max`. */
+  /** How many bytes are equal from expected offset `i` and actual offset `j` on; at most `max`. */
   after(i: number, j: number, max: number): number {
     const { expected, actual, ahead } = this;
     const isKnown = j - i === ahead.shift && ahead.from <= i && i < ahead.until;
@@ -32,7 +32,7 @@ export class EqualBytes {
     return size;
   }
 
-  /** The same for the bytes before `i` and `j`. */
+  /** Like {@link after}, but backwards from `i` and `j`. */
   before(i: number, j: number, max: number): number {
     const { expected, actual, behind } = this;
     const isKnown = j - i === behind.shift && behind.from < i && i <= behind.until;
@@ -42,7 +42,7 @@ export class EqualBytes {
     return size;
   }
 
-  /** Whether two spans are equal. Those of bit fields must begin at the same bit, and have equal whole bytes around them. */
+  /** Whether two spans are equal. Spans of bit fields must begin at the same bit, and are rounded out to whole bytes. */
   areEqual(start: number, end: number, otherStart: number, otherEnd: number): boolean {
     if (end - start !== otherEnd - otherStart || !Number.isInteger(start - otherStart))
       return false;

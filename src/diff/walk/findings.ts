@@ -19,14 +19,14 @@ import {
 import type { EqualBytes } from "./equal_bytes.ts";
 import { pathOf, type TreePosition } from "./place.ts";
 
-/** A place that differs. */
+/** One occurrence of a difference, before grouping. */
 export interface Finding {
   readonly what: What;
   readonly place: TreePosition;
-  /** NONE if that file lacks the node. */
+  /** The expected and the actual node; NONE if that file lacks it. */
   readonly one: number;
   readonly other: number;
-  /** Where a node that a file lacks would stand there. */
+  /** The offset at which the node belongs in the file that lacks it. */
   readonly at?: number;
   readonly holder?: number | null;
   readonly beside?: Found["beside"];
@@ -34,7 +34,7 @@ export interface Finding {
   /** The bytes that differ, if they aren't the whole nodes. */
   readonly spans?: readonly [expected: Span, actual: Span];
   readonly piece?: "lead" | "gap";
-  /** Of "moved": the partners of the parts from index `from` on. */
+  /** For "moved": the partners of the parts from index `from` on. */
   readonly partners?: Int32Array;
   readonly from?: number;
   readonly key?: string | null;
@@ -47,7 +47,7 @@ type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
 
 const RANKS = { wrong: 0, addedMember: 1, follows: 2, spelling: 3, memberOrder: 4 } as const;
 
-/** Groups, counts and ranks what the differ finds. Only what is listed gets a path and a text. */
+/** Groups, counts and ranks the differ's findings. Paths and texts are only built for the listed ones. */
 export class Findings {
   /** The number of places with a wrong, missing or added value. */
   wrong = 0;
@@ -61,7 +61,7 @@ export class Findings {
     floats: null,
     tolerated: null,
   };
-  /** If places aren't grouped by kinds: the group of each form, and the last place. */
+  /** For `group: "places"`: the open groups by form or type of difference, and the previous finding. */
   private readonly forms = new Map<string, unknown>();
   private last: Finding | null = null;
   private readonly expected: Tree;
@@ -78,7 +78,7 @@ export class Findings {
     this.listed = options.listed ?? LIMITS.listed_elements;
   }
 
-  /** Whether all was compared so far, and agrees. */
+  /** Whether nothing so far has differed, or has been too deep to compare. */
   get isSame(): boolean {
     return this.total === 0 && !this.isTooDeep;
   }

@@ -6,16 +6,16 @@ import { Hash, reasonToDiffer } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
 import { occurrences } from "./pairing.ts";
 
-/** Among so few names, looking at all is quicker than a table. */
+/** Up to this many names, a linear search is quicker than a hash table. */
 const FEW = 32;
 const UNITS_OF_A_NAME = 4;
 const HASH = new Hash();
-/** 0, 1, 2 and so on, by their number. */
+/** The identity pairing [0, 1, 2, …] for each small size. */
 const IN_PLACE = Array.from({ length: FEW + 1 }, (_, size) =>
   new Int32Array(size).map((_, i) => i),
 );
 
-/** The parts of a record. No name is kept, because a record may have millions. */
+/** The members of a record. Names aren't cached, because a record may have millions. */
 export class Members {
   readonly tree: Tree;
   readonly parts: ArrayLike<number>;
@@ -30,7 +30,7 @@ export class Members {
     return this.tree.name(this.parts[i] as number);
   }
 
-  /** How often the record has the same name before. */
+  /** How many earlier members have the same name as member `i`. */
   repeat(i: number): number {
     if (i < FEW) {
       const name = this.name(i);
@@ -49,7 +49,7 @@ export class Members {
     return around.member(this.name(i), around.namesRepeats ? this.repeat(i) : 0);
   }
 
-  /** The partners of the members that are compared: the order of the others doesn't count. */
+  /** A copy of `partners` with -1 for ignored members, whose order doesn't count. */
   *compared(partners: Int32Array, around: Scope, counter: YieldCounter): Work<Int32Array> {
     const counted = partners.slice();
     for (let i = 0; i < counted.length; i++) {
@@ -60,7 +60,7 @@ export class Members {
     return counted;
   }
 
-  /** What {@link partnersIn} gives if both have a few members with the same names in the same order, as most do; else null. */
+  /** Fast path of {@link partnersIn} for the usual case: small records with the same names in the same order. Otherwise null. */
   partnersInPlace(others: Members): Int32Array | null {
     const { length } = this.parts;
     if (length > FEW || length !== others.parts.length) return null;
@@ -68,7 +68,7 @@ export class Members {
     return IN_PLACE[length] as Int32Array;
   }
 
-  /** For each member the other one of the same name, or -1. Of repeated names, the first belongs to the first. */
+  /** For each member, the index of the member of `others` with the same name, or -1. Duplicate names are paired in order. */
   *partnersIn(others: Members, counter: YieldCounter): Work<Int32Array> {
     const [size, otherSize] = [this.parts.length, others.parts.length];
     const partners = new Int32Array(size);
@@ -123,7 +123,7 @@ export class Members {
 class Repeats {
   size = 0;
   readonly before: Int32Array;
-  /** By the numbers of names. */
+  /** Occurrences so far, indexed by the name's number in `numbering`. */
   private readonly counts: Int32Array;
   private readonly numbering = new Numbering();
 

@@ -2,19 +2,19 @@ import type { Work, YieldCounter } from "../../base/work.ts";
 import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
-/** The hash of a longer node is kept, because each list around it asks for it again. */
+/** Hashes of nodes of at least this size are cached, because every enclosing list needs them again. */
 const KEPT_BYTES = 2048;
-/** So is that of a shorter one at this depth or below, until another takes its slot. */
+/** Smaller nodes that are nested at least this deep go into a direct-mapped cache. */
 const [DEEP, SLOTS] = [3, 4096];
 
-/** A hash of 64 bits. Hashes only pair; bytes and values decide. */
+/** A 64-bit hash. It only pairs elements; equality is always checked on bytes and values. */
 export class Hash implements ValueSink {
   high = 0;
   low = 0;
   wantsNumbers = false;
-  /** Whether a float was passed over. */
+  /** Whether a float was seen, whose exact value the hash leaves out. */
   hasFloat = false;
-  /** Whether integers are passed over too: in text, 1 is within the tolerance of 1.0000001. */
+  /** Only key hashes include numbers. Others skip even integers: in text, 1 is within the tolerance of 1.0000001. */
   private readonly isOfKeys: boolean;
 
   constructor(isOfKeys = false) {
@@ -84,10 +84,10 @@ interface Open {
 
 type Hashed = Pick<Open, "node" | "scope" | "high" | "low">;
 
-/** Which members of the node itself count. */
+/** Selects which direct members of a record are hashed. */
 export type IsCounted = (name: string) => boolean;
 
-/** Hashes what is compared of a node. Spellings, the order of members and floats with a tolerance don't change it. */
+/** Hashes the compared parts of a node. Spellings, member order and floats with a tolerance don't affect the hash. */
 export class NodeHashes {
   /** The hash of the last node. */
   high = 0;
@@ -107,7 +107,10 @@ export class NodeHashes {
     this.counter = counter;
   }
 
-  /** Returns true if it is time to pause: then call {@link rest}. Most nodes are small, and a generator for each would be slow. */
+  /**
+   * Starts hashing a node. Returns true if it is time to yield; the caller must then run {@link finish}. Most nodes are small, and a
+   * generator for each would be slow.
+   */
   begin(node: number, scope: Scope, isCounted: IsCounted | null = null): boolean {
     this.isCounted = isCounted;
     if (this.isLeftOut(node, scope)) this.leave(1, 1);
@@ -155,7 +158,7 @@ export class NodeHashes {
     return reasonToDiffer(tree, node, scope) !== null || about?.isDefault === true;
   }
 
-  /** Opens a node and returns true, or leaves its hash. */
+  /** Pushes a record or list on the stack and returns true. For a value or a cached node, sets the hash and returns false. */
   private enter(node: number, given: Scope): boolean {
     const { tree, hash } = this;
     const shape = tree.shape(node);
@@ -229,7 +232,7 @@ export class NodeHashes {
   }
 }
 
-/** Why a node may differ: "--ignore", "--only", or what its tree says. null if any of it is compared. */
+/** Why a node may differ: "--ignore", "--only", or a reason from its tree. null if any part of it is compared. */
 export function reasonToDiffer(tree: Tree, node: number, { leftOutBy }: Scope): string | null {
   const about = tree.about?.(node);
   if (about?.mayDiffer !== undefined) return about.mayDiffer;

@@ -1,6 +1,6 @@
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 
-/** Gives items numbers from 0 on, by their hashes of 64 bits: equal items get the same number. */
+/** Assigns consecutive numbers from 0 to 64-bit hashes, so that equal items get the same number. */
 export class Numbering {
   size = 0;
   /** For each slot the number of an item, plus 1. */
@@ -35,7 +35,7 @@ export class Numbering {
     return this.size - 1;
   }
 
-  /** Frees its memory when all items have their numbers. `size` stays. */
+  /** Frees the table. Only `size` is valid afterwards. */
   release(): void {
     releaseLarge(this.slots, this.hashes);
   }

@@ -11,17 +11,17 @@ import { isRising, type Pairing, pairItems } from "./pairing.ts";
 export interface ListPairing extends Pairing {
   /** The member that names the elements; null if their indexes do. */
   readonly key: string | null;
-  /** The partners whose order counts, if not all. */
+  /** `partners` with -1 for the pairs whose order doesn't count. Absent if all count. */
   readonly ordered?: Int32Array;
 }
 
-/** The elements of two lists by numbers below `distinct`: those that are alike have the same. */
+/** Two lists with each element replaced by a number below `distinct`. Elements with equal hashes share a number. */
 interface Numbered {
   readonly numbers: readonly [expected: Int32Array, actual: Int32Array];
   readonly distinct: number;
 }
 
-/** So many members of an element are tried as its key. */
+/** The maximum number of members tried as an element's key. */
 const MAX_KEYS = 4;
 /** This many elements are sampled to see which members ever agree, and which tell elements apart. */
 const SAMPLE = 1000;
@@ -74,13 +74,13 @@ export function* areKeysAbsent(
   );
 }
 
-/** Finds out which elements of two lists belong together. */
+/** Pairs the elements of two lists: by key, by content or by index. */
 export class ListPairer {
   private readonly lists: TwoLists;
   private readonly scope: Scope;
   private readonly hasTolerance: boolean;
   private readonly counter: YieldCounter;
-  /** The members that count; null if all do. */
+  /** The members that are hashed; null for all. */
   private agreeing: ReadonlySet<string> | null = null;
   private alike: Numbered | null = null;
 
@@ -103,7 +103,7 @@ export class ListPairer {
     const declared = expected.tree.about?.(expected.list).key;
     const given = declared === undefined ? null : yield* this.keysOf(declared, true);
     if (declared !== undefined && given !== null) {
-      // With another key, it is another element.
+      // Elements whose declared keys differ are never paired.
       const partners = partnersOf(given);
       releaseLarge(...given.numbers);
       return { partners, isMoved: !isRising(partners), isGivenUp: false, key: declared };
@@ -158,7 +158,10 @@ export class ListPairer {
     return true;
   }
 
-  /** Numbers the values of a member; null if an element lacks it, if two have the same, or if it has a tolerance. */
+  /**
+   * Numbers the values of a candidate key; null if an element lacks it, if a list has a value twice, or if it is a float with a
+   * tolerance.
+   */
   private *keysOf(name: string, mayHaveParts = false): Work<Numbered | null> {
     const [numbering, hash] = [new Numbering(), new Hash(true)];
     const numbers = this.rows();
@@ -184,7 +187,7 @@ export class ListPairer {
     return { numbers, distinct: numbering.size };
   }
 
-  /** Whether elements with the same key agree more often than those at the same index: so they were moved, inserted or removed. */
+  /** Whether pairing by key matches more elements than pairing by index, which means that some were moved, inserted or removed. */
   private *explainsMore(keys: Numbered, isCompared: boolean): Work<boolean> {
     const partners = partnersOf(keys);
     const i = partners.findIndex((j, at) => j >= 0 && j !== at);
@@ -233,7 +236,10 @@ export class ListPairer {
     }
   }
 
-  /** If few records are equal, only members that agree somewhere count: one program may write more members, or some as text. */
+  /**
+   * Numbers the elements by content. If few records are equal, it hashes only the members that agree somewhere: one program may
+   * write extra members, or write some as text.
+   */
   private *numberedAlike(areRecords: boolean): Work<Numbered> {
     if (this.alike !== null) return this.alike;
     this.alike = yield* this.numbered(null);

@@ -17,7 +17,7 @@ export function mayBeAbsent(tree: Tree, node: number, scope: Scope): boolean {
   return scope.leftOutBy?.path?.at(-1) !== ANY && !about?.mustBeThere;
 }
 
-/** What the pairing needs from the differ. */
+/** The differ's callbacks for {@link pairSelected}. */
 export interface PairingTools {
   /** Finds the likeliest partners. */
   pair(lists: TwoLists): Work<ListPairing>;
@@ -31,14 +31,15 @@ interface Marked extends Elements {
   readonly isOptional: Uint8Array;
 }
 
-/** Showing a key takes as long as this many units of work. */
+/** The work units for one element, which may involve formatting its key. */
 const UNITS_OF_AN_ELEMENT = 8;
-/** The search tries this many optional elements as partners: in all, and in a row. Beyond that, they are all left out. */
+/** The limits on optional elements tried as partners: in total, and consecutively. Beyond them, optional elements are left out. */
 const [MAX_CHOICES, MAX_SKIPPED] = [10_000, 32];
 
 /**
- * Pairs two lists if rules name certain elements, as `line[level=debug]` does. The lists match if they agree without some of their
- * ignored elements. The likeliest pairing must not decide that: it changes with each rule, and with the order of the files.
+ * Pairs two lists when rules select specific elements, as `line[level=debug]` does. The lists match if dropping some ignored
+ * elements makes them agree. The likeliest pairing must not decide the verdict: it changes with each rule, and with the order of the
+ * files.
  */
 export function* pairSelected(
   lists: TwoLists,
@@ -97,8 +98,9 @@ function withoutOptional(list: Marked) {
 }
 
 /**
- * Searches depth first for rising partners such that each required element agrees with its own; null if it finds none. The first try
- * leaves out all optional elements. But one may be needed: if the ignored `[1]` is lost, the next element takes its index.
+ * Searches depth first for an order-preserving pairing in which every required element equals its partner; null if it finds none.
+ * The first try leaves out all optional elements. But one may be needed: if the ignored `[1]` is lost, the next element takes its
+ * index.
  */
 function* findAgreement(
   expected: Marked,
@@ -144,7 +146,7 @@ function* findAgreement(
   return null;
 }
 
-/** Pairs the optional elements that follow the same pair, so that a report doesn't say of equal ones that they differ. */
+/** Pairs the optional elements that follow the same pair, so that equal ones aren't reported as ignored differences. */
 function pairOptional(partners: Int32Array, expected: Marked, actual: Marked): void {
   const isTaken = new Uint8Array(actual.size);
   for (const j of partners) if (j >= 0) isTaken[j] = 1;

@@ -7,21 +7,21 @@ import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
 export interface Pairing {
   /** For each expected item the index of its partner, or -1. Partners may differ: then an item was changed. */
   readonly partners: Int32Array;
-  /** Whether items stand in another order. */
+  /** Whether items are reordered. */
   readonly isMoved: boolean;
-  /** Whether too much differs to find all inserted and missing items: the others are paired by their places. */
+  /** Whether too much differs to find all inserted and missing items. The rest is then paired by position. */
   readonly isGivenUp: boolean;
 }
 
-/** An explanation by insertions must halve the number of differences: among equal numbers, a wrong one isn't two shifts. */
+/** Insertions and removals must halve the number of differences. Otherwise one wrong number among equal ones would look like two shifts. */
 const SAVING = 2;
-/** The most edits that are searched for in a whole sequence, and between two items that both have once. */
+/** The maximum edit distance searched: in a whole sequence, and between two anchors (items that each sequence has exactly once). */
 const MAX_EDITS = 600;
 const MAX_BETWEEN = 60;
 
 /**
- * Pairs the items of two sequences. Equal items have equal numbers, below `distinct`. If items differ, others count as moved only
- * if `mayDiffer`. The time is proportional to the sequences.
+ * Pairs the items of two sequences. Equal items have equal numbers, below `distinct`. Unless `mayDiffer` is set, a reordering is
+ * only detected if no item has changed. The time is proportional to the sequences.
  */
 export function* pairItems(
   expected: Int32Array,
@@ -92,7 +92,7 @@ function* betweenAnchors(
   releaseLarge(anchors);
 }
 
-/** Items that both have exactly once, in the same order: their indexes in `expected` and `actual`, in turn. */
+/** Finds the items that each sequence has exactly once, in the same order. Returns their indexes interleaved: expected, actual, …. */
 function anchorsIn(
   expected: Int32Array,
   actual: Int32Array,
@@ -125,7 +125,7 @@ function anchorsIn(
   return anchors;
 }
 
-/** For each expected item between the equal ends the same one in `actual`: the first with the first, and so on. */
+/** For each expected item in `gap`, the index of an equal actual item, or -1. Duplicates are paired in order. */
 export function occurrences(
   expected: Int32Array,
   actual: Int32Array,
@@ -150,7 +150,7 @@ export function occurrences(
 
 /** The indexes of a longest increasing subsequence. Skips negative numbers. */
 function longestRise(numbers: Int32Array): Int32Array {
-  /** By length: the index of the lowest last number, and for each index the one before it. */
+  /** `ends[n]` is the index of the lowest number that ends a subsequence of length n + 1. `before` links each index to its predecessor. */
   const ends = new Int32Array(numbers.length);
   const before = new Int32Array(numbers.length);
   let length = 0;
@@ -158,7 +158,7 @@ function longestRise(numbers: Int32Array): Int32Array {
     const number = numbers[i] as number;
     if (number < 0) continue;
     const isAbove = (at: number) => (numbers[ends[at] as number] as number) >= number;
-    // Most numbers continue the longest one.
+    // Most numbers extend the longest subsequence, which saves the binary search.
     const low = length > 0 && isAbove(length - 1) ? firstOf(length, isAbove) : length++;
     before[i] = low === 0 ? -1 : (ends[low - 1] as number);
     ends[low] = i;
@@ -168,7 +168,7 @@ function longestRise(numbers: Int32Array): Int32Array {
   return ends.subarray(0, length);
 }
 
-/** Pairs the same items wherever they stand, and what is left in order. */
+/** Pairs equal items wherever they are, then the remaining items in order. */
 function movedItems(
   expected: Int32Array,
   actual: Int32Array,
@@ -188,7 +188,7 @@ function movedItems(
   return { partners, isMoved: true, isGivenUp: false };
 }
 
-/** Whether partners stand in the same order. */
+/** Whether the pairing preserves the order. Unmatched items don't count. */
 export function isRising(partners: Int32Array): boolean {
   let last = -1;
   for (const partner of partners) {
@@ -199,9 +199,12 @@ export function isRising(partners: Int32Array): boolean {
   return true;
 }
 
-/** Pairs what lies between gaps, and within a gap as many items as both have. It keeps no gap: there may be millions. */
+/**
+ * Builds a pairing from gaps: it pairs the items between gaps, and by position within each. Gaps aren't stored, as there may be
+ * millions.
+ */
 class AroundGaps {
-  /** How many items the gaps have, on the side that has more. */
+  /** The sum of each gap's longer side, in items. */
   cost = 0;
   private readonly partners: Int32Array;
   private readonly otherSize: number;

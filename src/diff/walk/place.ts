@@ -1,19 +1,19 @@
 import type { Path, Step } from "../../formats/path.ts";
 
-/** How many elements both files have in a list, and whether the actual one has more. */
+/** The number of paired elements in a list, and whether the actual list has others too. */
 export interface Among {
   readonly elements: number;
   readonly hasAdded: boolean;
 }
 
-/** The places whose paths differ only in their indexes, such as `units[].hp`. */
+/** Represents all paths that differ only in their indexes, such as `units[].hp`. */
 export class Kind {
   readonly among: Among | null;
   private readonly isInList: boolean;
-  /** Most kinds have no parts. */
+  /** Created on demand, because most patterns have no members. */
   private parts: Map<string, Kind> | null = null;
   private elements: Kind | null = null;
-  /** The groups of differences in such places, for whoever collects them. */
+  /** The groups of differences at these paths, which the differ's collector maintains. */
   groups: Map<string, unknown> | null = null;
 
   constructor(among: Among | null = null, isInList = false) {
@@ -22,7 +22,7 @@ export class Kind {
   }
 
   member(name: string, repeat: () => number): Kind {
-    // Outside of lists, a place occurs only once and needn't be kept.
+    // Outside lists, a path occurs only once and needn't be cached.
     if (!this.isInList) return new Kind();
     const before = repeat();
     const key = before === 0 ? name : `${name}\n${before}`;
@@ -41,7 +41,7 @@ export class Kind {
   }
 }
 
-/** Where the differ is. The path is only made when it is shown. */
+/** The differ's position in both trees. The path is only built when it is shown. */
 export interface TreePosition {
   readonly kind: Kind;
   readonly above: TreePosition | null;
@@ -57,7 +57,7 @@ export interface TreePosition {
   step(): Step;
 }
 
-/** The place of a member. `repeat` counts the earlier ones of the same name. */
+/** The position of a member. `repeat` counts the earlier members of the same name. */
 export function memberPlace(
   above: TreePosition,
   name: string,

@@ -2,15 +2,15 @@ import { byCodePoints } from "../../base/text/code_points.ts";
 import { memberOf } from "../../formats/selection.ts";
 import { NONE, type Tree } from "../../formats/tree.ts";
 
-/** Whether two keys may follow each other. */
+/** Whether key `a` may precede key `b`. */
 type Rule = (a: string, b: string) => boolean;
 
-/** So many parts are read on each side of the first one that has moved. */
+/** How many parts are read on each side of the first moved one. */
 const MAX_NEIGHBOURS = 100;
 /** Fewer keys are often sorted by length or backwards by chance. */
 const MIN_KEYS_FOR_RARE_RULES = 5;
 
-/** The locales of glibc pass over case, accents and punctuation at first. */
+/** The primary sort key of glibc's locales, which ignores case, accents and punctuation. */
 function lettersOf(text: string): string {
   return text
     .normalize("NFD")

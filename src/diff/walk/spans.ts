@@ -24,7 +24,7 @@ export function leadOf(tree: Tree, part: number): number {
   return tree.lead?.(part) ?? tree.start(part);
 }
 
-/** Where another part would stand. null after a fault: nobody knows what follows it. */
+/** The offset at which a further part would begin; null if the node reaches a parse error, since its end is then unknown. */
 export function endOfParts(tree: Tree, whole: number, parts: ArrayLike<number>): number | null {
   if (reachesParseError(tree, whole)) return null;
   const last = parts[parts.length - 1];

@@ -2,15 +2,15 @@ import { enlarged } from "../../base/memory.ts";
 import { type Distance, distanceOf } from "../../formats/tolerance.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
-/** Stands before a unit that is no smaller byte. */
+/** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
 const WIDE = 0xff;
 /** Marks the place of a number among the other units. */
 const A_NUMBER = -2;
 
-/** Everything that a value has written. */
+/** Records what a value writes to its sink, so that two values can be compared. */
 class Meaning implements ValueSink {
   wantsNumbers = false;
-  /** How many of `numbers` and `types` are this value's. Emptying them would take longer than reading a short value. */
+  /** How many entries of `numbers` and `types` belong to this value. Clearing the arrays would take longer than reading a short value. */
   count = 0;
   readonly numbers: number[] = [];
   readonly types: NumberType[] = [];
@@ -65,7 +65,7 @@ class Meaning implements ValueSink {
   }
 }
 
-/** Compares values by what they mean. */
+/** Compares values regardless of their spelling. */
 export class Values {
   private readonly expected: Tree;
   private readonly actual: Tree;
@@ -95,7 +95,7 @@ export class Values {
     return distanceOf(one.numbers[0] as number, 0, one.types[0] as NumberType);
   }
 
-  /** How far apart the floats are that differ in two values; null if anything else differs, or if they have no floats. */
+  /** The distances between the differing floats of two values; null if anything else differs, or if they have no floats. */
   distances(node: number, otherNode: number): Distance[] | null {
     const { one, other } = this;
     one.read(this.expected, node, true);

@@ -43,14 +43,14 @@ export function mayBeMiscounted({ expected, kept, total, kinds }: LayoutDifferen
   for (const difference of kept) {
     for (let [at, until] = difference.expected; at < until; at++) if (isLonger(at)) return true;
   }
-  // Of the other differences, only the kinds are known. A switch may choose a text.
+  // Beyond the stored differences, only the field kinds are known. A switch may resolve to a text.
   const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
   if (total === kept.length || ![...kinds.keys()].some(mayBeText)) return false;
   for (let at = 0; at < expected.size; at++) if (isLonger(at)) return true;
   return false;
 }
 
-/** Whether a text has one byte for each character. This is seen without decoding it. */
+/** Whether a text has one byte per character, checked without decoding it. */
 function isAscii(fields: ReadFields, at: number, encoding: string): boolean {
   if (encoding !== "UTF-8" && encoding !== "ASCII") return false;
   for (let i = fields.start(at) >>> 3, end = fields.start(at + 1) >>> 3; i < end; i++) {
@@ -96,7 +96,7 @@ function* miscountedLengths(
     if (length === undefined) continue;
     const count = unitsIn(String(fields.value(at)), unit);
     if (count === end - start) continue;
-    // A length that isn't wrong, although it should be, refutes the mistake.
+    // The guess is refuted unless this length differs and equals the character count.
     if (!wrong.delete(length) || !isNumber(fields, length, actual, count)) return null;
     changed.add(fields.kind(length).path);
   }

@@ -2,7 +2,7 @@ import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/fie
 import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
 
-/** A field that holds bytes itself, and how often it occurs in a dump. */
+/** A leaf field of the layout, and how often it occurs in a dump. */
 export interface CountedType {
   readonly field: LayoutField;
   readonly type: PlainType;

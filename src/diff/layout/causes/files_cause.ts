@@ -26,7 +26,7 @@ export type FilesCause =
   | {
       readonly kind: "element-order";
       readonly fields: readonly string[];
-      /** What elements are sorted by; null if by their own value. */
+      /** The field that elements are sorted by; null if by their own value. */
       readonly key: string | null;
       /** null if no known order fits. */
       readonly expected: OrderName | null;

@@ -14,7 +14,7 @@ export interface Guess {
   readonly padding?: (found: FoundField | null, at: number) => number;
 }
 
-/** Compares a guess with the actual dump, and remembers the offset there. */
+/** Checks a guess against the actual dump field by field, tracking the offset in that dump. */
 export class GuessedDump {
   private readonly guess: Guess;
   private readonly expected: Uint8Array;

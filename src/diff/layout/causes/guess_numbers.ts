@@ -34,7 +34,7 @@ export function guessWidths(types: readonly CountedType[], more: number): Guess[
   return otherWidths(types, more).map(guessWidth);
 }
 
-/** `u4le` for a number of the type `u2le`. */
+/** The type's label at another width: `u4le` for `u2le` and width 4. */
 export function labelOf({ label, isLittleEndian }: NumberType, width: number): string {
   return `${label.charAt(0)}${width}${width === 1 ? "" : isLittleEndian ? "le" : "be"}`;
 }
@@ -62,7 +62,7 @@ function guessWidth({ group, type, width }: OtherWidth): Guess {
   };
 }
 
-/** A number of a type in another width. */
+/** Re-encodes a number with another width. */
 export function otherNumber(bytes: Uint8Array, type: NumberType, width: number): Uint8Array {
   return type.kind === "float" ? otherFloat(bytes, type) : otherInteger(bytes, type, width);
 }

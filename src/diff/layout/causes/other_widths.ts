@@ -17,7 +17,7 @@ export interface OtherWidths {
   /** Types as layouts name them: `u4le`. */
   readonly expected: string;
   readonly actual: string;
-  /** The first byte of the first of them in the expected dump. */
+  /** The offset of the first such number in the expected dump. */
   readonly offset: number;
   /** The dump with the numbers as wide as the layout says. */
   readonly corrected: ReadFields;
@@ -26,7 +26,7 @@ export interface OtherWidths {
 /** How many widths are tried. Each takes as long as reading the dump. */
 const MAX_TRIED = 8;
 
-/** Reads a dump with other widths of numbers: all that give its size, and let it be read to its end. */
+/** Tries other number widths, and returns those that explain the actual dump's size and let it parse to its end. */
 export function* readByWidths(
   expectedFields: ReadFields,
   actualFields: ReadFields,
@@ -62,7 +62,7 @@ function isInPart(holder: ReadStruct | null): boolean {
   return at?.holder != null;
 }
 
-/** The dump with the widths of the layout; null if it can't be read so, or if a value doesn't fit. */
+/** Reads the dump with `types`, and rewrites those numbers in the layout's width. Null if it doesn't parse or a value doesn't fit. */
 function* rewritten(
   { kinds, written: dump }: ReadFields,
   types: ReadonlyMap<PlainType, NumberType>,
@@ -85,7 +85,7 @@ function* rewritten(
       if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       const { type, holder, start, end } = walk.found;
       if (!numbers.has(type)) continue;
-      // Another width would not fit into a part with a size of its own.
+      // A structure with a declared size can't hold a number of another width.
       if (isInPart(holder)) return null;
       const number = type as NumberType;
       const bytes = dump.subarray(start, end);

@@ -13,7 +13,7 @@ import { guessWidths } from "./guess_numbers.ts";
 import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
-/** Finds one mistake in how a longer or shorter dump is written. Returns null unless it explains every byte. */
+/** Finds one encoding mistake (width, NUL or padding) in a dump of the wrong size. Returns null unless it explains every byte. */
 export function* findWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
   const { dump: expected, kinds } = fields;
   const counter = new YieldCounter();
@@ -71,7 +71,7 @@ export function* findByteOrder(
   const counter = new YieldCounter();
   const reversed = new Set<FieldKind>();
   const actualFields = expectedFields.in(actual);
-  // The second time, all fields of the kinds that were found must be reversed.
+  // The first pass finds the reversed field kinds. The second checks that every field of those kinds is reversed.
   for (const isFirst of [true, false]) {
     for (let at = 0; at < expectedFields.size; at++) {
       if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
@@ -84,7 +84,7 @@ export function* findByteOrder(
       let same = start;
       while (same < end && expectedFields.dump[same] === actual[same]) same++;
       if (same === end && (isFirst || !reversed.has(kind))) continue;
-      // The bit field before them may be ignored.
+      // Unused bits share their byte with a bit field, which may be ignored.
       if (kind.isUnused && expectedFields.shown(at) === actualFields.shown(at)) continue;
       const [right, wrong] = [
         expectedFields.dump.subarray(start, end),
