@@ -2,8 +2,8 @@ import { type ComponentProps, options, render } from "preact";
 import { ready } from "./engine/early.ts";
 import { App } from "./view/app.tsx";
 
-// Effects run right after a render, not after the next frame. Until its effect is cleaned up, the answer to an old question
-// still counts, and would overwrite what the user has chosen since.
+// Run effects right after a render, not after the next frame. Until its effect is cleaned up, an outdated job can still deliver its
+// result, and overwrite what the user has chosen since.
 options.requestAnimationFrame = (runEffects) => queueMicrotask(runEffects);
 
 const first = document.getElementById("first")?.textContent;

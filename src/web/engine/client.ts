@@ -28,7 +28,7 @@ const waiting = new Map<number, Waiting>();
 let thread: Worker | null = null;
 let jobs = 0;
 
-/** Asks the engine for the result of a job. Rejects with an EngineError. */
+/** Runs a job in the engine's thread. Rejects with an EngineError. */
 export function ask<N extends JobName>(name: N, given: Given<N>, tell?: Tell): Promise<Result<N>> {
   thread ??= start();
   const id = jobs++;
@@ -36,7 +36,7 @@ export function ask<N extends JobName>(name: N, given: Given<N>, tell?: Tell): P
   return new Promise((resolve, reject) => waiting.set(id, { resolve, reject, tell }));
 }
 
-/** Stops the engine, because nobody waits for its jobs any more. Their promises never settle. */
+/** Cancels all pending jobs by terminating the engine's thread. Their promises never settle. */
 export function abandon(): void {
   if (waiting.size === 0) return;
   thread?.terminate();
@@ -61,7 +61,7 @@ function start(): Worker {
   });
   worker.addEventListener("error", ({ message }) => {
     if (!isStarted && renew()) return;
-    // Start a new thread for the next job, which fails in the same way if the fault persists.
+    // The next job starts a new thread, and fails in the same way if the problem persists.
     if (!isStarted && thread === worker) thread = null;
     const detail = `the engine could not be started or has failed: ${message}`;
     const error = new EngineError({ items: [{ detail }] });

@@ -15,19 +15,19 @@ import type { ComparedSide, ComparedStep } from "./protocol.ts";
 /** All nodes of a run at one moment. */
 interface Snapshot {
   readonly values: readonly NodeValues[];
-  /** Empty if the run doesn't show its logs. */
+  /** Empty if the run doesn't expose its logs. */
   readonly logs: readonly LogTail[];
 }
 
 interface ShownStep {
   readonly step: number;
-  /** What the runs do differently in the step; null if nothing new. */
+  /** The difference between the runs that arises in this step; null if there is no new one. */
   readonly difference: StepDifference | null;
-  /** Whether the pictures stop at that difference, and not at the end of the step. */
+  /** Whether to draw the state right after that difference, instead of at the end of the step. */
   readonly isWithin: boolean;
 }
 
-/** The pictures of two runs in a step, with their differences marked. */
+/** Prepares one step of two runs for drawing, with their differences marked. */
 export function bothRunsIn(right: Scenario, other: Scenario, shown: ShownStep): ComparedStep {
   const { lab } = right;
   const { step, difference } = shown;
@@ -59,7 +59,7 @@ export function bothRunsIn(right: Scenario, other: Scenario, shown: ShownStep): 
   };
 }
 
-/** A run after this many reactions of a step, or else after the whole step. */
+/** The state after the first `reactions` reactions of a step; by default, after the whole step. */
 function snapshotIn(scenario: Scenario, step: number, reactions = 0): Snapshot {
   const { lab } = scenario;
   const run = scenario.start();
@@ -85,7 +85,7 @@ function messagesIn(event: EventRecord | null): DrawnEvent["messages"] {
   return (event?.["contents"] === undefined ? [] : [event]) as unknown as DrawnEvent["messages"];
 }
 
-/** What one run has where the two differ: its event, or else its value. */
+/** One run's side of a difference: its event, or the differing value if no event differs. */
 function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "wrong"): DrawnEvent {
   const [field] = difference?.fields ?? [];
   const event = difference?.[side] ?? null;
@@ -94,7 +94,7 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
   const drawn = { nodes: typeof node === "number" ? [node] : [], messages: messagesIn(event) };
   const { right = null, wrong = null } = difference ?? {};
   const which = side === "right" ? "expected" : "actual";
-  // A sentence doesn't name every value of its message.
+  // Different events can have the same description, because it omits some values of the message.
   const isAlike = right && wrong && describeEvent(lab, right) === describeEvent(lab, wrong);
   const member = isAlike ? memberApart(right, wrong) : null;
   if (event && member) {

@@ -9,7 +9,7 @@ interface Marked extends About, Pick<PageState, "from" | "until"> {
   readonly mark: number;
 }
 
-/** Draws the steps around `mark` as SVG. The window of a link is used while it contains that step, unless it is too wide. */
+/** Draws the steps around `mark` as SVG. Uses the link's range (`from`, `until`) if it contains `mark` and isn't too wide. */
 export async function diagramAround({ subject, mark, from, until }: Marked) {
   const scenario = await scenarioOfSubject(subject);
   const isLinked =

@@ -1,32 +1,32 @@
 /**
- * Keeps files and clicks from before the page was ready. A script in the HTML collects them, because modules load too late.
- * Later, it keeps files that are dropped while no view accepts any.
+ * Files and clicks from before the web UI was ready. An inline script collects them, because modules load too late. After that, it
+ * still buffers files that are dropped while no view accepts any.
  */
 interface Early {
   readonly files: File[];
   /** Whether a view accepts dropped files. */
   isTaken: boolean;
-  /** Whether the page's buttons work yet. */
+  /** Whether the buttons work yet. */
   isReady: boolean;
-  /** The last button that was clicked before the page was ready. */
+  /** The last button clicked before the web UI was ready. */
   readonly clicked: HTMLElement | null;
 }
 
 const early = (globalThis as unknown as { readonly early: Early }).early;
 
-/** The page is ready: repeats the last early click. */
+/** Marks the web UI as ready, and replays the last early click. */
 export function ready(): void {
   early.isReady = true;
   delete document.documentElement.dataset["linked"];
   if (early.clicked?.isConnected) early.clicked.click();
 }
 
-/** Keeps files for the view that takes the next ones. */
+/** Buffers files for the next view that accepts files. */
 export function keepFiles(files: readonly File[]): void {
   early.files.push(...files);
 }
 
-/** Returns the kept files. From then on, the caller takes dropped files itself. */
+/** Removes and returns the buffered files. From then on, the caller handles drops. */
 export function takeEarlyFiles(): File[] {
   early.isTaken = true;
   delete document.documentElement.dataset["kept"];

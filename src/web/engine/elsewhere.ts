@@ -7,22 +7,25 @@ import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { firstOf, type Subject, subjectOf } from "../../report/page_url.ts";
 
-/** Another scenario or step for which the submission is the right answer, with its title. */
+/** Another scenario or step for which the submission would be correct. */
 export interface Elsewhere {
   readonly subject: Subject;
   readonly title: string;
-  /** The name under which its run can be shown beside the right one; null if it is the same run, or one of another lab. */
+  /** Pass this as `bug` to show that run beside the correct run. Null if it is the same run, or belongs to another lab. */
   readonly bug: string | null;
 }
 
-/** Other scenarios and steps that the submission fits, by its diagnosis; the most similar one if it shows other parameters. */
+/**
+ * Lists the other scenarios and steps that the diagnosis matched. If there are none but the dump reveals other parameters, returns
+ * the closest listed scenario.
+ */
 export async function elsewhereOf(
   { expected, diagnosis }: Findings,
   dump: Uint8Array | null,
 ): Promise<Elsewhere[]> {
   const { scenario } = expected;
   const findings = diagnosis?.findings ?? [];
-  // A mutation that comes first is likelier than another run.
+  // If the top finding is a mutation, that is likelier than a wrong scenario.
   const isChange = findings[0]?.changes.length && findings[0].bugs.length === 0;
   const found = isChange ? [] : findings.flatMap((finding) => questionsOf(scenario, finding));
   const isOther = findings.some(

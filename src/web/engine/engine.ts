@@ -15,7 +15,7 @@ import { labSummary, suiteSummary } from "./summaries.ts";
 
 interface Checked extends About {
   readonly submission: Submitted;
-  /** The address of the oracle for commands and links; null if only this computer can open it. */
+  /** The oracle's URL, for commands and links; null on localhost. */
   readonly origin: string | null;
 }
 
@@ -26,7 +26,7 @@ let last: { readonly key: string; readonly expected: Expected } | null = null;
 
 async function expectedOf(subject: Subject): Promise<Expected> {
   const scenario = await scenarioOfSubject(subject);
-  // A scenario's id and its flags are the same run, so a guess that is confirmed by its command keeps its findings.
+  // A scenario's id and its flags give the same key, so confirming a guess with its command reuses the findings.
   const key = JSON.stringify([subject.lab, scenario.listed?.id ?? scenario.query, scenario.after]);
   if (last?.key === key) return last.expected;
   const expected = await expectedDump(scenario);
@@ -34,7 +34,7 @@ async function expectedOf(subject: Subject): Promise<Expected> {
   return expected;
 }
 
-/** The findings on the last submission. Its diagnosis is only asked for once the rest is shown. */
+/** The findings for the last submission. The diagnosis is requested after the verdict is shown, and builds on them. */
 let lastFindings: Findings | null = null;
 
 async function verified({ subject, submission: { dump, sha256 }, origin }: Checked, until: Stage) {
@@ -46,7 +46,7 @@ async function verified({ subject, submission: { dump, sha256 }, origin }: Check
   return result;
 }
 
-/** No cause of a dump is the only possible one if the program's other dumps speak against it. */
+/** Stops the report from presenting a cause as the only possible one. Used when the program's other dumps contradict it. */
 function withoutSureCause(report: Report): Report {
   const { diagnosis } = report;
   if (diagnosis === null) return report;
@@ -54,12 +54,12 @@ function withoutSureCause(report: Report): Report {
   return { ...report, diagnosis: { ...diagnosis, shared } };
 }
 
-/** A handler that is loaded with its first job. */
+/** Wraps a handler so that its module loads on the first call. */
 function loaded<G, R>(load: () => Promise<(given: G, tell: Tell) => R>) {
   return async (given: G, tell: Tell = () => {}) => (await load())(given, tell);
 }
 
-/** The page's jobs, by name. Modules that the first view doesn't need are loaded on demand. */
+/** The engine's jobs, by name. Modules that the first view doesn't need are loaded on demand. */
 export const HANDLERS = {
   lab: async ({ lab }: { readonly lab: string }) => labSummary(await labOf(lab)),
 
@@ -80,7 +80,7 @@ export const HANDLERS = {
     return { report, run, sides, expected: expected.dump };
   },
 
-  /** The report on the same submission with its diagnosis. `beside` has the dumps that came with it, as a link names them. */
+  /** The report with its diagnosis. `beside` lists the other dumps of the same submission, encoded as in a link. */
   async explain(given: Checked & { readonly beside?: string | null }): Promise<Explained> {
     let exam = null;
     if (given.beside) {
@@ -130,7 +130,7 @@ export const HANDLERS = {
 
   diagram: loaded(async () => (await import("./diagram.ts")).diagramAround),
 
-  /** The cuts of a scenario, what can be cut in it, who would get a request, and its command line. */
+  /** A scenario's network cuts, whether nodes or links can be cut, the recipients of client requests, and its command line. */
   async cuts({ subject, unplugged }: WithCuts) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
@@ -143,7 +143,7 @@ export const HANDLERS = {
     };
   },
 
-  /** Changes the cuts of a scenario: keeps those whose indexes are in `kept`, and adds one. */
+  /** Edits the network cuts of a scenario: keeps the cuts at the indexes in `retained`, and appends `added`. */
   async recut(
     given: WithCuts & { readonly kept: readonly number[]; readonly added: NewCut | null },
   ) {
@@ -160,7 +160,7 @@ export const HANDLERS = {
     return checkedRecut(scenario, cuts?.switched({ ...scenario, unplugged }, change));
   },
 
-  /** Tells the events of the run one by one, from a step on. */
+  /** Describes the run's events, starting at step `from`. */
   async story({ subject, from }: About & { readonly from: number }) {
     const { storyOf } = await import("./story.ts");
     return storyOf(await scenarioOfSubject(subject), from);
@@ -172,7 +172,7 @@ export const HANDLERS = {
     return episodesOf(scenario);
   },
 
-  /** The dump of a scenario beside that of a program with a bug. `sides` is null if they are too large to show. */
+  /** The expected dump beside the dump of a program with a bug. `sides` is null if they are too large to show. */
   async dumps({ subject, bug }: Suspected) {
     const expected = await expectedOf(subject);
     const other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
@@ -189,7 +189,7 @@ export const HANDLERS = {
   },
 };
 
-/** Checks a scenario with changed cuts, and writes its parameters as the lab does. Throws if the lab refuses them. */
+/** Validates a scenario with edited cuts, and normalises its parameters. Throws if the lab rejects them. */
 function checkedRecut({ lab }: Scenario, recut: Recut | undefined): Recut {
   if (recut === undefined) throw new Error(`nothing can be cut off in ${lab.id}`);
   const { query } = lab.scenario(new Map(Object.entries(recut.parameters)));
@@ -197,8 +197,8 @@ function checkedRecut({ lab }: Scenario, recut: Recut | undefined): Recut {
 }
 
 /**
- * A wrong dump for the example: that of the known protocol bug that changes the fewest bytes. If the scenario shows no such bug,
- * one bit is flipped.
+ * Makes a wrong dump for the example, using the known protocol bug that changes the fewest bytes. Flips one bit if no such bug
+ * affects the scenario.
  */
 function wrongDumpOf(
   lab: Lab,

@@ -6,18 +6,18 @@ import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 
 export interface ExamOfSet {
-  /** How many dumps were judged together. */
+  /** How many dumps were diagnosed together. */
   readonly dumps: number;
-  /** The causes that give all of them; null if none does, or if the search couldn't try everything. */
+  /** The causes that reproduce all the dumps; null if none does, or if the search was incomplete. */
   readonly diagnosis: DiagnosisDocument | null;
 }
 
-/** The user goes from one dump of a set to the next, and the set is judged only once. */
+/** Cached, so that switching between the dumps of a set doesn't repeat the search. */
 let last: { readonly key: string; readonly exam: ExamOfSet } | null = null;
 
 /**
- * Judges a wrong dump together with the same program's dumps of other scenarios, as an exam does. `beside` has these in the form
- * of a link. Returns null if it names no other scenario of the lab.
+ * Diagnoses a wrong dump together with the same program's dumps of other scenarios, like `assay exam`. `beside` lists those dumps as
+ * comma-separated `ID` (correct) or `ID:HASH`. Returns null if it names no other scenario of the lab.
  */
 export async function examOfSet(
   own: Scenario,
@@ -41,7 +41,7 @@ export async function examOfSet(
   const found = await checkProgram({ lab, cases }, { work: LIMITS.exam_work });
   const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
   const diagnosis = isFound ? diagnosisDocument(lab, await withEffectsIn({ cases }, found)) : null;
-  // An exam speaks of all that the program printed. Events may have come with the dumps, but weren't compared.
+  // The exam's wording covers all of a program's output, but only dumps were compared here, even if events came with them.
   for (const one of diagnosis?.findings ?? [])
     one.evidence = `gives exactly your ${cases.length} dumps`;
   const exam = { dumps: cases.length, diagnosis };

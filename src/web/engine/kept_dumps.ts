@@ -1,6 +1,6 @@
 /**
- * Keeps dumps that are too large for a link, by their hashes, so that they survive a reload of the page. The last few stay in the
- * browser's storage on this machine (OPFS) until they are cleared. The page also works without such storage.
+ * Stores dumps that are too large for a link, by hash, so that they survive a reload. The last few stay in the browser's local file
+ * system (OPFS) until they are cleared. The web UI also works without this storage.
  */
 
 const FOLDER = "dumps";
@@ -11,7 +11,7 @@ async function folder(): Promise<FileSystemDirectoryHandle> {
   return root.getDirectoryHandle(FOLDER, { create: true });
 }
 
-/** Keeps a dump. Resolves to false if the browser can't. */
+/** Resolves to false if the browser can't store the dump. */
 export async function keepDump(sha256: string, dump: Uint8Array): Promise<boolean> {
   try {
     const kept = await folder();
@@ -35,7 +35,7 @@ async function forgetOldest(kept: FileSystemDirectoryHandle): Promise<void> {
   for (const { name } of files.slice(KEPT)) await kept.removeEntry(name);
 }
 
-/** Finds a kept dump by its hash; null if there is none. */
+/** Returns null if no stored dump has this hash. */
 export async function keptDump(sha256: string): Promise<Uint8Array | null> {
   try {
     const file = await (await (await folder()).getFileHandle(sha256)).getFile();
@@ -45,11 +45,10 @@ export async function keptDump(sha256: string): Promise<Uint8Array | null> {
   }
 }
 
-/** Deletes all kept dumps. */
 export async function forgetDumps(): Promise<void> {
   try {
     await (await navigator.storage.getDirectory()).removeEntry(FOLDER, { recursive: true });
   } catch {
-    // There are none.
+    // Nothing is stored.
   }
 }

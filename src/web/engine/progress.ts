@@ -4,12 +4,12 @@ import { DumpParseError } from "../../formats/kaitai/expressions/dump_expression
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 
-/** How many time slices are done in advance, to see how many bytes one reads. */
+/** How many time slices are run in advance, to estimate the bytes parsed per slice. */
 const SAMPLED = 8;
 
 /**
- * A run context that tells about how much of both files the layout has read. It assumes that the rest is read as fast as the
- * beginning. At 100, the fields remain to be compared.
+ * A run context that reports roughly what percentage of both files has been parsed with the layout. It assumes that the rest parses
+ * as fast as the beginning. At 100, the fields remain to be compared.
  */
 export function progressRunContext(
   layout: LayoutFile,
@@ -28,7 +28,7 @@ export function progressRunContext(
   };
 }
 
-/** Zero if the dump is read at once, or can't be read. */
+/** Returns 0 if parsing ends or fails within the sample. */
 function bytesOfPiece(layout: LayoutFile, dump: Uint8Array): number {
   const walk = new DumpWalk(layout, dump).withValues();
   let end = 0;

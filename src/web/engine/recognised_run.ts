@@ -9,7 +9,7 @@ import { scenarioOfSubject } from "./subject.ts";
 
 interface Given extends Submitted {
   readonly listing: Pick<HeldListing, "of" | "listing"> | null;
-  /** The subject shown before, because a listing is often from the same run. */
+  /** The run shown before, because digests and event logs are often from the same run. */
   readonly likely: Subject | null;
 }
 

@@ -38,7 +38,7 @@ export async function reportEventLog({
   const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(listing), options);
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
-  // A listing that only ends early or goes on has no wrong event.
+  // An event log that is merely too short or too long has no wrong event.
   const fault = first && verdict === "mismatch" ? eventDivergence(scenario.lab, first) : null;
   const answer = answerOfListing(report, "events", false);
   return {
@@ -70,7 +70,7 @@ export async function reportDigests({
     options,
   );
   const { verdict, first_divergence: first } = report;
-  // If only the numbers of the lines differ, no step is wrong.
+  // If only the step numbering differs, no step is wrong.
   const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
   const answer = answerOfListing(report, "digests", false);
   return {

@@ -35,7 +35,7 @@ export function sidesOf(
   return { expected, actual, columns, fields: fieldsOfDump(map, expected), own };
 }
 
-/** The same for other files, with the fields that a layout has read, if there is one. `ignored` has paths of fields. */
+/** Prepares any other files for display, with the fields of their layout if there is one. `ignored` holds field paths. */
 export function sidesOfFiles(
   [expected, actual, changes]: Shown,
   [read, other]: readonly (ReadFields | null)[],
@@ -62,10 +62,10 @@ export function sidesOfFiles(
   return { ...sides, values: { ...valuesOf(source.leaves, sides, differing), bits } };
 }
 
-/** How many cells of large files are shown before their first difference, and in all. */
+/** For large files: the number of cells shown before the first difference, and in total. */
 const [BEFORE, PART] = [64, 64 * 1024];
 
-/** The part of large files around a byte of the actual one, or around the gap before it. Its bytes have no names. */
+/** An excerpt of large files around `offset` in the actual file, or around the gap before that byte. It has no field names. */
 export function sidesAround(offset: number, ...shown: Shown): Sides {
   const all = columnsBy(...shown);
   const cell = cellOf(all, "actual", offset - 1) ?? 0;
@@ -87,7 +87,7 @@ function columnsBy(...[expected, actual, changes]: Shown) {
   return columnsByOffset(expected.length, (actual ?? expected).length);
 }
 
-/** Puts each field beside its namesake. Gaps can't show another order, so such elements are compared by index. */
+/** Pairs the corresponding fields of two dumps. Gaps can't show reordering, so reordered elements are paired by index. */
 function paired(expected: NamedDump, actual: NamedDump, changes: Changes) {
   return finished(pairFields(expected, actual, changes ?? "index"));
 }

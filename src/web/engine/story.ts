@@ -14,11 +14,11 @@ import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { describeEvent } from "../../report/runs/event_words.ts";
 import { keptEntries, type LogChange, type Story, type StoryEvent } from "../model/story_event.ts";
 
-/** An event that changes nothing is left out if it last came within this many steps. Leaders send heartbeats every 50 ticks. */
+/** Events that change nothing are omitted if they recur within this many steps. Leaders send heartbeats every 50 ticks. */
 const REPEATED = 120;
 
 /**
- * The events of a right run from a step on, without repetitions, up to LIMITS.told_events and LIMITS.told_messages. Throws a
+ * The events of a correct run from step `from` on, without repetitions, up to LIMITS.told_events and LIMITS.told_messages. Throws a
  * WorkLimitError.
  */
 export function storyOf(scenario: Scenario, from: number): Story {
@@ -27,7 +27,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   const events: StoryEvent[] = [];
   const logs = new LogEnds(run, lab);
   const lastSteps = new Map<string, number>();
-  /** Notes a reaction's sentence. Returns it if it is news, else null. */
+  /** Records a reaction's sentence, and returns it. Returns null if the reaction isn't worth showing. */
   const newsIn = (reaction: Reaction, isChanging: boolean): string | null => {
     const sentence = sentenceOf(lab, reaction);
     if (sentence === null) return isChanging ? "The state changes without an event." : null;
@@ -48,7 +48,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
     logs.look(values.keys(), values, step, events.length - 1);
   };
   try {
-    // A part leaves out the same repetitions as the whole story, so that each event has the same place in its step.
+    // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't depend on `from`.
     while (run.step_index < Math.min(from - REPEATED, run.steps)) run.step();
     while (run.step_index < Math.min(from, run.steps)) {
       for (const one of reactionsOfStep(run, lab, { withHidden: false })) newsIn(one, false);
@@ -57,7 +57,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
     const max = workOf(run) + LIMITS.told_messages;
     while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < max) {
       const [start, ...rest] = reactionsOfStep(run, lab, { withHidden: false, onEnd: tell });
-      // A large cluster isn't read after each reaction.
+      // A large cluster's state isn't captured after each reaction, so read its logs once per step.
       if (start?.after.length === 0 && rest.length > 0) lookAtAll(start.step);
     }
     return { from, until: Math.max(from, run.step_index), events, logs: logs.changes };
@@ -66,7 +66,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   }
 }
 
-/** What triggers a reaction, and the lab's own events that follow. Null if it has no event. */
+/** Describes a reaction's trigger and the lab-specific events that follow. Null if it has no event. */
 function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
   const own = events.filter((event) => !isSending(event));
   const reported = trigger !== null ? [trigger, ...own] : own.length > 0 ? own : events.slice(0, 1);
@@ -87,7 +87,7 @@ function drawnOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "c
   };
 }
 
-/** Collects the ends of the nodes' logs, each when it is another one. */
+/** Records the tail of each node's log whenever it changes. */
 class LogEnds {
   readonly changes: LogChange[] = [];
   private readonly latest: string[] = [];

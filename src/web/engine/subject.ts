@@ -5,12 +5,12 @@ import { REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import type { Suspected } from "./protocol.ts";
 
-/** Loads a lab by its id. Throws a Problem that names the known ones. */
+/** Loads a lab by its id. For an unknown id, throws a Problem that lists the labs. */
 export async function labOf(id: string): Promise<Lab> {
   return findLabIn(REGISTRY, id).load();
 }
 
-/** The scenario of a subject. Throws a Problem that names the fault. */
+/** Throws a Problem if the lab, scenario, parameters or step are invalid. */
 export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
   const { scenario, parameters, after } = subject;
   const lab = await labOf(subject.lab);

@@ -9,7 +9,7 @@ import {
 } from "../../labs/parts/suite.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 
-/** What the page needs of a lab, without its functions, which can't be sent. */
+/** The parts of a lab that the web UI needs. Functions are left out, because they can't be sent between threads. */
 export function labSummary(lab: Lab) {
   const { id, name, program, step_name, scope } = lab;
   return {
@@ -41,7 +41,7 @@ export async function suiteSummary(lab: Lab, suite: Suite) {
   const known = lab.bugs.filter((bug) => isKnownTo(suite, bug.id));
   const bugs = known.map((bug) => {
     const { always, sometimes } = failingOf(suite, bug.id);
-    // The scenarios that catch it, some only in some readings of the bug.
+    // Includes scenarios that catch only some variants of the bug.
     const catching = scenarios
       .map((one) => one.id)
       .filter((one) => always.includes(one) || sometimes.includes(one));

@@ -15,15 +15,15 @@ import { scenarioOfSubject } from "./subject.ts";
 
 interface WithBug extends About {
   readonly bug: string;
-  /** The hash of its dump if known: it picks the bug's variant. */
+  /** The hash of the wrong dump, if known. It selects the bug's variant. */
   readonly sha256: string | null;
 }
 
-/** Where the run of a program with a bug leaves the right one. */
+/** Finds where the run with a bug diverges from the correct run. */
 export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise<Departure> {
   const scenario = await scenarioOfSubject(subject);
   const { lab } = scenario;
-  // Nobody else waits for this thread, and "the run is right" must not mean that the search gave up.
+  // No limit: nobody else waits for this thread, and a search that gave up would be reported as a correct run.
   const options = { sha256, max: Number.POSITIVE_INFINITY };
   const { changed, departure, harm } = await effectsOfBug(scenario, bug, options);
   const { name, kind, simulated } = changed;
@@ -54,7 +54,7 @@ function shownHarm(lab: Lab, own: Subject, harm: Harm): Departure["harm"] {
   return { subject, isHere, tick: step, sentence: describeHarm(lab, harm) };
 }
 
-/** A mutation of the simulation is explained in plain words. Its title has our own code. */
+/** For a mutation of the simulation, the explanation is in plain words, and the title quotes Assay's own code. */
 async function wordsOf({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
   const { mutations } = await ChangedRuns.of(lab);
   const number = mutations?.numberOf(name);

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { HANDLERS } from "./engine.ts";
 import type { JobError, Tell } from "./protocol.ts";
 
-/** The engine's thread. Answers the jobs in order. A long one may tell its progress first. */
+/** The engine's thread. Runs the jobs in order. A long job may report progress before its result. */
 
 interface JobRequest {
   readonly id: number;
@@ -23,7 +23,6 @@ async function answer({ id, name, given }: JobRequest): Promise<void> {
   try {
     self.postMessage({ id, result: await (HANDLERS[name] as Handler)(given, tell) });
   } catch (error) {
-    // A Problem has an item for each fault.
     const detail = error instanceof Error ? error.message : String(error);
     const fault: JobError = { items: error instanceof Problem ? error.items : [{ detail }] };
     self.postMessage({ id, fault });

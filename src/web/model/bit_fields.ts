@@ -4,10 +4,10 @@ import type { Sides } from "../engine/protocol.ts";
 import { besides } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";
 
-/** A dump may have millions of bit fields. At most this many get their values, and as many again in bytes that differ. */
+/** A dump may have millions of bit fields. This limit on decoded ones applies separately to equal and to differing bytes. */
 const MAX = 50_000;
 
-/** The bit fields that share bytes, by the field of those bytes. `differing` has the fields that differ. */
+/** Maps each field whose bytes hold several bit fields to those bit fields. `differing` holds the fields that differ. */
 export function bitFieldsOf(
   read: ReadFields,
   { fields, columns, actual }: Sides,

@@ -25,7 +25,7 @@ export interface Hit {
   readonly offset: number;
 }
 
-/** Reads what the user has typed, or says what was expected. */
+/** Parses the search text. For invalid text, returns an error that says what was expected. */
 export function readQuery(
   kind: SearchKind,
   text: string,

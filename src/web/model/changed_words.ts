@@ -1,10 +1,13 @@
 import { equalWords } from "../../report/files/disambiguate.ts";
 
-/** A word, a number with its sign and fraction, or any other character. Those of Chinese and Japanese stand alone: they have no spaces. */
+/** A word, a signed decimal number, or any other single character. Chinese and Japanese have no spaces, so they split by character. */
 const WORD =
   /(?:(?<!\w)[-+](?=\d))?(?:[\w\u00c0-\u07ff]|(?<=\d)\.(?=\d)|(?<=\d[eE])[-+](?=\d))+|./gsu;
 
-/** Two texts in parts, of which every second one differs. If one has more words, all from the first difference to the last are one part. */
+/**
+ * Splits two texts into alternating equal and differing parts. If their word counts differ, everything from the first difference to
+ * the last is one part.
+ */
 export function changedWords(one: string, other: string): [string[], string[]] {
   const [oneWords, otherWords] = [one.match(WORD) ?? [], other.match(WORD) ?? []];
   const [before, after] = equalWords(oneWords, otherWords);

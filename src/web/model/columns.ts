@@ -5,7 +5,7 @@ import { lastWhere } from "./last_where.ts";
  * A hex pane shows eight or sixteen cells a row.
  */
 
-/** A piece of both dumps; the pieces cover both without gaps. One size is 0 if the other dump has a gap here. */
+/** A byte range in each dump. Together, the segments cover both dumps. A size of 0 means that this dump has a gap here. */
 export interface Piece {
   readonly expected_offset: number;
   readonly actual_offset: number;
@@ -13,7 +13,7 @@ export interface Piece {
   readonly actual_size: number;
 }
 
-/** A piece with its first cell. */
+/** A segment with the index of its first cell. */
 export type ColumnRun = Piece & { readonly cell: number };
 
 export interface Columns {
@@ -43,7 +43,7 @@ export function columnsByOffset(expectedSize: number, actualSize: number): Colum
   ]);
 }
 
-/** Arranges the pieces of an edit script. Adjacent pieces that have equal sizes on both sides become one run. */
+/** Lays out the segments of an edit script. Adjacent segments that have equal sizes on both sides merge into one run. */
 export function columnsOf(pieces: readonly Piece[]): Columns {
   const runs: ColumnRun[] = [];
   let cell = 0;
@@ -119,7 +119,7 @@ export function besides(
   return Uint8Array.from(cells.flatMap((cell) => actual[cell.actual ?? -1] ?? []));
 }
 
-/** Tells of each byte of the expected dump whether the other dump has another one there, or none. */
+/** Returns a test for whether a byte of the expected dump is different or missing in the actual dump. */
 export function wrongBytes(
   { runs }: Columns,
   expected: Uint8Array,
@@ -142,7 +142,7 @@ export function spanOf({ runs }: Columns, side: keyof Cell): [from: number, unti
   return [first[`${side}_offset`], last[`${side}_offset`] + last[`${side}_size`]];
 }
 
-/** Only the cells from `from` up to `until`. They count from 0 again; the offsets stay. */
+/** Keeps the cells from `from` up to `until`, renumbered from 0. Byte offsets don't change. */
 export function cutColumns({ runs }: Columns, from: number, until: number): Columns {
   const pieces = runs.map(
     ({ cell, expected_offset, actual_offset, expected_size, actual_size }) => {

@@ -5,20 +5,20 @@ import { endOf, fieldAt, fieldCount, sizeOfField, startOf } from "./dump_fields.
 
 /** A difference: a field, or extra bytes that belong to no field of the expected dump. */
 export interface MarkedDifference {
-  /** Its cells, without `until`. A field has all its cells here. */
+  /** The range of cells; `until` is exclusive. For a field, it covers the whole field. */
   readonly from: number;
   readonly until: number;
   /** The field of the expected dump; null for extra bytes. */
   readonly field: number | null;
-  /** The same field. For extra bytes, the field that they follow or are in; -1 before the first. */
+  /** Equals `field`. For extra bytes, the field that precedes or contains them; -1 before the first field. */
   readonly near: number;
   /** Whether the actual dump lacks this field. */
   readonly is_missing: boolean;
-  /** If extra bytes are a field of the actual dump: its number there, and how many elements around `near` it is in. */
+  /** Set if the extra bytes are a field of the actual dump: its index there, and how many enclosing elements it shares with `near`. */
   readonly added?: { readonly field: number; readonly depth: number };
 }
 
-/** The cells of a field in both dumps, without `until`. */
+/** The range of cells that a field covers in either dump; `until` is exclusive. */
 export function cellsOfField({ columns, fields, own }: Sides, field: number) {
   const ends = (side: "expected" | "actual", of = fields, at = -1) => {
     if (at < 0 || sizeOfField(of, at) === 0) return [];
@@ -30,7 +30,7 @@ export function cellsOfField({ columns, fields, own }: Sides, field: number) {
   return { from: Math.min(...all), until: Math.max(...all) + 1 };
 }
 
-/** All differences in order: one for each wrong, missing or added field, and one for each piece of other extra bytes. */
+/** All differences in order: one for each wrong, missing or added field, and one for each range of other extra bytes. */
 export function differencesOf(sides: Sides): MarkedDifference[] {
   const { columns, fields, expected, actual, own } = sides;
   if (actual === null) return [];

@@ -4,31 +4,31 @@ import { keptEntries, type LogChange, type LogTail, type Story } from "./story_e
 
 /** An entry of a node's log, ready to draw. */
 export interface DrawnEntry extends LogEntry {
-  /** What the current event does to the entry, or that it is different in another run; else null. */
+  /** How the current event changes the entry, or "differs" if the other run has a different entry; else null. */
   readonly change: "appended" | "committed" | "dropped" | "differs" | null;
-  /** In pieces, none of which may be broken across lines. */
+  /** The note below the entry, split where a line may break. */
   readonly note?: readonly string[];
 }
 
 /** A node's log, ready to draw. */
 export interface DrawnLog {
   readonly node: number;
-  /** The places of the drawn columns, which may have gaps, and of the entries that the event is about. They are the same in all logs. */
+  /** The log positions to draw, which may have gaps. `focus` has the positions that the event concerns. Equal in all logs. */
   readonly places: readonly number[];
   readonly focus: readonly number[];
   readonly entries: readonly DrawnEntry[];
   /** Entries that the current event removes. */
   readonly dropped: readonly DrawnEntry[];
-  /** The entries before this place aren't known. */
+  /** The entries before this position aren't known. */
   readonly known: number;
-  /** Its last entry, drawn or not, and how far it is committed. */
+  /** The log's last entry, even if it isn't drawn. `committed` says how far the log is committed. */
   readonly last: LogEntry | null;
   readonly committed: LogChange["committed"];
 }
 
 const MAX_COLUMNS = 5;
 
-/** The logs after the event with index `at`, and what it changes. If `at` is null, the logs after `step`. */
+/** The logs after the event with index `at`, with its changes marked. If `at` is null, the logs after `step`. */
 export function drawnLogs(
   story: Story,
   step: number,
@@ -64,7 +64,7 @@ const endOf = (log: LogTail): number => log.at(-1)?.place ?? 0;
 const within = (log: readonly DrawnEntry[], places: readonly number[]) =>
   log.filter(({ place }) => places.includes(place));
 
-/** Chooses `max` columns: the wanted places, else `end`, and those next to them up to `end`. Earlier places come first. */
+/** Chooses `max` log positions: `wanted` (by default `end`), then their neighbours up to `end`, preferring earlier ones. */
 function placesAround(wanted: readonly number[], end: number, max: number): number[] {
   const middles = wanted.length > 0 ? wanted : [end];
   const near = [0, -1, 1, -2, -3, -4].flatMap((by) => middles.map((place) => place + by));
@@ -73,7 +73,7 @@ function placesAround(wanted: readonly number[], end: number, max: number): numb
   return [...all].slice(0, max).sort((a, b) => a - b);
 }
 
-/** Whole logs at the first place at which those of another run differ, and at `focus`; else at the end of the shortest. */
+/** Cuts whole logs down to their first difference from the other run, and to `focus`. With neither, shows where the shortest log ends. */
 export function comparedLogs(
   own: readonly LogTail[],
   others: readonly LogTail[],
@@ -104,7 +104,7 @@ export function comparedLogs(
   });
 }
 
-/** Marks an entry that differs from its twin in another run. A note says how, if its command and term don't. */
+/** Marks an entry that differs from its counterpart in the other run. Adds a note unless the command or term shows how. */
 function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const { id, command, reign, isCommitted, accepted } = entry;
   const differs = (note: string[] = []) => ({ ...entry, change: "differs" as const, note });
@@ -139,7 +139,7 @@ export function entriesFor(logs: readonly LogTail[]): number {
 /** The number of colours for terms in logs.css. */
 const COLOURS = 6;
 
-/** By term: its colour in these logs. A term keeps its own colour, unless an earlier one in the picture has taken it. */
+/** Assigns a colour to each term. It follows from the term's number, unless an earlier term in the picture has that colour. */
 export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]) {
   const drawn = logs.flatMap(({ entries, dropped }) => [...entries, ...dropped]);
   const colours = new Map<string, number>();
@@ -160,17 +160,17 @@ function changeOf(entry: LogEntry, before: LogTail): DrawnEntry["change"] {
     if (entry.isCommitted && !former.isCommitted) return "committed";
     return entry.reign === former.reign ? null : "appended";
   }
-  // Entries before the known end of the log were already there.
+  // Entries before the recorded tail aren't new.
   return entry.place < (before[0]?.place ?? 0) ? null : "appended";
 }
 
-/** Entries that were removed from a log. Entries that are merely too old to be shown aren't. */
+/** Entries that were removed from a log, excluding those that are merely too old for the recorded tail. */
 function droppedOf(before: LogTail, after: LogTail): LogEntry[] {
   const first = after[0]?.place ?? 0;
   return before.filter((one) => one.place >= first && !after.some((entry) => isSame(one, entry)));
 }
 
-/** By node: its log after a step, or after the event of that step with the index `event`. */
+/** Each node's log after `step`, or after the event with index `event` in that step. */
 function logsAfter({ logs }: Story, step: number, event: number): Map<number, LogChange> {
   const found = new Map<number, LogChange>();
   for (const change of logs) {
@@ -215,7 +215,7 @@ export function describeEnd(
   ];
 }
 
-/** The text for a command. A no-op has none of its own. */
+/** An empty command is shown as "no-op". */
 export function shown(command: string): string {
   return command === "" ? "no-op" : command;
 }

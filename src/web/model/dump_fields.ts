@@ -5,8 +5,8 @@ import type { Leaf } from "../../formats/dump/walk.ts";
 import { lastWhere } from "./last_where.ts";
 
 /**
- * The fields of a dump in typed arrays, which can be sent from the engine's thread to the page: a dump of a megabyte has hundreds
- * of thousands of fields. Fields are numbered from 0 in order.
+ * The fields of a dump, numbered from 0 in order. They are in typed arrays for sending to the UI thread, because a dump of a
+ * megabyte has hundreds of thousands of fields.
  */
 export interface Fields {
   readonly leaves: readonly SentLeaf[];
@@ -16,28 +16,28 @@ export interface Fields {
   /** For each field, `depth` numbers: its index in each list around it, the outermost first. */
   readonly indexes: Int32Array;
   readonly depth: number;
-  /** Fields that may differ. */
+  /** Fields whose differences don't count. */
   readonly ignored: ReadonlySet<number>;
-  /** For elements of lists with a key: `id=7` by `units[2]`. Absent if the report names them by index. */
+  /** Maps elements of keyed lists to their keys, such as `units[2]` to `id=7`. Absent if the report names them by index. */
   readonly keys?: ReadonlyMap<string, string> | undefined;
 }
 
-/** A kind of field without its functions, which can't be sent, but with the notes of a user's layout. */
+/** A Leaf without its functions, which can't be sent between threads. `doc` comes from the user's layout. */
 export type SentLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
-  /** Whether it is a part of a large block: its last index is an offset. */
+  /** Whether the field is a slice of a large block. Its last index is then a byte offset. */
   readonly is_part?: boolean;
   readonly doc?: string | null;
 };
 
 /**
- * Texts for values that the page can't work out from a field's type, such as names of enum members. The functions that make them
- * can't be sent to the page.
+ * Display texts that don't follow from a field's type, such as names of enum members. The engine computes them, because their
+ * formatting functions can't be sent to the UI thread.
  */
 export interface CachedValues {
   readonly expected: ReadonlyMap<number, string>;
   /** Only for fields that differ. */
   readonly actual: ReadonlyMap<number, string>;
-  /** For bytes that several bit fields share: each of them. */
+  /** The bit fields of each field whose bytes hold several. */
   readonly bits: ReadonlyMap<number, readonly BitField[]>;
 }
 
@@ -99,7 +99,7 @@ export function indexOf({ indexes, depth }: Fields, field: number, at: number): 
   return indexes[field * depth + at] as number;
 }
 
-/** `nodes[2].history[4].zxid.counter` */
+/** The path of a field, such as `nodes[2].history[4].zxid.counter`. */
 export function pathOf(fields: Fields, field: number): string {
   let at = 0;
   const { kind, is_part, repeats } = leafOf(fields, field);

@@ -1,7 +1,7 @@
 import { dumpingLine } from "../../labs/parts/dumping_line.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 
-/** The dump that {@link dumpScript} writes for a scenario. The page knows the scenario by this name. */
+/** The name of the file that {@link dumpScript} writes for a scenario. The web UI recognises the scenario by this name. */
 export function fileOfScenario(lab: string, scenario: string): string {
   return `${lab}-${scenario}.bin`;
 }

@@ -18,7 +18,7 @@ types:
 
 const BALANCES = { ada: 40_250, grace: -30_210, linus: 9_975, barbara: -8_740 };
 
-/** The dump of a program that gives one percent of interest. */
+/** The dump of a program that pays 1% interest, rounded with `round`. */
 function ledger(round: (quotient: number) => number): Uint8Array {
   const accounts = Object.entries(BALANCES);
   const bytes = [...utf8Bytes("BANK"), accounts.length];

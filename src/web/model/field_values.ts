@@ -11,10 +11,10 @@ import { besides } from "./columns.ts";
 import type { MarkedDifference } from "./differences.ts";
 import { endOf, fieldCount, keyedPathOf, leafOf, sizeOfField, startOf } from "./dump_fields.ts";
 
-/** Bytes of a value that is no text or number. */
+/** How many bytes are shown of a value that is neither text nor a number. */
 export const SHOWN_BYTES = 32;
 
-/** `leaves` come from the source, and can have functions that show a value. */
+/** Collects the display texts that differ from the plain decoded values. `leaves` must still have their formatting functions. */
 export function valuesOf(
   leaves: readonly Leaf[],
   both: Sides,
@@ -41,7 +41,7 @@ function reportedBits({ values }: Sides, field: number) {
   return wrong.length > 0 ? wrong : all;
 }
 
-/** The path of a field. Of bit fields that share bytes, it names those that {@link describeValue} gives. */
+/** The path of a field. If it holds several bit fields, names the ones that {@link describeValue} shows. */
 export function describePath(sides: Sides, field: number): string {
   const path = keyedPathOf(sides.fields, field);
   const names = reportedBits(sides, field).map(({ name }) => name);
@@ -50,7 +50,7 @@ export function describePath(sides: Sides, field: number): string {
 
 type Side = "expected" | "actual";
 
-/** A field of the actual dump as that reads alone; null if it has only bytes at that place, or nothing. */
+/** The corresponding field in the separately parsed actual dump, as arguments for {@link bytesOf}; null if there is none. */
 function ownOf({ own }: Sides, field: number): [Sides, "expected", number] | null {
   const partner = own?.partners[field] ?? -1;
   return own && partner >= 0 ? [own, "expected", partner] : null;
@@ -91,13 +91,13 @@ export function describeValue(sides: Sides, side: Side, field: number): string {
   if (leaf.type === "hex" && bytes.length > SHOWN_BYTES) {
     return `${hex(bytes.subarray(0, SHOWN_BYTES))}… (${bytes.length} bytes)`;
   }
-  // The magic at the start of a dump is mostly a word.
+  // The magic number at the start of a dump is usually a word.
   const text = leaf.type === "hex" && !isUnnamed(leaf.kind) ? String.fromCharCode(...bytes) : "";
   if (/^\w{2,}$/.test(text)) return `"${text}"`;
   return shownValue(leaf.type, kept ?? decodeValue(leaf, bytes, size), hex(bytes) || "-");
 }
 
-/** An unsigned integer of a narrower type, in `size` bytes; null if the bytes can't be one. */
+/** Zero-extends an unsigned integer of 1, 2 or 4 bytes to `size` bytes; null for anything else. */
 function widened(type: string, bytes: Uint8Array, size: number): Uint8Array | null {
   if (!isIntegerType(type) || ![1, 2, 4].includes(bytes.length)) return null;
   const { isSigned, isLittleEndian } = INTEGERS[type];

@@ -1,7 +1,7 @@
 import type { MarkedDifference } from "./differences.ts";
 import { lastWhere } from "./last_where.ts";
 
-/** The rows of a hex pane. Shows all of them, or only those around differences; each stretch of hidden rows takes one line. */
+/** The rows of a hex pane: all rows, or only those around differences. Each range of hidden rows takes one line. */
 export interface HexRows {
   readonly stretches: readonly RowRange[];
   /** The number of lines. */
@@ -23,7 +23,7 @@ export type Line = { readonly row: number } | { readonly hidden: number };
 /** How many rows are shown above and below a difference. */
 const AROUND = 2;
 
-/** The rows with the given places and some around them. Places must be in order. A row has `bytes` cells. */
+/** Shows the rows around `places`, which must be sorted, and hides the rest. A row has `bytes` cells. */
 export function rowsAround(
   places: readonly Pick<MarkedDifference, "from" | "until">[],
   rows: number,

@@ -1,29 +1,29 @@
 import type { Span, Timeline } from "./timeline.ts";
 
-/** The selected step of a run, and the place of the selected event in it. */
+/** The selected step of a run, and the index of the selected event within that step. */
 export interface Moment {
   readonly tick: number;
   readonly event: number;
 }
 
-/** The moment at a step, or at the nearest one that the run has. */
+/** Clamps `step` to a run of `steps` steps. */
 export function momentOf(steps: number, step: number, event: number | null): Moment {
   const tick = Math.max(0, Math.min(step, steps - 1));
   return { tick, event: tick === step ? (event ?? 0) : 0 };
 }
 
-/** The step of a span that a click opens. Nothing happens in the first steps of a run, so they are left out. */
+/** The step that a click on a span selects. Skips the idle steps before `first`, the run's first active step. */
 export function openedAt({ from, until }: Span, first: number): number {
   return from < first && first < until ? first : from;
 }
 
-/** The span to mark in a step: the one that a click has opened there, else the last that includes the step. */
+/** The span to highlight at `tick`: the clicked span if it opens there, else the last span that contains `tick`. */
 export function markedIn<T extends Span>(spans: T[], tick: number, first: number, clicked?: T) {
   if (clicked && openedAt(clicked, first) === tick) return clicked;
   return spans.findLast(({ from, until }) => from <= tick && tick < until);
 }
 
-/** The step that somebody typed; null if it is no number. */
+/** Returns null unless the text is a whole number. */
 export function typedStep(text: string): number | null {
   return /^\s*\d+\s*$/.test(text) ? Number(text) : null;
 }

@@ -7,13 +7,13 @@ import type { Sides } from "../engine/protocol.ts";
 import { type Columns, spanOf, wrongBytes } from "./columns.ts";
 import { type Fields, fieldsOfDump, pathOf, type SentLeaf } from "./dump_fields.ts";
 
-/** Leaves out the functions, which can't be sent. */
+/** Leaves out the functions, which can't be sent between threads. */
 function sentLeaf({ whole, ...leaf }: Leaf): SentLeaf {
   const sent = Object.entries(leaf).filter(([, value]) => typeof value !== "function");
   return { ...(Object.fromEntries(sent) as unknown as SentLeaf), is_part: whole !== undefined };
 }
 
-/** Reads the fields by a user's layout. `ignored` has the paths of those that differ without counting. */
+/** Collects the fields parsed with a user's layout. `ignored` holds the paths of fields whose differences don't count. */
 export function fieldsByLayout(
   source: FieldSource,
   read: ReadFields,
@@ -30,7 +30,7 @@ export function fieldsByLayout(
   return { ...fields, leaves: fields.leaves.map(sentLeaf), ignored, keys };
 }
 
-/** The keys of a dump's elements, as {@link Fields} has them. */
+/** Builds the `keys` of {@link Fields}. */
 function keysOf(read: ReadFields): Map<string, string> {
   const keys = new Map<string, string>();
   const around: number[] = [];
@@ -43,7 +43,7 @@ function keysOf(read: ReadFields): Map<string, string> {
   return keys;
 }
 
-/** Makes rows of bytes without names. Runs of differing bytes get rows of their own. */
+/** Splits a file without a layout into unnamed fields of at most one row. Each run of differing bytes starts a new field. */
 export function inRows(expected: Uint8Array, actual: Uint8Array | null, columns: Columns): Sides {
   const isWrong = wrongBytes(columns, expected, actual);
   const [from, until] = spanOf(columns, "expected");

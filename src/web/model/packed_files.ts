@@ -11,7 +11,7 @@ import {
 import { fromBase64Url, toBase64Url } from "../../report/page_url.ts";
 import type { GivenFile, GivenLayout } from "../engine/protocol.ts";
 
-/** The options in a link's header, under their names. The layout has its own editor, and follows the files as bytes. */
+/** The options stored in a link's header. The layout isn't one: it has its own editor, and its bytes follow the files. */
 type LinkedOptions = Omit<CompareOptions, "layout">;
 export const LINKED_OPTIONS = COMPARE_OPTIONS.filter(
   ({ name }) => name !== "layout",
@@ -96,7 +96,7 @@ export async function unpackFiles(text: string): Promise<FileSet> {
   return { files: [a, b], layouts, ...options };
 }
 
-/** Anybody can write a link, so its values may have any type. Throws if a list is none. */
+/** Anybody can write a link, so its values may have any type. Throws if an option that needs an array has none. */
 function asKind(kind: CompareOption["kind"], value: unknown): OptionValue {
   if (kind === "flag") return value === true;
   if (kind === "text") return String(value);

@@ -19,7 +19,7 @@ interface Flagged extends Pick<LabSummary, "id" | "program"> {
 const PARTS =
   /[|;&]+|(?:(?<!\S)[0-9])?[<>]+&?|(?:[^\s"'\\|;&<>]|\\[^\n]|"(?:[^"\\]|\\.)*"|'[^']*')+/gs;
 const QUOTED = /\\(.)|"((?:[^"\\]|\\.)*)"|'([^']*)'/gs;
-/** The signs that continue a line in shells of Unix and Windows. */
+/** A line continuation in a Unix or Windows shell. */
 const CONTINUED = /[\\^`][ \t]*\r?\n/g;
 /** Flags that choose the output, not the run. */
 const OUTPUTS = ["--dump", "--digests", "--events"];
@@ -33,7 +33,7 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
     ...parameters.map(({ flag, name }) => [flag, name] as const),
     [AFTER, AFTER],
   ]);
-  // Many programs take the scenario's name. In some labs, the flag is a parameter.
+  // Many programs take a scenario id with this flag. In some labs, it is an ordinary parameter instead.
   if (!names.has(SCENARIO)) names.set(SCENARIO, SCENARIO);
   const known = [...names.keys(), ...OUTPUTS];
   const words = commandsIn(text)
@@ -99,7 +99,7 @@ function argumentsIn(words: readonly string[], program: string): string[] {
   return first < 0 ? [] : own.slice(first);
 }
 
-/** Splits `--seed=5` into two words. Accepts the single dash of Go programs, and the long dash that chats make of two dashes. */
+/** Splits `--seed=5` into two words. Accepts the single dash of Go programs, and the long dash that chat apps substitute for `--`. */
 function splitFlag(word: string): string[] {
   const [, name, value] = /^(?:--?|[–—])([a-z][\w-]+)(?:=(.*))?$/is.exec(word) ?? [];
   if (name === undefined) return [word];

@@ -7,15 +7,11 @@ import { hasNames } from "./dump_fields.ts";
 import { describeDifference } from "./field_values.ts";
 import { lineAt, rowsAround } from "./hex_rows.ts";
 
-/** Bytes in a row. */
 const WIDTH = 8;
-/** Nobody reads more rows of bytes or fields; the files themselves are in the report too. */
+/** Applies to both bytes and fields. Nobody reads more, and the report also embeds the files. */
 const ROWS = 1_000;
 
-/**
- * Both files for a saved report, and the rows around their differences as on the page; no rows if the page shows none. Very large
- * files are left out.
- */
+/** Both files for a saved report, and the rows around their differences if the web UI shows any. Very large files are left out. */
 export function savedDumps(
   files: readonly GivenFile[],
   sides: Sides | null,

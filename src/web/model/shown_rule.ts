@@ -8,17 +8,17 @@ import {
   shownSteps,
 } from "../../report/diagnosis/rule_quote.ts";
 
-/** A rule for somebody who hasn't read the specification. Code stands between backticks. */
+/** A rule, quoted for somebody who hasn't read the specification. Code is in backticks. */
 export interface ShownRule {
-  /** The first broken step, else the rule. */
+  /** The id of the first violated step, or else of the rule. */
   readonly id: RuleId;
   readonly section: string;
-  /** What the message says that the rule handles. */
+  /** An introduction that explains the message that the rule handles. */
   readonly lead: string | undefined;
   readonly paragraphs: readonly { readonly text: string; readonly isBroken: boolean }[];
 }
 
-/** A page has room for more than a terminal. */
+/** The web UI has space for more lines than a terminal. */
 const LINES = 12;
 
 /** The last rule of a path, with the path's steps marked. */

@@ -7,7 +7,7 @@ import type { LabSummary } from "../engine/protocol.ts";
 import type { StoryEvent } from "./story_event.ts";
 import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
-/** The index of a step's event with this place, else of its first; null if the step has no events. */
+/** The index in `events` of a step's event number `place`, or else of its first event; null if the step has no events. */
 export function eventIn(events: readonly StoryEvent[], step: number, place: number): number | null {
   const first = events.findIndex((event) => event.step === step);
   if (first < 0) return null;
@@ -27,7 +27,7 @@ export function eventBeside(
   return found < 0 ? null : found;
 }
 
-/** By speed: how long the player shows a text of so many letters, in milliseconds. The slowest leaves time to read everything. */
+/** For each speed, how many milliseconds the player shows a text of a given length. `slow` leaves time to read everything. */
 export const SPEEDS = {
   slow: (letters: number) => 1200 + 45 * letters,
   normal: (letters: number) => Math.min(2000, 1000 + 3 * letters),
@@ -70,7 +70,7 @@ export interface DrawnMoment {
   /** Within the next step: the states and terms that have changed so far. */
   readonly moved?: ReadonlyMap<number, string> | null;
   readonly reigns?: ReadonlyMap<number, string> | null;
-  /** Within the next step: for each node with events still to come, whose messages it has got so far. */
+  /** Within the next step: for each node that has events left, the senders of the messages that it has received so far. */
   readonly heard?: ReadonlyMap<number, readonly string[]>;
 }
 
@@ -119,7 +119,7 @@ export interface StagedRun {
   readonly lab: Pick<LabSummary, "scope">;
 }
 
-/** What the picture shows of a node after a step. `left` is the share of the ring that its timer has left. */
+/** The state, term and votes to draw for a node. `left` is the remaining fraction of its timer ring. */
 export function shownOf(
   { tracks, timers, support }: StagedRun["timeline"],
   { scope }: StagedRun["lab"],
@@ -161,10 +161,7 @@ export function shownOf(
   };
 }
 
-/**
- * The step from which a click cuts a link. If an event of this step is selected, it is the next one, so that the event still
- * happens.
- */
+/** The step at which a clicked link is cut. If an event is selected, the cut starts one step later, so that the event still happens. */
 export function cutStep(step: number, steps: number, isSeen: boolean): number {
   return isSeen ? Math.min(step + 1, steps - 1) : step;
 }

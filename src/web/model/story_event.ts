@@ -14,7 +14,7 @@ export interface DrawnEvent {
 /** An event of the player: its sentence, its changed fields and its rule. */
 export interface StoryEvent extends DrawnEvent {
   readonly step: number;
-  /** Each from `one` value to the `other`. Empty in a large cluster. */
+  /** Each field changes from `one` to `other`. Empty in a large cluster. */
   readonly changes: readonly DifferingValue[];
   /** The ids of the log entries that its message is about. */
   readonly entries: readonly string[];
@@ -27,24 +27,24 @@ export interface Story {
   readonly from: number;
   readonly until: number;
   readonly events: readonly StoryEvent[];
-  /** The ends of the nodes' logs: before these steps, and whenever one changes. */
+  /** The tail of each node's log: before `from`, and after each change. */
   readonly logs: readonly LogChange[];
 }
 
 /** The last entries of a node's log, in their order. */
 export type LogTail = readonly LogEntry[];
 
-/** The end of a node's log after the event with the index `event`. */
+/** The tail of a node's log after the event with the index `event`. */
 export interface LogChange {
   readonly step: number;
   readonly event: number;
   readonly node: number;
   readonly log: LogTail;
-  /** How many entries the node has committed, or the id of the last one. That may be far before the end. */
+  /** How many entries the node has committed, or the id of the last committed entry, which may be far before the tail. */
   readonly committed: ScopeValue;
 }
 
-/** How many of the last entries of a log are kept. Messages may be about older entries; an operation is about the last. */
+/** How many entries a LogTail retains. Messages may refer to older entries, while an operation only concerns the last. */
 export function keptEntries(hasMessages: boolean): number {
   return hasMessages ? 32 : 8;
 }

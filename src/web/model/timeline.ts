@@ -11,7 +11,7 @@ export interface Track {
   readonly values: readonly ScopeValue[];
 }
 
-/** A range of steps, without `until`. */
+/** A range of steps; `until` is exclusive. */
 export interface Span {
   readonly from: number;
   readonly until: number;
@@ -24,7 +24,7 @@ export interface Timeline {
   readonly tracks: readonly (readonly Track[])[];
   /** By node: the step in which its election timer runs out. Empty if the lab has no elections. */
   readonly timers: readonly Track[];
-  /** By node: whose votes it has, see `Lab.votes`. Absent without elections, and in a large cluster. */
+  /** For each node, the nodes that voted for it (see `Lab.votes`). Absent without elections, and in a large cluster. */
   readonly support?: { readonly word: string; readonly tracks: readonly Track[] } | undefined;
   /** At most LIMITS.trace_events. */
   readonly proposals: readonly { readonly step: number; readonly node: number }[];
@@ -78,7 +78,7 @@ export function timelineOf(scenario: Scenario): Timeline {
   return { steps: run.steps, tracks, timers, support, proposals, first_event };
 }
 
-/** Adds the value after a step, if it is a new one. */
+/** Appends the value after a step, if it has changed. */
 function add(track: { steps: number[]; values: ScopeValue[] }, step: number, value: ScopeValue) {
   if (track.values.at(-1) === value) return;
   track.steps.push(step);
@@ -90,7 +90,7 @@ export function deadlineOf({ timers }: Lab): string | undefined {
   return timers?.find(({ name }) => name === "election")?.deadline;
 }
 
-/** The state in which a node leads. */
+/** The lab's name for the leader state. */
 export function leadingOf({ columns, state }: Pick<Lab["scope"], "columns" | "state">) {
   return columns.find(({ name }) => name === state)?.values?.at(-1);
 }

@@ -66,8 +66,8 @@ export type TreeRow = {
 );
 
 /**
- * The visible rows if the groups in `open` are open. Levels count from 1. Each of the `extras`, which are in order, gets a row
- * after the field that it follows or is in; an added element, after the element before it.
+ * The visible rows if the groups in `open` are expanded. Levels count from 1. Each of the sorted `extras` gets a row after the field
+ * that precedes or contains it. An added element goes after the preceding element.
  */
 export function rowsOf(
   root: FieldGroup,

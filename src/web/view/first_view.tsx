@@ -5,7 +5,7 @@ import { shownFirst, Welcome } from "./verify/welcome.tsx";
 
 const nothing = (): void => {};
 
-/** The build doesn't know where the page is deployed. `App` replaces this address. */
+/** The build doesn't know where the web UI is deployed. `App` replaces this address. */
 const DEFAULT_ORIGIN = "http://127.0.0.1:8787";
 
 /** The first screen, which the build writes into the HTML. `App` renders the same with working buttons. */

@@ -21,7 +21,7 @@ export function Frame({
   tab: Tab;
   /** The state that links to other tabs keep. */
   kept: Partial<PageState>;
-  /** The last submission, to which the link to Verify leads back; without one, it leads to the first screen. */
+  /** The last submission, to which the Verify link returns. By default, that link opens the first screen. */
   checked?: PageState;
   /** The button that changes the theme. */
   theme: ComponentChildren;
@@ -56,7 +56,7 @@ export function Frame({
   );
 }
 
-/** A link would change the fragment, which holds the page's state. */
+/** An ordinary skip link would change the URL fragment, which holds the web UI's state. */
 function skip(): void {
   document.getElementById("content")?.focus();
 }

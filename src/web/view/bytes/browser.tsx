@@ -56,7 +56,7 @@ export function DumpBrowser({
     if (next !== undefined) selectCell(next.from);
   };
 
-  // Keys may be pressed faster than other effects run.
+  // A layout effect, because the next key press may come before an ordinary effect runs.
   useLayoutEffect(() => {
     if (!hasKeys) return;
     const onKey = (event: KeyboardEvent) => {

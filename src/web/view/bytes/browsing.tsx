@@ -7,7 +7,7 @@ export interface Browsing {
   readonly sides: Sides;
   readonly names: readonly [expected: string, actual: string];
   readonly differences: readonly MarkedDifference[];
-  /** The differences of fields, by field. */
+  /** Maps each differing field to its difference. */
   readonly differing: ReadonlyMap<number | null, MarkedDifference>;
   /** The selected field, which may be the same in both dumps, or extra bytes. */
   readonly selection: MarkedDifference | null;

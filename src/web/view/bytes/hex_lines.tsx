@@ -16,7 +16,7 @@ import type { Browsing } from "./browsing.tsx";
 
 /** The number of tints in bytes.css. */
 const TINTS = 8;
-/** Mark the rows of the expected and the actual dump if they are stacked, as in a text report. */
+/** Prefixes for the expected and the actual row when they are stacked, as in a text report. */
 export const SIGNS = ["- ", "+ "] as const;
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
@@ -29,7 +29,7 @@ interface Drawn extends Browsing {
   readonly digits: number;
 }
 
-/** Draws a block of lines, the first of which has the number `first`. A line is a row of bytes, or stands for hidden rows. */
+/** Draws a block of lines, starting at line number `first`. A line is a row of bytes, or a placeholder for hidden rows. */
 export function blockOf(drawn: Drawn, first: number, lines: readonly Line[]): VNode {
   const { sides, shape, digits } = drawn;
   const { bytes: width, row_height, is_stacked, has_text } = shape;

@@ -16,8 +16,8 @@ const BLOCK = 4;
 const BLOCKS_A_FRAME = 2;
 
 /**
- * Shows both dumps in rows of bytes, which scroll together. Only rows in view are drawn, at absolute positions. A `tr` can't have
- * one, so the table consists of divs with roles. If equal rows are hidden, a line says how many bytes.
+ * Shows both dumps in rows of bytes, which scroll together. Only visible rows are drawn. They need absolute positions, which a `tr`
+ * can't have, so the table consists of divs with ARIA roles. Hidden equal rows become a line with their byte count.
  */
 export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed: boolean }) {
   const { sides, names, differences, selection: selected } = browsing;

@@ -38,7 +38,7 @@ export function CompareView(view: ViewProps) {
       const isLayout = ({ name }: File) => side === null && LAYOUT.test(name);
       const others = dropped.filter((file) => !isLayout(file));
       const two = foldersIn(others);
-      // Two .proto files by themselves are compared.
+      // A .proto file is a schema only among three or more files. Otherwise it is a file to compare.
       const protos =
         two === null && others.length > 2 ? others.filter(({ name }) => PROTO.test(name)) : [];
       const files = others.filter((file) => !protos.includes(file));
@@ -67,7 +67,7 @@ export function CompareView(view: ViewProps) {
   const isOver = useDrop(take);
   const hasMany = folders !== null || peers !== null;
   const isEmpty = a === null && b === null && set.layouts.length === 0 && !hasMany;
-  // Pasted texts stay in their place, so that the user can go on typing.
+  // The paste fields stay visible, so that the user can go on typing.
   const hasPasted = set.files.some((file) => file?.isPasted);
   const hasSlots = !hasMany && (a === null || b === null || hasPasted);
   const clear = () => {
@@ -194,7 +194,7 @@ function checkPeers(files: readonly File[]): void {
   }
 }
 
-/** Shown while two files are compared. The first byte that differs is known at once: large files show it until there is a verdict. */
+/** Shown while two files are compared. The first differing byte is found at once, so large files show it before the verdict. */
 function Progress({
   a,
   b,
@@ -242,15 +242,15 @@ function Progress({
 interface Compared {
   /** Null until the engine has answered. */
   readonly compared: ComparedFiles | null;
-  /** How much of large files the layout has read; null when it is done. Until then, `compared` has no names of fields. */
+  /** The percentage of large files parsed with the layout; null when done. Until then, `compared` has no field names. */
   readonly percent: number | null;
   readonly fault: string | null;
 }
 
-/** Reading files by a layout takes a second for some megabytes. Larger ones are compared without it first. */
+/** Parsing with a layout takes a second for a few megabytes, so larger files are first compared without it. */
 const LARGE = 2 << 20;
 
-/** Has the engine compare the files, or read a single one. */
+/** Compares the files in the engine, or parses a single file. */
 function useCompared(set: FileSet): Compared {
   const [found, setFound] = useState({ ...NOTHING, of: NO_FILES });
   useEffect(() => {
@@ -287,13 +287,13 @@ function useCompared(set: FileSet): Compared {
       if (isLarge && !isDone) abandon();
     };
   }, [set]);
-  // While the user types a layout, the names stay until the new ones are there.
+  // While the user edits a layout, the old field names stay until the new result arrives.
   return found.of.files === set.files ? found : NOTHING;
 }
 
 const NOTHING: Compared = { compared: null, percent: null, fault: null };
 
-/** Adds layouts to the set. One replaces another with the same name. */
+/** Adds layouts to the set, replacing any with the same name. */
 function withLayouts(before: FileSet, given: readonly GivenLayout[]): FileSet {
   const all = new Map([...before.layouts, ...given].map((one) => [one.name, one]));
   return { ...before, layouts: [...all.values()] };
@@ -304,14 +304,14 @@ function withGiven(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | n
   const [first, second] = given;
   const [a, b] = before.files;
   if (first === undefined) return before;
-  // Their groups decide which two are shown.
+  // With more than two files, FileGroups picks the pair to show.
   if (given.length > 2) return { ...NO_FILES, layouts: before.layouts };
   if (second !== undefined) return { files: [first, second], layouts: before.layouts };
   const isFirst = (side ?? (a === null ? 0 : 1)) === 0;
   return { ...before, files: isFirst ? [first, b] : [a, first] };
 }
 
-/** Sets both files. A pasted text is named after its place. */
+/** Sets both files. A pasted text is named A or B, after its slot. */
 function withFiles(before: FileSet, a: GivenFile | null, b: GivenFile | null): FileSet {
   const named = (file: GivenFile | null, name: string) =>
     file?.isPasted ? { ...file, name } : file;

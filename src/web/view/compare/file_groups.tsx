@@ -3,7 +3,7 @@ import { ask } from "../../engine/client.ts";
 import type { GivenFile, GroupedFiles } from "../../engine/protocol.ts";
 import type { FilesState } from "./linked_files.ts";
 
-/** Says which of several files agree, and opens a pair of them in the comparison below. That comparison's options hold for all. */
+/** Says which of several files agree, and opens a pair in the comparison below, whose options apply to all files. */
 export function FileGroups({
   peers,
   set,

@@ -7,14 +7,14 @@ interface SlotProps {
   readonly side: 0 | 1;
   readonly file: GivenFile | null;
   readonly isPrimary: boolean;
-  /** Why its text can't be decoded. */
+  /** Why the pasted text can't be decoded. */
   readonly fault: string | null;
   onFile(file: File): void;
   /** Null if the field was emptied. */
   onPaste(file: GivenFile | null): void;
 }
 
-/** The place for one of the two files, with a field for its bytes as text. */
+/** The input for one of the two files: a file picker, and a field for pasting bytes. */
 export function FileSlot({ side, file, isPrimary, fault, onFile, onPaste }: SlotProps) {
   const letter = side === 0 ? "A" : "B";
   const faultId = `paste-fault-${letter}`;
@@ -45,7 +45,7 @@ export function FileSlot({ side, file, isPrimary, fault, onFile, onPaste }: Slot
   );
 }
 
-/** Milliseconds after the last key, so that half a byte is no error yet. */
+/** The wait after the last key press, so that a half-typed byte isn't reported as an error. */
 const PAUSE = 300;
 
 function PasteField({
@@ -55,7 +55,7 @@ function PasteField({
   onPaste,
 }: Pick<SlotProps, "file" | "onPaste"> & { letter: string; faultId: string | undefined }) {
   const text = useMemo(() => new TextDecoder().decode(file?.bytes), [file]);
-  /** What the user has typed since the text was last taken. */
+  /** The field's text while it hasn't been passed to `onPaste` yet. */
   const [draft, setDraft] = useState<string | null>(null);
   useEffect(() => {
     if (draft === null) return;

@@ -23,7 +23,7 @@ export interface Folders {
 export function foldersIn(files: readonly File[]): Folders | null {
   if (files.length < 3 && !files.some((file) => pathOf(file).includes("/"))) return null;
   const paths = files.map((file) => pathOf(file).split("/"));
-  // Leaves out folders that contain both.
+  // Strip the common parent folders.
   while (paths.every((path) => path.length > 2 && path[0] === paths[0]?.[0])) {
     for (const path of paths) path.shift();
   }
@@ -65,7 +65,7 @@ function paired([a, left]: Group, [b, right]: Group): Folders {
   };
 }
 
-/** Compares the files of two folders one after the other, and lists what is wrong first in each. */
+/** Compares the files of two folders pair by pair, and lists each pair's first difference. */
 export function FolderList({
   folders,
   layouts,

@@ -18,7 +18,7 @@ interface Editing {
   onEdit(name: string | null): void;
 }
 
-/** The buttons that open a layout in the editor, or write the first one. `size` is that of a file. */
+/** Buttons that open a layout in the editor, or create the first one. `size` is the size of a compared file. */
 export function LayoutButtons({
   layouts,
   edited,
@@ -48,7 +48,7 @@ export function LayoutButtons({
   );
 }
 
-/** Lets the user write the names of the fields beside the bytes. The layout is read while the user types. */
+/** The layout editor beside the bytes. The layout is applied while the user types. */
 export function LayoutEditor({ layouts, edited, fault, onChange }: Editing) {
   const layout = layouts.find(({ name }) => name === edited);
   if (layout === undefined && fault === undefined) return null;
@@ -86,7 +86,7 @@ function Editor({
 }) {
   const [draft, setDraft] = useState(text);
   const area = useRef<HTMLTextAreaElement>(null);
-  // The button that opens it is above the result.
+  // Move the focus here, because the button that opens the editor is above the result.
   useEffect(() => area.current?.focus(), []);
   useEffect(() => {
     if (draft === text) return;

@@ -16,7 +16,7 @@ export function compareNext(set: FileSet): void {
 
 export type FilesState = ReturnType<typeof useFiles>;
 
-/** Keeps the compared files and the address in step. */
+/** Keeps the compared files in sync with the URL. */
 export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">) {
   const [set, setSet] = useState<FileSet>(() => {
     const { dump, dump_b } = state;
@@ -27,7 +27,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
   });
   const [packed, setPacked] = useState<{ of: FileSet; text: string | null } | null>(null);
   const [fault, setFault] = useState<string | null>(null);
-  /** The packed files that were last read from the address or written to it. */
+  /** The packed files that were last read from the URL or written to it. */
   const known = useRef<string | null>(null);
 
   useEffect(() => {
@@ -36,7 +36,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     known.current = files;
     unpackFiles(files).then(
       (unpacked) => {
-        // Other files have come since.
+        // Newer files have replaced these.
         if (known.current !== files) return;
         setFault(null);
         setSet(unpacked);
@@ -75,10 +75,10 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
   return {
     set,
     put,
-    /** Null until it is ready, and if the files are too large for a link. */
+    /** Null while the files are being packed, or if they are too large for a link. */
     link: text === null ? null : `${location.origin}/${fragmentOf(address)}`,
     isTooLarge: packed?.of === set && text === null,
-    /** Why the last files couldn't be taken. `put` clears it. */
+    /** Why the last files were rejected. `put` clears it. */
     fault,
     setFault,
   };
@@ -88,7 +88,7 @@ function isEmpty({ files, layouts }: FileSet): boolean {
   return files.every((file) => file === null) && layouts.length === 0;
 }
 
-/** Throws if the page can't take the file. */
+/** Throws if the file is too large or unreadable. */
 export async function readGiven(file: File): Promise<GivenFile> {
   const { name, size } = file;
   if (size > LIMITS.body_bytes) {
@@ -103,7 +103,7 @@ export async function readGiven(file: File): Promise<GivenFile> {
   }
 }
 
-/** Reads a file of text, such as a layout. Throws as {@link readGiven}. */
+/** Reads a text file, such as a layout. Throws if it is too large or unreadable. */
 export async function readNamedText(file: File): Promise<GivenLayout> {
   const { name, bytes } = await readGiven(file);
   return { name, text: new GivenText(bytes).text };

@@ -16,7 +16,7 @@ interface LabDetails {
   readonly options?: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** Offers the recorded dumps of this oracle as the right file. Shows nothing if there are none. */
+/** Offers this oracle's recorded dumps as the expected file. Shows nothing if there are none. */
 export function RecordedDumps({ put, setFault }: FilesState) {
   const [labs, setLabs] = useState<readonly ListedLab[]>([]);
   useEffect(() => {
@@ -54,7 +54,7 @@ export function RecordedDumps({ put, setFault }: FilesState) {
   );
 }
 
-/** Fetches the right dump of a scenario, the lab's layout with its imports, and its options. */
+/** Fetches the expected dump of a scenario, the lab's layout with its imports, and its options. */
 async function recorded(lab: string, scenario: string) {
   const query = new URLSearchParams({ scenario, format: "dump" });
   const dump = await answerTo(`/v1/labs/${lab}/expected?${query}`);
@@ -78,7 +78,7 @@ async function recorded(lab: string, scenario: string) {
   return { bytes: new Uint8Array(await dump.arrayBuffer()), layouts, ...rules };
 }
 
-/** Asks the oracle that serves this page. If it refuses, throws an Error with the oracle's message. */
+/** Fetches from the oracle that serves the web UI. For an error response, throws an Error with the oracle's message. */
 async function answerTo(path: string): Promise<Response> {
   const response = await fetch(path);
   if (response.ok) return response;

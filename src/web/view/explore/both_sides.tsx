@@ -10,15 +10,15 @@ import { MessageLine, RuleLine } from "./event_words.tsx";
 import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Stage } from "./explore_stage.tsx";
 
-/** How many differing values are told at once, each of another node. The others are folded. */
+/** How many differing values are shown, at most one per node. The rest are collapsed. */
 const VALUES = 3;
 
-/** The heading of the run beside the right one. */
+/** The heading of the run beside the correct run. */
 function calledIn({ kind }: Departure): string {
   return kind === "scenario" ? "The other scenario" : "With the bug";
 }
 
-/** The right run and the run with the bug at one moment, and the rule that is running. */
+/** The correct run and the run with the bug at one moment, and the rule being executed. */
 export function BothSides({
   lab,
   shown,
@@ -27,7 +27,7 @@ export function BothSides({
   const { planned } = departure;
   return (
     <>
-      {/* Each side shows the message that it sends, or else this one. */}
+      {/* A side that sends nothing already shows the handled message. */}
       {shown.handled !== null && shown.sides.every(({ messages }) => messages.length > 0) && (
         <MessageLine message={shown.handled} />
       )}

@@ -17,10 +17,7 @@ import { Playback } from "./explore_player.tsx";
 import { Story } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
 
-/**
- * Shows the run of a scenario, and the state after any step. If the address names a bug, shows the run with the bug beside the
- * right one.
- */
+/** Shows the run of a scenario, and the state after any step. If the URL names a bug, shows the run with the bug beside the correct run. */
 export function ExploreView({ labs, lab, state, subject: given, change }: ViewProps) {
   const key = JSON.stringify({ ...given, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
@@ -77,12 +74,12 @@ interface ShownRun
   extends RunOf,
     Pick<ViewProps, "lab" | "state" | "change">,
     Pick<CutProps, "isStale"> {
-  /** The run with the bug that the address names; null if it names none. */
+  /** The run with the bug that the URL names; null if it names none. */
   suspected: SuspectedRun | null;
   setFolded(isFolded: boolean): void;
 }
 
-/** All parts of the page, which show the same moment of the run. */
+/** All panels of the Explore tab. They show the same moment of the run. */
 function Run(props: ShownRun) {
   const { timeline, cuts, lab, subject, state, change, isStale, suspected, setFolded } = props;
   const departure = suspected?.departure ?? null;

@@ -9,7 +9,7 @@ import { BothSides } from "./both_sides.tsx";
 import { useSettled } from "./explore_hooks.ts";
 import { Playback, Player } from "./explore_player.tsx";
 
-/** Shows the right run and the run with the bug side by side, at the same moment. */
+/** Shows the correct run and the run with the bug side by side, at the same moment. */
 export function BothRuns({
   other,
   departure,

@@ -57,7 +57,7 @@ export function Cluster(props: ClusterProps) {
   const leads = (node: number) =>
     scope.leader === undefined ? shown(node).isLeading : scope.leader === node;
   const reignOf = (node: number) => shown(node).reign ?? "";
-  /** What is worth trying at this moment of the run. */
+  /** Suggests what to try at this moment of the run. */
   const hint = (): string => {
     const { row_name } = scope;
     const all = tracks.map((_, node) => node);
@@ -126,7 +126,7 @@ export function Cluster(props: ClusterProps) {
   );
 }
 
-/** The largest minority of a cluster that begins with this node: itself and those after it. */
+/** The largest minority of consecutive nodes that starts at `node`, wrapping around. */
 function sideOf(node: number, nodes: number): readonly number[] {
   const size = Math.floor((nodes - 1) / 2);
   return Array.from({ length: size }, (_, i) => (node + i) % nodes).sort((a, b) => a - b);
@@ -143,7 +143,7 @@ interface MenuProps {
   close(isBack: boolean): void;
 }
 
-/** What can be done with a node, beside it. */
+/** The menu of actions beside a node. */
 function NodeMenu({ nodes, node, name, actions, close }: MenuProps) {
   const menu = useRef<HTMLFieldSetElement>(null);
   const { places, width, height, radius } = placesOf(nodes);

@@ -7,16 +7,16 @@ import type { ViewProps } from "../parts/props.ts";
 
 type PlannedCuts = Result<"cuts">;
 
-/** The address of another run keeps nothing of the moment in this one. */
+/** Clears the selected moment from the URL when switching to another run. */
 export const NO_MOMENT = { at: null, tick: null, event: null, from: null, until: null };
 
-/** Changes the cuts of a scenario. Each change shows the run of a new scenario. */
+/** Edits the network cuts of a scenario. Each edit opens the run of a new scenario. */
 export interface CutEditor {
   /** Cuts off a node or a link from a step on, or connects it again. */
   turn(change: CutSwitch): void;
-  /** Loses all messages to a node, up to and including the last step of the span. In that step its timer runs out. */
+  /** Drops all messages to a node, up to and including step `span.until`, in which its timer expires. */
   silence(node: number, span: Span): void;
-  /** Makes one more client command fall due in the step `at`. */
+  /** Schedules another client command for step `at`. */
   request(at: number): void;
   /** Shows the parameters of the scenario, so that the user can change them. */
   open(): void;

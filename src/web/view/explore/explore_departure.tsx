@@ -10,10 +10,10 @@ import { RuleText, SectionLink } from "../parts/rule_text.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
 import { useAnswer } from "./explore_hooks.ts";
 
-/** The run with a bug, and where it first differs from the right one. */
+/** The run with a bug, and where it first differs from the correct run. */
 export interface SuspectedRun {
   readonly departure: Departure;
-  /** Null if it is the same as the right run. */
+  /** Null if it is the same as the correct run. */
   readonly timeline: Timeline | null;
 }
 
@@ -53,7 +53,7 @@ export function DepartureHead({
 }: {
   departure: Departure;
   lab: LabSummary;
-  /** Shows the right run alone. */
+  /** Closes the comparison, and shows only the correct run. */
   onEnd(): void;
 }) {
   const { bug, title, explanation } = departure;

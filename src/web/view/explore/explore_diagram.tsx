@@ -33,7 +33,7 @@ export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps
   );
 }
 
-/** In a narrow window, scrolls to the selected step. `at` is its place, from 0 (left) to 1 (right). */
+/** In a narrow window, scrolls to the selected step. `at` is its position, from 0 (left) to 1 (right). */
 function reveal(image: HTMLImageElement, at: number): void {
   const box = image.parentElement as HTMLElement;
   box.scrollLeft = at * image.width - box.clientWidth / 2;

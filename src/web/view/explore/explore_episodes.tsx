@@ -11,7 +11,7 @@ const MAX_CUTS = 2;
 /** How many episodes are listed until the user asks for all. */
 const MAX_LISTED = 24;
 
-/** Tells the run as a list of episodes. */
+/** Summarises the run as a list of episodes, such as elections and network cuts. */
 export function EpisodeList(props: RunProps) {
   const { timeline, lab, subject, tick, goTo } = props;
   const { result, fault } = useSettled("episodes", { subject });
@@ -20,14 +20,14 @@ export function EpisodeList(props: RunProps) {
   const first = useMemo(() => firstStepOf(timeline), [timeline]);
   const list = useRef<HTMLElement>(null);
   const followed = useRef<Element | null>(null);
-  // Only the list scrolls, and only for another card, so that the user can read elsewhere in it.
+  // Scroll only the list, and only when the current card changes, so that the user can read other cards.
   useLayoutEffect(() => {
     const card = list.current?.querySelector<HTMLElement>("[data-followed]") ?? null;
     if (card !== null && card !== followed.current) reveal(card, list.current as HTMLElement);
     followed.current = card;
   });
   if (fault !== null) return <p class="hint">{fault}</p>;
-  // Keeps the place, so that nothing moves when the list appears.
+  // Reserves the space, so that nothing moves when the list appears.
   if (result === null)
     return (
       <p class="episodes hint working" aria-busy="true">
@@ -90,7 +90,7 @@ export function EpisodeList(props: RunProps) {
   );
 }
 
-/** Scrolls a list so that a card is in the part of it that is on the screen. */
+/** Scrolls a card into the visible part of its list. */
 function reveal(card: HTMLElement, list: HTMLElement): void {
   const [box, view] = [card.getBoundingClientRect(), list.getBoundingClientRect()];
   const top = view.top + (list.firstElementChild?.clientHeight ?? 0);

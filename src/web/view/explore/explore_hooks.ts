@@ -7,21 +7,19 @@ import { type Moment, momentOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 
-/**
- * How long a step must stay selected before it is loaded and put into the address, in milliseconds. A slider passes many steps.
- */
+/** How long a step must stay selected before it is loaded and written to the URL. Dragging a slider passes many steps. */
 export const SETTLED = 150;
 
 export interface RunOf {
   readonly subject: Subject;
   readonly timeline: Timeline;
-  /** They arrive with the run, so that no cut link is ever drawn as intact. Null if they can't be read. */
+  /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading the cuts failed. */
   readonly cuts: Result<"cuts"> | null;
 }
 
 /**
- * The run of a subject, or why there is none. Until the engine has answered, returns the previous run if it is from the same
- * lab, so that the controls on the page stay in place.
+ * Simulates a run, and returns it or the error. Meanwhile, returns the previous run if it is from the same lab, so that the controls
+ * stay in place.
  */
 export function useTimeline(subject: Subject, unplugged: string | null) {
   type Found = { run: RunOf | null; fault: JobError | null };
@@ -50,14 +48,14 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
   return found;
 }
 
-/** What the engine has answered, or why it hasn't. `key` names the question. */
+/** The result or error of the request that `key` identifies. */
 interface Answered<T> {
   readonly key: string | null;
   readonly result: T | null;
   readonly fault: string | null;
 }
 
-/** Asks whenever `key` changes and then stays for `delay` milliseconds. Keeps the previous answer until then. A null key asks nothing. */
+/** Calls `find` once a new `key` has been stable for `delay` milliseconds, unless it is null. Keeps the previous result meanwhile. */
 export function useAnswer<T>(key: string | null, find: () => Promise<T>, delay = 0): Answered<T> {
   const [found, setFound] = useState<Answered<T>>({ key: null, result: null, fault: null });
   useEffect(() => {
@@ -86,8 +84,8 @@ export function useSettled<N extends JobName>(name: N, given: Given<N> | null) {
 }
 
 /**
- * The selected event, kept in step with the address. The address changes after a short pause, because browsers limit how often
- * it may change. `first` is the step at which a run opens if the address names none.
+ * The selected event, kept in sync with the URL. The URL changes after a short pause, because browsers limit how often it may
+ * change. `first` is the step at which a run opens if the URL names none.
  */
 export function useMoment(
   timeline: Timeline,
@@ -101,7 +99,7 @@ export function useMoment(
   const known = useRef({ address, timeline });
   const [wanted, setWanted] = useState<Moment | null>(null);
   useEffect(() => {
-    // The address already belongs to the next run.
+    // The URL already belongs to the next run.
     if (isStale) return;
     if (address === known.current.address && timeline === known.current.timeline) return;
     known.current = { address, timeline };
@@ -109,7 +107,7 @@ export function useMoment(
     setMoment(linked);
   }, [address, timeline, isStale]);
   useEffect(() => {
-    // A step that was selected just before another scenario doesn't belong to it.
+    // Don't carry a pending selection over to another scenario.
     if (wanted === null || isStale) return;
     const timer = setTimeout(() => {
       const next = { tick: wanted.tick, event: wanted.event || null };
@@ -127,7 +125,7 @@ export function useMoment(
   return [momentOf(timeline.steps, moment.tick, moment.event), goTo];
 }
 
-/** In such a window, all parts of a run are below each other. The same width is in explore.css and story.css. */
+/** Up to this width, the panels are stacked. Must match explore.css and story.css. */
 const NARROW = "(max-width: 56.25em)";
 
 /** Whether the window is narrow. Some parts are then rendered in another order, so that Tab follows the order on the screen. */
@@ -142,10 +140,7 @@ export function useNarrow(): boolean {
   return isNarrow;
 }
 
-/**
- * Keeps the focus near its place. If the focused element is removed or disabled, the nearest remaining element around it takes
- * the focus, so that Tab goes on from there.
- */
+/** If the focused element is removed or disabled, focuses its nearest remaining ancestor, so that Tab goes on from there. */
 export function useKeptFocus<T extends HTMLElement>() {
   const root = useRef<T>(null);
   useEffect(() => {

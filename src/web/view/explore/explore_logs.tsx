@@ -25,7 +25,7 @@ export function Logs({
   nodes,
   twins = [],
 }: {
-  /** Empty until they are loaded. They keep their place until then. */
+  /** Empty while loading. Their space is reserved meanwhile. */
   logs: readonly DrawnLog[];
   lab: LabSummary;
   tick: number;
@@ -40,7 +40,7 @@ export function Logs({
   const logs = all.length > ROWS ? chosen(all, about) : all;
   const { places = [1], focus = [] } = logs[0] ?? {};
   const colours = coloursOf([...all, ...twins]);
-  /** ZAB's logs may have different ids at the same place. */
+  /** ZAB's logs may have different ids at the same position. */
   const idsAt = (place: number) =>
     new Set(
       logs.flatMap(({ entries, dropped }) =>
@@ -83,7 +83,7 @@ export function Logs({
   );
 }
 
-/** Says what the parts of the picture and of the logs mean. `isCompared` is for two runs, and `isWithin` for those that stop within a step. */
+/** The legend of the cluster and the logs. `isCompared`: two runs are shown. `isWithin`: they stop in the middle of a step. */
 export function PictureKey({
   lab: { scope, step_name, tracked_by },
   isCompared = false,
@@ -116,7 +116,7 @@ export function PictureKey({
   );
 }
 
-/** The class of a column if places before it are left out. */
+/** The CSS class of a column that follows omitted log positions. */
 const gapAt = (places: readonly number[], place: number) =>
   place === places[0] || places.includes(place - 1) ? "" : " gap";
 
@@ -186,7 +186,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   );
 }
 
-/** Picks {@link ROWS} logs: first those that the event changes, then those of its nodes, then others. */
+/** Picks the logs to draw: first those that the event changes, then those of its nodes, then others. */
 function chosen(logs: readonly DrawnLog[], about: readonly number[]): DrawnLog[] {
   const rank = ({ node, entries, dropped }: DrawnLog): number => {
     if (dropped.length > 0 || entries.some(({ change }) => change !== null)) return 0;

@@ -4,7 +4,7 @@ import { SPEEDS } from "../../model/story.ts";
 import type { RunProps } from "../parts/props.ts";
 
 interface PlayerProps {
-  /** Whether the user is changing the run, or the changed run is being simulated. A run that plays goes on afterwards. */
+  /** Whether the user is editing the run, or the edited run is being simulated. Playback resumes afterwards. */
   readonly isHeld: boolean;
   /** Whether the next events are being loaded. */
   readonly isWaiting: boolean;
@@ -13,7 +13,7 @@ interface PlayerProps {
   /** The step of the current event, and the event's index in the story. */
   readonly tick: number;
   readonly at: number | null;
-  /** What there is to read about the event. */
+  /** The texts shown for the event. Their length decides how long the player waits. */
   readonly texts: readonly (string | null)[];
   /** Shows the next event, or the one before. */
   go(direction: 1 | -1): void;
@@ -22,10 +22,10 @@ interface PlayerProps {
 
 type Speed = keyof typeof SPEEDS;
 
-/** The chosen speed also holds for the next run. */
+/** The chosen speed carries over to the next run. */
 let lastSpeed: Speed | null = null;
 
-/** Plays a run event by event. Has buttons and keys. */
+/** Plays a run event by event, with buttons and keyboard shortcuts. */
 export function Player(props: PlayerProps) {
   const { hasBefore, hasNext, go, onRestart } = props;
   const [speed, setSpeed] = useState(lastSpeed ?? "normal");
@@ -80,7 +80,7 @@ function usePlaying(
   const isRerun = useRef(false);
   const next = useRef(go);
   next.current = go;
-  // A layout effect stops the timer at once. A later effect could leave the step that the user has just selected.
+  // A layout effect stops the timer at once. Otherwise the timer could move past the step that the user has just selected.
   useLayoutEffect(() => {
     if (!isPlaying) return;
     if (isHeld) {
@@ -139,7 +139,7 @@ function usesKey(target: EventTarget | null, key: string): boolean {
   );
 }
 
-/** Selects a step by its number or with a slider. `mark` is the step in which two runs part. */
+/** Selects a step by its number or with a slider. `mark` is the step at which two runs diverge. */
 export function Playback({ timeline, lab, tick, goTo, mark }: RunProps & { mark?: number }) {
   const { step_name } = lab;
   return (
@@ -177,7 +177,7 @@ function StepNumber({ name, tick, goTo }: Pick<RunProps, "tick" | "goTo"> & { na
       }}
       onKeyDown={(event) => {
         if (event.key !== "Enter") return;
-        // The arrow keys work there. Leaving the field goes to the step; Enter would also press the button.
+        // Focus the player, where the arrow keys work. Leaving the field selects the step. Enter must not also press Play.
         event.preventDefault();
         focusPlayer();
       }}

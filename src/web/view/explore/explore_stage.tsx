@@ -4,9 +4,9 @@ import type { ComparedSide, LabSummary } from "../../engine/protocol.ts";
 import { type DrawnMoment, type StagedRun, shownOf } from "../../model/story.ts";
 import type { DrawnEvent } from "../../model/story_event.ts";
 
-/** The share of its way after which a lost message stops. */
+/** The fraction of its path that a lost message travels. */
 const LOST = 0.55;
-/** How far a message flies beside its link, so that a cut and a message the other way stay visible. */
+/** A message's sideways offset from its link, so that a cut and a message in the opposite direction stay visible. */
 const LANE = 7;
 /** The colour of a leader in palette.ts. */
 const LEADER = 2;
@@ -48,7 +48,7 @@ export function Stage({
     cut?: ReadonlySet<string>;
     /** How long a message moves, in milliseconds. */
     duration: number;
-    /** Null if the picture only shows the run. */
+    /** Null if the picture isn't interactive. */
     controls?: StageControls | null;
     /** Beside another run: the values that differ from it, and the messages that both have. */
     marks?: (Pick<ComparedSide, "values"> & { readonly shared: DrawnEvent["messages"] }) | null;
@@ -65,7 +65,7 @@ export function Stage({
   const leaders = nodes.filter(({ isLeading }) => isLeading);
   const parts = nodes.map(({ state, isLeading, reign, node }) => {
     const own = scope.leader === node ? `leader, ${state}` : state;
-    // Without room for all terms, only rival leaders show theirs.
+    // Without space for all terms, only rival leaders show their term.
     const hasTerm =
       ((controls ?? marks) !== null && nodes.length <= TERMS) || (isLeading && leaders.length > 1);
     const term = hasTerm && reign !== null ? `, ${reign}` : "";
@@ -104,7 +104,7 @@ export function Stage({
         const isOff = scope.leader === undefined && pressed === true;
         const name = `${scope.row_name} ${node}, ${labels[node]}${isOff ? ", unplugged" : ""}`;
         const [own = "", term = ""] = parts[node] ?? [];
-        // In a crowd and at the sides of the ring, one long line would reach the next node or its arrows.
+        // In a large cluster and at the sides of the ring, one long line would reach the next node or its arrows.
         const isStacked = term !== "" && (isCrowded || Math.abs(x - width / 2) > width * 0.32);
         const value = differingAt(marks?.values ?? [], node, scope);
         const lines = [isStacked && reign, value ?? votes].filter(Boolean);
@@ -113,7 +113,7 @@ export function Stage({
         // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
         const room = Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE : width;
         const size = Math.min(1.5, room / ((value?.length ?? 1) * CHARACTER));
-        // A leader looks alike in all labs, also where nobody is elected.
+        // A leader has the same colour in all labs, even those without elections.
         const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
         return (
           <g
@@ -146,7 +146,7 @@ export function Stage({
                 {node}
               </text>
             )}
-            {/* A space, so that its text reads like its name. */ " "}
+            {/* A space, so that the text matches the accessible name. */ " "}
             {isFew && (
               <text
                 x={middle}
@@ -202,13 +202,13 @@ const CHARACTER = 6.5;
 /** The width that is free above a node at the side of the ring. */
 const SIDE = 130;
 
-/** The middle of a text that is as near to `x` as the picture allows. */
+/** Clamps the centre `x` of a text so that the text stays inside the picture. */
 function inside(x: number, text: string, width: number, scale = 1): number {
   const half = (text.length * CHARACTER * scale) / 2;
   return Math.max(half, Math.min(x, width - half));
 }
 
-/** A part of the drawing that works like a button. */
+/** The attributes that make an SVG element act as a button. */
 function asButton(name: string, onPress: () => void) {
   return {
     role: "button" as const,
@@ -263,7 +263,7 @@ function Links(props: {
   );
 }
 
-/** The point on the way from one node to another, this far from its beginning. */
+/** The point at `distance` from `from`, toward `to`. */
 function between(from: Point, to: Point, distance: number): Point {
   const share = distance / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
@@ -312,7 +312,7 @@ function Flight({ from, to, isLost, isShared, duration, radius }: FlightProps) {
 type StagePlaces = ReturnType<typeof placesOf>;
 
 const WIDTH = 360;
-/** Up to so many nodes, there is room for their links and states, for their terms, and for large nodes. */
+/** The largest clusters that have space for links and states, for terms, and for large circles. */
 const [FEW, TERMS, ROOMY] = [9, 7, 5];
 
 /** Places the nodes in a ring, the first one at the top. The ring fills the height, even if there are only three. */

@@ -14,13 +14,13 @@ import { Logs, PictureKey } from "./explore_logs.tsx";
 import { Player } from "./explore_player.tsx";
 
 interface StoryProps extends RunProps, CutProps {
-  /** The selected event's place in its step. */
+  /** The index of the selected event within its step. */
   place: number;
   /** In a narrow window: the slider that selects the step. */
   slider: ComponentChildren;
 }
 
-/** Tells the run event by event. Skips steps in which nothing new happens. */
+/** Shows the run event by event. Skips steps in which nothing new happens. */
 export function Story(props: StoryProps) {
   const { slider, cuts, editor, isStale, place, ...run } = props;
   const { timeline, lab, tick } = run;

@@ -10,10 +10,10 @@ const LABEL = 84;
 const RIGHT = 10;
 const TOP = 22;
 
-/** The heights in a lane: the room above the bar, the bar with the node's state, and the whole lane. */
+/** In pixels: the space above the bar, the bar with the node's state, and the whole lane. */
 const [ABOVE, BAR, LANE] = [10, 12, 30];
 const AXIS_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500] as const;
-/** The least distance between marks, in pixels. */
+/** The minimum distance between marks, in pixels. */
 const MARK = 10;
 const AXIS_LABEL = 64;
 
@@ -70,14 +70,14 @@ export function Overview({
 
 type Run = Pick<RunProps, "timeline" | "lab">;
 
-/** Where the steps of a run are in the drawing. */
+/** Maps steps to x coordinates. */
 interface Scale {
   /** The width of a lane. */
   readonly plot: number;
   x(step: number): number;
 }
 
-/** The left side and the width of a span. A short one is `min` pixels wide. */
+/** The left edge and the width of a span, which is at least `min` pixels wide. */
 function across({ from, until }: Span, x: Scale["x"], min: number) {
   return { x: x(from), width: Math.max(min, x(until) - x(from)) };
 }
@@ -159,7 +159,7 @@ function Lane({ timeline, lab, node, plot, x }: Scale & Run & { node: number }) 
   );
 }
 
-/** None in a lab without messages, where every step is a proposal. */
+/** The proposals to mark. Empty in a lab without messages, where every step is a proposal. */
 function proposalsIn({ proposals }: Timeline, { scope }: Pick<LabSummary, "scope">) {
   return scope.message_types.length === 0 ? [] : proposals;
 }

@@ -59,7 +59,7 @@ export function CopyButton({
 /** Whether no other computer can open this page's address. */
 export const IS_LOCAL = /^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
-/** Copies the link to the page. Says first if other computers can't open it. */
+/** Copies the link to the current view. Shows a hint if other computers can't open it. */
 export function CopyLink({ link }: { link: string | (() => string) }) {
   return (
     <span class="copy-link">

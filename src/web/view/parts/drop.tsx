@@ -5,7 +5,7 @@ import type { GivenText } from "../../../base/text/given_text.ts";
 import { leaveFiles, takeEarlyFiles } from "../../engine/early.ts";
 import type { HeldListing } from "../../engine/protocol.ts";
 
-/** The content of a dropped or chosen file: a dump, a listing or a hash. `fault` says why it can't be used. */
+/** The content of a dropped or chosen file: a dump, digests, an event log or a hash. `error` says why it can't be used. */
 export type Taken =
   | { readonly name: string; readonly dump: Uint8Array }
   | HeldListing
@@ -18,7 +18,7 @@ const HASH_FILE_BYTES = 4_096;
 /** The name under which dumps.sh saves a run's events. */
 export const EVENTS_FILE = /\.events$/;
 
-/** Recognises a listing by its first line; null for any other file. */
+/** Recognises digests or an event log by the first line; null for any other file. */
 function listedIn(beginning: GivenText): HeldListing["of"] | null {
   const [first] = beginning.lines();
   const line = first?.text ?? "";
@@ -42,7 +42,7 @@ export async function take(file: File): Promise<Taken> {
     const isSmall = dump.length <= HASH_FILE_BYTES;
     const hash = isSmall ? hashInText(new GivenText(dump).text) : null;
     if (hash !== null) return { hash };
-    // Stray output may come first, or the run may have no events.
+    // Fall back on the file name: stray output may come first, or the run may have no events.
     if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", listing: dump };
     return { name: file.name, dump };
   } catch {
@@ -91,7 +91,7 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
 /** The paths of files from dropped folders, such as `rust/case1.bin`. */
 const paths = new WeakMap<File, string>();
 
-/** The path of a file from a folder; the name of any other. */
+/** A file's relative path if it came from a folder, else its name. */
 export function pathOf(file: File): string {
   return paths.get(file) ?? (file.webkitRelativePath || file.name);
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { renew } from "../../engine/renewal.ts";
 
-/** Loads a part of the page when it is first needed; null until it is there. `load` must always be the same function. */
+/** Loads a module when it is first needed; null until it has loaded. `load` must always be the same function. */
 export function useLoaded<T>(
   isWanted: boolean,
   load: () => Promise<T>,

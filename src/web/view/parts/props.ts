@@ -12,7 +12,7 @@ export interface ViewProps {
   readonly change: ChangeState;
 }
 
-/** Changes the address. `push` adds an entry to the browser's history. */
+/** Updates the state in the URL. `push` adds an entry to the browser's history. */
 export type ChangeState = (changes: Partial<PageState>, how?: "push" | "replace") => void;
 
 /** A dump that was dropped, chosen or linked to. */

@@ -11,7 +11,7 @@ export function unbroken(children: ComponentChildren): ComponentChildren {
   );
 }
 
-/** Sets text between backticks as code. */
+/** Renders text between backticks as code. */
 export function RuleText({ children: text }: { children: string }) {
   const shown = (part: string, i: number) =>
     i % 2 === 0 ? unbroken(part) : <code key={i}>{part}</code>;

@@ -3,7 +3,7 @@ import type { Report } from "../../../report/schema.ts";
 import { Rows } from "../verify/report.tsx";
 import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
 
-/** A link holds all of its state, so any other Assay can show it. */
+/** A link holds the whole state, so any Assay instance can show it. */
 const LOCAL =
   "A click opens it only on this computer. Others can paste it into their own Assay page.";
 
@@ -16,7 +16,7 @@ export function Share({
   text,
   children,
 }: {
-  /** Null until it is ready, and if the result is too large for a link. */
+  /** Null while the link is being built, or if the result is too large for a link. */
   link: string | null;
   /** What the link holds, such as "your dump". If there is no link, a sentence that says why. */
   holds: string;
@@ -55,7 +55,7 @@ export function withLink(report: Report, link: string | null): Report {
   return { ...report, reproduce: { ...report.reproduce, page: IS_LOCAL ? null : link } };
 }
 
-/** What few people need of a result: facts, files and commands. Folded, below everything else. */
+/** Rarely needed details of a result: facts, files and commands. Collapsed, below everything else. */
 export function Background({
   report: { reproduce },
   facts = [],

@@ -232,7 +232,7 @@ function Field({
   );
 }
 
-/** Chooses a lab by its name. Also shows its id, which links and commands use. */
+/** A dropdown of the labs. Choosing a lab resets the scenario. */
 export function LabSelect({
   labs,
   value,

@@ -86,7 +86,7 @@ export function useGradually(wanted: readonly number[], max: number, key: unknow
   return shown;
 }
 
-/** When `row` changes, scrolls it to a third of the height, unless it is already in view. */
+/** When `row` changes, scrolls it to a third of the way down the container, unless it is already in view. */
 export function useRowInView(
   ref: RefObject<HTMLElement>,
   row: number | null,

@@ -8,7 +8,7 @@ export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | nu
   return fragmentOf({ ...EMPTY_STATE, tab, bug, subject: { ...firstOf(lab), scenario } });
 }
 
-/** Lists the known bugs, each with the scenarios that catch it. They lead to the run with the bug, beside the right one. */
+/** Lists the known bugs with the scenarios that catch them. Each scenario links to the run with the bug, beside the correct run. */
 export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: SuiteSummary }) {
   const { protocol, format, unseen } = bugGroups(bugs);
   const groups = [

@@ -7,7 +7,7 @@ import type { LabSummary } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
 import { RuleText } from "../parts/rule_text.tsx";
 
-/** Why a dump or a listing is wrong: the likeliest cause, and one folded line for all others. */
+/** Why a submission is wrong: the likeliest cause, and a collapsed list of the others. */
 export function Causes({
   answer: { causes, seen, untried },
   lab,
@@ -38,7 +38,7 @@ export function Causes({
   );
 }
 
-/** A cause with its blocks, details included. `lab` is null for files of the user's own. */
+/** One cause with all its details. `lab` is null for files that belong to no lab. */
 export function CauseToCheck({
   cause,
   lab,
@@ -93,10 +93,10 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
   );
 }
 
-/** How many changes of the simulation a cause lists. */
+/** How many mutations of the simulation a cause lists. */
 const EDITS = 5;
 
-/** The first change of each finding comes first, because those of one finding are much alike. */
+/** Lists each finding's first mutation before the rest, because the mutations of one finding are much alike. */
 function editsOf({ findings, explanation }: Cause): string[] {
   return findings
     .flatMap(({ changes }) => [...changes.entries()])

@@ -8,7 +8,7 @@ import { labRunBy, runCommandIn } from "../../model/run_command.ts";
 
 const NO_FLAGS = "This has no flags; expected the command that ran your program.";
 
-/** The run that a command names; null if a part can't be read. `lab` is taken if the command names none. */
+/** Parses a command into the run that it names; `subject` is null on any error. `lab` is the default lab. */
 export async function readCommand(
   text: string,
   labs: readonly FirstLab[],
@@ -26,7 +26,7 @@ export async function readCommand(
   };
 }
 
-/** Reads the run from the command that the user pastes. Nothing is checked while a part of it can't be read. */
+/** A field for pasting the command of a run. Nothing is checked while the command has an error. */
 export function CommandField({
   labs,
   lab,
@@ -39,7 +39,7 @@ export function CommandField({
   /** The id of the question that the field answers; null if there is none. */
   question: string | null;
   onSubject(subject: Subject): void;
-  /** Says whether the text has something that can't be read. */
+  /** Called after each edit, with whether the command has an error. */
   onUnread(isUnread: boolean): void;
 }) {
   const id = useId();

@@ -5,13 +5,13 @@ import { ask } from "../../engine/client.ts";
 import type { GivenFile, SetDump } from "../../engine/protocol.ts";
 import { EVENTS_FILE, pathOf, take } from "../parts/drop.tsx";
 
-/** One of the dumps of several scenarios that came together. */
+/** One of several dumps, from different scenarios, that were submitted together. */
 export interface HeldInSet extends SetDump {
   readonly lab: string;
   readonly dump: Uint8Array;
-  /** The listing of the same run's events; null if none came with it, or if the run is a guess. */
+  /** The event log of the same run; null if none came with the dump, or if the run is a guess. */
   readonly events: File | null;
-  /** Whether they are wrong or unreadable. They are only compared if all dumps are right. */
+  /** Whether the event log is wrong or unreadable. Event logs are only checked if all dumps are correct. */
   readonly hasWrongEvents?: boolean;
 }
 
@@ -19,8 +19,8 @@ export interface HeldInSet extends SetDump {
 const MAX_DUMPS = 100;
 
 /**
- * The dumps among some files, and the names of those that don't belong to them. Files are only left out beside at least three
- * that dumps.sh has named, because fewer may be meant for Compare.
+ * Finds a set of dumps among the files, and names the files left out. Files are only left out if at least three others have names
+ * from dumps.sh, because fewer may be meant for Compare.
  */
 export async function setAmong(all: readonly File[], labs: readonly FirstLab[]) {
   const whole = await setOf(all, labs);
@@ -35,7 +35,7 @@ export async function setAmong(all: readonly File[], labs: readonly FirstLab[]) 
   return { set: isMost ? await setOf(named, labs) : [], others };
 }
 
-/** The files as dumps of several scenarios of one lab, in the order of their names; none if they are anything else. */
+/** Reads the files as dumps of several scenarios of one lab, sorted by name. Empty if they are anything else. */
 async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
   const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
   // A file manager may leave hidden files in the folder.
@@ -73,7 +73,7 @@ async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boo
   return ask("are_events_right", { subject: { ...firstOf(lab), scenario }, listing });
 }
 
-/** The listing beside a dump. A program that doesn't know `--events` may have written its hash into that file. */
+/** Finds a dump's event log. Checks the content, because a program without `--events` may have written its hash there. */
 async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> {
   const file = all.find(({ name }) => name === dump.name.replace(/(\.bin)?$/, ".events"));
   if (file === undefined) return null;

@@ -8,7 +8,7 @@ export interface Entry {
   readonly subject: Subject;
   /** Whether the form has unchecked parameters. No verdict is shown then. */
   readonly isTyping: boolean;
-  /** Whether "Check" was pressed and the answer is still missing. */
+  /** Whether "Check" was pressed and the result is pending. */
   readonly isChecking: boolean;
   edit(next: Subject): void;
   /** Checks a scenario that a command names. */
@@ -17,7 +17,7 @@ export interface Entry {
 }
 
 interface Typed {
-  /** The dump, hash or listing that the parameters belong to. */
+  /** The submission that the parameters belong to. */
   readonly given: unknown;
   readonly subject: Subject;
   /** The answer at the time when "Check" was pressed; undefined until then. */
@@ -32,15 +32,15 @@ export function useEntry({
   scenarios,
   choose,
 }: {
-  /** The dump, hash or listing. */
+  /** The submission: a dump, a hash, digests or an event log. */
   given: unknown;
-  /** The subject that it is checked against. */
+  /** The run that the submission is checked against. */
   subject: Subject;
-  /** The known parameters of its run, if the page asks the user for the others; else null. */
+  /** The known parameters, if the user is being asked for the rest; else null. */
   asked: Subject | null;
-  /** The verdict on `subject`, or the errors in its parameters; null until then. */
+  /** The verdict on `subject`, or the errors in its parameters; null while pending. */
   answer: object | null;
-  /** Typed parameters that are those of a scenario get its name. */
+  /** If the typed parameters match one of these scenarios, its id replaces them. */
   scenarios: LabSummary["scenarios"];
   choose(subject: Subject): void;
 }): Entry {

@@ -4,8 +4,8 @@ import type { GivenFile } from "../../engine/protocol.ts";
 import type { ChangeState } from "../parts/props.ts";
 
 /**
- * Keeps a listing or a large dump in the address, packed. If a link has such a file, `isComing` is true until `onFile` gets it.
- * `onFile` gets null if the file can't be read.
+ * Packs digests, an event log or a large dump into the URL. If a link holds such a file, `isUnpacking` is true until `onFile` gets
+ * it. `onFile` gets null if the file can't be read.
  */
 export function useLinkedFile(
   { tab, files }: PageState,
@@ -13,7 +13,7 @@ export function useLinkedFile(
   change: ChangeState,
   onFile: (file: File | null) => void,
 ): { readonly isComing: boolean; readonly isTooLarge: boolean } {
-  /** The bytes that were last packed or unpacked, and their text in the address. */
+  /** The bytes that were last packed or unpacked, and their text in the URL. */
   const known = useRef<{ bytes: Uint8Array | null; text: string | null }>(NOTHING);
   const [tooLarge, setTooLarge] = useState<Uint8Array | null>(null);
   const isComing = tab === "verify" && files !== null && files !== known.current.text;

@@ -13,7 +13,7 @@ import { NextStep } from "./next_step.tsx";
 import { Rows, Verdict } from "./report.tsx";
 import { RunOfCause } from "./run_of_cause.tsx";
 
-/** The result for a listing: its first wrong line, the cause, and the rest of its report. */
+/** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
 export function ListingResult({
   lab,
   subject,
@@ -28,7 +28,7 @@ export function ListingResult({
   subject: Subject;
   of: HeldListing["of"];
   reported: ReportedListing;
-  /** Whether it came with a wrong dump of the same run. */
+  /** Whether the log came with a wrong dump of the same run. */
   isDumpWrong: boolean;
   isDiagnosing: boolean;
   question: ComponentChild;
@@ -49,7 +49,7 @@ export function ListingResult({
   );
   const rest = <Rows kind="note events" rows={rows} />;
   const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command;
-  // Right events leave values that they don't show. Right digests leave only the file.
+  // If the events match, a value that they don't show may be wrong. If the digests match, only the dump file can be.
   const afterMatch =
     of === "events" && command ? dropDigests(command, lab.step_name) : CHECK_COMMAND;
   return (

@@ -3,7 +3,7 @@ import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
 
-/** Shows the moment in which a cause acts, beside the right run, and the invariant that it breaks. */
+/** Shows the moment at which a cause takes effect, beside the correct run, and links to the invariant that it breaks. */
 export function Replay({
   lab,
   subject,

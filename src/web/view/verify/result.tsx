@@ -20,7 +20,7 @@ import { NextStep } from "./next_step.tsx";
 import { Alignment, Runbook, Verdict, Violations } from "./report.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
 
-/** The answer: right or wrong, the first wrong field, why, and what to do next. */
+/** The top of a result: the verdict, the first wrong field, its cause, and what to do next. */
 export function ResultHead({
   verified: { report, run, sides, expected },
   subject,
@@ -46,9 +46,9 @@ export function ResultHead({
   question: ComponentChild;
   /** Opens the event log that came with the dump; null if none did. */
   onEvents: (() => void) | null;
-  /** Says whether the causes also give the dumps that came with this one. */
+  /** A sentence on whether the causes also explain the other submitted dumps. */
   ofSet: string | null;
-  /** Whether the dumps of all listed scenarios came together, and are right. */
+  /** Whether dumps of all listed scenarios were submitted, and all are correct. */
   isAllRight: boolean;
   onSubject(subject: Subject): void;
   /** The buttons that share the result. */
@@ -99,13 +99,13 @@ export function describeVerdict(report: Report): string {
     : sentenceOf(report, { actual: "Your dump", right: "right" });
 }
 
-/** Whether a right dump was changed on its way here. Its first difference means nothing then. */
+/** Whether a correct dump was corrupted in transport. Its first difference means nothing then. */
 function wasDamaged({ verdict, diagnosis }: Report): boolean {
   const first = diagnosis?.findings[0];
   return verdict === "mismatch" && first !== undefined && isDamagedOnly(first);
 }
 
-/** Checks a link without its dump: says whether the right dump has the expected value that the link names. */
+/** For a link without its dump: says whether the expected dump really has the value that the link calls expected. */
 function describeChecked(
   sides: Sides | null,
   expected: Uint8Array,
@@ -122,7 +122,7 @@ function describeChecked(
 function isThere({ fields }: Sides, expected: Uint8Array, finding: LinkedFinding): boolean {
   const { offset } = finding;
   const field = fieldAt(fields, offset);
-  // The right dump has no field after its end.
+  // Only extra bytes at the very end belong to no field.
   if (field === null) return offset === expected.length;
   const leaf = leafOf(fields, field);
   const bytes = expected.subarray(startOf(fields, field), endOf(fields, field));
@@ -130,7 +130,7 @@ function isThere({ fields }: Sides, expected: Uint8Array, finding: LinkedFinding
   return pathOf(fields, field) === finding.field && linkedValue(value) === finding.expected;
 }
 
-/** The bytes, with everything else that is known below them, folded. */
+/** The dump browser, with further details collapsed below it. */
 export function ResultBody({
   verified: { report, sides, expected },
   at,
@@ -142,7 +142,7 @@ export function ResultBody({
 }: {
   verified: Verified;
   at: string | null;
-  /** Whether to hide the bytes, because the dump is right. */
+  /** Whether to hide the bytes, because the dump is correct. */
   isFolded: boolean;
   finding: LinkedFinding | null;
   /** The report after the search for causes. */

@@ -6,7 +6,7 @@ import { useLoaded } from "../parts/lazy.ts";
 
 const loadReplay = () => import("./replay.tsx");
 
-/** Shows the run with a cause beside the right one, once both are compared. Shows nothing if they are the same. */
+/** Simulates a cause, and shows its run beside the correct run. Shows nothing if they are the same. */
 export function RunOfCause({ lab, asked }: { lab: LabSummary; asked: Given<"departure"> }) {
   const [unloaded, setUnloaded] = useState<string | null>(null);
   const { result, fault } = useSettled("departure", asked);

@@ -9,7 +9,7 @@ export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
 }
 
-/** Says how many of the dumps that came together are right, and opens each of the others. */
+/** Says how many of the submitted dumps are correct, with a button to open each of the others. */
 export function DumpSet({
   set,
   open,

@@ -22,7 +22,7 @@ import { Share, withLink } from "../parts/share.tsx";
 /** How many characters of the parameters a file name may have. */
 const NAME_LENGTH = 60;
 
-/** The subject and the address of a checked submission. */
+/** The run and the URL state of a checked submission. */
 interface Checked {
   /** Null if it is unknown which run the submission is from. */
   readonly subject: Subject | null;

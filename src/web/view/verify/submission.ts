@@ -23,30 +23,29 @@ import type { ChangeState, HeldDump } from "../parts/props.ts";
 import { begins, firstOfSet, type HeldInSet, setAmong } from "./dropped_set.ts";
 import { useLinkedFile } from "./linked_file.ts";
 
-/** The dump, hash or listing that is checked, what Assay recognised it as, and how to replace it. */
+/** The submission (a dump, a hash, digests or an event log), its recognised run, and ways to replace it. */
 export interface HandedOver {
   readonly held: HeldDump | null;
   readonly listing: HeldListing | null;
-  /** Dumps of several scenarios that came together; empty if there are none. */
+  /** Dumps of several scenarios that were submitted together; may be empty. */
   readonly set: readonly HeldInSet[];
-  /** Checks one of them, or its events if only these are wrong. */
+  /** Checks a dump of `set`, or its event log if only that is wrong. */
   open(one: HeldInSet): void;
-  /** Checks the listing that came with one of them. */
+  /** Checks the event log that came with a dump of `set`. */
   openEvents(one: HeldInSet): void;
   /** Whether dropped files are being compared with their scenarios. */
   readonly isSorting: boolean;
-  /** Whether there is a dump, a listing or a hash. */
   readonly isThere: boolean;
   /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
   readonly isRestored: boolean;
-  /** Whether it doesn't fit into a link. */
+  /** Whether the submission doesn't fit into a link. */
   readonly isTooLarge: boolean;
-  /** What Assay recognised it as; `unknown` if it fits nothing; null if its subject was given. */
+  /** The recognised run; `unknown` if nothing matches; null if the user or a link named the run. */
   readonly recognised: RecognisedSubject | "unknown" | null;
   /** Why the last file or hash was refused. */
   readonly fault: string | null;
   takeFile(file: File): Promise<void>;
-  /** Takes whatever the user has: a dump alone or with the command that wrote it, a listing, a hash, or files for Compare. */
+  /** Accepts a dump (optionally with the command that wrote it), digests, an event log, a hash, or files for Compare. */
   takeFiles(files: readonly File[]): Promise<void>;
   /** Takes a pasted hash, command or dump. */
   takeText(text: string): void;
@@ -54,10 +53,10 @@ export interface HandedOver {
   hold(name: string, dump: Uint8Array, subject: Subject): void;
   /** Checks the submission against another subject. */
   choose(subject: Subject): void;
-  /** Remembers the hash of the dump, which links to large dumps hold. */
+  /** Records the dump's hash. Links identify a large dump by it. */
   noteHash(sha256: string): void;
   forget(): void;
-  /** Called when the user has followed a link to another address of the page. */
+  /** Called when the user navigates to another URL of the web UI. */
   follow(next: PageState): void;
 }
 
@@ -232,7 +231,7 @@ export function useSubmission(
         if (!isWanted) return;
         if (found === null && held !== null) return compareAlone(held, change);
         setRecognised(found ?? "unknown");
-        // Unknown hashes and listings are checked against the default subject.
+        // Unrecognised hashes, digests and event logs are checked against the default run.
         const id = found?.subject.scenario;
         const guess = id == null ? null : { id, others: found?.others ?? [] };
         change({ subject: found?.subject ?? shown, guess });
@@ -283,7 +282,7 @@ export function useSubmission(
       const isGuess = recognised !== null && recognised !== "unknown";
       const isOwn =
         isSameRun(next.subject, shown) || (isGuess && isSameRun(next.subject, recognised.subject));
-      // The links between the tabs leave out the guess, but it stays one.
+      // Links between tabs omit `guess`. Restore it, because the scenario is still unconfirmed.
       const guess =
         next.guess ?? (next.tab === tab ? null : guessIn({ ...next, guess: state.guess }));
       if (guess !== null) change({ guess });
@@ -315,7 +314,7 @@ export function useExample(
   };
 }
 
-/** A link to a page of Assay on any server. Its fragment holds all of its state. */
+/** A link to Assay's web UI on any server. Its fragment holds the whole state. */
 const LINK = new RegExp(`^\\s*https?://[^\\s#]+(#(?:${TABS.join("|")})\\?\\S+)\\s*$`);
 
 /** Opens a link that is pasted anywhere but into a field. `take` gets any other text. */
@@ -333,7 +332,7 @@ export function usePastedText(take: ((text: string) => void) | null): void {
   }, [take]);
 }
 
-/** A dump that is from no lab is from the user's own program. Compare then waits for the dump that it should equal. */
+/** Opens a dump that belongs to no lab in Compare, which then waits for the expected file. */
 async function compareAlone({ name, dump: bytes }: HeldDump, change: ChangeState): Promise<void> {
   const { compareNext } = await import("../compare/linked_files.ts");
   compareNext({ files: [null, { name, bytes }], layouts: [] });
@@ -350,7 +349,7 @@ export async function compareExample(change: ChangeState): Promise<void> {
   change({ ...EMPTY_STATE, tab: "compare" }, "push");
 }
 
-/** Commands are short. */
+/** Larger files aren't searched for a command. */
 const COMMAND_BYTES = 4_096;
 
 /** The text of a short file; empty for a longer one, and for a folder, which can't be read. */
@@ -361,19 +360,19 @@ async function shortText(file: File): Promise<string> {
   return new GivenText(new Uint8Array(bytes)).text;
 }
 
-/** The file that the address holds packed: a listing, or a dump that is too large for it otherwise. */
+/** The file to pack into the URL: digests, an event log, or a dump that is too large to include uncompressed. */
 function packedFile(held: HeldDump | null, listing: HeldListing | null): GivenFile | null {
   if (listing !== null) return { name: listing.name, bytes: listing.listing };
   const isPacked = held !== null && linked(held.dump) === null;
   return isPacked ? { name: held.name, bytes: held.dump } : null;
 }
 
-/** The dump if the address can hold it unpacked, else null. */
+/** The dump if it fits into the URL uncompressed, else null. */
 function linked(dump: Uint8Array): Uint8Array | null {
   return dump.length <= LIMITS.linked_dump_bytes ? dump : null;
 }
 
-/** The last dump, kept for its name, because the address only holds its bytes. */
+/** The last dump, remembered for its name, because the URL only holds its bytes. */
 let last: HeldDump | null = null;
 
 function linkedDump({ dump }: PageState): HeldDump | null {
@@ -383,8 +382,8 @@ function linkedDump({ dump }: PageState): HeldDump | null {
 }
 
 /**
- * Restores a dump from the browser's storage if the address only has its hash. Returns false until the first search is over,
- * so that the page doesn't verify the hash alone before.
+ * Restores a dump from the browser's storage if the URL only has its hash. Returns false until the first lookup ends, so that the
+ * bare hash isn't verified in the meantime.
  */
 function useKeptDump(
   { sha256, dump, files }: PageState,

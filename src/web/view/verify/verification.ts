@@ -16,7 +16,7 @@ interface Verification extends Omit<Explained, "report"> {
   readonly fault: JobError | null;
   /** Whether the search for causes still goes on. */
   readonly isDiagnosing: boolean;
-  /** The report after the search for causes. Rejected if the submission changes before. */
+  /** The report after the search for causes. Rejected if the submission changes first. */
   readonly complete: Promise<Explained>;
 }
 
@@ -29,7 +29,7 @@ const NOTHING: Verification = {
   complete: new Promise(() => undefined),
 };
 
-/** Keeps the answer to a question. It returns `none` as soon as the question changes, so no render shows an old answer. */
+/** State that resets to its initial value as soon as a dependency changes, so that no render shows a stale result. */
 function useAnswer<T>(none: T, question: readonly unknown[]): [T, (answer: T) => void] {
   const asked = useMemo(() => ({}), question);
   const [kept, keep] = useState({ asked, answer: none });
@@ -91,7 +91,7 @@ interface ListingState {
   readonly fault: JobError | null;
 }
 
-/** Compares a listing whenever it or the subject changes. Then diagnoses it if it is wrong. */
+/** Checks digests or an event log whenever the file or the subject changes, and diagnoses a mismatch. */
 export function useListing(subject: Subject, held: HeldListing | null): ListingState {
   const question = [subject, held];
   const [reported, setReported] = useAnswer<ReportedListing | null>(null, question);

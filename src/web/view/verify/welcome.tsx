@@ -4,7 +4,7 @@ import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import { EMPTY_STATE, firstOf, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
-/** Copies a text. It is passed in, because the real button has state. */
+/** A button that copies a text. It is passed as a prop, because the real button has state. */
 type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 
 /** The first screen: a place for files, and the expected hashes. It has no state, because the build writes it into the HTML. */
@@ -164,7 +164,7 @@ export function TwoFiles({ onClick }: { onClick(): void }) {
   );
 }
 
-/** Takes dumps, listings, layouts and hashes alike. */
+/** The drop zone for dumps, digests, event logs, layouts and hashes. */
 export function FileDoor({
   title,
   fault,
@@ -176,11 +176,11 @@ export function FileDoor({
   title: string;
   /** Why the last file or hash was refused. */
   fault: string | null;
-  /** What to drop. */
+  /** Tells the user which files to drop. */
   what?: string;
-  /** What to do first. */
+  /** Shown above the drop zone. */
   before?: ComponentChildren;
-  /** Shown below. */
+  /** Shown below the drop zone. */
   children?: ComponentChildren;
   onFiles(files: readonly File[]): void;
 }) {
@@ -206,7 +206,7 @@ export function FileDoor({
   );
 }
 
-/** The scenario that is shown if the address names none: the first of the `chosen` lab, or of the lab with the example. */
+/** The scenario to show if the URL names none: the first of the `chosen` lab, or of the lab with the example. */
 export function shownFirst(labs: readonly FirstLab[], chosen?: string): Subject {
   const lab =
     labs.find(({ id, example }) => (chosen ? id === chosen : example !== null)) ?? labs[0];
