@@ -3,9 +3,9 @@ import { isAbsolute, join, relative, sep } from "node:path";
 import { isFile, isTextFile } from "./files.ts";
 
 /**
- * The user's file that a GitHub alert points at; null if there is none. GitHub shows a line of the file, so text comes first: a
- * script under exam, one of `others`, or the running workflow. The path has slashes. It is relative to the repository on GitHub's
- * runner, else to the working directory; files outside are left out.
+ * The user's file that a GitHub alert points at; null if there is none. GitHub shows a line of the file, so text files are
+ * preferred: the script under test, one of `others`, or the running workflow. The path uses forward slashes. It is relative to the
+ * repository on GitHub's runner, else to the working directory; files outside that folder are skipped.
  */
 export function artifactOf(
   program: string,

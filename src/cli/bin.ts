@@ -13,7 +13,7 @@ for (const stream of [process.stdout, process.stderr]) {
   });
 }
 const assay = typedCommand(process.env, process.argv[1]);
-// A program under exam may itself be an assay that was called in another way.
+// The program under test may be another assay process, started by a different command.
 delete process.env["ASSAY_COMMAND"];
 takeHeaders(process.env);
 const { main } = await import("./main.ts");

@@ -10,7 +10,7 @@ import {
 import { readText } from "./files.ts";
 import type { CommandLine } from "./options.ts";
 
-/** The options of a comparison on a command line, with their files read. */
+/** Parses the comparison options of a command line, and reads the files that they name. */
 export function compareOptionsIn(line: CommandLine): CompareOptions {
   return optionsFrom(({ name, kind, expected }) => {
     if (kind === "flag") return line.has(name);
@@ -41,7 +41,7 @@ function foldersAround(file: string): string[] {
 }
 
 const INDENT = 29;
-/** A line of a flag's meaning, up to a space. */
+/** Wraps a flag's description at spaces, into lines of at most 96 characters. */
 const HELP_LINE = /\S.{0,95}(?= |$)/g;
 
 /** The flags of a comparison, as lines of a help text. */

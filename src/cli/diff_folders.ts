@@ -73,7 +73,7 @@ export async function diffFolders(
   const agreeing = cases.length - wrong.length;
   const [first, ...others] = wrong;
   const agree = `${plural(agreeing, "file")} ${agreeing === 1 ? "agrees" : "agree"}`;
-  // The table has more than one, the report above the only one that differs.
+  // Several wrong files get a table, and a single mismatch has its report. A single uncompared file is only named here.
   const alone = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
   // Files that weren't compared aren't known to differ.
   const isUndecided = wrong.length === faults.length;

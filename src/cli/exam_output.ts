@@ -8,8 +8,8 @@ import { type Painted, writeRendered } from "./output.ts";
 const WRITTEN = { ...FORMATS, html: HTML };
 
 /**
- * Writes an exam in every requested format. `text` is the exam for people; its start `beginning` was
- * already printed by `printBeginning`.
+ * Writes an exam in every requested format. `text` renders the text format. `beginning` is the part of that text that
+ * `printBeginning` has already printed.
  */
 export function writeOutputs(line: CommandLine, exam: Exam, text: Painted, beginning = ""): void {
   writeRendered(line, (format) => WRITTEN[format].render(exam), text, beginning);

@@ -5,9 +5,8 @@ const PAUSE_MILLISECONDS = 5;
 const clock = new Int32Array(new SharedArrayBuffer(4));
 
 /**
- * Standard output to a file or a pipe, written at once. Node's own stream to a file writes once: if the disk is full, it takes the
- * part that fitted for the whole. Its stream to a pipe keeps in memory what the reader hasn't taken, and notices too late that the
- * reader has gone.
+ * Synchronous standard output to a file or a pipe. Node's own file stream ignores a partial write, so a full disk goes unnoticed.
+ * Its pipe stream buffers all unread output in memory, and notices too late that the reader has closed the pipe.
  */
 class FileStream extends Writable {
   private readonly descriptor: number;
@@ -31,7 +30,7 @@ class FileStream extends Writable {
     try {
       return writeSync(this.descriptor, chunk, at);
     } catch (error) {
-      // The pipe is full, and somebody else who has it doesn't want to wait for it.
+      // The pipe is full, and another process that shares it has made it non-blocking.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
       Atomics.wait(clock, 0, 0, PAUSE_MILLISECONDS);
       return 0;

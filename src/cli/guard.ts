@@ -4,8 +4,8 @@ import type { Socket } from "node:net";
 import type { Writable } from "node:stream";
 
 /**
- * Reads lines `+ ID` and `- ID`. Its input closes when this process has gone, however it ended; then the guard kills the processes
- * that are left.
+ * A watchdog script. The line `+ ID` registers a process, and `- ID` unregisters it. Its input closes when Assay exits for any
+ * reason; the script then kills the processes that are still registered.
  */
 const GUARD = `
 left=

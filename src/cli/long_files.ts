@@ -7,7 +7,6 @@ import { faultOf, isLong } from "./files.ts";
 import { UsageError } from "./usage.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
-/** The longest line. */
 const LINE_BYTES = 16 * CHUNK_BYTES;
 
 export function longText(name: string): LongText {
@@ -19,7 +18,7 @@ class LinesOfFile implements TextLines {
   readonly name: string;
   private readonly descriptor: number;
   private readonly hash: Hash = createHash("sha256");
-  /** What was read and not passed on yet. */
+  /** Bytes that were read but not yet returned as lines. */
   private rest = Buffer.alloc(0);
   private isAtEnd = false;
 

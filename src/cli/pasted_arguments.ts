@@ -8,9 +8,9 @@ import { isDecoding, type NamedFile } from "../front_door/decoded_files.ts";
 import { shorten } from "../report/words/visible.ts";
 import { UsageError } from "./usage.ts";
 
-/** Tells bytes on the command line from the mistyped name of a file. */
+/** Distinguishes bytes pasted on the command line from a mistyped file name. */
 
-/** How much a word looks like bytes: no name does, some names do, or it is more likely a name. */
+/** Whether an argument is clearly bytes, ambiguous, or more likely a file name. */
 type Look = "bytes" | "either" | "name";
 
 const NAME_CHARACTERS = 20;
@@ -21,7 +21,7 @@ export function pastedArguments(
   as: string | undefined,
 ): (NamedFile | null)[] {
   const looks = words.map((word) => (word === null ? null : lookOf(word, as)));
-  // Beside a file, a doubtful word is a file too.
+  // If another argument is a file, an ambiguous word is treated as a file name too.
   const isMeant = looks.includes("bytes") || (isDecoding(as) && !looks.includes(null));
   const isRefused = (look: Look | null) => look === "name" || (look === "either" && !isMeant);
   const refused = words[looks.findIndex(isRefused)];
@@ -50,14 +50,14 @@ function lookOf(word: string, as: string | undefined): Look {
     return hasCases && !hasWords && !/\.\w/.test(word) ? "either" : "name";
   }
   if (/[[{(<\\\n]/.test(word)) return "bytes";
-  // An ending, a folder, or a letter after f.
+  // File names have an extension, a slash, or non-hex letters.
   if (/\.\w|\//.test(word) || (word.length < 8 && /[g-z_]/i.test(word))) return "name";
   if (/^[\d-]+$/.test(word) || /[g-z_]/i.test(word)) return "either";
   if (/[\s,:]/.test(word) || word.length >= (/\d/.test(word) ? 6 : 8)) return "bytes";
   return /\d/.test(word) ? "either" : "name";
 }
 
-/** How to write a word that would decode, so that it is no name. */
+/** Suggests the prefix that marks a decodable word as bytes; empty if the word doesn't decode. */
 function adviceOn(word: string): string {
   if (/^([0-9a-f]{2})+$/i.test(word)) return `; for bytes in hex, write 0x${shorten(word, 40)}`;
   const isBase64 =

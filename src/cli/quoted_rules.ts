@@ -19,7 +19,7 @@ export function quotedSections(
   return Object.fromEntries(quoted.filter(([, lines]) => lines.length > 0));
 }
 
-/** The rule that the cause breaks, if a cause was found; else the rule for what goes wrong first. */
+/** The rule that the cause breaks, if a cause was found; else the rule of the first divergence. */
 export function brokenRuleOf(
   lab: Lab,
   [fault]: readonly RunDivergence[],
@@ -28,7 +28,7 @@ export function brokenRuleOf(
   const cause = answer.explanations[0]?.changes[0];
   const [broken, shown] = [cause ? quoteOfCause(lab.id, cause) : null, fault?.rule ?? null];
   if (broken === null || shown === null) return broken ?? shown;
-  // A mutation only names its rule. If the fault is in that rule too, its quote has the steps that matter.
+  // A mutation only names its rule. If the divergence is in the same rule, prefer its quote, which has the relevant steps.
   const isSame = shown.path.includes(broken.path.at(-1) as string);
   return cause?.bug === null && isSame ? shown : broken;
 }

@@ -7,8 +7,8 @@ import { type Painted, writeRendered } from "./output.ts";
 import { EXIT } from "./usage.ts";
 
 /**
- * Writes the report on one dump in every requested format, as an exam of one case, `name`. `command` is what to run again, and `files`
- * are the user's. Returns the exit code.
+ * Writes the report on one dump in every requested format, as an exam with the single case `name`. `command` reproduces the result,
+ * and a GitHub alert points at one of `files`. Returns the exit code.
  */
 export async function writeReport(
   line: CommandLine,
@@ -30,6 +30,6 @@ interface ReportedCase {
   readonly name: string;
   readonly command: string;
   readonly files: readonly string[];
-  /** What `printBeginning` has already printed. */
+  /** The text that `printBeginning` has already printed. */
   readonly beginning?: string;
 }

@@ -2,24 +2,24 @@ import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Where `assay serve` notes its address, so that an exam in another terminal can link to its page. */
+/** `assay serve` stores its address here, so that an exam in another terminal can link to its web UI. */
 const FILE = join(tmpdir(), `assay-serve-${process.getuid?.() ?? "user"}`);
 
-/** Notes the address of a page on this machine until this process ends. */
+/** Stores the URL of the local web UI until this process ends. */
 export function notePage(url: string): void {
   const text = `${process.pid} ${url}`;
   try {
     rmSync(FILE, { force: true });
     writeFileSync(FILE, text, { flag: "wx", mode: 0o600 });
   } catch {
-    // Exams print no link then.
+    // Without the file, exams just print no link.
   }
   process.once("exit", () => {
     if (noted() === text) rmSync(FILE, { force: true });
   });
 }
 
-/** The address of the page that runs on this machine; null if there is none. */
+/** The URL of the web UI that runs on this machine; null if none is running. */
 export function runningPage(): string | null {
   const [, pid, url = ""] = /^(\d+) (http:\/\/127\.0\.0\.1:\d+)$/.exec(noted()) ?? [];
   try {

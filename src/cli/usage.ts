@@ -16,21 +16,21 @@ export class UsageError extends Error {
   override name = "UsageError";
 }
 
-/** An oracle that can't be reached, or that answers without a report. Exits with 2, since no program was found wrong. */
+/** The oracle is unreachable, or its response has no report. Exits with 2, since no program was found wrong. */
 export class OracleError extends Error {
   override name = "OracleError";
 }
 
-/** The oracle didn't answer: it is down or busy, or something in front of it answered instead. */
+/** The oracle didn't respond: it is down or busy, or a proxy or login page responded instead. */
 export class NoAnswerError extends OracleError {}
 
-/** An oracle refused what it was sent. An older oracle may not know a part of it. */
+/** The oracle rejected the request, possibly because its version is too old for some part of it. */
 export class RefusedError extends OracleError {}
 
-/** The reader of standard output has gone, as in `assay … | head`. Nobody waits for the rest. */
+/** Standard output was closed early, as in `assay … | head`. */
 export class ReaderGone extends Error {}
 
-/** What is wrong, a line for each fault. An option is written as its flag. */
+/** One message for each issue in an error. Options are written as flags. */
 export function messagesOf(error: Error): string[] {
   if (error instanceof OptionError) {
     const { option, value, fault } = error;
@@ -42,7 +42,7 @@ export function messagesOf(error: Error): string[] {
 /** Exit codes of every command. */
 export const EXIT = { match: 0, divergence: 1, trouble: 2 } as const;
 
-/** The exit code of an exam. Trouble counts more than a mismatch. An interrupted exam is never a success. */
+/** The exit code of an exam. A run failure takes precedence over a mismatch. An interrupted exam is never a success. */
 export function exitCodeOf({ totals, stale_entries }: Exam, isInterrupted = false): number {
   if (totals.trouble > 0) return EXIT.trouble;
   const isWrong = totals.failed + totals.unexpectedly_passed + stale_entries.length > 0;
@@ -51,8 +51,8 @@ export function exitCodeOf({ totals, stale_entries }: Exam, isInterrupted = fals
 }
 
 /**
- * Writes a message to standard error. It may quote file names, answers of an endpoint and output of programs, so control
- * characters are made visible: a terminal or a CI runner would obey them.
+ * Writes a message to standard error. It may quote file names, HTTP responses and program output, so control characters are escaped:
+ * a terminal or a CI runner would interpret them.
  */
 export function notice(text: string): void {
   process.stderr.write(`${text.replace(/[^\n\t]+/g, (part) => visible(part))}\n`);

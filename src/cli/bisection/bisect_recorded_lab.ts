@@ -28,7 +28,7 @@ import {
 } from "./bisection.ts";
 import { linesBefore } from "./lines_before.ts";
 
-/** Bisects a case of a lab in a folder: against the reference, or without one by the recorded digests. */
+/** Bisects a case of a recorded lab: against the reference program if there is one, else against the recorded digests. */
 export function bisectRecordedLab(
   asked: FolderLine,
   program: OwnProgram,
@@ -40,7 +40,7 @@ export function bisectRecordedLab(
     : bisect(new StepsOfReference(asked, program, one, steps));
 }
 
-/** Dumps of single steps aren't recorded, so nothing can be searched: an exam of the case names the first wrong step. */
+/** Only final dumps are recorded, so there is nothing to search. A normal exam of the case finds the first wrong digest. */
 async function byRecordedDigests(
   asked: FolderLine,
   program: OwnProgram,
@@ -96,13 +96,13 @@ async function byRecordedDigests(
   return { ...result, text };
 }
 
-/** The right state after a step, and the program's. */
+/** The expected and the actual state after a step. */
 interface BothStates {
   readonly right: RightDump;
   readonly dump: Uint8Array;
 }
 
-/** A case in which a reference program gives the right states. Digests are used if both programs make them in the same way. */
+/** Bisects against a reference program. Uses digests if both programs compute them in the same way. */
 class StepsOfReference implements SteppedCase {
   readonly command: string;
   readonly step_name = "step";
@@ -111,15 +111,15 @@ class StepsOfReference implements SteppedCase {
   private readonly one: RecordedCase;
   /** The number of steps that the user gives; null to take it from the digests. */
   private readonly steps: number | null;
-  /** Whether the way in which values are written counts. If not, a search looks past it. */
+  /** Whether a difference in formatting alone makes a state wrong. */
   private countsForm = false;
-  /** Whether only this differed in some step. */
+  /** Whether some step had equal values but different formatting. */
   private hasOtherForm = false;
-  /** The latest wrong states. Every search ends with those of its step. */
+  /** The last pair of states that differed. After a search, they belong to the step that it found. */
   private wrong: BothStates | null = null;
   /** The comparison of the digests, if both programs make them in the same way. */
   private digests: Pick<Case, "listing"> = {};
-  /** The end of the sentence about a wrong step. */
+  /** Appended to the sentence that names the wrong step. */
   private remark = "";
 
   constructor(asked: FolderLine, program: OwnProgram, one: RecordedCase, steps: number | null) {
@@ -195,7 +195,7 @@ class StepsOfReference implements SteppedCase {
     );
   }
 
-  /** Whether the dumps agree with the digests, which may cover more than the dumps, or less. */
+  /** Whether the dumps confirm the step that the digests found. Digests may cover more or less state than dumps. */
   private async bearOut({ first, steps }: Steps, step: number | null): Promise<boolean> {
     if (step === null) return !(await this.isWrongAfter(first + steps - 1));
     return (
@@ -216,8 +216,8 @@ class StepsOfReference implements SteppedCase {
   }
 
   /**
-   * Checks whether a program ignores --dump-after and writes its last state for every step. Throws if the reference does, or a
-   * program whose last state is right. Otherwise the program's bug may be that its state never changes: returns that doubt.
+   * Detects a program that ignores --dump-after and writes its final state for every step. Throws if the reference does so, or a
+   * program whose final state is correct. Otherwise a state that never changes may be the bug, so this only returns a warning.
    */
   private async doubtIn(
     { first, steps }: Steps,

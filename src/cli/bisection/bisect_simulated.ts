@@ -22,7 +22,7 @@ import { badOutput, faultWith, fedBy, ProgramFailure } from "../program/program_
 import { OracleError } from "../usage.ts";
 import { type ReportedCase, type SearchedStep, type SteppedCase, wrongState } from "./bisection.ts";
 
-/** The program under exam, and the oracle that judges it. */
+/** The program under test, and the oracles that check it. */
 interface Examined extends TimedProgram {
   readonly checker: Checker;
   readonly oracle: StateOracle;
@@ -33,9 +33,9 @@ interface WrongState {
   /** The program's hash of that state, and the flag that printed it. */
   readonly sha256: string;
   readonly flag: "--digests" | "--dump-after";
-  /** The end of the sentence about the finding, or "". */
+  /** Appended to the sentence that names the wrong step; may be empty. */
   readonly remark: string;
-  /** What a right run does in that step. */
+  /** What a correct run does in that step. */
   readonly account: StepSummary;
   /** The diagnosis of all compared states; null if none was made. */
   readonly diagnosis: DiagnosisDocument | null;
@@ -47,7 +47,7 @@ export class SimulatedSteps implements SteppedCase {
   readonly command: string;
   private readonly examined: Examined;
   private readonly scenario: Scenario;
-  /** The runs of the program that the search took. */
+  /** How many times the program has been run. */
   private runs = 0;
   /** The final hash that the program printed. */
   private hash = "";
@@ -108,14 +108,14 @@ export class SimulatedSteps implements SteppedCase {
       ? wrong.remark
       : "; earlier ones may be wrong too. To be sure, give your program --digests";
     const note = `${place} (${this.runs} runs of the program)${remark}`;
-    // What the step does has no bearing on a wrong layout.
+    // If the layout is wrong, the step's events are irrelevant.
     const account = hasMoved(report)
       ? ""
       : `${accountLines(scenario.lab, wrong.account).join("\n")}\n`;
     return wrongState(command, note, { ...report, diagnosis }, account);
   }
 
-  /** The final hash may be wrong although the states are right, if the program hashes something else. */
+  /** The final hash may be wrong although all states are correct, if the program hashes something else. */
   async checkEnd() {
     const last = await this.reportAfter(this.scenario, this.scenario.steps - 1);
     const final = last.verdict === "match" ? await this.reportOnHash() : last;
@@ -152,7 +152,7 @@ export class SimulatedSteps implements SteppedCase {
         if (error.trouble.kind === "refused") return null;
         throw faultWith("--digests", error.trouble);
       }
-      // Only the engine in this process throws a Problem. If an oracle over HTTP refuses a listing, that is an OracleError.
+      // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes an OracleError.
       if (!(error instanceof Problem) || error.code !== "invalid-body") throw error;
       refuse(`--digests printed invalid output: ${error.message}`);
     }
@@ -173,7 +173,7 @@ export class SimulatedSteps implements SteppedCase {
         `--digests printed ${listing.lines} lines; expected one for each of the ${steps} ${step_name}s`,
       );
     }
-    // Runs with the same end may still differ in between.
+    // A nondeterministic program may reach the same final state through different intermediate ones.
     const differing = await differingListings(examined, scenario);
     if (differing !== null) refuse(differing.message);
     if (steps <= LIMITS.kept_lines) this.runs += COMPARED_RUNS;
@@ -186,7 +186,7 @@ export class SimulatedSteps implements SteppedCase {
     return { step, isComplete: true };
   }
 
-  /** Judges the program's dump after a step. */
+  /** Checks the program's dump after a step. */
   private async reportAfter(scenario: Scenario, step: number): Promise<Report> {
     const { program, checker } = this.examined;
     const flags = `${scenario.flags} --dump-after ${step}`;
@@ -197,8 +197,8 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   /**
-   * Reports on the wrong state that the program claimed: on the scenario's own dump, or, if that is right and the digest covers
-   * several dumps, on the first wrong one of the others. Throws if the dumps contradict the claim.
+   * Finds the dump behind a wrong digest: the scenario's own, or, if that is correct and the digest covers several dumps, the first
+   * wrong one of the others. Throws if the dumps contradict the digest.
    */
   private async reportOnClaim(
     step: number,
@@ -226,9 +226,9 @@ function refuse(message: string): never {
 }
 
 /**
- * The diagnosis of all states that were compared. If no single bug or change explains them all, adds findings on the wrong state
- * alone: partial ones, and pairs of bugs that also give the program's final hash. Single bugs are left out then, as they don't
- * explain the other states.
+ * The diagnosis of all compared states. If no single bug or mutation explains them all, uses the findings on the first wrong state
+ * instead: partial explanations, and pairs of bugs that also give the program's final hash. Single bugs are left out then, as they
+ * don't explain the other states.
  */
 function diagnosedBy(
   ofAll: DiagnosisDocument | null,

@@ -7,22 +7,22 @@ import { type CaseVerdict, failedRunVerdict } from "../exam/examine.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
-/** The search for a program's first wrong step, and what it asks of a lab. bisect_simulated.ts and bisect_recorded_lab.ts offer that. */
+/** Searches for a program's first wrong step. bisect_simulated.ts and bisect_recorded_lab.ts implement SteppedCase. */
 
 /** One program in one case. Methods throw a ProgramFailure if the program gives no usable answer. */
 export interface SteppedCase {
   readonly step_name: string;
   /** The command that runs the case. */
   readonly command: string;
-  /** Checks that the program can be searched, and compares its digests. `byDigests` is null if they don't settle it. */
+  /** Checks that the program can be bisected, and compares its digests. `byDigests` is null if they are missing or inconclusive. */
   begin(): Promise<Steps & { readonly byDigests: SearchedStep | null }>;
-  /** Compares the program's dump after a step with the right one. */
+  /** Compares the program's dump after a step with the expected dump. */
   isWrongAfter(step: number): Promise<boolean>;
   /** Reports on the wrong state that was found. */
   divergence(step: number, isComplete: boolean): Promise<ReportedCase>;
-  /** Searches again, for right values that are written in another way. Only text dumps have several ways. */
+  /** Searches again, for correct values with different formatting. Applies only to text dumps. */
   otherForm?(run: Steps): Promise<ReportedCase | null>;
-  /** Judges the final output, which may be wrong although no state is. */
+  /** Checks the final output, which may be wrong even if every state is correct. */
   checkEnd(): Promise<FinalOutput>;
 }
 
@@ -31,7 +31,10 @@ export interface Steps {
   readonly steps: number;
 }
 
-/** A wrong step after a right one; null if none was found. `isComplete` says whether all steps before it, or all, were compared. */
+/**
+ * `step` is a wrong step that follows a correct one; null if none was found. `isComplete` is true if all earlier steps were compared
+ * (all steps, if `step` is null).
+ */
 export interface SearchedStep {
   readonly step: number | null;
   readonly isComplete: boolean;
@@ -39,13 +42,13 @@ export interface SearchedStep {
 
 interface FinalOutput extends Pick<Case, "listing"> {
   readonly report: Report;
-  /** Follows the sentence about the finding. */
+  /** Appended to the summary sentence. */
   readonly remark?: string;
   /** The command that prints the digests, if they differ although no dump does. */
   readonly wrong_digests?: string;
 }
 
-/** The result of a bisection. `text` is missing if the text of an exam says it all. */
+/** Without `text`, the result is printed like an exam. */
 export interface ReportedCase extends CaseVerdict {
   readonly text?: (paint: Paint, isDetailed?: boolean) => string;
 }
@@ -65,7 +68,7 @@ export async function bisect(stepped: SteppedCase): Promise<ReportedCase> {
 /** Runs up to this length are compared step by step. Each step takes a run of the program. */
 const SCANNED_STEPS = 32;
 
-/** Searches the dumps: one by one in a short run, by halves in a long one. */
+/** Searches the dumps: a linear scan in a short run, a binary search in a long one. */
 export async function searchDumps(
   stepped: SteppedCase,
   { first, steps }: Steps,
@@ -80,7 +83,7 @@ export async function searchDumps(
   }
 }
 
-/** The result if no state is wrong. It claims no more than was compared. */
+/** The result if no wrong state was found. Its note says which states were compared. */
 async function agreement(
   stepped: SteppedCase,
   { steps }: Steps,

@@ -23,7 +23,7 @@ output as PROGRAM.
 Exit codes: 0 the layout is written, 2 it isn't.
 `;
 
-/** Each round asks about the types that the last one named. */
+/** Each round asks gdb about the types that the previous round's output refers to. */
 const ROUNDS = 32;
 
 export async function run(call: Invocation): Promise<number> {
@@ -75,7 +75,7 @@ function withoutPython(program: string, name: string): ProgramStruct | null {
   throw new UsageError(`${name} has types within types, more than ${ROUNDS} levels deep`);
 }
 
-/** Reads what somebody else's gdb has printed. */
+/** Parses gdb output that was saved on another machine. */
 function fromSavedText(file: string, name: string): ProgramStruct | null {
   const text = readText("the output of gdb", file, "expected a file");
   const types = readTypes(text);

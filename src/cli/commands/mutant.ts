@@ -24,7 +24,7 @@ a program with this bug prints. Use it to see whether a suite or a CI job notice
   timers-40-150-150     other timer constants: heartbeat interval, minimum election timeout, its random span
 `;
 
-/** The bugs to plant into a right program. */
+/** The bugs to inject into a correct program. */
 interface Change {
   readonly options: RunOptions;
   readonly encoding: BugVariant | undefined;
@@ -77,7 +77,7 @@ function scenarioIn(lab: Lab, flags: string): Scenario {
   }
 }
 
-/** Names the wrong flag where it isn't the first one that the lab's program doesn't have. */
+/** Gives specific errors for --format and --scenario, where the generic unknown-flag error would mislead. */
 function refuseOthers(lab: Lab, flags: string): void {
   const names: readonly string[] = flags.match(/(?<=^|\s)--[^\s=]+/g) ?? [];
   if (names.includes("--format")) throw new UsageError("--format is unknown; use --dump");

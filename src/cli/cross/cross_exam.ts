@@ -57,7 +57,10 @@ function isOnlySlow({ outcome, cross }: Case): boolean {
   return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "timed-out");
 }
 
-/** `row` has the same case for each program, judged by the known-failing list. A failure is known if the unlisted programs agree. */
+/**
+ * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
+ * agree.
+ */
 function mergeJudged(row: Row, names: readonly string[]): Case {
   const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
   const first = row[0] as Case;

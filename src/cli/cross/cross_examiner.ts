@@ -38,7 +38,7 @@ export class CrossExaminer<One extends NamedCase> {
     }
   }
 
-  /** The results in the order of the cases. Those that didn't run have none. */
+  /** Returns the results in the order of the cases, without the cases that didn't run. */
   async examineAll(cases: readonly One[], pacing: Pacing): Promise<Map<One, Case>> {
     const { jobs, interruption, isLast } = pacing;
     const results = new Map<One, Case>();
@@ -51,7 +51,7 @@ export class CrossExaminer<One extends NamedCase> {
       progress(results.size, cases.length);
     };
     await inParallel(cases, jobs, async (one) => (isStopped ? undefined : examine(one)));
-    // A failure of --digests is only known to be one once the program has printed digests in another case.
+    // Missing digests only count as a failure once the program has printed some in another case, so such cases run again.
     const doubtful = [...results].flatMap(([one, { outcome, cross }]) => {
       const lacksDigests = ({ digests }: Participant, i: number) =>
         digests.hasListed && cross?.outputs?.[i]?.digests_command === null;
@@ -113,7 +113,7 @@ export class CrossExaminer<One extends NamedCase> {
     const given = lab.caseOf(one);
     const list = await digests.of(given, state.dump);
     if (list !== null && "words" in list) return { ...output, digests: list };
-    // A program may lack --digests, but not for some cases alone: their steps would pass unseen.
+    // --digests is optional, but must work for all cases or none. Otherwise some steps would silently go unchecked.
     const failure = digests.hasListed ? digests.failureOf(given) : null;
     const trouble = failure ?? (list?.kind === "bad-output" ? list : null);
     return trouble === null ? output : { name, command: program.digestsCommand(given), trouble };

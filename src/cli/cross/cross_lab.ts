@@ -10,21 +10,21 @@ import type { Versions } from "../../labs/version.ts";
 import type { Cross, RunFailure } from "../../report/exam/exam.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 
-/** What --cross asks of a lab. cross_simulated.ts and cross_recorded_lab.ts offer it. */
+/** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
 export interface CrossLab<One> {
   readonly id: string;
   readonly versions: Versions;
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */
   readonly hasSpecifiedDigests: boolean;
-  /** The case as a program takes it. */
+  /** The flags or the input to run a program with. */
   caseOf(one: One): RecordedCase;
   commandOf(program: OwnProgram, one: One): string;
   run(program: OwnProgram, one: One): Promise<FinalState | RunFailure>;
   comparesDigests(one: One): boolean;
-  /** Compares final states with different hashes; null if they agree all the same. */
+  /** Compares final states with different hashes; null if no difference counts. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
-  /** Who agrees with the lab's own dump and digests, if it has them. */
+  /** Which programs match the lab's own dump and digests, if it has them. */
   baselineOf(one: One, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
 }
 
@@ -55,7 +55,7 @@ export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecifi
   return check.first_step ?? a.first + Math.min(a.words.length, b.words.length);
 }
 
-/** The file in which a reader saves a program's dump. */
+/** The file name for a program's dump in printed commands. */
 export function dumpFileOf({ name }: ProgramOutput): string {
   return `${name.replaceAll("/", "_")}.bin`;
 }

@@ -44,7 +44,7 @@ export async function crossRandomScenarios(
 
 type DrawnCase = FolderCase & { readonly drawn: DrawnFlags };
 
-/** `assay random --cross` in a lab in a folder. Returns the exit code. */
+/** `assay random --cross` in a recorded lab. Returns the exit code. */
 export async function crossRandomFlags(
   plan: Omit<RandomPlan, "reference" | "programs">,
   interruption: Interruption,
@@ -82,7 +82,7 @@ export async function crossRandomFlags(
   );
 }
 
-/** No other flags help a program that the shell can't start. */
+/** If the shell can't start a program, there is no point in trying other flags. */
 function isLast(results: readonly (Case | null)[]): boolean {
   return results.some((one) =>
     one?.cross?.failures?.some(({ trouble }) => trouble.kind === "not-started"),

@@ -19,7 +19,7 @@ import {
   saveDumpsCommand,
 } from "./cross_lab.ts";
 
-/** A lab in a folder for --cross. It needs no recorded dumps; those that it has only say who agrees with them. */
+/** Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which programs match them. */
 export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
   const { lab, settings } = asked;
   return {
@@ -33,7 +33,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
 
     async run(program, { one }) {
       const ended = await program.dump(one);
-      // Programs that rightly reject an input agree, whatever they print.
+      // Programs that correctly reject an input agree, whatever they print.
       const dump = one.isRejected ? (checkRejection(ended) ?? Buffer.alloc(0)) : ended;
       return Buffer.isBuffer(dump) ? { dump, sha256: await sha256Hex(dump) } : dump;
     },
@@ -84,7 +84,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
   };
 }
 
-/** In a folder, every run gives a dump. */
+/** In a recorded lab, `dump` is never null. */
 function dumpOf({ dump }: ProgramOutput): Uint8Array {
   return dump as Uint8Array;
 }

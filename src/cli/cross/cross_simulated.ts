@@ -23,7 +23,7 @@ import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from 
 /** A line of digests is shorter than this. All lines of a run must fit into memory. */
 const DIGEST_LINE_BYTES = 80;
 
-/** A built-in lab for --cross. Its simulation decides nothing: it only says who agrees with it. */
+/** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
 export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<CrossLab<SuiteCase>> {
   if (line.text("endpoint") !== undefined) {
     throw new UsageError("--cross asks no oracle; expected no --endpoint beside it");
@@ -119,7 +119,7 @@ async function areBuiltInDigests(scenario: Scenario, text: string): Promise<bool
 
 type FetchedDump = Awaited<ReturnType<typeof fetchDump>>;
 
-/** Runs a program again for the dump behind its hash. The note says why there is none, or that it has another hash. */
+/** Runs a program again with --dump. The note says why there is no dump, or that it doesn't match the printed hash. */
 async function fetchDump(output: ProgramOutput, one: SuiteCase) {
   const { name, program, sha256 } = output;
   const missing = (why: string) => ({

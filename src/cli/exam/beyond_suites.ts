@@ -6,18 +6,18 @@ import type { ProgramObserver } from "../program/program_observer.ts";
 /** How many scenarios are drawn, and how many run before the results are checked. */
 const DRAWN = 160;
 const AT_ONCE = 8;
-/** The largest weight of a scenario. Small ones show wrong rules as well as large ones, and sooner. */
+/** Heavier scenarios are skipped: small ones reveal protocol bugs just as well, and faster. */
 const WEIGHT = 50_000;
 
-/** What was seen of a program beyond the suites. */
+/** How many extra scenarios were run, and which of them failed. */
 export interface Beyond {
   readonly scenarios: number;
   readonly wrong: readonly Scenario[];
 }
 
 /**
- * Runs a program that passes every suite on one scenario with large numbers, then on random ones, until some fail or `mayGoOn`
- * returns false. The scenarios are the same each time.
+ * Tests a program that has passed every suite: first on one scenario with large numbers, then on random ones, until some fail or
+ * `shouldContinue` returns false. The seed is fixed.
  */
 export async function lookBeyondSuites(
   lab: Lab,

@@ -33,7 +33,7 @@ import {
   failedRunVerdict,
 } from "./examine.ts";
 
-/** Reads the command line of an exam in a lab in a folder. `takes` are the options of the command. */
+/** Parses the command line of an exam in a recorded lab. `optionNames` are the options that the command accepts. */
 export async function examRecordedLab(
   folder: string,
   call: Invocation,
@@ -61,14 +61,14 @@ export async function examRecordedLab(
       }
       const isAll = !asked.isGiven && suite === "published";
       if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
-      // Each right dump is read or made only once for several programs.
+      // All programs share each expected dump, so it is read or generated only once.
       const rightOf = keeping(jobsOf(line), (one) => right.of(one));
       return programs.map((program) => new RecordedLabProgram(asked, own(program), rightOf));
     },
   };
 }
 
-/** Keeps the latest results: all programs run a case before the next one begins. */
+/** Caches the results of the latest `cases` cases. That is enough, because all programs run a case before the next one begins. */
 function keeping<T>(
   cases: number,
   make: (one: RecordedCase) => Promise<T>,
@@ -82,7 +82,7 @@ function keeping<T>(
   };
 }
 
-/** A program under exam in a lab in a folder. */
+/** A program under test in a recorded lab. */
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   readonly digests: ProgramDigests;
   private readonly program: OwnProgram;
@@ -100,7 +100,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     this.rightOf = rightOf;
   }
 
-  /** Examines it on one case, outside an exam. */
+  /** Examines the program on one case, outside an exam. */
   async examine(one: RecordedCase): Promise<Case> {
     return (await examineCase(this, folderCase(this.asked.lab, one))).result;
   }
@@ -136,14 +136,14 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     return { command, report, dump, seconds, compareDigests };
   }
 
-  /** A program may lack --digests, but not for some cases alone: their steps would pass unseen. */
+  /** --digests is optional, but must work for all cases or none. Otherwise some steps would silently go unchecked. */
   recheck({ one }: FolderCase, result: Case): Case {
     const failure = this.digests.hasListed ? this.digests.failureOf(one) : null;
     if (result.outcome !== "passed" || failure === null) return result;
     return { ...result, ...failedRunVerdict(this.program.digestsCommand(one), failure) };
   }
 
-  /** Looks at the first failure again: is a program random, and can `assay bisect` count the steps? */
+  /** Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count the steps. */
   async conclude(
     results: readonly Examined<FolderCase>[],
     interruption: Interruption,

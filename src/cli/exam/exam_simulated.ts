@@ -34,7 +34,7 @@ import {
 import { Faults, type WrongRun } from "./faults.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
 
-/** Reads the command line of an exam in a simulated lab. `takes` are the options of the command. */
+/** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
 export async function simulatedExam(
   call: Invocation,
   takes: readonly OptionName[],
@@ -83,7 +83,7 @@ interface Asked {
 
 type Results = readonly Examined<SuiteCase>[];
 
-/** What the results of one program say together: the bugs that they rule out, and a common cause of the failures. */
+/** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
 export async function findingsOf(asked: Asked, results: Results): Promise<ExamFindings> {
   const { lab, suite } = asked;
   const cases = results.map(({ result }) => result);
@@ -109,10 +109,10 @@ async function scoreOfExam(lab: Lab, name: string, cases: readonly Case[]): Prom
 /** No new scenario begins after this time, so that slow programs don't delay the exam. */
 const SECONDS = 120;
 const SECONDS_FOR_FAULTS = 20;
-/** Scenarios in which the program took longer aren't run again to see what goes wrong first. */
+/** Slower scenarios aren't rerun to find their first divergence. */
 const LONGEST_SECONDS = 10;
 
-/** Looks for a common cause of all failures, and for what goes wrong first. May run the program again, and on new scenarios. */
+/** Looks for a common cause of all failures, and for the first divergence. May rerun the program, also on new scenarios. */
 async function causeOfFailures(
   { lab, examination, jobs, interruption }: Asked,
   results: Results,
@@ -127,7 +127,7 @@ async function causeOfFailures(
   const asked: AskedProgram = {
     isOver,
     async observe(scenarios) {
-      // Hashes of something else would refute the true cause of the dumps.
+      // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
       if (end === Number.POSITIVE_INFINITY) giveSeconds(SECONDS);
       const fresh = scenarios.filter(({ listed }) => listed === null).length;
@@ -165,13 +165,13 @@ async function causeOfFailures(
   return conclusionOf(lab, cases, diagnosis, faults.known[0]);
 }
 
-/** The failed runs with what the exam has seen of them, so that they needn't run again. */
+/** The failed runs with their known results, so that they needn't run again. */
 function wrongRunsIn({ listings }: Examination, results: Results): WrongRun[] {
   return results.flatMap(({ one: { scenario }, result: { outcome, seconds, report, listing } }) => {
     const isShort = (seconds ?? 0) < LONGEST_SECONDS;
     if (scenario.steps === 0 || !isFailure(outcome) || !isShort) return [];
     const firstWrongStep = async () => {
-      // The diagnosis has already asked for a listing.
+      // For a diagnosed case, --digests has already been tried.
       const isAsked = listing !== undefined || (report !== null && report.diagnosis !== null);
       const check = isAsked ? listing : (await listings?.compare(scenario))?.check;
       return check?.first_step ?? null;
@@ -180,17 +180,14 @@ function wrongRunsIn({ listings }: Examination, results: Results): WrongRun[] {
   });
 }
 
-/** Whether one known bug, and nothing else, explains everything. Its fix then says more than what goes wrong first. */
+/** Whether a known bug is the only explanation of all failures. Its fix is then more useful than the first divergence. */
 function isKnownBug(diagnosis: Diagnosis | null): boolean {
   const [first] = diagnosis?.findings ?? [];
   const isGiven = first !== undefined && isReproducing(first);
   return isGiven && first.bugs.length > 0 && diagnosis?.shared.classes === 1;
 }
 
-/**
- * Collects what an exam has seen of a program: all cases with an answer, passed or failed. Of very many, it takes the failed ones
- * first and leaves out the rest.
- */
+/** Collects the hashes of all cases with a report, passed or failed. Takes at most `LIMITS.evidence_cases`, failures first. */
 function evidenceOfExam(lab: Lab, results: Results): Evidence {
   const rank = ({ result }: Examined<SuiteCase>): number => (result.outcome === "passed" ? 1 : 0);
   const first = results.toSorted((a, b) => rank(a) - rank(b)).slice(0, LIMITS.evidence_cases);
@@ -207,8 +204,8 @@ function evidenceOfExam(lab: Lab, results: Results): Evidence {
 }
 
 /**
- * The optional flags that the program refuses. Runs it with --digests on the shortest scenario that it answered, unless that is
- * known.
+ * The optional flags that the program refuses. If support for --digests is still unknown, tries it on the shortest scenario that has
+ * a report.
  */
 async function lackedFlags(
   { examination, interruption }: Asked,
@@ -223,7 +220,7 @@ async function lackedFlags(
   return result.kind === "trouble" && result.trouble.kind === "refused" ? ["--digests"] : [];
 }
 
-/** Checks whether a failed scenario gives different listings or hashes in each run: then no simulated bug explains the failures. */
+/** Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug explains the failures. */
 async function differingRunsIn(
   { examination, interruption }: Asked,
   results: Results,
@@ -235,7 +232,8 @@ async function differingRunsIn(
   if (interruption.isOver) return null;
   const listings = shortest && (await differingListings(examination, shortest));
   if (listings) return listings;
-  // A dump with the printed hash was already a second run. Long runs are the least likely to agree by chance.
+  // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
+  // to agree by chance.
   const unconfirmed = scenariosOf(results, ({ dump_fault }) => dump_fault !== undefined).at(-1);
   return unconfirmed === undefined ? null : differingHashes(examination, unconfirmed);
 }

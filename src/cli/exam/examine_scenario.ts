@@ -23,14 +23,14 @@ import {
   withDiagnosis,
 } from "./examine.ts";
 
-/** How a program is run and judged in a simulated lab. */
+/** How a program is run and checked in a simulated lab. */
 export interface Examination extends TimedProgram {
   readonly checker: Checker;
-  /** Compares listings of cases whose dump is right; missing if they aren't to be compared. */
+  /** Compares the digests of a case; missing if only final states are checked. */
   readonly listings?: Listings;
 }
 
-/** How a command line says to run and judge a program. */
+/** Applies --timeout and --endpoint. */
 export function examinationOf(line: CommandLine, program: string, checker: Checker): Examination {
   const timed = { program, timeoutMilliseconds: timeoutOf(line) };
   return { ...timed, checker, listings: new Listings(timed, stateOracleOf(line.text("endpoint"))) };
@@ -82,7 +82,7 @@ export async function examineAndDiagnose(exam: Examination, one: SuiteCase): Pro
   return run === null ? result : withDiagnosis(examiner, one, result, run);
 }
 
-/** A note if the suite file gives a hash other than the right one; else null. */
+/** A note if the hash in the suite file isn't the expected one; else null. */
 function noteOnStatedHash({ expected, actual }: Report, stated: string | undefined): string | null {
   if (stated === undefined || stated === expected.sha256) return null;
   const which = stated === actual.sha256 ? "the program's hash" : `another hash, ${stated}`;
@@ -128,8 +128,8 @@ async function ask(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
 }
 
 /**
- * Judges the dump behind a wrong hash. A wrong dump counts even if it has another hash. A correct one is asked for again, because a
- * random program writes it by chance.
+ * Fetches and checks the dump after a wrong hash. A wrong dump is reported even if it doesn't match that hash. After a correct dump
+ * the program runs again, because a nondeterministic program may be correct by chance.
  */
 async function askForDump(
   exam: Examination,
@@ -173,7 +173,7 @@ async function askForDump(
   return { trouble: badOutput(message, dumped.stderr) };
 }
 
-/** Says what is wrong with output that isn't a plain hash, and whether the hash in it is right all the same. */
+/** Says what is wrong with output that isn't a plain hash, and whether the hash or dump in it is correct. */
 async function misprinted(
   checker: Checker,
   scenario: Scenario,
@@ -185,7 +185,7 @@ async function misprinted(
   return `${message}; ${what} is ${verdict === "match" ? "right" : "wrong"}`;
 }
 
-/** The versions with which the cases were judged. An oracle over HTTP may have other versions than this one. */
+/** The versions that checked the cases. A remote oracle's may differ from the local ones. */
 export async function versionsBehind(
   cases: readonly Pick<Case, "report">[],
   lab: Lab,

@@ -22,9 +22,9 @@ import { firstLook, isWrongBySuite } from "./first_look.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
 import { shrunkScenario } from "./shrink.ts";
 
-/** How many questions are asked for one explanation. The first few bring the most. */
+/** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
 const MAX_QUESTIONS = 12;
-/** How many wrong scenarios run again, to see whether the program is random. */
+/** How many failing scenarios are rerun to detect nondeterminism. */
 const REPEATED = 3;
 
 export interface ExplainInput {
@@ -53,10 +53,10 @@ const NOTHING = {
   rule: null,
   answer: null,
 };
-/** The budget divided by this is the extra time for finding faults in the program's output, and for crashes. */
+/** The searches for divergences and crashes each get extra time: the budget divided by this. */
 const SHARE_OF_FAULTS = 4;
 
-/** Makes one explanation: checks the contract, runs the program, and looks for the cause. */
+/** Runs `assay explain`: checks the contract, runs the program, and looks for the cause. */
 export class Explaining {
   private readonly input: ExplainInput;
   private deadline = Number.POSITIVE_INFINITY;
@@ -64,7 +64,7 @@ export class Explaining {
   private smallest: ExplainReport["smallest"] = null;
   /** The first mismatch in the smallest scenario; null if it isn't known. */
   private shown: Pick<ExplainAnswer, "first_wrong" | "page"> | null = null;
-  /** Takes over from an oracle over HTTP that has failed. */
+  /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
   private faults: Faults | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
@@ -86,7 +86,7 @@ export class Explaining {
     say("looks for the first wrong scenario");
     const lines = await firstLook(this.input, first);
     if (lines.length > 0) say(["found what goes wrong first:", ...lines].join("\n  "));
-    // After trouble, a new observer runs all scenarios again in their usual order.
+    // After a run failure, a new observer runs all scenarios again in their usual order.
     const observer = first.trouble.length === 0 ? first : newObserver();
     say(`checks the contract of ${lab.program}`);
     const checks = await contractChecks(examination, contractScenario(lab));
@@ -126,7 +126,7 @@ export class Explaining {
     if (differing_runs !== null) {
       return { ...facts, ...(await this.lookAtRandomRuns(observer, lacks)), differing_runs };
     }
-    // A program that passes all suites has its answer, even if time ran out for random scenarios.
+    // For a program that passes all suites the result is complete, even if time ran out for random scenarios.
     const is_ended = interruption.isOver || (answer.status !== "right" && this.isOver);
     const { smallest } = this;
     const faults = [...this.faults.known];
@@ -166,7 +166,7 @@ export class Explaining {
     };
   }
 
-  /** Looks for faults in the program's own output. Comes first, so that they are known however the rest ends. */
+  /** Finds the first divergences in the program's output. Runs before the diagnosis, so they are reported even if that is cut short. */
   private async lookForFaults(
     observer: ProgramObserver,
     scenarios: readonly Scenario[],
@@ -180,14 +180,14 @@ export class Explaining {
     await this.faults?.look(wrong.map(wrongRunOf), { jobs, mayGoOn, onNew });
   }
 
-  /** Whether runs of the same wrong scenario differ: then no cause explains them. Tries the shortest ones. */
+  /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
   private async isRandomIn(wrong: readonly Scenario[]): Promise<boolean> {
     const { examination, interruption } = this.input;
     this.differing_runs = await differingRunsAmong(examination, wrong, REPEATED, interruption);
     return this.differing_runs !== null;
   }
 
-  /** The report on a random program: the faults and the dump of single runs hint at what is random. */
+  /** Reports on a nondeterministic program. The divergences and the dump of single runs hint at what varies. */
   private async lookAtRandomRuns(observer: ProgramObserver, lacks: readonly string[]) {
     const { lab, examination, interruption } = this.input;
     await observer.observe([contractScenario(lab)], 1);
@@ -262,7 +262,7 @@ export class Explaining {
         lab.scenario(new Map(Object.entries(query))),
       );
       say(`runs the program on ${next.why}`);
-      // firstLook() has already run some of the first scenarios.
+      // findEarlyDivergence() has already run some of the first scenarios.
       const before = i === 0 ? 0 : observer.observations.length;
       const isOfSuites = scenarios.some(({ listed }) => listed !== null);
       if (isOfSuites) await observer.observe(scenarios, jobs);
@@ -274,11 +274,11 @@ export class Explaining {
         wrong.push(...(await this.ownIfWrong(observer)));
         if (await this.isRandomIn(wrong)) break;
         await this.lookForFaults(observer, wrong);
-        // Whatever else is wrong may follow from it.
+        // A defect in the simulation's foundations may cause all other divergences.
         if (this.faults?.known[0]?.is_foundation) break;
         this.deadline = performance.now() + 1000 * this.input.seconds;
         await this.shrink(observer, wrong);
-        // Send several listings: one bug may hide another in the first.
+        // Send the digests of several scenarios: in a single scenario, one bug may hide another.
         const cheapest = wrong.toSorted((a, b) => a.weight - b.weight);
         observer.showListings(cheapest.slice(0, oracle.maxListings));
       }
@@ -288,7 +288,7 @@ export class Explaining {
       if (later === null && answer.explanations.length === 0) {
         return { ...answer, seen: extentSeen(observer.observations) };
       }
-      // An interrupted answer may know less than the one before, which didn't take the latest scenarios into account.
+      // An interrupted search may find less than the previous one. Keep that answer, and count the scenarios that it doesn't cover.
       if (later === null || (isOver() && later.explanations.length < answer.explanations.length)) {
         this.unweighed = observer.observations.length - before;
         break;
@@ -321,7 +321,7 @@ export class Explaining {
     return [];
   }
 
-  /** Looks for the shortest scenario in which every state is right, but not every event. */
+  /** Looks for the shortest scenario with correct states but a wrong event. */
   private async lookForWrongEvents(observer: ProgramObserver): Promise<void> {
     const { interruption, seconds } = this.input;
     const mayGoOn = interruption.allow(seconds / SHARE_OF_FAULTS);
@@ -378,7 +378,7 @@ export class Explaining {
    * observations.
    */
   private async lookBeyond(observer: ProgramObserver): Promise<boolean> {
-    // A program with trouble in some scenario hasn't passed all suites.
+    // A program with a run failure hasn't passed all suites.
     if (this.beyond !== null || observer.trouble.length > 0) return false;
     const { lab, interruption, jobs, seconds } = this.input;
     say("all suites pass: tries random scenarios");
@@ -401,7 +401,7 @@ export class Explaining {
     const [scenario] = wrong.toSorted((a, b) => a.steps - b.steps);
     if (scenario === undefined) return;
     const { listings, ...others } = this.input.examination;
-    // Comparing listings would take millions of states per try.
+    // Comparing the digests of a long run would hash millions of states per attempt.
     const isLong = scenario.steps > LIMITS.kept_lines;
     const examination = isLong || listings === undefined ? others : this.input.examination;
     say("shrinks the smallest failing scenario");
@@ -436,14 +436,14 @@ function wrongObservations({ observations }: ProgramObserver): Observation[] {
     .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
 }
 
-/** Whether the program printed the right events, or none. */
+/** Whether the program printed the expected events, or none. */
 async function hasRightEvents({ scenario, events_sha256: events = null }: Observation) {
   return (
     events === null || events === (await eventsSha256(scenario.lab, scenario.start(), undefined))
   );
 }
 
-/** Counts the scenarios that were seen, before any conclusion. */
+/** Counts the observed scenarios, for a report without a diagnosis. */
 function extentSeen(observations: readonly Observation[]): ExplainAnswer["seen"] {
   const wrong_scenarios = observations.filter(isWrongBySuite).length;
   const whole = observations.filter((one) => one.digests_sha256 !== null).length;
@@ -458,7 +458,7 @@ function contractScenario(lab: Lab): Scenario {
   return found;
 }
 
-/** Says on standard error what is being done. */
+/** Prints a progress message to standard error. */
 function say(what: string): void {
   notice(`assay explain: ${what}`);
 }

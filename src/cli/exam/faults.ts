@@ -33,7 +33,6 @@ import { commandOf, type Examination } from "./examine_scenario.ts";
 import { firstEventIn } from "./first_event.ts";
 import { shrink } from "./shrink.ts";
 
-/** How to look for faults, and for how long. */
 interface Looking {
   /** How many programs run at a time. */
   readonly jobs: number;
@@ -48,11 +47,11 @@ export interface WrongRun {
   readonly firstWrongStep: () => Promise<number | null>;
   /** Whether the digest of every step is known. */
   readonly hasDigests?: boolean;
-  /** The report on the final dump; null if it wasn't judged. */
+  /** The report on the final dump; null if the dump wasn't checked. */
   readonly report: Report | null;
 }
 
-/** A wrong run, of which only the hashes are known. */
+/** Builds a WrongRun from hashes alone, without a report on the dump. */
 export function wrongRunOf(observation: Observation): WrongRun {
   const firstWrongStep = async () =>
     (await new Observing(undefined, UNLIMITED).of(observation)).first_wrong_step;
@@ -64,13 +63,13 @@ interface Found extends FaultDescription {
   readonly scenario: Scenario;
   readonly command: string;
   readonly seen: Set<string>;
-  /** Scenarios in which this fault comes first. */
+  /** The flags of the scenarios in which this is the first divergence. */
   readonly first: Set<string>;
-  /** Whether some scenario proves it. */
+  /** Whether at least one scenario proves this divergence. */
   readonly isCertain: boolean;
 }
 
-/** Finds faults in a program's own output over several scenarios, within seconds and without guessing at causes. */
+/** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
 export class Faults {
   private readonly examination: Examination;
   /** The optional flags that the program refuses, so it isn't asked for them. */
@@ -85,10 +84,10 @@ export class Faults {
     this.lacks = new Set(lacks);
   }
 
-  /** The faults found so far: proven ones first, then those whose rule may explain the most scenarios. */
+  /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
   get known(): readonly RunDivergence[] {
     const found = [...this.found.values()];
-    // Every other account of a timer assumes the expected constants.
+    // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
     const isRetimed = found.some(({ timer }) => timer?.constants);
     const all = found.filter(({ timer }) => !isRetimed || !timer || timer.constants);
     const rules = likeliestRules(all.map(({ rule, first }) => ({ rule, scenarios: first })));
@@ -132,7 +131,7 @@ export class Faults {
       .map(([id]) => id);
   }
 
-  /** Looks for faults in wrong scenarios, the shortest first. Calls `onNew` for each new kind of fault. */
+  /** Searches failing scenarios, the shortest first. Calls `onNew` for each new kind of divergence. */
   async look(wrong: readonly WrongRun[], { jobs, mayGoOn, onNew }: Looking): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
     await inParallel(sorted, jobs, async (one) => {
@@ -199,7 +198,7 @@ export class Faults {
     return this.dumped(afterStep(scenario, step), `--dump-after ${step}`, "", field);
   }
 
-  /** A program with events shows its wrong timers there. */
+  /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
   private behind(scenario: Scenario, report: Report): BehindState {
     return behindState(scenario, report, this.lacks.has("--events"));
   }
@@ -244,7 +243,7 @@ export class Faults {
     };
     try {
       const shown = await checked("place");
-      // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of fault.
+      // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
       if (shown === null || this.found.has(shown.fault.kind)) return shown;
       return (await checked("bugs")) ?? shown;
     } catch (error) {
@@ -278,7 +277,7 @@ export async function crashOf(
     if (!mayTry()) return false;
     const flags = `${scenario.flags}${output}`;
     const result = await runProgram(examination, flags);
-    // A different end may come from a different bug.
+    // A different exit code or signal may come from a different bug.
     if (result.kind === "output" || result.trouble.message !== first.trouble.message) return false;
     smallest = { scenario, flags, trouble: result.trouble };
     return true;

@@ -8,10 +8,7 @@ import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
 import { fedBy, ProgramFailure } from "../program/program_feed.ts";
 
-/**
- * Compares a program's --events with the right run while the program prints them. Throws a Problem for a line that isn't an
- * event.
- */
+/** Compares a program's --events with the correct run while they are printed. Throws a Problem for a line that isn't an event. */
 export async function checkProgramEvents(
   timed: TimedProgram,
   scenario: Scenario,

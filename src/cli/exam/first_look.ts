@@ -19,8 +19,8 @@ interface Looking {
 }
 
 /**
- * Finds out within seconds what goes wrong first in a small scenario. Finds nothing if the program is slow or random, or passes
- * them all. The observer keeps what it saw.
+ * Finds the first divergence in a small scenario within seconds, and returns lines to print. Returns none if the program is slow,
+ * nondeterministic, or passes every scenario. The results stay in `observer`.
  */
 export async function firstLook(
   { lab, examination, interruption, jobs }: Looking,
@@ -43,7 +43,7 @@ export async function firstLook(
     const faults = new Faults(examination, []);
     await faults.look([wrongRunOf(wrong)], { jobs: 1, mayGoOn: () => !interruption.isOver });
     const [fault] = faults.known;
-    // The report quotes the rule, after Ctrl-C too.
+    // Only name the rule here: the final report quotes it, even after Ctrl-C.
     const named = block("rule", fault?.rule?.place);
     return linesOf([block("wrong", fault?.sentence), named, block("rerun", fault?.command)]);
   }

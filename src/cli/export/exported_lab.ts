@@ -18,12 +18,12 @@ import type { NewFiles } from "./new_files.ts";
 import { runbookHints } from "./runbook_hints.ts";
 
 export interface ExportedLab {
-  /** By their paths in the lab's folder. */
+  /** Keyed by path, relative to the lab's folder. */
   readonly files: NewFiles;
   readonly recorded: RecordedLab;
 }
 
-/** A suite of a built-in lab as `assay record` would keep it in a folder called `id`. Writes nothing. */
+/** Builds in memory the files that `assay record` would write for a built-in suite, in a folder called `id`. */
 export async function exportLab(lab: Lab, suite: string, id: string): Promise<ExportedLab> {
   const scenarios = suiteCases(lab, suite).map(
     ({ name, scenario }) => [idInLab(lab, name), scenario] as const,

@@ -9,7 +9,7 @@ import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 export interface FieldSpan {
   readonly start: number;
   readonly end: number;
-  /** How the test shows them. An integer is unsigned or signed, and little- or big-endian. */
+  /** How the test prints the bytes. An integer is unsigned or signed, and little- or big-endian. */
   readonly type: "hex" | "text" | `${"u" | "s"}${"le" | "be"}`;
   readonly path: string;
   readonly hint: string;
@@ -18,7 +18,7 @@ export interface FieldSpan {
 /** How many surplus bytes a test shows. */
 const SURPLUS_BYTES = 16;
 
-/** The first span that contains an offset names it. Every offset has one, the end of the dump included. */
+/** Tests use the first span that contains an offset. The spans cover every offset, including the end of the dump. */
 export function fieldSpans(layout: LayoutFile | null, dump: Uint8Array): FieldSpan[] {
   const { length } = dump;
   const type = layout === null && isText(dump) ? "text" : "hex";

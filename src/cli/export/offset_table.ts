@@ -120,7 +120,7 @@ function inUrl(text: string): string {
   return encodeURIComponent(text).replaceAll("!", "%21");
 }
 
-/** Only a built-in lab can find the cause, so tests ask it for as long as all dumps are its own. Otherwise null. */
+/** Requests to the built-in lab, which unlike a recorded lab can diagnose causes. Null unless every dump matches its simulation. */
 async function builtInRequests(cases: readonly TestCase[]): Promise<string[] | null> {
   const requests: string[] = [];
   for (const { flags, dump } of cases) {
@@ -142,7 +142,7 @@ function knownScenario(lab: Lab, flags: string): Scenario | null {
   }
 }
 
-/** With these, a test notices a line of cases.tsv that isn't recorded, or a damaged dump. */
+/** Checksums that let a test notice an unrecorded line of cases.tsv, or a damaged dump. */
 async function fileRows({ files }: RecordedLab, cases: readonly TestCase[]): Promise<Row[]> {
   const remedy = cases.some(needsRecording)
     ? "run assay record"
@@ -156,7 +156,7 @@ async function fileRows({ files }: RecordedLab, cases: readonly TestCase[]): Pro
   return rows;
 }
 
-/** One line in any language: Rust and C++ have no standard hash. Skips carriage returns, which git may add to text files. */
+/** Simple to reimplement in each test language: Rust and C++ have no standard hash. Skips carriage returns, which git may add. */
 function checksum(bytes: Uint8Array): number {
   return bytes.reduce(
     (sum, byte) => (byte === 0x0d ? sum : (Math.imul(sum, 65599) + byte) >>> 0),

@@ -3,7 +3,7 @@ import type { Leaf } from "../../formats/dump/walk.ts";
 import type { DivergenceSite, Lab, RunbookRow } from "../../labs/lab.ts";
 import { sharedRows } from "../../labs/parts/runbook.ts";
 
-/** Rows look at the values too: zero, a certain member of an enumeration, or a number that is a little or far off. */
+/** Runbook rows can depend on the value. These cover zero, particular enum members, and small and large differences. */
 const PROBED_VALUES = [0, 1, 2, 100];
 
 /**

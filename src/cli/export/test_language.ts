@@ -8,7 +8,7 @@ export interface TestLanguage {
   head(folder: string, labFolder: string): string;
   /** The rest, which is the same for every lab. It reads the table of offset_table.ts. */
   readonly body: string;
-  /** What to do with the file. */
+  /** The instructions to print after the file is written. */
   nextStep(file: string): string;
 }
 

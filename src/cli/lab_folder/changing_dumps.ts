@@ -8,8 +8,8 @@ import type { FolderLine } from "./folder_line.ts";
 import { digestsOfProgram } from "./program_digests.ts";
 
 /**
- * Checks whether the program or the reference is random. If so, the fields that differ mean nothing. `result` is the program's
- * failure.
+ * Checks whether the program or the reference is nondeterministic, which would make the reported differences meaningless. `result`
+ * is the program's failed case.
  */
 export async function randomIn(
   { lab, right, settings }: FolderLine,

@@ -5,7 +5,7 @@ import { givenValues } from "../../front_door/compare_options.ts";
 import type { Invocation } from "../usage.ts";
 import { labFolderOf, optionIn } from "./lab_option.ts";
 
-/** Replaces `--lab FOLDER` by the folder's layout and those of its options that the command `takes`. It needs no cases. */
+/** Replaces `--lab FOLDER` with flags for the lab's layout and options, limited to `optionNames`. The lab needs no cases. */
 export async function withOptionsOfFolder(
   call: Invocation,
   takes: readonly string[] = ["layout"],
@@ -27,7 +27,7 @@ export async function withOptionsOfFolder(
 async function configFlags(folder: string): Promise<{ name: string; word: string }[]> {
   const { openLabFolder } = await import("./open_folder.ts");
   const { layout, options } = await openLabFolder(folder);
-  // A command finds the imports itself.
+  // Pass only the main files: the command resolves their imports.
   const files = {
     layout: layout ? [{ name: layout.main.file, text: layout.text }] : [],
     proto: options.proto?.slice(0, 1),

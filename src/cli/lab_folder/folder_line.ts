@@ -28,7 +28,7 @@ import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { inFolder, openLabFolder, tellWarnings } from "./open_folder.ts";
 import { RightDumps } from "./right_dumps.ts";
 
-/** A command line about a lab in a folder. */
+/** A parsed command line, with the recorded lab that it names. */
 export interface FolderLine {
   readonly line: CommandLine;
   readonly folder: string;
@@ -36,19 +36,19 @@ export interface FolderLine {
   readonly isGiven: boolean;
   readonly lab: RecordedLab;
   readonly right: RightDumps;
-  /** What may differ, beside the fields that the layout ignores. */
+  /** The differences to tolerate, in addition to the fields that the layout ignores. */
   readonly settings: CompareSettings;
 }
 
-/** The options of a comparison that apply to the dumps of a lab in a folder. */
+/** The comparison options that apply to the dumps of a recorded lab. */
 export const OF_DUMPS = COMPARE_OPTIONS.filter(
   (option) => !option.isOnlyForDiff && !option.isOfOutput,
 )
-  // Rerun commands have the selection first.
+  // Printed commands list the options that select fields first.
   .sort((a, b) => Number(!a.selects) - Number(!b.selects))
   .map(({ name }) => name);
 
-/** Those that were given, each with its value, for commands that repeat the comparison. */
+/** The comparison options on the command line with their values, for commands that repeat the comparison. */
 export function dumpOptionsIn(line: CommandLine): [option: string, value: string][] {
   return OF_DUMPS.flatMap((name) =>
     (name === "ignore" ? line.texts(name) : line.all(name)).map((value): [string, string] => [
@@ -58,7 +58,7 @@ export function dumpOptionsIn(line: CommandLine): [option: string, value: string
   );
 }
 
-/** Reads what a command line says about an opened lab: `--reference`, and how dumps are compared. */
+/** Applies `--reference` and the comparison options to an opened lab. */
 export async function folderLineOf(
   line: CommandLine,
   folder: string,
@@ -126,12 +126,12 @@ export function caseOfFlags(flags: string): RecordedCase {
   return { name: flags === "" ? "without flags" : flags, flags };
 }
 
-/** Whether nothing is ignored. Otherwise digests can't be compared, because they also cover what may differ. */
+/** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */
 export function ignoresNothing({ fields, only = [], spans, tolerance }: CompareSettings): boolean {
   return fields.length + only.length + spans.length === 0 && tolerance === undefined;
 }
 
-/** What reports need for commands about the lab. */
+/** The lab's path and options, from which reports build follow-up commands. */
 export function folderOf({
   folder,
   isGiven,

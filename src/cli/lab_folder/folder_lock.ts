@@ -9,13 +9,10 @@ const FILE = ".assay-record";
 const ASK_AGAIN_MILLISECONDS = 100;
 /** The owner touches the file this often. */
 const SIGN_MILLISECONDS = 5_000;
-/** After so long without a sign, an owner on another machine, or in another container, counts as dead. */
+/** An owner without a heartbeat for this long counts as dead. Its pid can't be checked on another machine or in another container. */
 const SILENCE_MILLISECONDS = 60_000;
 
-/**
- * Does `work` while nobody else records in the folder. Waits for another `assay record`, and says so. A dead owner doesn't block
- * anybody.
- */
+/** Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record` holds it. Removes stale locks. */
 export async function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
@@ -47,7 +44,7 @@ export async function withFolderLock<T>(
     try {
       utimesSync(file, now, now);
     } catch {
-      // The next sign may work.
+      // The next heartbeat may succeed.
     }
   }, SIGN_MILLISECONDS).unref();
   const end = (): void => remove(file, own);
@@ -61,7 +58,7 @@ export async function withFolderLock<T>(
   }
 }
 
-/** `unwritable`: nobody can record in the folder, but a recording that changes nothing needs no file. */
+/** `known`: the lock file exists. `unwritable`: the folder is read-only, but a recording that changes nothing needs no lock. */
 function create(file: string, text: string): "new" | "known" | "unwritable" {
   try {
     writeFileSync(file, text, { flag: "wx" });
@@ -71,7 +68,7 @@ function create(file: string, text: string): "new" | "known" | "unwritable" {
   }
 }
 
-/** What the file says, and a sign that changes while its owner lives; null if there is no file. */
+/** The lock file's content, and a value that changes with each heartbeat; null if there is no file. */
 function ownerIn(file: string): { readonly text: string; readonly sign: string } | null {
   try {
     const text = readFileSync(file, "utf8");
@@ -81,7 +78,7 @@ function ownerIn(file: string): { readonly text: string; readonly sign: string }
   }
 }
 
-/** Removes the file if it still says `text`. Another process may have replaced it since. */
+/** Removes the lock file if it still contains `text`. Another process may have replaced it. */
 function remove(file: string, text: string): void {
   const moved = `${file}-${randomUUID()}`;
   try {
@@ -90,7 +87,7 @@ function remove(file: string, text: string): void {
     if (readFileSync(moved, "utf8") === text) rmSync(moved);
     else renameSync(moved, file);
   } catch {
-    // Somebody else has removed it.
+    // Another process has removed the file.
   }
 }
 

@@ -14,15 +14,15 @@ import type { ComparedDigests } from "../exam/examine.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { badOutput } from "../program/program_feed.ts";
 
-/** Asks a program for its digests. They are optional, so it stops asking once the program has none. */
+/** Runs a program with --digests. The flag is optional, and isn't tried again once the program is known to lack it. */
 export class ProgramDigests {
   /** Whether the program has no digests: it refused --digests or printed something else. null while that isn't known. */
   private isLacking: boolean | null = null;
-  /** Whether it printed nothing. A run without steps has no digests, but another may have some. */
+  /** Whether the program printed nothing for some case. That is inconclusive, because a run without steps has no digests. */
   private isSilent = false;
-  /** Whether it printed digests for any case. */
+  /** Whether the program printed digests for any case. */
   hasListed = false;
-  /** Why it gave none, by case. */
+  /** Why the program printed no digests, by case. */
   private readonly failures = new Map<RecordedCase, RunFailure>();
   private readonly program: OwnProgram;
 
@@ -41,7 +41,7 @@ export class ProgramDigests {
     return failure ? { ...failure, message: `with --digests, ${failure.message}` } : null;
   }
 
-  /** Compares the digests of a case with the right ones. `dump` is the program's dump of it. */
+  /** Compares a case's digests with the expected ones. `dump` is the program's dump for that case. */
   async compare(
     one: RecordedCase,
     expected: DigestList | null,
@@ -64,8 +64,8 @@ export class ProgramDigests {
   }
 
   /**
-   * The digests of a case; null if the program has none. `bad-output` is a listing with a line that can't be read. `dump` is the case's
-   * dump, which a program prints again if it ignores --digests, and `steps` the number of steps, if that is known.
+   * The digests of a case; null if the program has none. A line that doesn't parse gives a `bad-output` failure. `dump` is the
+   * case's dump, which a program prints again if it ignores --digests. `steps` is the number of steps, if known.
    */
   async of(
     one: RecordedCase,
@@ -106,7 +106,7 @@ export function uncompared(why: string): ComparedDigests {
   return { check: null, note: `only the final dump was compared: ${why}` };
 }
 
-/** Words stay as they are, byte by byte. */
+/** Reads UTF-8 as Latin-1, so that every byte of a digest is preserved. */
 function textOf(printed: Buffer): string {
   return encodingOf(printed) === "utf-8"
     ? printed.toString("latin1").replace(/^\xef\xbb\xbf/, "")

@@ -14,13 +14,13 @@ import { UsageError } from "../usage.ts";
 import { inFolder } from "./open_folder.ts";
 import { ProgramDigests } from "./program_digests.ts";
 
-/** What a program is compared with in one case. */
+/** The expected output for one case. */
 export interface RightCase {
   readonly dump: RightDump;
   readonly digests: DigestList | null;
 }
 
-/** Provides the right dumps of a lab in a folder: the recorded ones, or those of a reference program that runs now. */
+/** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
 export class RightDumps implements AnyLab<RecordedCase> {
   /** null if recorded dumps are used. */
   readonly reference: OwnProgram | null;
@@ -43,7 +43,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
     return { dump: await this.dumpOf(one), digests: await this.digestsOf(one) };
   }
 
-  /** The right digest of each step; null if there are none. Throws a UsageError if they can't be read. */
+  /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
   async digestsOf(one: RecordedCase): Promise<DigestList | null> {
     if (one.input !== undefined) return null;
     if (this.digests === null) return inFolder(this.folder, goldenDigestsOf(this.lab, one));
@@ -59,7 +59,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
     return failure && ofReference(failure);
   }
 
-  /** The right dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
+  /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
   async dumpOf(one: RecordedCase, after: number | null = null): Promise<RightDump> {
     if (this.reference === null) {
       if (after !== null) {
@@ -73,7 +73,6 @@ export class RightDumps implements AnyLab<RecordedCase> {
   }
 }
 
-/** Describes a failure of the reference program. */
 function ofReference({ message, stderr }: RunFailure): string {
   const words = lastWords(stderr);
   return `--reference: ${message}${words === "" ? "" : ` (${words})`}`;

@@ -9,7 +9,7 @@ import type { Invocation } from "../usage.ts";
 import { caseOfLine, OF_DUMPS, readFolderLine, stepOfLine } from "./folder_line.ts";
 import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 
-/** `assay verify` for a lab in a folder. */
+/** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
   const takes = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
   const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
@@ -18,7 +18,7 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const one = caseOfLine(asked);
   const after = stepOfLine(line);
   const given = givenIn(line, LIMITS.file_bytes);
-  // Nobody knows who wrote the dump, and nothing is run.
+  // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
   const program = new OwnProgram("PROGRAM", 0);
   const reproduce = recordedLabCommands(asked, program, one, after);
   const expected = await right.dumpOf(one, after);

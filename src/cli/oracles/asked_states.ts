@@ -15,9 +15,9 @@ import { askOnScenario } from "./remote_checker.ts";
 /** A server's limits don't apply: this is the user's own machine. */
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-/** Knows the right states within a run: the engine in this process, or an oracle over HTTP. */
+/** Checks the intermediate states of a run, with the built-in engine or a remote oracle. */
 export interface StateOracle {
-  /** Reports on a listing of digests of any length. Throws a Problem or an OracleError if it isn't a listing. */
+  /** Checks --digests output of any length. Throws a Problem or an OracleError if it doesn't parse. */
   onListing(scenario: Scenario, feed: Feed, diagnoses: boolean): Promise<DigestsReport>;
   /** Says which dump to ask for next, or what was found. */
   onDumps(scenario: Scenario, known: readonly KnownState[]): Promise<BisectAnswer>;
@@ -36,7 +36,7 @@ export const LOCAL_STATES: StateOracle = {
 };
 
 export const remoteStates = (endpoint: string): StateOracle => ({
-  /** Sends a long listing in parts, one after the other, up to the first with an error. */
+  /** Sends the digests in batches, and stops after the first batch with a divergence. */
   async onListing(scenario, feed, diagnoses) {
     const { steps } = scenario;
     const reports: DigestsReport[] = [];
@@ -70,7 +70,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
   },
 });
 
-/** Joins the reports on the parts of a listing. */
+/** Merges the reports of all batches into one. */
 function joined(reports: readonly DigestsReport[]): DigestsReport {
   const wrong = reports.find(({ verdict }) => verdict !== "match");
   const report = wrong ?? (reports.at(-1) as DigestsReport);

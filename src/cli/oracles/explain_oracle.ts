@@ -10,11 +10,11 @@ import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import { askOnLab } from "./remote_checker.ts";
 
-/** Explains what was seen of a program: the engine in this process, or an oracle over HTTP. */
+/** Diagnoses a program from its observed output, with the built-in engine or a remote oracle. */
 export interface ExplainOracle {
-  /** How many listings of wrong scenarios are sent before the oracle asks for them. They are sent again with every question. */
+  /** For how many failing scenarios the digests are sent unasked. Every request repeats them. */
   readonly maxListings: number;
-  /** Returns null if it was ended before a cause was known. */
+  /** Returns null if interrupted before a cause was known. */
   ask(
     lab: Lab,
     observations: readonly Observation[],
@@ -22,19 +22,19 @@ export interface ExplainOracle {
   ): Promise<ExplainAnswer | null>;
 }
 
-/** The time limits of an answer, a callback, and the timer constants to try. */
+/** Stop conditions, a progress callback, and the timer constants to try. */
 export type Asking = Pick<ExplainOptions, "isOver" | "isEnded" | "onSeveral" | "timer_fits">;
 
 class Ended extends Error {}
 
-/** Higher limits than on a server, where others wait. */
+/** Higher limits than on a server, where other requests wait. */
 export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
-/** More than on a server, because nobody else waits. --budget sets the limit. */
+/** The work budget for combinations of mutations. Far higher than on a server, so that --budget is the real limit. */
 const SEVERAL_WORK = 50 * LIMITS.several_work;
 
 class LocalExplainOracle implements ExplainOracle {
   readonly maxListings = 16;
-  /** An oracle is made for one program. */
+  /** Cached results stay valid between calls, because each instance serves one program. */
   private readonly memory: ExplainMemory = { observed: new Map(), given: new WeakMap() };
 
   async ask(
@@ -42,13 +42,13 @@ class LocalExplainOracle implements ExplainOracle {
     observations: readonly Observation[],
     asking: Asking,
   ): Promise<ExplainAnswer | null> {
-    // The results of mutations are known from here on, and must not be lost.
+    // Once combinations are tried, Ctrl-C must not abort the call: the results of single mutations would be lost.
     let isOpen = true;
     const onSeveral = (): void => {
       isOpen = false;
       asking.onSeveral?.();
     };
-    // Lets Ctrl-C through.
+    // Yields to the event loop, so that Ctrl-C is handled.
     const pause = async (): Promise<void> => {
       await setImmediate();
       if (isOpen && asking.isEnded?.() === true) throw new Ended();
@@ -71,7 +71,7 @@ class RemoteExplainOracle implements ExplainOracle {
   private readonly endpoint: string;
   /** Whether the oracle takes hashes of events. Older ones refuse the whole body. */
   private takesEvents = true;
-  /** The same for timer constants, which came later. */
+  /** Whether the oracle accepts timer constants. An older one may accept event hashes but not these. */
   private takesTimers = true;
 
   constructor(endpoint: string) {

@@ -15,7 +15,7 @@ export type { Oracle } from "./miniflare_oracle.ts";
 
 export const ROOT = join(import.meta.dirname, "../../..");
 
-/** Builds a Worker and the page as for a deployment. Returns the path of the Worker's main module. */
+/** Builds a Worker and the web UI as for a deployment. Returns the path of the Worker's main module. */
 export async function bundle(main: string): Promise<string> {
   try {
     await buildPage();
@@ -46,7 +46,7 @@ export async function startOracle({
   ...settings
 }: OracleSettings & {
   main?: string;
-  /** The page costs a few more isolates. */
+  /** Whether to serve the web UI, which costs a few more isolates. */
   hasPage?: boolean;
 } = {}): Promise<Oracle> {
   return startWorker({

@@ -10,9 +10,9 @@ import type { Depth } from "./remote_checker.ts";
 /** Receives the report on the first mismatch, before its cause is known. */
 type OnPlace = (report: Report) => void;
 
-/** Knows the right bytes: the engine in this process, or an oracle over HTTP. */
+/** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
-  /** An oracle over HTTP answers only once, and never calls `onPlace`. */
+  /** A remote oracle sends a single response, so it never calls `onMismatch`. */
   onHash(scenario: Scenario, sha256: string, until: Depth, onPlace?: OnPlace): Promise<Report>;
   onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onPlace?: OnPlace): Promise<Report>;
 }

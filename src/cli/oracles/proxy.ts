@@ -11,7 +11,7 @@ export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | nul
   return proxy.includes("://") ? proxy : `http://${proxy}`;
 }
 
-/** A command has one oracle, so its first request decides. */
+/** Set on the first request, since a command talks to only one oracle. */
 let hasProxy: boolean | undefined;
 
 /** `fetch` through the environment's proxy, if there is one. */

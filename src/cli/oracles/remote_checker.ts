@@ -8,7 +8,7 @@ import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
 import { asJson, DIAGNOSIS, postTo, readEndpoint } from "./http_oracle.ts";
 
-/** How far to judge a submission. */
+/** The last stage to run when checking a submission. */
 export type Depth = Extract<Stage, "place" | "bugs" | "diagnosis">;
 
 /** The values of the query parameter for each depth. */
@@ -44,14 +44,14 @@ export class RemoteChecker {
   }
 }
 
-/** A POST. `path` is what follows the lab's own. */
+/** `path` is relative to /v1/labs/ID/. */
 interface Posted {
   readonly path: string;
   readonly body: string | Uint8Array<ArrayBuffer>;
   readonly type: string;
 }
 
-/** Asks an oracle about a lab, and reads its answer. Throws an OracleError if there is none that fits the schema. */
+/** Posts to a lab's endpoint and parses the response. Throws an OracleError if the request fails or the response doesn't fit `schema`. */
 export async function askOnLab<T>(
   endpoint: string,
   lab: Lab,
@@ -70,7 +70,7 @@ export async function askOnLab<T>(
 
 type Subject = Pick<Report, "lab" | "scenario" | "parameters">;
 
-/** The same, and checks that the answer is on this scenario. */
+/** Like {@link postToLab}, but also checks that the response is for this scenario. */
 export async function askOnScenario<T extends Subject>(
   endpoint: string,
   scenario: Scenario,
@@ -82,7 +82,7 @@ export async function askOnScenario<T extends Subject>(
   throw new OracleError(`${endpoint} answered for another scenario`);
 }
 
-/** Whether an answer is on a scenario. Listed scenarios are compared by id, as their parameters may come in another order. */
+/** Listed scenarios are compared by id, as their parameters may come in another order. */
 function isOnScenario(answer: Subject, { lab, listed, parameters }: Scenario): boolean {
   if (answer.lab !== lab.id) return false;
   if (listed !== null) return answer.scenario === listed.id;

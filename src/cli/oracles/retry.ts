@@ -4,11 +4,11 @@ import { NoAnswerError, notice } from "../usage.ts";
 
 /** The pauses between tries, if the oracle doesn't say how long to wait. */
 const PAUSE_SECONDS = [1, 2, 4];
-/** How long and how often to wait if it does. */
+/** Limits on the length and number of waits that Retry-After may ask for. */
 const MAX_WAIT_SECONDS = 300;
 const MAX_WAITS = 10;
 
-/** A failure that may pass: 429, 5xx or a lost connection. */
+/** A failure worth retrying: 429, 5xx or a lost connection. */
 export class TransientError extends NoAnswerError {
   /** The seconds that the oracle asks us to wait; null if it names none. */
   readonly retryAfter: number | null;
@@ -23,7 +23,7 @@ export class TransientError extends NoAnswerError {
 export class Retrier {
   private readonly endpoint: string;
   private readonly sleep: (milliseconds: number) => Promise<unknown>;
-  /** All parallel requests wait for this time. */
+  /** All parallel requests wait until this timestamp. */
   private busyUntil = 0;
   /** Once a request has used up its tries, others get one try until one succeeds. Otherwise every case would wait for a dead oracle. */
   private hasGivenUp = false;

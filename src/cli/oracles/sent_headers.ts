@@ -4,7 +4,7 @@ const VARIABLE = "ASSAY_HEADERS";
 
 let given = "";
 
-/** Removes the user's headers from the environment, so that programs under exam don't inherit them: they may be secrets. */
+/** Removes the user's headers from the environment, so that programs under test don't inherit them: they may be secrets. */
 export function takeHeaders(environment: NodeJS.ProcessEnv): void {
   given = environment[VARIABLE] ?? "";
   delete environment[VARIABLE];

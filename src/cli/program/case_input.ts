@@ -2,21 +2,21 @@ import { fileWord, shellWord } from "../../base/text/shell_word.ts";
 import { copyName } from "../../diagnose/recorded/input_cases.ts";
 import type { CaseInput } from "../../diagnose/recorded/read_cases.ts";
 
-/** Stands in a command for the path of the input. Without it, the program gets the input on standard input. */
+/** The placeholder for the input's path in a command. Without it, the program gets the input on standard input. */
 const PLACE = "{input}";
-/** The place, and the quoted or escaped parts of a command. */
+/** Matches the placeholder, and the quoted or escaped parts of a command. */
 const PARTS = /\{input\}|'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
 
 export function takesPath(command: string): boolean {
   return command.includes(PLACE);
 }
 
-/** Whether a part is the place alone, with or without quotes. */
+/** Whether a part is just the placeholder, with or without quotes. */
 function isPlace(part: string): boolean {
   return part === PLACE || part.slice(1, -1) === PLACE;
 }
 
-/** Whether a path can stand in a command. Within a longer quote, as in `sh -c 'cat {input}'`, nobody knows how to escape it. */
+/** Whether a path can safely replace the placeholder. Inside a longer quote, as in `sh -c 'cat {input}'`, it can't be escaped reliably. */
 export function fitsIn(command: string, path: string): boolean {
   return shellWord(path) === path || (command.match(PARTS) ?? []).filter(takesPath).every(isPlace);
 }
@@ -28,7 +28,7 @@ export function withPath(command: string, path: string): string {
   );
 }
 
-/** The command with which a reader gives a program its input. */
+/** A command that the user can paste to run the program on this input. */
 export function commandWithInput(command: string, input: CaseInput): string {
   const { file = input.path, download } = input;
   const copy = copyName(input);

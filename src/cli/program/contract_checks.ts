@@ -18,8 +18,8 @@ const KEPT: Finding = { outcome: "kept", message: null };
 const broken = (message: string): Finding => ({ outcome: "broken", message });
 
 /**
- * Checks on one scenario that a program keeps the contract: the form of its output, that its outputs agree, and what it must
- * refuse. Doesn't check whether its results are right. The scenario must have a step.
+ * Checks on one scenario that a program follows the contract: its output is well-formed and consistent, and it refuses invalid
+ * flags. Doesn't check whether the results are correct. The scenario must have a step.
  */
 export async function contractChecks(
   timed: TimedProgram,
@@ -27,9 +27,9 @@ export async function contractChecks(
 ): Promise<ContractCheck[]> {
   const examined = new Examined(timed, scenario);
   const hash = await checkHash(examined);
-  // If it doesn't run, nothing else can be checked.
+  // If the program doesn't run, nothing else can be checked.
   if (hash === null) return examined.checks;
-  // The outputs of a random program can't agree either; reporting that adds nothing.
+  // A nondeterministic program would fail the consistency checks too; reporting that adds nothing.
   if (await checkRuns(examined)) {
     await checkOrder(examined, hash.plain);
     const hasDumpAfter = await checkDumps(examined, hash);
@@ -42,7 +42,7 @@ export async function contractChecks(
   return examined.checks;
 }
 
-/** The program under check, and the results so far. */
+/** Runs the program under test, and collects the results of the checks. */
 class Examined {
   readonly scenario: Scenario;
   readonly checks: ContractCheck[] = [];
@@ -53,7 +53,7 @@ class Examined {
     this.scenario = scenario;
   }
 
-  /** Runs the program. `look` receives its output chunk by chunk; such output may have any length and isn't kept. */
+  /** Runs the program. With `onChunk`, the output is streamed instead of buffered, and may have any length. */
   ask(args: string, look?: (chunk: Buffer) => void): Promise<ProgramResult> {
     const sink = look && (async (chunk: Buffer): Promise<void> => look(chunk));
     return runProgram(this.timed, args, sink);
@@ -234,7 +234,7 @@ function refused(result: ProgramResult): Finding {
   return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : KEPT;
 }
 
-/** Whether a right run's digest is made of these dumps in this order. If not, there is nothing to compare. */
+/** Whether a correct run's digest covers these dumps in this order. If not, there is nothing to compare. */
 async function isOrdered(parts: readonly Scenario[], step: number): Promise<boolean> {
   const run = (parts[0] as Scenario).start();
   while (run.step_index <= step) run.step();

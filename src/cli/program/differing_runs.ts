@@ -14,8 +14,8 @@ export interface DifferingRuns {
 }
 
 /**
- * Checks whether a program is random; null if its runs agree. Listings are compared before hashes, because runs that differ may
- * still end in the same state.
+ * Detects nondeterminism; null if repeated runs agree. Digests are compared before final hashes, because runs that differ may still
+ * end in the same state.
  */
 export async function differingRuns(
   timed: TimedProgram,
@@ -24,7 +24,7 @@ export async function differingRuns(
   return (await differingListings(timed, scenario)) ?? differingHashes(timed, scenario);
 }
 
-/** Checks only the program's hashes. */
+/** Detects nondeterminism by comparing the final hashes of repeated runs. */
 export async function differingHashes(
   timed: TimedProgram,
   scenario: Scenario,

@@ -25,7 +25,7 @@ interface Start {
   readonly pipes: readonly (string | null)[];
 }
 
-/** What the launcher says about a program. */
+/** The launcher's message that a program has started, failed to start, or exited. */
 type News = { readonly id: number } & (
   | { readonly pid: number }
   | { readonly error: string }
@@ -35,7 +35,7 @@ type News = { readonly id: number } & (
 /** A connection begins with the program's id and the number of the stream, in this many characters. */
 const HEADER_BYTES = 16;
 
-/** The address of a socket has 108 characters at most. */
+/** Leaves space for the socket's name: a Unix socket path has at most 108 characters. */
 const LONGEST_FOLDER = 80;
 
 /** The less memory and the fewer threads the launcher has, the sooner a program starts. */
@@ -65,7 +65,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
     });
   const withoutShell = ([file = "", ...args]: readonly string[], options: SpawnOptions) => {
     try {
-      // A shell would set it too.
+      // Set PWD, as a shell would.
       const env = { ...options.env, PWD: `${options.cwd}` };
       const child = spawn(file, args, { ...options, env }).on("error", () => {});
       return child.pid === undefined ? null : child;
@@ -76,7 +76,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
   const start = async ({ id, line, words, cwd, env, stdin, pipes }: Start): Promise<void> => {
     const outputs: (number | Socket)[] = [];
     let input: number | undefined;
-    // Never waits for a reader that has gone. Node makes a child's standard streams blocking again.
+    // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's standard streams blocking again.
     const mode = constants.O_WRONLY | constants.O_NONBLOCK;
     try {
       for (const [i, path] of pipes.entries()) {
@@ -90,7 +90,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
         cwd,
         env,
       };
-      // If the words don't start, the shell may know the command, or else it says why not.
+      // If the direct spawn fails, fall back to the shell, which either finds the command or prints why it can't.
       const child =
         (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
       child.on("error", ({ message }) => tell({ id, error: message }));
@@ -101,7 +101,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       }
     } finally {
       if (input !== undefined) closeSync(input);
-      // If they stayed open after a refused start, our process would never end.
+      // If the outputs stayed open after a failed spawn, the parent process would never exit.
       for (const output of outputs) {
         if (typeof output === "number") closeSync(output);
         else output.destroy();
@@ -118,7 +118,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       try {
         process.kill(-group, "SIGKILL");
       } catch {
-        // It has ended.
+        // The group has already exited.
       }
     }
     process.exit();
@@ -135,7 +135,7 @@ class Awaited<T> {
   });
 }
 
-/** What the launcher still has to say about a program. */
+/** A program's process group, streams and exit status, each resolved when it becomes known. */
 class Expected {
   readonly group = new Awaited<number>();
   readonly ending = new Awaited<ProcessEnd>();
@@ -150,11 +150,11 @@ class Expected {
 
 /** A program in its own process group. */
 export class StartedProgram {
-  /** Null while it runs. */
+  /** Null while the program runs. */
   ending: ProcessEnd | null = null;
   readonly stdout: Socket;
   readonly stderr: Socket;
-  /** Settled when it has ended, and when its output has been read as well. */
+  /** `ended` resolves when the process exits, `closed` when its output has been read as well. */
   readonly ended: Promise<ProcessEnd>;
   readonly closed: Promise<ProcessEnd>;
   private readonly group: number;
@@ -180,7 +180,7 @@ export class StartedProgram {
     this.closed = Promise.all([this.ended, ...closed]).then(([ending]) => ending);
   }
 
-  /** Ends it, with all that it left in the background. */
+  /** Kills the program and its background processes. */
   kill(): void {
     try {
       process.kill(-this.group, "SIGKILL");
@@ -192,7 +192,7 @@ export class StartedProgram {
     this.stderr.destroy();
   }
 
-  /** Call this when its result is known. */
+  /** Frees the program's resources. Call this once its result is known. */
   release(): void {
     this.kill();
     this.forget();
@@ -294,7 +294,7 @@ class Launcher {
 
   private end(error: Error): void {
     if (current === this) current = null;
-    // Nobody would hear how they end.
+    // Without the launcher, the programs' exits would never be reported.
     this.killAll();
     for (const { group, ending } of this.expected.values()) {
       group.reject(error);

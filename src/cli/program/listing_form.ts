@@ -5,8 +5,8 @@ import type { Scenario } from "../../labs/lab.ts";
 import { PrintedLines } from "./program_feed.ts";
 
 /**
- * Checks the form of a listing of digests, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space,
- * and 64 lower-case hex digits. Doesn't check whether the digests are right.
+ * Validates the format of --digests output, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space, and
+ * 64 lower-case hex digits. Doesn't check whether the digests are correct.
  */
 export class ListingForm {
   /** The digests of the wanted steps. */
@@ -27,7 +27,7 @@ export class ListingForm {
     return this.printed.count;
   }
 
-  /** What is wrong with the form, once everything was pushed; null if nothing is. The number of lines isn't checked. */
+  /** The format error, or null. Read this after the last chunk. The number of lines isn't checked. */
   get fault(): string | null {
     if (this.lines === 0) return "it has no line";
     if (!this.printed.isEnded) return "the last line does not end with a newline";
@@ -45,7 +45,7 @@ export class ListingForm {
   }
 }
 
-/** What is wrong with the form or the length of a whole listing; null if nothing is. */
+/** The error in the format or line count of a complete --digests output; null if it is valid. */
 export function faultOfListing(listing: Buffer, steps: number): string | null {
   const form = new ListingForm();
   form.push(listing);
@@ -57,8 +57,8 @@ export function lengthError({ lines }: ListingForm, steps: number): string | nul
 }
 
 /**
- * Checks the form of a program's --events, pushed in chunks of any size: each line is an event of the lab, its step is one of the
- * run's, and steps never go back. Doesn't check whether the events are right.
+ * Validates the format of --events output, pushed in chunks of any size: each line is an event of the lab, its step is within the
+ * run, and steps never decrease. Doesn't check whether the events are correct.
  */
 export class EventsForm {
   private readonly scenario: Scenario;
@@ -77,7 +77,7 @@ export class EventsForm {
     this.printed.push(chunk);
   }
 
-  /** The first fault in the form; null if there is none. Ask after the last chunk. */
+  /** The format error, or null. Read this after the last chunk. */
   get fault(): string | null {
     return this.printed.isEnded ? this.wrong : "the last line does not end with a newline";
   }
@@ -96,7 +96,7 @@ export class EventsForm {
     if (tick >= from && tick < until) this.ofRange.update(`${line}\n`, "latin1");
   }
 
-  /** The step of a line; null if the line is wrong, which is then noted. */
+  /** The step of a line. For an invalid line, stores the error and returns null. */
   private tickOf(line: string, index: number): number | null {
     const { lab, steps } = this.scenario;
     const { before } = this;

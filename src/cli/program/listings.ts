@@ -12,20 +12,20 @@ import { NoAnswerError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
 import { fedBy, PrintedLines, ProgramFailure } from "./program_feed.ts";
 
-/** All members are null if the program has no listing. */
+/** All members are null if the program has no --digests. */
 export interface ComparedListing extends ComparedDigests {
-  /** The full report; null if the listing is right or wasn't compared. */
+  /** The full report; null if the digests match or weren't compared. */
   readonly report: DigestsReport | null;
 }
 
-/** In UTF-8, byte by byte. */
+/** The UTF-8 bytes, read as Latin-1. */
 const BYTE_ORDER_MARK = "\xef\xbb\xbf";
 
 const NOTHING: ComparedListing = { note: null, check: null, report: null };
 
 /**
- * Compares a program's listings with the right ones, if it has --digests. Other line ends, separators and empty lines are no fault
- * here; `assay contract` reports them.
+ * Compares a program's digests with the expected ones, if it has --digests. Tolerates other line endings, other separators and empty
+ * lines; `assay contract` reports those.
  */
 export class Listings {
   /** Whether the program refuses --digests; null before it was asked. */
@@ -45,12 +45,12 @@ export class Listings {
     const print = fedBy(this.timed, `${flags} --digests`);
     const listing = new PrintedDigests(print, steps);
     try {
-      // Most listings are right and known by their hash, so short ones are hashed before anything is simulated.
+      // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
       const feed = steps > LIMITS.kept_lines ? listing.feed : await listing.kept();
       const isKnown = expected_sha256 !== null && listing.sha256 === expected_sha256;
       const report = isKnown ? null : await this.oracle.onListing(scenario, feed, false);
       this.isRefused = false;
-      // Right lines, but too many or too few, are a mismatch too: the run ends in the wrong step.
+      // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
       const verdict = report === null || report.verdict === "match" ? "match" : "mismatch";
       const first = report?.first_divergence ?? null;
       const check = {
@@ -67,7 +67,7 @@ export class Listings {
     }
   }
 
-  /** The result if a listing couldn't be compared. */
+  /** The result if the digests couldn't be compared. */
   private uncompared(error: unknown, { fault, isListing }: PrintedDigests): ComparedListing {
     if (error instanceof ProgramFailure) {
       const { kind, message } = error.trouble;
@@ -86,7 +86,7 @@ export class Listings {
   }
 }
 
-/** The output of --digests, which is put into the contract's form and hashed while it is passed on. */
+/** Streams the output of --digests, normalising it to the contract's format and hashing it. */
 class PrintedDigests {
   lines = 0;
   /** The first line that can't be read, and what was expected; null if there is none. */
@@ -104,7 +104,7 @@ class PrintedDigests {
     this.steps = steps;
   }
 
-  /** Whether this is meant as a listing. If not, the program printed something else. */
+  /** Whether the output is an attempt at digests, rather than something unrelated. */
   get isListing(): boolean {
     return this.lines > 0 || this.count.isListing(this.steps);
   }
@@ -142,7 +142,7 @@ class PrintedDigests {
     }
   }
 
-  /** Waits for the whole listing, and keeps it. */
+  /** Buffers the whole output, and returns a feed that replays it. */
   async kept(): Promise<Feed> {
     const chunks: Uint8Array[] = [];
     await this.feed(async (chunk) => void chunks.push(chunk));

@@ -19,17 +19,17 @@ import { type ProgramResult, programEnvironment, runProgram } from "./program.ts
 import { isErrorExit, otherEnd } from "./program_failure.ts";
 import { badOutput } from "./program_feed.ts";
 
-/** Stands in a command for the path of the file that the program writes its dump to. */
+/** The placeholder in a command for the file that the program writes its dump to. */
 const PLACE = "{dump}";
-/** The file in commands that a reader repeats. */
+/** The dump's file name in printed commands. */
 const SHOWN_FILE = "dump.bin";
 
 type Flags = Pick<RecordedCase, "flags" | "input" | "isRejected">;
 
-/** A user's own program, for a lab in a folder. It may print more than a built-in lab's program may. */
+/** A user's program in a recorded lab. Its output limit is higher than in a built-in lab. */
 export class OwnProgram {
   readonly command: string;
-  /** Whether it writes its dump to a file, not to standard output. */
+  /** Whether the program writes its dump to a file, not to standard output. */
   readonly writesFile: boolean;
   private readonly timeoutMilliseconds: number;
   private readonly environment = { ...programEnvironment() };
@@ -40,7 +40,7 @@ export class OwnProgram {
     this.timeoutMilliseconds = timeoutMilliseconds;
   }
 
-  /** Its dump of a case: the final one, or that after a step. An empty one is trouble, unless the case has an input. */
+  /** Runs a case and returns the dump: the final one, or that after a step. An empty dump is a failure, unless the case has an input. */
   async dump(one: Flags, after: number | null = null): Promise<Buffer | RunFailure> {
     const dump = await this.run(one, this.dumpFlags(one, after), writtenDump);
     if (!Buffer.isBuffer(dump) || dump.length > 0 || one.input) return dump;
@@ -51,28 +51,28 @@ export class OwnProgram {
     );
   }
 
-  /** What it prints for a case with --digests. */
+  /** Runs a case with --digests and returns the output. */
   listing(one: Flags): Promise<Buffer | RunFailure> {
     return this.run(one, words(one.flags, "--digests"));
   }
 
-  /** The command with which a reader gets {@link dump}. */
+  /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(one: Flags, after: number | null = null): string {
     const command = words(this.command.replaceAll(PLACE, SHOWN_FILE), this.dumpFlags(one, after));
     return one.input ? commandWithInput(command, one.input) : command;
   }
 
-  /** The command with which a reader gets {@link listing}. */
+  /** A command that the user can paste to reproduce {@link digests}. */
   digestsCommand({ flags }: Flags): string {
     return words(this.command, flags, "--digests");
   }
 
-  /** A command with a file or an input says by itself that a dump is wanted, so `--dump` isn't added. */
+  /** `--dump` is implied, and not added, if the command has `{dump}` or the case has an input. */
   private dumpFlags({ flags, input }: Flags, after: number | null): string {
     return (this.writesFile || input) && after === null ? flags : words(flags, outputFlag(after));
   }
 
-  /** Returns what it prints. If it writes a file, and `read` is given, returns what that finds there. */
+  /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
   private async run(
     one: Flags,
     args: string,
@@ -101,9 +101,9 @@ export class OwnProgram {
   }
 }
 
-/** Gives a command its input: the file where it is, if that is possible, or else a temporary copy. */
+/** Passes the input to a command: the original file if possible, else a temporary copy. */
 async function feed(program: string, input: CaseInput, temporary: (name: string) => string) {
-  // The command may change its folder.
+  // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
   // The program would fail, and that would count as a rejection.
   if (!input.download && !existsSync(file)) throw new UsageError(`${file}: the input is gone`);
@@ -115,7 +115,7 @@ async function feed(program: string, input: CaseInput, temporary: (name: string)
   return takesPath(program) ? { program: withPath(program, file) } : { stdin: file };
 }
 
-/** With an input, an error exit is no crash: the program has `rejected` it. */
+/** For a case with an input, an error exit means that the program `rejected` the input, not that it crashed. */
 function runFailureIn(
   { input, isRejected }: Flags,
   { trouble, ending }: Extract<ProgramResult, { kind: "trouble" }>,

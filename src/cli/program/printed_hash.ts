@@ -3,7 +3,7 @@ import { dumpParseError } from "../../formats/dump/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { labBegunIn, registryOf } from "../../labs/lab_entry.ts";
 
-/** What a program printed instead of, or as, its hash. */
+/** The result of parsing a program's output as a hash. */
 export type PrintedHash =
   | { readonly kind: "hash"; readonly sha256: string }
   | {
@@ -11,8 +11,8 @@ export type PrintedHash =
       /** What is wrong, and what was expected. */
       readonly message: string;
       /**
-       * The hash that the program meant, to check it all the same: the digits in the output, or the hash of a dump that was
-       * printed. null if there is neither.
+       * The intended hash, so that it can still be checked: the digits in the output, or the hash of a printed dump. null if there
+       * is neither.
        */
       readonly meant: { readonly sha256: string; readonly as: "digits" | "dump" } | null;
     };

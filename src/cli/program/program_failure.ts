@@ -45,13 +45,13 @@ export function failureOf(
 const TIMED_OUT = 124;
 const MAX_SIGNAL = 64;
 
-/** Whether a program that started ended with an error of its own. post_dumps.sh has the same rule. */
+/** Whether a non-zero exit was the program's own, not a signal or a timeout. post_dumps.sh has the same rule. */
 export function isErrorExit({ code }: ProcessEnd): boolean {
   if (code === null || code === TIMED_OUT) return false;
   return code <= SHELL.signal || code > SHELL.signal + MAX_SIGNAL;
 }
 
-/** What is wrong with a run on an input that must be rejected; null if it was. */
+/** Checks a run on an invalid input. Returns null if the program rejected the input, else the failure. */
 export function checkRejection(ended: Buffer | RunFailure): RunFailure | null {
   if (!Buffer.isBuffer(ended)) return ended.kind === "rejected" ? null : ended;
   const message = "the program accepted an invalid input; expected an error exit";
@@ -96,6 +96,6 @@ export function lastWords(stderr: string): string {
   const at = lines.findIndex((line) => REASON.test(line));
   if (at < 0) return lines.at(-1)?.trim() ?? "";
   const reason = lines[at]?.trim() ?? "";
-  // Rust prints the message on the line after the place.
+  // Rust prints the message on the line after the source location.
   return reason.endsWith(":") ? `${reason} ${lines[at + 1]?.trim() ?? ""}`.trim() : reason;
 }

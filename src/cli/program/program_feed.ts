@@ -13,12 +13,12 @@ export class ProgramFailure extends Error {
   }
 }
 
-/** The trouble of a program that printed something unusable. */
+/** The run failure for unusable output. */
 export function badOutput(message: string, stderr = ""): RunFailure {
   return { kind: "bad-output", message, stderr };
 }
 
-/** The trouble of a run with `flag`. */
+/** Prefixes a failure's message with the flag that the program was run with. */
 export function faultWith(flag: string, failure: RunFailure): ProgramFailure {
   return new ProgramFailure({ ...failure, message: `with ${flag}, ${failure.message}` });
 }
@@ -31,7 +31,7 @@ export function fedBy(timed: TimedProgram, args: string): Feed {
   };
 }
 
-/** Lines in the contract's formats are shorter. Of longer lines, only the beginning is kept. */
+/** Caps the buffer for an unfinished line. Valid lines are shorter. */
 const MAX_CHARACTERS = 8_192;
 
 /** Splits a program's output, which comes in chunks of any size, into lines without their LF. Uses bounded memory. */

@@ -10,7 +10,7 @@ import { readPrintedHash } from "./printed_hash.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 import { badOutput } from "./program_feed.ts";
 
-/** A run that gave no answer. */
+/** A run without usable output. */
 export interface NoAnswer {
   readonly scenario: Scenario;
   /** The flags of that run. */
@@ -19,11 +19,11 @@ export interface NoAnswer {
 }
 
 interface Seen extends Observation {
-  /** The listing. Only added to the observation when the oracle asks for it, as most listings are right and never needed. */
+  /** The digests. Only added to the observation when the oracle asks for them, as most are correct and never needed. */
   readonly printed: readonly string[] | null;
 }
 
-/** Runs a program on scenarios, each once, and keeps what was seen. */
+/** Runs a program once on each scenario, and stores the observations. */
 export class ProgramObserver {
   readonly trouble: NoAnswer[];
   /** The flags of every scenario that was run. */
@@ -33,7 +33,7 @@ export class ProgramObserver {
   private readonly seen = new Map<string, Seen>();
   /** Whether the program refuses --digests. If so, it isn't asked again. */
   private lacksDigests: boolean;
-  /** Whether it refuses --events, or prints something else. */
+  /** Whether the program refuses --events, or prints something other than events. */
   private lacksEvents = false;
 
   constructor(
@@ -64,13 +64,13 @@ export class ProgramObserver {
     return new ProgramObserver(this.timed, this.lacksDigests, this.isOver, this);
   }
 
-  /** What was seen in a scenario, always with its listing if there is one. */
+  /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
   wholeOf({ flags }: Scenario): Observation | null {
     const { printed = null, ...seen } = this.seen.get(flags) ?? {};
     return "scenario" in seen ? { ...seen, digests: printed } : null;
   }
 
-  /** Runs the program on scenarios that weren't seen yet. Interrupted runs aren't kept. */
+  /** Runs the program on the scenarios that have no observation yet. Interrupted runs are discarded. */
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
     const fresh = scenarios.filter(({ flags }) => !this.seen.has(flags));
     await inParallel(fresh, jobs, async (scenario) => {
@@ -79,7 +79,7 @@ export class ProgramObserver {
     });
   }
 
-  /** Adds the listings of these scenarios to the observations. Returns whether any was added. */
+  /** Adds the digests of these scenarios to the observations. Returns whether any were added. */
   showListings(scenarios: readonly Scenario[]): boolean {
     let hasShown = false;
     for (const { flags } of scenarios) {
@@ -107,7 +107,7 @@ export class ProgramObserver {
     return { ...seen, events_sha256: await this.eventsOf(scenario) };
   }
 
-  /** Adds what the program prints with --digests, if it has that. */
+  /** Adds the output of --digests, if the program supports that flag. */
   private async listing(final: Seen): Promise<Seen> {
     const { flags, steps } = final.scenario;
     if (this.lacksDigests) return final;
@@ -147,8 +147,8 @@ export class ProgramObserver {
 }
 
 /**
- * The SHA-256 of a program's --events, with every line in the contract's form. `none` if it refuses the flag or a line isn't an event;
- * null if it prints too much, or nothing.
+ * The SHA-256 of a program's --events, normalised to the contract's format. `none` if the program refuses the flag or a line isn't
+ * an event; null if it fails or prints too much.
  */
 async function printedEvents(
   timed: TimedProgram,
@@ -169,7 +169,7 @@ async function printedEvents(
   }
 }
 
-/** Writes events in the contract's form. Most programs do so themselves, so only one line of each shape is read. */
+/** Normalises events to the contract's format. Most lines already conform, so a shape that conformed once isn't parsed again. */
 class Form {
   private readonly lab: Lab;
   private readonly right = new Set<string>();

@@ -21,7 +21,7 @@ export function programWord(command: string): string {
   return end === undefined ? command : shellWord(command.slice(0, end)) + command.slice(end);
 }
 
-/** Commands of the shell that also exist as files, which may behave differently; and assignments. */
+/** Matches variable assignments, and shell builtins that also exist as executables, which may behave differently. */
 const SHELLS_OWN = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read|type)$|=/;
 
 /** The words of a line that runs in the same way without a shell; null for any other line. */

@@ -2,7 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { FlagGroup, FlagPattern, PatternPiece, PatternWord } from "./flag_pattern.ts";
 
-/** What was drawn for a piece of a word. */
+/** The random value for one segment of a word. */
 type DrawnPiece =
   | { readonly kind: "fixed"; readonly text: string }
   | { readonly kind: "number"; readonly piece: PieceOf<"number">; readonly value: bigint }
@@ -23,7 +23,7 @@ type DrawnWord = readonly DrawnPiece[];
 /** The flags of one run. Groups that the run leaves out are missing. */
 export type DrawnFlags = readonly (readonly DrawnWord[])[];
 
-/** Draws the flags of a run. Small and odd values come more often than others, because programs break there. */
+/** Draws the flags of a run. Favours small and boundary values, because programs break there. */
 export function drawFlags(pattern: FlagPattern, draws: Draws): DrawnFlags {
   return pattern
     .filter(({ isOptional }) => !isOptional || draws.below(2) === 0)
@@ -88,7 +88,7 @@ function belowBig(bound: bigint, draws: Draws): bigint {
   return drawn % bound;
 }
 
-/** The flags as a piece of a shell command. */
+/** The flags, quoted for a shell. */
 export function flagText(flags: DrawnFlags): string {
   return flags.flatMap((words) => words.map((word) => shellWord(wordText(word)))).join(" ");
 }
@@ -103,7 +103,7 @@ function wordText(word: DrawnWord): string {
     .join("");
 }
 
-/** All flags that are a step simpler, the boldest steps first: without a flag, then with a simpler value. */
+/** Yields every one-step simplification, the largest first: dropping a flag, then simplifying a value. */
 export function* simplerFlags(flags: DrawnFlags): Generator<DrawnFlags> {
   for (let i = flags.length - 1; i >= 0; i--) yield flags.toSpliced(i, 1);
   for (const [i, words] of flags.entries()) {
@@ -132,7 +132,7 @@ function* simplerPieces(drawn: DrawnPiece): Generator<DrawnPiece> {
   }
 }
 
-/** The number nearest to 0, then numbers halfway to it, then the next one. */
+/** Yields the number in range that is nearest to 0, then numbers that halve the remaining distance to `value`. */
 function* simplerNumbers({ piece: { from, to }, value }: Extract<DrawnPiece, { kind: "number" }>) {
   const nearest = nearestToZero(from, to);
   for (let step = value - nearest; step !== 0n; step /= 2n) yield value - step;
@@ -170,7 +170,7 @@ function simplestWord(word: PatternWord): DrawnWord {
   });
 }
 
-/** Runs that shrinking one failure may take. */
+/** The limit on runs for shrinking one failure. */
 const MAX_RUNS = 1_000;
 
 /**

@@ -14,10 +14,10 @@ import {
   type RandomRuns,
 } from "./random_runs.ts";
 
-/** Ways to go wrong that are shrunk and reported for each program. All are counted. */
+/** How many failure groups are shrunk and reported for each program. All are counted. */
 const REPORTED_WAYS = 5;
 
-/** The exam of one program: a failed case for each way in which it goes wrong, with the smallest flags that still show it. */
+/** The exam of one program: a failed case for each failure group, with the smallest flags that still reproduce it. */
 export async function examOfRuns(
   plan: RandomPlan,
   { runs, isWhole, programs }: RandomRuns,
@@ -28,7 +28,7 @@ export async function examOfRuns(
   const program = plan.programs[index] as OwnProgram;
   const { ways, agreed, both_failed, failure } = programs[index] as ProgramRuns;
   const examined = new RecordedLabProgram(asked, program);
-  // Flags as drawn show it more surely than the smallest ones: a map of two elements often keeps its order.
+  // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of ways.slice(0, REPORTED_WAYS)) {
     const one = caseOfFlags(flagText(flags));
@@ -40,7 +40,7 @@ export async function examOfRuns(
   for (const way of differing === null ? ways.slice(0, REPORTED_WAYS) : []) {
     const one = caseOfFlags(flagText(await smallestFlags(plan, program, way)));
     const { flags } = one;
-    // Two ways may end in the same smallest flags.
+    // Two groups may shrink to the same flags.
     if (found.some((known) => known.flags === flags)) continue;
     first ??= one;
     cases.push(await examined.examine(one));

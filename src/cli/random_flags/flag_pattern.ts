@@ -17,7 +17,7 @@ export type PatternWord = readonly PatternPiece[];
 /** A flag with its values, or a word that belongs to no flag. */
 export interface FlagGroup {
   readonly words: readonly PatternWord[];
-  /** Whether it stood in brackets: `[--snow]`. */
+  /** Whether the group is in brackets: `[--snow]`. */
   readonly isOptional: boolean;
 }
 
@@ -105,7 +105,7 @@ function readWord(text: string): PatternWord {
 
 const VARYING = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
 
-/** What somebody writes who wants a range, but isn't one: `1...9`, `0.5..1.5`, `text:5`. */
+/** Matches malformed ranges: `1...9`, `0.5..1.5`, `text:5`. */
 const NO_RANGE = /^text:|\d\.\.|\.\.\d/;
 
 function readChunks(text: string): PatternWord {

@@ -36,7 +36,7 @@ const OPTIONS = [
   ...OF_REPORTS,
 ] as const;
 
-/** `assay random` for a lab in a folder: compares programs with a reference on random flags. Returns the exit code. */
+/** `assay random` for a recorded lab: compares programs with a reference on random flags. Returns the exit code. */
 export async function randomRecordedLab(
   folder: string,
   call: Invocation,
@@ -78,7 +78,7 @@ export async function randomRecordedLab(
   return exitCodeOf(exams, interruption.isOver);
 }
 
-/** A program that differs counts more than one of which nothing could be compared. An interrupted run is never a success. */
+/** A mismatch takes precedence over a program without any comparable run. An interrupted run is never a success. */
 function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
   const all = exams.flatMap(({ random }) => random ?? []);
   if (all.some(({ differed }) => differed > 0)) return EXIT.divergence;
@@ -92,7 +92,7 @@ function list(line: CommandLine, pattern: FlagPattern, draws: Draws): number {
   return EXIT.match;
 }
 
-/** `--count` and `--minutes`. With minutes alone, the number of runs is open. */
+/** Reads `--count` and `--minutes`. With minutes alone, the count defaults to its maximum. */
 function boundsOf(line: CommandLine, interruption: Interruption) {
   const minutes = wholeNumber(line, "minutes", null, 1, 1_440);
   const usual = minutes === null ? 1_000 : LIMITS.random_scenarios;

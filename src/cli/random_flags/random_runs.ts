@@ -14,10 +14,10 @@ import { UsageError } from "../usage.ts";
 import { type DrawnFlags, drawFlags, flagText } from "./drawn_flags.ts";
 import type { FlagPattern } from "./flag_pattern.ts";
 
-/** A way in which a program goes wrong, with the first run that showed it. */
+/** Runs that fail in the same way, with the flags of the first one. */
 export interface FoundWay {
   readonly way: string;
-  /** The first wrong byte or line, if that tells it from other ways. */
+  /** The first wrong byte or line, if that distinguishes this group from others. */
   readonly place?: string | undefined;
   readonly flags: DrawnFlags;
   runs: number;
@@ -29,13 +29,13 @@ export interface ProgramRuns {
   agreed: number;
   /** Runs that the reference and the program both refused, or in which both crashed. */
   both_failed: number;
-  /** What the program said in the first such run. */
+  /** The program's error message in the first run in which both failed. */
   failure: string | null;
 }
 
 export interface RandomRuns {
   readonly runs: number;
-  /** Whether the pattern has no other flags than those that were tried. */
+  /** Whether the runs seem to have exhausted the pattern. */
   readonly isWhole: boolean;
   readonly programs: readonly ProgramRuns[];
 }
@@ -53,9 +53,9 @@ export interface RandomPlan {
   readonly isInterrupted: () => boolean;
 }
 
-/** Runs that begin together. Whether to go on is decided between batches, so the same seed gives the same runs. */
+/** Whether to continue is only decided between batches, so the same seed gives the same runs. */
 export const BATCH = 64;
-/** Draws of known flags in a row after which there are probably no others. */
+/** After this many duplicate draws in a row, the pattern counts as exhausted. */
 const MAX_REPEATS = 1_000;
 
 /** Runs the reference and the programs with random flags, `jobs` runs at a time. */
@@ -90,10 +90,10 @@ export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
   };
 }
 
-/** A difference in more places than these is likely one field that moves, or is in a list. */
+/** Differences at more positions than this are likely one field that moves, or that is in a list. */
 const MAX_PLACES = 5;
 
-/** Without a layout, only their places tell fields apart. Makes one way of those with too many places. */
+/** Without a layout, failures are grouped by position. Merges those groups if there are too many positions. */
 function mergePlaces(ways: readonly FoundWay[]): FoundWay[] {
   return [...Map.groupBy(ways, ({ way }) => way).values()].flatMap((group) => {
     if (group.length > 1 && group.length <= MAX_PLACES) return group;
@@ -159,7 +159,7 @@ type ComparedRun =
   | { readonly kind: "agree" }
   /** Both programs refused the flags or crashed, so there was nothing to compare. */
   | { readonly kind: "both-failed"; readonly trouble: RunFailure }
-  /** `way` is the same for all runs that go wrong in the same field, or fail in the same way. */
+  /** `signature` is the same for all runs that differ in the same field, or fail in the same way. */
   | { readonly kind: "differ"; readonly way: string; readonly place?: string };
 
 const AGREE: ComparedRun = { kind: "agree" };

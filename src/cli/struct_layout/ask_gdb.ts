@@ -8,13 +8,13 @@ import { MARK, plainName, VALUE } from "./type_text.ts";
 const TIMEOUT_MS = 120_000;
 const MAX_BYTES = 256 * 1024 * 1024;
 
-/** gdb would run scripts that lie beside the program, and ask the network for debug information. */
+/** By default, gdb runs scripts next to the program, and downloads debug information. */
 const SETTINGS = ["set auto-load off", "set debuginfod enabled off"].flatMap((one) => [
   "-iex",
   one,
 ]);
 
-/** Asks about types by name. */
+/** The gdb arguments that print the named types. */
 export function typeArguments(program: string, names: readonly string[]): string[] {
   const questions = names.flatMap((name) => [
     `echo ${MARK}${name}\\n`,
@@ -23,7 +23,7 @@ export function typeArguments(program: string, names: readonly string[]): string
   return gdbArguments(program, ["show endian", ...questions]);
 }
 
-/** The same as a command to paste. */
+/** {@link typeArguments} as a command to paste. */
 export function typeCommand(program: string, names: readonly string[]): string {
   return ["gdb", ...typeArguments(program, names)].map(shellWord).join(" ");
 }
@@ -33,7 +33,7 @@ export function gdbArguments(program: string, commands: readonly string[]): stri
   return ["-batch", "-nx", ...SETTINGS, ...each, "--", program];
 }
 
-/** What gdb prints; null if there is no gdb. */
+/** Runs gdb and returns its output; null if gdb isn't installed. */
 export function askGdb(given: readonly string[]): string | null {
   const { error, signal, stdout } = spawnSync("gdb", given, {
     encoding: "utf8",

@@ -1,4 +1,4 @@
-/** A type as it lies in memory. gdb's Python API and gdb's text both lead to it. Sizes are in bytes. */
+/** A type's memory layout, read from gdb's Python API or from its text output. Sizes are in bytes. */
 export type DataType =
   | { readonly kind: "signed" | "unsigned" | "float" | "pointer"; readonly size: number }
   /** C's plain `char`, whose arrays often hold text. */
@@ -29,7 +29,7 @@ export interface EnumType {
 export interface StructType {
   readonly kind: "struct" | "union";
   readonly size: number;
-  /** Empty if it has none. */
+  /** Empty for an anonymous type. */
   readonly name: string;
   readonly members: readonly Member[];
   /** Parts whose place or size is unknown, such as virtual bases. Any gap may belong to them. */
@@ -46,7 +46,7 @@ export interface Member {
   readonly type: DataType;
 }
 
-/** A struct of a program. */
+/** A struct with the byte order of its program. */
 export interface ProgramStruct {
   readonly type: StructType;
   readonly isLittleEndian: boolean;

@@ -3,15 +3,15 @@ import { listed } from "./type_text.ts";
 
 /** The name and type of a member. */
 export interface Declared {
-  /** Empty if it has none. */
+  /** Empty for an anonymous member. */
   readonly name: string;
   readonly type: string;
-  /** The lengths of its arrays, the outermost first. */
+  /** The array dimensions, the outermost first. */
   readonly counts: readonly number[];
   readonly isPointer: boolean;
 }
 
-/** What follows a struct that is described in place: `anon`, `table[4]`, `*next`, or nothing. */
+/** Parses the declarator after an inline struct: `anon`, `table[4]`, `*next`, or nothing. */
 export function readInnerName(text: string): Declared {
   const name = /\b(?!const\b|volatile\b)[A-Za-z_]\w*/.exec(text)?.[0] ?? "";
   return { name, type: "", counts: countsOf(text), isPointer: /[*&]/.test(text) };
@@ -85,7 +85,7 @@ export function isLibraryPointer(type: string, size: number): boolean {
   return POINTER_COUNTS.some(([name, count]) => name.test(type) && [4, 8].includes(size / count));
 }
 
-/** Numbers that a layout can't name. */
+/** Numeric types that are too wide for a Kaitai layout. */
 const LARGE = /^(?:long double|(?:unsigned )?__int128|[iu]128)$/;
 
 const SIGNED =

@@ -105,7 +105,7 @@ export function structFromPython(
   program: string,
   name: string,
 ): ProgramStruct | null | "no Python" {
-  // A string of JSON is one of Python too.
+  // A JSON string is also a valid Python literal.
   const [script, mark, type] = [SCRIPT, MARK, name].map((text) => JSON.stringify(text));
   const command = `python exec(${script}, {"MARK": ${mark}, "NAME": ${type}})`;
   const lines = askGdb(gdbArguments(program, [command]))?.split("\n");

@@ -21,18 +21,18 @@ import {
   VALUE,
 } from "./type_text.ts";
 
-/** What gdb's text says about a struct. */
+/** A struct parsed from gdb's text, and the types that are still unresolved. */
 export interface TextAnswer {
   /** null if the text has no struct of this name. */
   readonly struct: ProgramStruct | null;
   /** Names that the text doesn't explain and that gdb wasn't asked about yet. */
   readonly missing: readonly string[];
-  /** Those of them that are the struct's own members. Base classes and types of the standard library aren't. */
+  /** The missing names that the struct's own members need; excludes base classes and standard library types. */
   readonly needed: readonly string[];
 }
 
 const LIBRARY = /^(?:std|alloc|hashbrown)::/;
-/** A chain of typedefs that is longer is a loop. */
+/** A longer chain of typedefs is treated as a cycle. */
 const MAX_TYPEDEFS = 32;
 const SMALLEST_POINTER_BITS = 32;
 
@@ -56,7 +56,7 @@ export function structFromText(text: string, name: string): TextAnswer {
 
 /** Where a type is used. */
 interface Use {
-  /** gdb's expression for the member; we ask by it if the type has no name. */
+  /** gdb's expression for the member, used to query an anonymous type. */
   readonly way: string;
   readonly isNeeded: boolean;
   readonly typedefs: number;
@@ -105,7 +105,7 @@ class TextReader {
     return whole;
   }
 
-  /** An only base is at offset 0, unless a pointer to virtual functions comes first. Other bases stay unplaced. */
+  /** A single base class is at offset 0, unless a vtable pointer comes first. Other bases stay unplaced. */
   private withBases(own: StructType, { bases }: StructText): StructType {
     const unplaced = { ...own, unplaced: [...own.unplaced, ...bases.map((base) => base.name)] };
     const [base, ...others] = bases;
@@ -267,7 +267,7 @@ function shaped(
   return { kind: "array", size, count, element: one };
 }
 
-/** The one member that gdb doesn't print is the pointer to virtual functions. Without bases, nothing else precedes the first member. */
+/** Adds the vtable pointer, the only member that gdb doesn't print. Without bases, nothing else precedes the first member. */
 function withVirtualPointer(type: StructType): StructType {
   const size = Math.min(type.size, ...type.members.map((member) => member.offsetBits / 8));
   if (size !== 4 && size !== 8) return type;
@@ -289,12 +289,12 @@ function startInArray({ members, size, paddingBits }: StructText): number {
   return Math.ceil((Math.max(...ends) + paddingBits) / 8) - (size ?? 0);
 }
 
-/** How gdb's expressions for the members of a named type begin. In C, a struct may only have the name of a typedef. */
+/** The prefix of gdb expressions for a named type's members. In C, a struct's only name may be that of a typedef. */
 function wayInto({ name }: StructText, other: string): string {
   return `((${name === "" ? other : `struct ${name}`} *)0)->`;
 }
 
-/** Puts the types that a template was given in the place of its parameters. */
+/** Replaces a template parameter with its argument. */
 function withGivenTypes(declaration: string, { given }: StructText): string {
   return declaration.replace(/^\w+(?=[\s*&])/, (name) => given.get(name) ?? name);
 }

@@ -1,7 +1,7 @@
 import { UsageError } from "../usage.ts";
 import type { DataType, Member, StructType } from "./data_type.ts";
 
-/** A stretch of a struct, in bits from its start. */
+/** A range within a struct, in bits from its start. */
 interface Span {
   readonly from: number;
   readonly to: number;

@@ -1,8 +1,8 @@
 /** A member of a struct, as gdb describes it. */
 export interface StructMember {
-  /** What the program declares: `int16_t hp[2][3]`, in Rust `hp: [i16; 3]`. For an inner struct, only its name. */
+  /** The source declaration: `int16_t hp[2][3]`, in Rust `hp: [i16; 3]`. For an inner struct, only its name. */
   readonly declaration: string;
-  /** From the start of the struct that was asked for. */
+  /** In bytes from the start of the outermost struct. */
   readonly offset: number;
   /** The bit at which a bit field begins; null for others. */
   readonly bit: number | null;
@@ -14,7 +14,7 @@ export interface StructMember {
 /** A struct, or something whose members share bytes: a union, or in Rust an enum with data. */
 export interface StructText {
   readonly kind: "struct" | "union";
-  /** Empty if it has none. */
+  /** Empty for an anonymous type. */
   readonly name: string;
   readonly bases: readonly { readonly name: string; readonly isVirtual: boolean }[];
   /** The parameters of a template: `T = double`. */
@@ -25,7 +25,7 @@ export interface StructText {
   /** The gaps that gdb reports between its members, and after the last one. */
   readonly holeBits: number;
   readonly paddingBits: number;
-  /** What follows its last bracket: a member's name, or the `*` or `[4]` of a typedef. */
+  /** The text after the closing brace: a member's name, or the `*` or `[4]` of a typedef. */
   readonly declarator: string;
 }
 
@@ -34,17 +34,17 @@ export type TypeText = StructText | EnumText | { readonly kind: "plain"; readonl
 
 export interface EnumText {
   readonly kind: "enum";
-  /** gdb tells no values in Rust. */
+  /** Values are null in Rust, where gdb doesn't print them. */
   readonly members: readonly { readonly name: string; readonly value: bigint | null }[];
 }
 
-/** Comes before each answer, with the name that was asked for. */
+/** Begins the line that echoes the queried name before each of gdb's replies. */
 export const MARK = "## ";
-/** Before a name that is a member of an enum: its value is asked for. */
+/** Marks a query for the value of an enum member, rather than for a type. */
 export const VALUE = "value of ";
 const ANSWER = /^(?:\/\* offset .*?\*\/\s*)?type = (.*)$/;
 
-/** Reads what gdb printed. Types are found by the names that were asked for, and by their own. */
+/** Parses gdb's output. Types are keyed by the queried name, and structs also by their own name. */
 export function readTypes(text: string): Map<string, TypeText> {
   const types = new Map<string, TypeText>();
   const lines = new Lines(text.split(/\r?\n/));

@@ -4,7 +4,7 @@ import { hasOnlyPointers, type Part, partsOf } from "./struct_parts.ts";
 
 export interface StructLayout {
   readonly text: string;
-  /** What is ignored or has no fields, apart from padding; each as a sentence. */
+  /** A sentence for each part that is ignored or compared as raw bytes, except padding. */
   readonly notes: readonly string[];
 }
 
@@ -138,7 +138,7 @@ class LayoutWriter {
     return { type: this.types.idOf(type.name || lastName(path), body) };
   }
 
-  /** Names the values as a field of `width` bits reads them. Of two names for a value, the first is kept. */
+  /** Defines an enum with its values as read from `width` bits. If two names share a value, the first wins. */
   private keysOfEnum(type: EnumType, width: number, signed: boolean, path: string): Keys {
     const names = new Map<bigint, string>();
     for (const { name, value } of type.values) {
