@@ -1,19 +1,19 @@
 import { areEqual, viewOf } from "../base/bytes.ts";
 import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "../base/text/given_text.ts";
 
-/** Ignoring this name lets two texts be saved in different ways. */
+/** The `--ignore` name that lets two texts differ in encoding or byte order mark. */
 export const TEXT_ENCODING = "text encoding";
 
-/** What a format reads of a file, so that none knows about encodings. */
+/** A file's decoded content. Formats read this, so they needn't handle encodings. */
 export interface Content {
-  /** Text is UTF-8 without a byte order mark. A file of single bytes stays as it is, valid UTF-8 or not. */
+  /** Text is UTF-8 without a byte order mark. Only UTF-16 is converted; other text is unchanged, even if it is invalid UTF-8. */
   readonly bytes: Uint8Array;
   /** null for a binary file. */
   readonly encoding: "UTF-8" | "UTF-16LE" | "UTF-16BE" | null;
   readonly hasMark: boolean;
   /** The first bytes of the file, which show its encoding. */
   readonly head: Uint8Array;
-  /** Where the file has the byte that is at `offset` in {@link bytes}. */
+  /** Maps an offset in {@link bytes} to the offset in the original file. */
   readonly inFile: (offset: number) => number;
 }
 
@@ -22,7 +22,7 @@ export type Contents = readonly [expected: Content, actual: Content];
 
 type Files = readonly [Uint8Array, Uint8Array];
 
-/** Decides whether two files are text, unless the user has said it with `areTexts`. */
+/** Decodes two files as text, or leaves both binary. `areTexts` is the user's choice, and overrides detection. */
 export function contentsOf(files: Files, areTexts?: boolean): Contents {
   const binary = (bytes: Uint8Array): Content => ({
     bytes,
@@ -45,9 +45,9 @@ function textsOf(files: Files, isSure: boolean): Contents | null {
   );
   if (!one || !other) return null;
   if (isSure || one.encoding === "UTF-8" || other.encoding === "UTF-8") return [one, other];
-  // Two dumps of small numbers look like UTF-16 too, but have no mark.
+  // Dumps of small numbers look like UTF-16 too, but have no byte order mark.
   if (!one.hasMark || !other.hasMark) return null;
-  // If only the order of the bytes in each character differs, bytes tell more.
+  // If the texts differ only in byte order, a binary comparison is more useful.
   return one.encoding !== other.encoding && areEqual(one.bytes, other.bytes) ? null : [one, other];
 }
 
@@ -81,7 +81,7 @@ function wideText(bytes: Uint8Array): Content | null {
   }
   if (!isText(utf8)) return null;
   const { bytes: text, hasMark } = narrowText(utf8);
-  // Offsets are mostly asked for in their order, so counting goes on from the last one.
+  // Offsets are mostly requested in order, so resume counting from the previous one.
   let [counted, units] = [0, 0];
   const inFile = (at: number) => {
     units += charactersOf(text.subarray(counted, at)) - charactersOf(text.subarray(at, counted));
@@ -100,10 +100,10 @@ function wideText(bytes: Uint8Array): Content | null {
 const [LINE_FEED, END_OF_DOS_FILE, ESCAPE] = [0x0a, 0x1a, 0x1b];
 /** Bell, backspace, the end of a DOS file, and the separators of fields and records. */
 const SELDOM_IN_TEXT = new Set([0x07, 0x08, END_OF_DOS_FILE, ESCAPE, 0x1c, 0x1d, 0x1e, 0x1f]);
-/** A text has no other control character in this many first bytes, and at most one in as many later ones, as a crash may leave. */
+/** Text has no other control characters in its first CLEAN_BYTES. After that, one per CLEAN_BYTES is allowed: a crash may leave some. */
 const CLEAN_BYTES = 8000;
 
-/** Whether bytes are text in UTF-8 or in an encoding of single bytes. Logs with colours are. */
+/** Whether the bytes are text in UTF-8 or a single-byte encoding. Logs with ANSI colours count as text. */
 export function isText(bytes: Uint8Array): boolean {
   let [seldom, foreign] = [0, 0];
   const view = viewOf(bytes);
@@ -115,7 +115,7 @@ export function isText(bytes: Uint8Array): boolean {
     else if (at < CLEAN_BYTES || ++foreign * CLEAN_BYTES > bytes.length) return false;
   }
   if (seldom === 0) return true;
-  // These bytes are also the tags of short binary messages, which don't end a line.
+  // These bytes are also tags in short binary messages, but those don't end with a line feed.
   const last = bytes.at(bytes.at(-1) === END_OF_DOS_FILE ? -2 : -1);
   return (last === LINE_FEED || bytes.length > CLEAN_BYTES) && 2 * (seldom + 1) < bytes.length;
 }
@@ -127,7 +127,7 @@ function nextControl(view: DataView, from: number): number {
   return at;
 }
 
-/** Four bytes at a time: subtracting 0x20 sets a high bit that was clear only if a byte is smaller. */
+/** Skips 4-byte words without control characters. Subtracting 0x20 sets a clear high bit only if a byte is below 0x20. */
 function afterPlainWords(view: DataView, from: number, end: number): number {
   let at = from;
   for (; at + 4 <= end; at += 4) {

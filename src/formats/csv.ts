@@ -23,17 +23,17 @@ import {
 const QUOTE = 0x22;
 const LIST = -2;
 const LONGEST_NUMBER = 400;
-/** Keeps the cells of an odd row apart. */
+/** Separates the cells in the value of a ragged row: a row with the wrong number of cells. */
 const END_OF_CELL = -3;
-/** Ignoring a row by its line doesn't hide that a file lacks it. */
+/** An ignored row may differ, but must exist in both files. */
 const ROW: About = { mustBeThere: true };
-/** Nobody knows which columns its cells belong to. */
+/** `--only` can't exclude a ragged row, because its cells can't be assigned to columns. */
 const ODD_ROW: About = { mustBeThere: true, isAlwaysCompared: true };
 const CELL: About = {};
 
 /**
- * CSV and TSV, as a list of rows by their line numbers. The header is a row too. A line with another number of cells, such as a title
- * or a cut last line, is one value.
+ * CSV and TSV, as a list of rows indexed by line number. The header is a row too. A line with the wrong number of cells, such as a
+ * title or a truncated last line, is a single value.
  */
 export const CSV: Format = {
   *open([one, other], options) {
@@ -46,11 +46,11 @@ export const CSV: Format = {
     if (!hasColumns && !isNamed && isTooWide(one, expected)) {
       return { trees: null, selection, limit: `a table may have ${MAX_COLUMNS} columns` };
     }
-    // A part of a file lacks the header.
+    // An excerpt from a file has no header.
     if (linesBefore !== undefined || !(hasColumns || isNamed)) return { trees: null, selection };
     const ambiguous = [expected, actual].find((one) => one.fittingSeparators.length > 1);
     if (ambiguous) return { trees: null, selection, separators: ambiguous.fittingSeparators };
-    // A header that may differ doesn't rename the columns.
+    // If the header is ignored, both tables use the expected column names.
     const isLikeExpected =
       expected.columns.length === actual.columns.length &&
       selection.ignored.some(({ text }) => text === "line[1]");
@@ -76,7 +76,7 @@ function isTooWide(bytes: Uint8Array, dialect: Dialect): boolean {
   return edges.length > 2 * MAX_COLUMNS;
 }
 
-/** First rows with numbers may be data, so their cells that differ name no columns. */
+/** A first row with numbers may be data, so columns get numbered names where the two first rows differ. */
 function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect] {
   const isDoubtful =
     (expected.hasNumbersInHeader || actual.hasNumbersInHeader) &&
@@ -92,7 +92,7 @@ function withCommonHeader(expected: Dialect, actual: Dialect): [Dialect, Dialect
   ];
 }
 
-/** A header is a guess, so `column2` also means the second column if that has a name of its own, the same in both files. */
+/** Header detection is a guess, so `column2` also selects a named second column, if both files give it the same unique name. */
 function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Step {
   const given = "name" in step ? step.name : "key" in step ? step.key : "";
   const index = headers[0]?.findIndex((_, i) => numberedColumn(i) === given) ?? -1;
@@ -103,7 +103,7 @@ function resolveColumnNumber(step: Step, ...headers: (readonly string[])[]): Ste
   return "key" in step ? { ...step, key: name } : { name };
 }
 
-/** A column goes by its name, whatever characters that has. A row is `line[3]`, or `[id=7]`. */
+/** Converts a rule to a path in the table. A column is selected by its literal name, a row by `line[3]` or `[id=7]`. */
 function pathOf({ text, path }: Rule, columns: readonly string[]): Path | null {
   if (columns.includes(text)) return [ANY, { name: text }];
   const [first, second] = path ?? [];
@@ -138,14 +138,17 @@ function* treeOf(
 }
 
 interface Rows {
-  /** Where each begins, and at last where the file ends. */
+  /** The start offset of each row, followed by the file's length. */
   readonly starts: Int32Array;
   readonly lines: Int32Array;
-  /** How many cells each has. */
+  /** The number of cells in each row. */
   readonly widths: Int32Array;
 }
 
-/** Row `i` is the node `-3 - i`. A cell is the start of its row plus its column: a row has at least as many bytes as separators. */
+/**
+ * Row `i` is node `-3 - i`. A cell's node is its row's offset plus its column index, which is unique because each separator takes a
+ * byte.
+ */
 class CsvTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = LIST;
@@ -212,7 +215,7 @@ class CsvTree implements Tree {
         other.edges[edge] as number,
         otherEnd,
       );
-    // Other line ends are a gap that the differ must look at.
+    // If the line ends differ, the differ must compare the gaps itself.
     if (!isEqual(edges.length - 1, this.end(row), other.end(otherRow))) return null;
     const changed: number[] = [];
     for (let column = 0; column < this.columns.length; column++) {
@@ -278,7 +281,7 @@ class CsvTree implements Tree {
       const isEnd = [one, other].every((gap) =>
         gap.every((byte) => byte === RETURN || byte === LINE_FEED),
       );
-      // The first separator of a row stands for all.
+      // Report a different separator only once per row.
       this.read(-3 - expected.node);
       return isEnd ? [LINE_ENDS] : expected.start === this.edges[1] ? [VALUE_SPELLING] : [];
     }
@@ -291,7 +294,7 @@ class CsvTree implements Tree {
     return [...new Set(forms)];
   }
 
-  /** Most cells have no quotes, and can be read where they stand. */
+  /** Most cells have no quotes, and can be read in place. */
   private isPlainCell(node: number): boolean {
     return node >= 0 && this.bytes[this.start(node)] !== QUOTE;
   }
@@ -362,7 +365,7 @@ class CsvTree implements Tree {
   }
 }
 
-/** The text of a cell, with LF for each line end in it. A cell without quotes is returned itself. */
+/** The text of a cell, with CRLF converted to LF. An unquoted cell is returned without copying. */
 function unquoted(cell: Uint8Array): Uint8Array {
   if (cell[0] !== QUOTE || closingQuote(cell, 0) !== cell.length - 1) return cell;
   const text = new Uint8Array(cell.length);
@@ -374,7 +377,7 @@ function unquoted(cell: Uint8Array): Uint8Array {
   return text.subarray(0, size);
 }
 
-/** A digit for each line end in some bytes, by its kind. */
+/** Encodes the line ends as digits: 1 for LF, 2 for CRLF, 0 for a final CR. */
 function endsOf(bytes: Uint8Array): string {
   let ends = "";
   for (let at = bytes.indexOf(LINE_FEED); at >= 0; at = bytes.indexOf(LINE_FEED, at + 1)) {

@@ -2,16 +2,16 @@ import { charactersOf } from "../base/text/byte_characters.ts";
 import type { ValueSink } from "./tree.ts";
 
 const [PLUS, MINUS, POINT, ZERO, E] = [0x2b, 0x2d, 0x2e, 0x30, 0x65] as const;
-/** A number with a longer exponent counts as it is written. */
+/** A number with a longer exponent is compared as text. */
 const EXPONENT_DIGITS = 9;
-/** A double holds every integer of so many digits. */
+/** A double represents every integer with up to this many digits exactly. */
 const EXACT_DIGITS = 15;
-/** No byte or character, so that a number equals no text. */
+/** Outside the range of bytes and characters, so that a number never equals a text. */
 const NUMBER = -1;
 
 /**
- * Writes what a decimal number means: its sign, significant digits and power of ten, so nothing is rounded. Returns false, and writes
- * nothing, if the bytes are no number by the grammar of JSON.
+ * Writes a decimal number in canonical form, without rounding: sign, significant digits and power of ten. Returns false, and writes
+ * nothing, if the bytes aren't a valid JSON number.
  */
 export function writeDecimal(
   bytes: Uint8Array,
@@ -54,7 +54,7 @@ export function writeDecimal(
   return true;
 }
 
-/** Needs no string. The digits and the power of ten are both exact, so the division rounds as `Number` does. */
+/** Parses without creating a string. The digits and the power of ten are both exact, so the division rounds as `Number` does. */
 function shortValue(bytes: Uint8Array, first: number, point: number, end: number): number {
   let digits = 0;
   let scale = 1;
@@ -65,7 +65,7 @@ function shortValue(bytes: Uint8Array, first: number, point: number, end: number
   return digits / scale;
 }
 
-/** The value of `e-7`; NaN for anything else. */
+/** Parses an exponent such as `e-7`; NaN if it is invalid. */
 function exponentOf(bytes: Uint8Array, start: number, until: number): number {
   const sign = bytes[start + 1];
   const digits = sign === PLUS || sign === MINUS ? start + 2 : start + 1;

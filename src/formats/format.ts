@@ -4,19 +4,19 @@ import type { Path } from "./path.ts";
 import type { Selection } from "./selection.ts";
 import type { Tree } from "./tree.ts";
 
-/** Turns bytes into trees. A format knows nothing about pairing or sentences. Its row in formats/index.ts says when it is tried. */
+/** Parses bytes into trees; pairing and reporting happen elsewhere. The format's row in formats/index.ts says when it is tried. */
 export interface Format {
-  /** Reads both files, because one may decide how the other is read. Does all that takes long, with pauses, and never throws. */
+  /** Parses both files, because one may decide how the other is read. All slow work belongs here, where it can pause. Never throws. */
   open(files: readonly [Uint8Array, Uint8Array], options: ParseOptions): Work<Opened>;
 }
 
 export interface ParseOptions {
   readonly selection: Selection;
-  /** The parts of lines that are no part of their meaning, such as `timestamps`. */
+  /** The parts of lines to ignore, such as `timestamps`. */
   readonly masks: readonly string[];
   /** How many lines come before the given bytes in their files; absent for whole files. */
   readonly linesBefore?: number | undefined;
-  /** Whether the user has named the format, so that no doubt counts. */
+  /** Whether the user chose this format, which overrides its detection heuristics. */
   readonly isNamed?: boolean;
   readonly fileNames?: readonly string[] | undefined;
   readonly counter: YieldCounter;
@@ -27,15 +27,15 @@ export type TwoTrees = readonly [expected: Tree, actual: Tree];
 export interface Opened {
   /** null unless both files have the format. */
   readonly trees: TwoTrees | null;
-  /** The given selection, with its paths as these trees have them. */
+  /** The given selection, with its paths translated for these trees. */
   readonly selection: Selection;
-  /** A path of these trees as users write it, if that is another. */
+  /** Converts a path in these trees to the form that users write; absent if both forms are the same. */
   readonly shownPath?: (path: Path) => Path;
-  /** Where one file stops being JSON, though the other doesn't. */
+  /** The parse error, if exactly one of the files is invalid JSON. */
   readonly broken?: BrokenJson | null;
-  /** Whether some lines among those of JSON are plain text. */
+  /** Whether plain text lines are mixed in with the JSON lines. */
   readonly hasText?: boolean;
-  /** Whether the files were refused because parts of their lines are ignored. */
+  /** Whether the JSON format declined the files as logs: they have text lines, and `masks` isn't empty. */
   readonly isLog?: boolean;
   readonly isTooDeep?: boolean;
   /** The limit that kept the format from reading the files. */

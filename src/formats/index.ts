@@ -4,15 +4,15 @@ import { type Contents, contentsOf } from "./contents.ts";
 import type { Format } from "./format.ts";
 import { dialectOf } from "./lines/dialect.ts";
 
-/** A format of text, which it gets as UTF-8 without a byte order mark. A reader only loads for files that may be of it. */
+/** A text format. Its reader gets UTF-8 without a byte order mark, and is loaded only for files that may match. */
 export interface FormatRow {
-  /** As `--as` takes it. */
+  /** The value for `--as`. */
   readonly name: string;
-  /** Whether it knows lines: then `timestamps` and `pid=` name parts of them, and the first divergence is a line. */
+  /** Whether the format is line-based. If so, masks such as `timestamps` and `pid=` apply, and the first divergence is a line. */
   readonly hasLines: boolean;
-  /** The endings of file names that promise it. */
+  /** The file extensions that indicate this format. */
   readonly endings?: RegExp;
-  /** A quick look at one file. If either file passes, the reader decides. */
+  /** A cheap check of one file. If either file passes, the reader decides. */
   mayBe(bytes: Uint8Array): boolean;
   load(): Promise<Format>;
 }
@@ -25,7 +25,7 @@ export const TEXT_ROW: FormatRow = {
   load: () => import("./lines/lines.ts").then(({ LINES }) => LINES),
 };
 
-/** Two texts have the first of these formats that reads both, unless their names promise another. */
+/** The first format that parses both texts is used. Formats that match a file extension are tried first. */
 export const FORMATS: readonly FormatRow[] = [
   {
     name: "json",
@@ -45,19 +45,19 @@ export const FORMATS: readonly FormatRow[] = [
 
 /** A binary format. Patterns of bytes match the hex digits of a file's first bytes. */
 export interface BinaryRow {
-  /** As `--as` takes it. */
+  /** The value for `--as`. */
   readonly name: string;
   /** Bytes that hardly any other file begins with. */
   readonly magic?: RegExp;
-  /** The endings of file names that promise it. */
+  /** The file extensions that indicate this format. */
   readonly endings?: RegExp;
-  /** Files that begin so are parsed on trial. */
+  /** Files that begin with these bytes get a trial parse. */
   readonly trial?: RegExp;
   /** Ordinary texts may begin with its magic. */
   readonly hasWeakMagic?: true;
   /** Its files are text. */
   readonly isText?: true;
-  /** In files with its magic, `--as` with another format means their content. */
+  /** If the files have this format's magic, `--as` with another format applies to their unpacked content. */
   readonly isWrapper?: true;
   load(): Promise<BinaryFormat>;
 }
@@ -125,10 +125,10 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
   },
 ];
 
-/** What `--as` takes. No format reads `bytes`. */
+/** The values for `--as`. `bytes` compares without a format. */
 export const FORMAT_NAMES = [...[...FORMATS, ...BINARY_FORMATS].map(({ name }) => name), "bytes"];
 
-/** Why files are read in a binary format: the user said so, or their first bytes or their names do, or they parse. */
+/** Why a binary format was chosen: the `--as` option, magic bytes, the file name or a trial parse. */
 export type Sign = "option" | "magic" | "name" | "parsing";
 
 export interface Candidate {
@@ -136,16 +136,16 @@ export interface Candidate {
   readonly sign: Sign;
 }
 
-/** What kind of files two are. */
+/** The decoded contents of two files, and their possible formats. */
 export interface Kind {
   readonly contents: Contents;
-  /** The formats of text that they may have, in the order in which to try them. A later one costs nothing until it is asked for. */
+  /** The possible text formats, in the order to try them. Each is checked lazily. */
   rows(): Generator<FormatRow>;
-  /** The same for binary formats. A text may have one too, such as PEM. */
+  /** The possible binary formats, in the order to try them. These can apply to text too, as PEM does. */
   readonly binary: readonly Candidate[];
 }
 
-/** The user's `as` decides first, then the files' magic, their names and at last their contents. */
+/** Detects formats by `as` first, then by magic bytes, then by file names, and finally by content. */
 export function kindOfFiles(
   files: readonly [Uint8Array, Uint8Array],
   { as, fileNames }: { readonly as?: string | undefined; readonly fileNames?: readonly string[] },
@@ -166,7 +166,7 @@ export function kindOfFiles(
   return { contents, rows, binary: candidatesFor(files, as, fileNames ?? [], areTexts) };
 }
 
-/** Whether the ending of a file's name promises a format. */
+/** Whether any of the file names has an extension of this format. */
 export function isPromised(
   { endings }: FormatRow | BinaryRow,
   fileNames: readonly string[],
@@ -174,7 +174,7 @@ export function isPromised(
   return fileNames.some((name) => endings?.test(name));
 }
 
-/** A magic stands within so many bytes. */
+/** The number of leading bytes searched for a magic number. */
 const MAGIC_BYTES = 512;
 
 function candidatesFor(
@@ -187,7 +187,7 @@ function candidatesFor(
   const allFit = (pattern?: RegExp) => heads.every((head) => pattern?.test(head));
   const named = BINARY_FORMATS.find(({ name }) => name === as);
   const wrapper = BINARY_FORMATS.find((row) => row.isWrapper && allFit(row.magic));
-  // PEM is a text itself, so a format of text means the file as it is.
+  // PEM is text itself, so a text format applies to the file rather than its unpacked content.
   const isOfContent = named
     ? wrapper !== named
     : !wrapper?.isText && FORMATS.some(({ name }) => name === as);
@@ -202,7 +202,7 @@ function candidatesFor(
   ];
 }
 
-/** JSON begins within so many bytes, after a banner. */
+/** The number of leading bytes searched for the start of JSON, which may follow a banner. */
 const HEAD_BYTES = 1 << 16;
 
 /** A line begins with an object or a list, or the file is one string or word. */

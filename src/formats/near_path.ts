@@ -2,18 +2,21 @@ import { ANY, isCertainElement, type Path, pathText } from "./path.ts";
 import type { Rule } from "./selection.ts";
 import type { Tree } from "./tree.ts";
 
-/** So many nodes of a tree are searched, and so many elements of each list. */
+/** Search limits: nodes per tree, and elements per list. */
 const MAX_NODES = 5000;
 const MAX_ELEMENTS = 8;
 
-/** For a rule that names nothing, the shortest path that ends in its names: `line[].t` for `t`, `["a.b"]` for `a.b`. null if there is none. */
+/**
+ * For a rule that matches nothing, suggests the shortest path that ends in the same names: `line[].t` for `t`, `["a.b"]` for `a.b`.
+ * Returns null if there is none.
+ */
 export function nearPath(trees: readonly Tree[], { text, path }: Rule): string | null {
   const wanted = namesIn(path ?? []);
   for (const tree of trees) {
     const queue: [node: number, path: Path][] = [[tree.root, []]];
     for (const [node, at] of queue) {
       const isNear = wanted !== "" && `.${namesIn(at)}`.endsWith(`.${wanted}`);
-      // A path with all elements would hide more than one with a certain element asks for.
+      // A suggestion covers all elements, so it would be too broad for a rule that names a specific one.
       if (isNear && pathText(at) !== text && !(path ?? []).some(isCertainElement))
         return pathText(at);
       const shape = tree.shape(node);

@@ -12,11 +12,11 @@ export interface KeyStep {
   readonly value: string;
   /** The element is an entry of an archive. */
   readonly isEntry?: true;
-  /** The key only begins with `value`, as the names in a folder do. */
+  /** `value` only has to be a prefix of the key, as a folder is of its entries' names. */
   readonly isPrefix?: true;
 }
 
-/** The lines of a file. It is known by its identity, because a member may be named `line` too. */
+/** The step to a file's list of lines. Compare it by identity, because a member may be named `line` too. */
 export const ALL_LINES: Step = { name: "line" };
 
 /** Marks the first step of a path in a file that is read line by line. */
@@ -34,7 +34,7 @@ export function pathText(path: Path): string {
   return path.map((step, i) => stepText(step, i === 0)).join("");
 }
 
-/** The path with every element in place of a certain one. */
+/** Replaces each index or key in the path with the wildcard `[]`. */
 export function kindOf(path: Path): Path {
   return path.map((step) => ("name" in step ? step : ANY));
 }
@@ -50,7 +50,7 @@ export function isSameStep(one: Step, other: Step): boolean {
 
 const PLAIN_NAME = /^[\w$-]+$/;
 const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
-/** A value that a path can hold as it is. Any other is written as `[key=="..."]`. */
+/** A key value that needs no escaping in a path. Other values are written as `[key=="..."]`. */
 const PLAIN_VALUE = String.raw`${QUOTED}|[^\]"=][^\]"]*`;
 const IS_PLAIN_VALUE = new RegExp(`^(?:${PLAIN_VALUE})$`);
 
@@ -82,7 +82,7 @@ const STEP = new RegExp(
   "y",
 );
 
-/** Returns null if the text is no path, or is empty. */
+/** Returns null if the text is empty or isn't a valid path. */
 export function readPath(text: string): Path | null {
   const steps: Step[] = [];
   for (STEP.lastIndex = 0; STEP.lastIndex < text.length; ) {
@@ -97,7 +97,7 @@ export function readPath(text: string): Path | null {
   return steps.length === 0 ? null : steps;
 }
 
-/** A text with an escape that JSON doesn't know stands for itself. */
+/** If an escape isn't valid JSON, the text between the quotes is taken literally. */
 function unquoted(text: string): string {
   if (!text.startsWith('"')) return text;
   try {

@@ -11,10 +11,10 @@ import {
 import type { Tolerance } from "./tolerance.ts";
 import { NONE, type Tree } from "./tree.ts";
 
-/** A name given to `--ignore` or `--only`. A format may give it another path than {@link ruleOf} does, as for a column. */
+/** A value of `--ignore` or `--only`. A format may replace the path from {@link ruleOf}, for example to select a column. */
 export interface Rule {
   readonly text: string;
-  /** null if the text only names a form. */
+  /** null if the rule selects no nodes. Its text may still name a kind of formatting difference. */
   readonly path: Path | null;
 }
 
@@ -22,22 +22,22 @@ export function ruleOf(text: string): Rule {
   return { text, path: readPath(text) };
 }
 
-/** Forms that every format has. Their names have a space, so that they hide no usual member. */
+/** Kinds of formatting difference ("forms") common to all formats. The space keeps their names from clashing with member names. */
 export const VALUE_SPELLING = "value spelling";
 export const MEMBER_ORDER = "member order";
-/** The form in which the key 1 differs from the key "1". */
+/** The kind of difference between the key 1 and the key "1". */
 export const KEY_TYPES = "key types";
 
-/** Stands for all that `--only` leaves out. */
+/** A placeholder rule for everything that `--only` excludes. */
 export const THE_REST: Rule = { text: "the rest", path: null };
 
-/** Whether a packed file has what a rule names in it. Its tree doesn't know. */
+/** Whether a rule matches anything in an embedded file, whose content the outer tree can't see. */
 export type IsInPacked = (rule: Rule, tree: Tree, node: number, scope: Scope) => boolean;
 
-/** What is compared of two files. */
+/** Which parts of two files to compare, and with what tolerance. */
 export class Selection {
   readonly ignored: readonly Rule[];
-  /** If there are any, only these are compared. */
+  /** If not empty, only the paths of these rules are compared. */
   readonly only: readonly Rule[];
   readonly tolerance: Tolerance | null;
   readonly root: Scope;
@@ -60,7 +60,7 @@ export class Selection {
     return new Selection(ignored, only, this.tolerance);
   }
 
-  /** The same selection with each rule as a format understands it. */
+  /** Returns a copy with each rule mapped. Formats use this to translate paths. */
   mapRules(map: (rule: Rule) => Rule | Rule[]): Selection {
     return this.withRules(this.ignored.flatMap(map), this.only.flatMap(map));
   }
@@ -70,7 +70,7 @@ export class Selection {
     return this.ignored.length + this.only.length === 0 && this.tolerance === null;
   }
 
-  /** Whether a form such as "line ends" may differ. */
+  /** Whether a kind of formatting difference, such as "line ends", is ignored. */
   ignoresForm(form: string): boolean {
     return this.ignored.some(({ text }) => text === form);
   }
@@ -82,7 +82,7 @@ export class Selection {
     );
   }
 
-  /** The rules of `only` that compare nothing in these trees. If that is all of them, a match means nothing. */
+  /** The rules of `only` that select nothing in these trees. If no rule selects anything, a match is meaningless. */
   *uncompared(
     trees: readonly Tree[],
     counter = new YieldCounter(),
@@ -113,7 +113,7 @@ export function covers(outer: Path, inner: Path): boolean {
   });
 }
 
-/** A rule whose first steps led to a node. */
+/** A rule whose path matches up to the current node, with its remaining steps. */
 export interface Reached {
   readonly rule: Rule;
   readonly rest: Path;
@@ -129,15 +129,15 @@ export class Scope {
   readonly isOnly: boolean;
   /** Whether `--only` chooses elements by their index. Then they are paired by it. */
   readonly choosesIndexes: boolean;
-  /** Whether a rule names a repeat of a member, such as `hp (2nd)`. If not, nobody needs to count them. */
+  /** Whether a rule names a duplicate member, such as `hp (2nd)`. If not, callers needn't count duplicates. */
   readonly namesRepeats: boolean;
-  /** Whether a rule names a certain element, here or deeper. */
+  /** Whether a rule names an element by index or key, here or deeper. */
   readonly namesElements: boolean;
-  /** The rules that go on into this node. */
+  /** The rules whose paths continue below this node. */
   readonly ignored: readonly Reached[];
   readonly only: readonly Reached[];
   private readonly steps: readonly Step[];
-  /** The scopes of parts, by the steps that fit them. */
+  /** Caches child scopes by the set of steps that match. */
   private readonly known = new Map<string, Scope>();
 
   constructor(
@@ -157,7 +157,7 @@ export class Scope {
     this.namesElements = [...ignored, ...only].some(({ rest }) => rest.some(isCertainElement));
   }
 
-  /** A name without `(2nd)` stands for all its repeats. */
+  /** The scope of a member. A rule without a suffix such as `(2nd)` matches every member of that name. */
   member(name: string, repeat = 0): Scope {
     if (this.steps.length === 0) return this;
     return this.follow(
@@ -207,7 +207,7 @@ export class Scope {
   }
 }
 
-/** All of a node is compared. */
+/** The scope that compares the entire node. */
 export const WHOLE = new Scope([], [], null);
 
 function scopeOf(ignored: readonly Reached[], only: readonly Reached[], isOnly: boolean): Scope {
@@ -237,7 +237,7 @@ export function hasKey(tree: Tree, element: number, { key, value, isPrefix }: Ke
   return isPrefix ? shown.startsWith(value) : shown === value || shown === `"${value}"`;
 }
 
-/** The first part of this name; NONE if there is none, or if the node is no record. */
+/** The first member with this name; NONE if there is none, or if the node isn't a record. */
 export function memberOf(tree: Tree, node: number, name: string): number {
   if (tree.shape(node) !== "record") return NONE;
   if (tree.partNamed !== undefined) return tree.partNamed(node, name);
@@ -248,7 +248,7 @@ export function memberOf(tree: Tree, node: number, name: string): number {
   return NONE;
 }
 
-/** Whether a tree has the rule's path. With a scope, only what is compared counts. */
+/** Whether any tree has the rule's path. With a scope, excluded nodes don't count. */
 function* isInAny(
   trees: readonly Tree[],
   rule: Rule,

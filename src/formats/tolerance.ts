@@ -2,10 +2,10 @@ export type NumberType = "f4" | "f8" | "integer";
 
 /** How far two floats may be apart. They agree if they are within any one of the bounds. */
 export interface Tolerance {
-  /** A part of the larger magnitude. */
+  /** A fraction of the larger magnitude. */
   readonly relative?: number;
   readonly absolute?: number;
-  /** Steps from one float to the next. */
+  /** Units in the last place: steps between adjacent floats. */
   readonly ulp?: number;
 }
 
@@ -48,7 +48,7 @@ export function isWithinTolerance(distance: Distance, tolerance: Tolerance): boo
 
 const BITS = new DataView(new ArrayBuffer(8));
 
-/** How many floats lie between zero and this one, in two halves with its sign. */
+/** How many floats lie between zero and `value`, as two 32-bit halves that both carry its sign. */
 function rankOf(value: number, type: NumberType): readonly [high: number, low: number] {
   const sign = Math.sign(value);
   if (type === "f4") {

@@ -40,53 +40,54 @@ export interface Tree {
   parts(node: number): ArrayLike<number>;
   /** The name of a part of a record. A record may have a name twice. */
   name(part: number): string;
-  /** The first part of a record with this name, or NONE. It is for trees that find a key sooner than all {@link parts}. */
+  /** The first member with this name, or NONE. Implement it if a lookup is faster than listing all {@link parts}. */
   partNamed?(record: number, name: string): number;
-  /** Writes what a value means. Two values are the same exactly if they write the same, however they are spelled. */
+  /** Writes a value in canonical form. Two values are equal exactly if they write the same, however they are spelled. */
   value(node: number, into: ValueSink): void;
-  /** Any node on one line, for a report. A long one is cut and ends in `…`; the differ then asks for it from its byte `from` on. */
+  /** Formats a node on one line for a report. Long text is truncated with `…`; the differ may then ask again, starting at byte `from`. */
   show(node: number, from?: number): string;
-  /** Return one object for all nodes of a kind: this is asked for every node that is hashed. */
+  /** Called for every node that is hashed, so return a shared object for all nodes of a kind. */
   about?(node: number): About;
-  /** What paths call the element at index `i` of `list`, such as its line number. It must rise with `i`. The default is `i`. */
+  /** The index that paths show for element `i` of `list`, such as its line number. It must increase with `i`. The default is `i`. */
   index?(list: number, i: number): number;
   /** Whether two nodes with equal bytes also have the same parts and types. The default is true; in a layout, earlier fields decide. */
   isReadAlike?(node: number, other: this, otherNode: number): boolean;
   /**
-   * Saves the differ from pairing the parts of two records. If both have the same few names in the same order, none twice, and no gaps
-   * or leads, it may give the parts that aren't equal and read alike: expected, actual, expected and so on. Otherwise null.
+   * A fast path that saves the differ from pairing members. Returns the members whose bytes or types differ, alternating expected
+   * and actual. It applies only to small records with the same unique names in the same order, and no gaps or leads to compare;
+   * otherwise it returns null.
    */
   changedParts?(record: number, other: this, otherRecord: number): readonly number[] | null;
-  /** Where the name or tag that introduces a part begins, if it stands before {@link start}. */
+  /** The offset of the name or tag that introduces a part (its "lead"), if that comes before {@link start}. */
   lead?(part: number): number;
   /**
-   * Names the forms in which two pieces of bytes differ though they mean the same, such as "line ends". `--ignore` takes these names.
-   * No name means that the difference doesn't count. The default is ["value spelling"].
+   * Names the kinds of formatting difference between two spans that mean the same, such as "line ends". `--ignore` takes these
+   * names. An empty list means that the difference doesn't count. The default is ["value spelling"].
    */
   spelling?(region: Region, expected: Spelled, actual: Spelled): readonly string[];
-  /** Says how two pieces that mean the same are written, such as "float64" and "uint32". The default is their text. */
+  /** Describes how each of two equivalent spans is encoded, such as "float64" and "uint32". The default is their text. */
   styles?(
     region: Region,
     expected: Spelled,
     actual: Spelled,
     form?: string,
   ): readonly [string, string];
-  /** Whether a value is a file in the file. The differ leaves it to its caller, and paths lead into it. */
+  /** Whether a value is an embedded file. The differ leaves it to its caller, and paths may continue inside it. */
   isPacked?(node: number): boolean;
-  /** Whether a value has parts, but is nested too deep to give them. */
+  /** Whether a record or list is treated as a single value because it is nested too deeply. */
   isDeep?(node: number): boolean;
 }
 
-/** The bytes of a value; those from a part's lead to its start; or those of a record or list before, between or after its parts. */
+/** Which bytes of a node: its value, the name or tag before it ("lead"), or the bytes before, between or after its parts ("gap"). */
 export type Region = "value" | "lead" | "gap";
 
-/** A piece of a node. */
+/** A range of bytes that belongs to a node. */
 export interface Spelled extends Span {
   readonly tree: Tree;
   readonly node: number;
 }
 
-/** Takes the meaning of a value, to hash or to compare it. */
+/** Receives a value in canonical form, to hash or compare it. */
 export interface ValueSink {
   /** If true, write each float with {@link number} instead of as bytes, so that its distance can be measured. */
   readonly wantsNumbers: boolean;
@@ -94,7 +95,7 @@ export interface ValueSink {
   add(unit: number): void;
   /** The same as {@link add} for each byte. */
   addBytes(bytes: Uint8Array, start: number, end: number): void;
-  /** An integer is measured against a float, but two integers must be equal. So one beyond the safe integers gives its `digits` too. */
+  /** A tolerance applies between an integer and a float, but two integers must be equal. Pass `digits` for integers that aren't safe. */
   number(value: number, type: NumberType, digits?: string): void;
 }
 
@@ -107,23 +108,23 @@ export interface About {
   readonly doc?: string;
   /** Records that have the same names but are of different variants are compared as whole values. */
   readonly variant?: string;
-  /** Two nodes that differ, but agree in this, may be the same value. Only a schema would tell. */
+  /** The value under another possible type. Two different nodes that agree here may be equal; only a schema could decide. */
   readonly otherReading?: string;
-  /** This value only equals one with the same bytes. If two look alike, reports show their styles. */
+  /** The value is compared byte for byte. If two such values look alike, reports show their styles. */
   readonly isVerbatim?: true;
-  /** How a record or list is written. Another style is another spelling. */
+  /** How a record or list is encoded. Different styles count as a spelling difference. */
   readonly style?: string;
-  /** Where other members stand between this list's elements. It belongs to the order of members. */
+  /** Describes where other members interrupt this list. A difference counts as "member order". */
   readonly interleaving?: string;
-  /** The order of this list's elements is a form, as that of members is. */
+  /** A different order of this list's elements counts as "member order", which can be ignored. */
   readonly isUnordered?: true;
-  /** This list's elements are the entries of an archive, and sentences call them so. */
+  /** This list's elements are archive entries, and reports call them entries. */
   readonly hasEntries?: true;
-  /** Some of its parts lie outside its span. In a broken file, they may lie after the fault. */
+  /** Some of the node's parts lie outside its span. In a broken file, they may lie after the parse error. */
   readonly isScattered?: true;
   /** An absent member has this value too, so writing it is a matter of spelling. */
   readonly isDefault?: true;
-  /** A file that lacks this float has zero there, and one that lacks this list has an empty one. */
+  /** If a file omits this node, it counts as zero (a float) or as empty (a list). */
   readonly isImplicit?: true;
   /** The member that names this list's elements, even if it is ignored. Without it, the differ looks for one. */
   readonly key?: string;
@@ -133,13 +134,13 @@ export interface About {
   readonly mayDiffer?: string;
   /** If this element is ignored, it may differ, but must be present. */
   readonly mustBeThere?: true;
-  /** In this list, equal values are paired as equal records are, so another order is found even if some differ. */
+  /** Equal values in this list are paired like equal records, so a reordering is found even if some values differ. */
   readonly areDistinctive?: true;
-  /** A size, count, offset or checksum. Its difference is told after the others. */
+  /** A derived value: a size, count, offset or checksum. Its difference is reported last. */
   readonly follows?: true;
-  /** It describes a packed file, as its time does. It is told as late as what follows, also if it is missing. */
+  /** Metadata of an embedded file, such as its time. Like a derived value it is reported last, even if it is missing. */
   readonly isMetadata?: true;
-  /** `--only` doesn't leave it out: nobody knows which field these bytes belong to. */
+  /** `--only` can't exclude this node, because its bytes can't be assigned to a field. */
   readonly isAlwaysCompared?: true;
   /** This value's own tolerance, which overrides `--tolerance`. */
   readonly tolerance?: Tolerance;

@@ -3,14 +3,14 @@ import { ordinal } from "../path.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
-/** What zip and tar share. An archive is a wrapper whose content is the list of its entries; its own members follow that list. */
+/** Code shared by zip and tar. An archive is a record with the list of entries as its content, followed by its own metadata. */
 
 export const ARCHIVE: NodeType = { shape: "record", isScattered: true };
 const ENTRIES: NodeType = { shape: "list", key: "name", isUnordered: true, hasEntries: true };
 export const METADATA: NodeType = { isMetadata: true };
 export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 
-/** The work of reading one entry, so that a reader pauses after 250. */
+/** The cost of reading one entry in units of work: a reader pauses after 250 entries. */
 export const UNITS_OF_AN_ENTRY = 80;
 
 /** Adds the entries of one archive. */
@@ -25,7 +25,7 @@ export class Entries {
     out.member(CONTENT).open(ENTRIES, 0);
   }
 
-  /** Opens an entry, and returns its name. The last entry of a name replaces the others, so those are paired in their order. */
+  /** Opens an entry and returns its name. Duplicate names are numbered so that they pair in order: on extraction, the last one wins. */
   open(type: NodeType, start: number, name: Uint8Array, style = ""): string {
     const text = losslessText(name);
     const count = (this.counts.get(text) ?? 0) + 1;
@@ -36,28 +36,28 @@ export class Entries {
     return text;
   }
 
-  /** Adds a member unless it is empty. Its span is empty, because its bytes may stand in several places. */
+  /** Adds a member unless its value is empty. The span is empty, because the bytes may be spread over several places. */
   describe(name: string, at: number, value: string | Uint8Array, type = METADATA): void {
     if (value.length > 0) this.out.member(name).value(type, at, at, value);
   }
 }
 
-/** Joins the parts of a style or value that apply. */
+/** Joins the phrases with commas, skipping false and empty ones. */
 export function phrases(all: readonly (string | false)[]): string {
   return all.filter(Boolean).join(", ");
 }
 
-/** A text as a part of a word. */
+/** Decodes text and escapes it as JSON does, without the quotes. */
 export function escaped(text: Uint8Array): string {
   return JSON.stringify(losslessText(text)).slice(1, -1);
 }
 
-/** `0644`. */
+/** Formats a file mode in octal: `0644`. */
 export function modeText(mode: number | bigint): string {
   return mode.toString(8).padStart(4, "0");
 }
 
-/** Seconds since 1970, and the digits after their point, as `2020-01-01 12:00:00.5 UTC`. */
+/** Formats a Unix time as `2020-01-01 12:00:00.5 UTC`. `digits` is the fractional part. */
 export function timeText(seconds: number | bigint, digits = ""): string {
   const fraction = digits.replace(/0+$/, "").replace(/^./, ".$&");
   if (seconds > FAR_SECONDS || seconds < -FAR_SECONDS) return `${seconds}${fraction} s`;
@@ -68,12 +68,12 @@ export function timeText(seconds: number | bigint, digits = ""): string {
 }
 
 const DAY = 86_400;
-/** Some 30,000 years. */
+/** About 30,000 years. Larger times are shown in seconds. */
 const FAR_SECONDS = 1e12;
 
-/** The Gregorian date so many days after 1970-01-01. */
+/** The Gregorian date `days` days after 1970-01-01. */
 function dateText(days: number): string {
-  // Years are counted from March, so that a leap day is their last.
+  // Count years from March, so that the leap day comes last.
   const since = days + 719_468;
   const startOf = (year: number) =>
     365 * year + Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400);

@@ -12,16 +12,16 @@ import { Cursor } from "./cursor.ts";
 import { NodeTable, TOP } from "./node_table.ts";
 import type { Packed, Value } from "./node_type.ts";
 
-/** Keep the kinds of values apart. */
+/** Type tags, so that a literal, a text and a byte string never compare equal. */
 const [A_WORD, A_TEXT, SOME_BYTES] = [-3, -4, -5];
-/** A record or list is shown with about so many characters. */
+/** The approximate number of characters shown for a record or list. */
 const SHOWN_OF_PARTS = 120;
 
 export interface BinaryParseError extends ParseError {
   readonly isLimit: boolean;
 }
 
-/** A file that a reader has read, up to its end or its fault. */
+/** A file's nodes, up to its end or its parse error. */
 export interface ReadFile {
   readonly table: NodeTable;
   readonly fault: BinaryParseError | null;
@@ -49,7 +49,7 @@ export function faultOf(error: Broken, offset: number): BinaryParseError {
   return { offset, message: error.message, isLimit: error instanceof TooLarge };
 }
 
-/** If no file has several values at its top, the root is that value. Otherwise it is the list of them. */
+/** If every file has exactly one top-level value, that value is the root. Otherwise the root is the list of top-level values. */
 export function treesOf(files: readonly ReadFile[]): BinaryTree[] {
   const isSingle = files.every(({ table }) => table.parts(TOP, 2).length === 1);
   return files.map((file) => new BinaryTree(file, isSingle ? TOP + 1 : TOP));
@@ -60,7 +60,7 @@ export class BinaryTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
   readonly fault: BinaryParseError | null;
-  /** What stands between parts follows from them and from the style. */
+  /** The parts and the style determine the bytes between parts. */
   readonly hasFreeGaps = true;
   private readonly table: NodeTable;
 
@@ -121,7 +121,7 @@ export class BinaryTree implements Tree {
     return before + (shape === "list" ? `[${parts.join(", ")}]` : `{${parts.join(", ")}}`);
   }
 
-  /** null unless the node is a file in the file. */
+  /** null unless the node is an embedded file. */
   packed(node: number): Packed | null {
     const value = this.table.valueOf(node);
     return isPacked(value) ? value : null;
@@ -134,7 +134,7 @@ export class BinaryTree implements Tree {
   value(node: number, into: ValueSink): void {
     const value = this.table.valueOf(node) as Value;
     const { isText, isVerbatim, float, variant = "" } = this.table.type(node);
-    // So that elements are paired with those of their variant.
+    // Include the variant, so that only elements of the same variant are paired.
     for (let i = 0; i < variant.length; i++) into.add(variant.charCodeAt(i));
     if (isVerbatim || isPacked(value)) {
       into.addBytes(this.bytes, this.start(node), this.end(node));
@@ -175,7 +175,7 @@ export class BinaryTree implements Tree {
   }
 
   spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
-    // A part of the style may stand after a fault.
+    // The style may be incomplete, because some of its bytes may come after the parse error.
     const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
     if (isPartlyRead && (this.fault ?? actual.tree.fault) !== null) return [];
     if (region !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
@@ -211,7 +211,7 @@ export class BinaryTree implements Tree {
     );
   }
 
-  /** The key that names a part, or else the part. */
+  /** The node of a member's key; the member itself if it has no key node. */
   keyOf(part: number): number {
     const key = this.table.nameOf(part);
     return typeof key === "string" ? part : key;
@@ -246,7 +246,7 @@ export class BinaryTree implements Tree {
   }
 }
 
-/** The first phrase stays, because it says what the others are about. */
+/** Always keeps the first phrase, which the others only qualify. */
 function withoutCommonPhrases([one, other]: [string, string]): [string, string] {
   const without = (style: string, common: Set<string>) =>
     style
@@ -268,7 +268,7 @@ function isPacked(value: Value | null): value is Packed {
   return typeof value === "object" && value !== null && "unpack" in value;
 }
 
-/** All digits, so that a float is the same as the integer of its value. */
+/** Prints all digits, so that a float equals the integer of the same value. */
 function exactText(value: number | bigint | string): string {
   const isLarge = Number.isInteger(value) && !Number.isSafeInteger(value);
   return isLarge ? `${BigInt(value)}` : numberText(value);
@@ -276,12 +276,12 @@ function exactText(value: number | bigint | string): string {
 
 function numberText(value: number | bigint | string): string {
   const text = Object.is(value, -0) ? "-0" : String(value);
-  // JavaScript fills a large float up with zeros, so that it looks like another integer.
+  // JavaScript pads a large float with zeros, which makes it look like a different integer.
   const isPadded = Number.isInteger(value) && !Number.isSafeInteger(value) && !text.includes("e");
   return isPadded ? String(BigInt(value)) : text;
 }
 
-/** Bytes from `from` on, as `0x12ab`; `…` stands for what is cut off. */
+/** Formats the bytes starting at `from` as `0x12ab`; `…` marks truncation. */
 export function hexText(bytes: Uint8Array, from = 0, max = SHOWN_BYTES / 2): string {
   if (bytes.length <= from) return from === 0 ? "no bytes" : "no more bytes";
   const digits = hex(bytes.subarray(from, from + max));

@@ -30,7 +30,7 @@ const FLOATS: readonly NodeType[] = [
   { style: "float64", float: "f8" },
 ];
 
-/** The type of an item by its first byte, with an argument in its shortest form and in a longer one. */
+/** Node types by first byte: one table for arguments in their shortest form, and one for longer forms. */
 const TYPES = [true, false].map((isShortest) =>
   Array.from({ length: 256 }, (_, first) => typeOf(first >> 5, first & 31, isShortest)),
 );
@@ -120,7 +120,7 @@ function takesBreak(input: Cursor): boolean {
   return isBreak;
 }
 
-/** The pieces of a string of indefinite length. There may be millions, so none gets an array of its own. */
+/** Joins the chunks of an indefinite-length string. There may be millions, so no array is allocated per chunk. */
 function readChunks(input: Cursor, major: number): Uint8Array {
   let [joined, size] = [new Uint8Array(16), 0];
   while (!takesBreak(input)) {
@@ -135,7 +135,7 @@ function readChunks(input: Cursor, major: number): Uint8Array {
   return joined.subarray(0, size);
 }
 
-/** A bignum is the same value as any other integer. */
+/** Reads a bignum as an ordinary integer. Returns false if the tag isn't a bignum, or its length is indefinite or too large. */
 function readsBignum(input: Cursor, out: NodeTable, start: number, tag: number | bigint): boolean {
   const { at } = input;
   const first = input.bytes[at] ?? 0;

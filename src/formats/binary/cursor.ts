@@ -2,7 +2,7 @@ import { viewOf } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
 import { Broken } from "./broken.ts";
 
-/** Reads bytes one after the other. It throws {@link Broken} instead of passing its end. */
+/** Reads bytes sequentially. Reading past `end` throws {@link DecodeError}. */
 export class Cursor {
   readonly bytes: Uint8Array;
   at: number;
@@ -21,7 +21,7 @@ export class Cursor {
     return this.at >= this.end;
   }
 
-  /** Passes some bytes, and returns where they begin. */
+  /** Skips `size` bytes, and returns the offset of the first. */
   skip(size: number | bigint): number {
     const { at } = this;
     const left = Math.max(0, this.end - at);
@@ -70,7 +70,7 @@ export class Cursor {
   }
 }
 
-/** A number, if one holds the value exactly. */
+/** Converts to a number if the value is a safe integer. */
 export function narrowed(value: bigint): number | bigint {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }

@@ -7,13 +7,13 @@ import { TYPE_NAMES, valueOfType } from "./der_values.ts";
 import type { NodeTable } from "./node_table.ts";
 
 /**
- * ASN.1 in DER, and in the other forms that BER allows (X.690). It needs to know whether any file has a string in pieces: nodes can't
- * lie across pieces, so then DER inside strings stays bytes in all files.
+ * ASN.1 in DER, and in the other forms that BER allows (X.690). Nodes can't span the chunks of a constructed string, so if any file
+ * has such a string, DER inside strings is left unparsed in all files.
  */
 export const DER: BinaryFormat<boolean> = {
   prepare: (files) => files.some(hasPieces),
   read(input, out, staysBytes) {
-    // Its dashes would be read as a tag and a length.
+    // The dashes of PEM would be read as a tag and a length.
     if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
       throw new Broken(0, "it begins like PEM");
     do readItem(input, out, !staysBytes);
@@ -25,7 +25,7 @@ export const DER: BinaryFormat<boolean> = {
 const [INTEGER, BIT_STRING, OCTET_STRING, SEQUENCE, SET] = [2, 3, 4, 16, 17];
 const [CONSTRUCTED, LONG_TAG, INDEFINITE] = [0x20, 0x1f, 0x80];
 const CLASSES = ["UNIVERSAL ", "APPLICATION ", "", "PRIVATE "];
-/** Bits of evidence. */
+/** Scores for {@link NodeTable.evidence}, in bits. */
 const [FITTING_LENGTH, KNOWN_TAG] = [7, 3];
 
 interface Head {
@@ -80,7 +80,7 @@ function isChunked({ type, isConstructed }: Head): boolean {
   );
 }
 
-/** Passes all heads in the order of the file. */
+/** Scans all headers for a constructed (chunked) string. */
 function hasPieces(bytes: Uint8Array): boolean {
   try {
     for (const input = new Cursor(bytes); !input.isAtEnd; ) {
@@ -102,7 +102,10 @@ function takesEnd(input: Cursor): boolean {
   return isEnd;
 }
 
-/** The DER that `isInString` is a guess, and the string's value is its bytes. There, another spelling or order is another value. */
+/**
+ * DER inside a string (`isInString`) is only a guess, and the real value is the string's bytes. A different encoding or order
+ * therefore counts as a different value there.
+ */
 function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInString = false): void {
   const head = readHead(input);
   const { start, type, name, size, form } = head;
@@ -132,7 +135,7 @@ function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInStrin
   out.value({ ...about, style, ...(isInString && { isVerbatim: true }) }, start, input.at, value);
 }
 
-/** A value that is cut off is read up to the end of the file, to find all that is right before it. */
+/** A truncated value is read up to the end of the file, so that its intact parts can be compared. */
 function readParts(input: Cursor, size: number | null, readPart: () => void): void {
   if (size === null) {
     while (!takesEnd(input)) readPart();
@@ -150,10 +153,10 @@ function readParts(input: Cursor, size: number | null, readPart: () => void): vo
 /** BER's constructed strings mostly have one level, and OpenSSL stops after five. */
 const NESTED_PIECES = 8;
 
-/** The content that the string would have in one piece. Each piece of a BIT STRING begins with the number of its unused bits. */
+/** Joins the chunks of a constructed string. Each chunk of a BIT STRING begins with the number of its unused bits. */
 function readChunks(input: Cursor, whole: Head): Uint8Array {
   const isBits = whole.type === BIT_STRING;
-  // Copies instead of a view for each piece, of which there may be millions.
+  // Concatenate in batches: there may be millions of chunks, too many to keep a view of each.
   const blocks: Uint8Array[] = [];
   let [pieces, unused] = [[] as Uint8Array[], 0];
   const readPiece = (depth: number) => {
@@ -174,7 +177,7 @@ function readChunks(input: Cursor, whole: Head): Uint8Array {
   return concatenated([...(isBits ? [Uint8Array.of(unused)] : []), ...blocks, ...pieces]);
 }
 
-/** The first bytes of what strings usually hold. A point of a curve begins with 4, so a BIT STRING has fewer. */
+/** The tags that DER inside a string usually begins with. A BIT STRING allows fewer, because an elliptic curve point begins with 4. */
 const INSIDE_BITS = [INTEGER, CONSTRUCTED | SEQUENCE];
 const INSIDE_OCTETS = [
   ...INSIDE_BITS,
@@ -188,7 +191,10 @@ const INSIDE_OCTETS = [
   CONSTRUCTED | SET,
 ];
 
-/** A string that holds exactly one value, as keys and extensions do, is a list of it. No byte is read twice: a failure leaves bytes. */
+/**
+ * Reads a string that holds exactly one DER value, as keys and extensions do, as a one-element list. On failure it returns false and
+ * the string stays bytes, so no byte is parsed twice.
+ */
 function readsInside(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
   const skipped = head.type === BIT_STRING ? 1 : 0;
   const isLikely =

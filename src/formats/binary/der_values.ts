@@ -4,7 +4,7 @@ import { narrowed } from "./cursor.ts";
 import type { NodeType, Value } from "./node_type.ts";
 import { OID_NAMES } from "./oid_names.ts";
 
-/** What the primitive types of ASN.1 mean (X.690, section 8). */
+/** Decodes the primitive types of ASN.1 (X.690, section 8). */
 
 export const TYPE_NAMES: Readonly<Record<number, string>> = {
   1: "BOOLEAN",
@@ -31,11 +31,11 @@ export const TYPE_NAMES: Readonly<Record<number, string>> = {
 
 interface Meaning extends Pick<NodeType, "variant" | "isText"> {
   readonly value: Value;
-  /** Follows the name of the type in its style. */
+  /** Appended to the type's name in the node's style. */
   readonly spelling?: string;
 }
 
-/** Each returns null for a content that isn't valid. */
+/** Decoders by type name. Each returns null for invalid content. */
 const READERS: Readonly<Record<string, (content: Uint8Array) => Meaning | null>> = {
   BOOLEAN: (content) => {
     const spelling = ` 0x${hex(content.subarray(0, 1))}`;
@@ -60,7 +60,7 @@ const READERS: Readonly<Record<string, (content: Uint8Array) => Meaning | null>>
   UniversalString: (content) => wideText(content, 4),
 };
 
-/** `type` is -1 for a tag whose type only a schema knows. What can't be read keeps its bytes, after the name of its type. */
+/** `type` is -1 for a tag whose type only a schema knows. Content that can't be decoded stays bytes, labelled with the type's name. */
 export function valueOfType(type: number, name: string, content: Uint8Array): Meaning {
   const read = READERS[name];
   if (read === undefined && name.endsWith("String")) return { value: content, isText: true };
@@ -93,7 +93,7 @@ function integer(content: Uint8Array, variant?: string): Meaning | null {
   return { value: digits.subarray(digits[0] === 0 ? 1 : 0), spelling, variant: name };
 }
 
-/** The digits of a longer one would take quadratic time. */
+/** Converting a longer object identifier to digits would take quadratic time. */
 const IDENTIFIER_BYTES = 256;
 
 function identifier(content: Uint8Array): Meaning | null {
@@ -130,7 +130,7 @@ function time(content: Uint8Array, isShort: boolean): Meaning | null {
   return { value: `${year}-${month}-${day} ${hour}:${minute}:${second}${fraction} ${place}` };
 }
 
-/** Characters of `size` bytes each, as UTF-8. */
+/** Converts characters of `size` bytes each to UTF-8. */
 function wideText(content: Uint8Array, size: number): Meaning | null {
   if (content.length % size !== 0) return null;
   let text = "";
@@ -140,7 +140,7 @@ function wideText(content: Uint8Array, size: number): Meaning | null {
     if (code > 0x10ffff) return null;
     text += String.fromCodePoint(code);
   }
-  // UTF-8 has no half of a surrogate pair.
+  // UTF-8 can't encode an unpaired surrogate.
   return /\p{Surrogate}/u.test(text)
     ? null
     : { value: new TextEncoder().encode(text), isText: true };

@@ -11,7 +11,7 @@ const RECORD: NodeType = { shape: "record" };
 const DEFLATE = 8;
 
 const [IS_TEXT, HAS_CHECKSUM, HAS_EXTRA, HAS_NAME, HAS_COMMENT, RESERVED] = [1, 2, 4, 8, 16, 0xe0];
-/** The codes of RFC 1952 that are still met, and the one that zlib writes on Apple's systems. */
+/** The OS codes of RFC 1952 that are still in use, plus the one that zlib writes on Apple's systems. */
 const SYSTEMS: Readonly<Record<number, string>> = {
   0: "FAT",
   3: "Unix",
@@ -36,7 +36,7 @@ export const GZIP: BinaryFormat = {
     out.open(RECORD, 0);
     const style = flags & HAS_CHECKSUM ? "a header with a checksum" : "a header without a checksum";
     out.member("gzip_header").open({ ...RECORD, style }, 0);
-    // Its byte has other flags too, so its span is empty.
+    // The span is empty, because this flag shares its byte with others.
     out.member("is_text").value(METADATA, 3, 3, String((flags & IS_TEXT) !== 0));
     out.member("mtime").value(METADATA, 4, 8, input.uint(4, true));
     const [level, system] = [input.byte(), input.byte()];
@@ -58,7 +58,7 @@ export const GZIP: BinaryFormat = {
   },
 };
 
-/** A text that ends in NUL. */
+/** Reads a NUL-terminated string. */
 function readText(input: Cursor, out: NodeTable, name: string): string {
   const start = input.at;
   while (input.byte() !== 0);

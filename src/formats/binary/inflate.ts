@@ -6,10 +6,10 @@ import type { Inflate } from "./node_type.ts";
 
 /** Starting a decoder counts as this many bytes, so that empty files have a limit too. */
 const BYTES_OF_A_START = 4096;
-/** The work of reading a chunk's input. Empty blocks give no bytes, and need pauses too. */
+/** The base cost of a chunk in units of work. Empty blocks produce no bytes, but must lead to pauses too. */
 const UNITS_OF_A_CHUNK = 1024;
 
-/** Unpacks for one comparison, in memory and within its limits. */
+/** Creates the in-memory decompressor for one comparison. It limits the size of each file and of all files together. */
 export function inflaterFor(runContext: RunContext | undefined): Inflate {
   const max = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
   const inAll = runContext?.isServed ? LIMITS.served_all_unpacked_bytes : LIMITS.all_unpacked_bytes;

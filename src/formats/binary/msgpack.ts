@@ -4,7 +4,7 @@ import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 
-/** MessagePack, and streams of it. Styles have the names of its specification. */
+/** MessagePack, including streams of values. Styles use the type names of the specification. */
 export const MSGPACK: BinaryFormat = {
   read(input, out) {
     do readItem(input, out);
@@ -19,7 +19,7 @@ interface Head {
   readonly family: Family;
   /** The bytes of the number or length that follows; 0 if the first byte holds it. */
   readonly size: number;
-  /** That number or length, or the word. */
+  /** The number, length or literal (such as `nil`) that the first byte holds. */
   readonly held: number | string;
   readonly type: NodeType;
 }
@@ -29,7 +29,7 @@ const TRAITS: Partial<Record<Family, NodeType>> = {
   array: { shape: "list" },
   map: { shape: "record" },
 };
-/** Lists and maps in their shortest form have one style, so that another length is no other spelling. */
+/** All shortest forms share one style, so that a different length doesn't count as a spelling difference. */
 const SHORTEST: Partial<Record<Family, NodeType>> = {
   array: { shape: "list", style: "an array in its shortest form" },
   map: { shape: "record", style: "a map in its shortest form" },
@@ -106,7 +106,7 @@ function readExtension(input: Cursor, out: NodeTable, start: number, type: NodeT
     out.value({ ...type, variant: `ext ${code}` }, start, input.at, data);
     return;
   }
-  // With 8 bytes, 30 bits of nanoseconds stand before 34 bits of seconds.
+  // The 8-byte form has 30 bits of nanoseconds, then 34 bits of seconds.
   const high = size === 4 ? 0 : input.uint(4);
   const seconds = size === 12 ? input.integer(8, true) : (high & 3) * 2 ** 32 + input.uint(4);
   const nanoseconds = size === 8 ? high >>> 2 : high;

@@ -7,22 +7,28 @@ import type { NodeType, Value } from "./node_type.ts";
 /** Row 0 holds the values at the top of the file. */
 export const TOP = 0;
 const TOP_TYPE: NodeType = { shape: "list" };
-/** The columns of a node. A file may have a node for every few bytes, so a node is five integers and no object. */
+/** The columns of a node. A file may have a node every few bytes, so a node is five integers rather than an object. */
 const [START, END, NAME, TYPE, CONTENT] = [0, 1, 2, 3, 4];
-/** NAME is the row of a key, one of these, or a name's number counted down from FIRST_NAME. A key names the next part, and is no part itself. */
+/**
+ * The NAME column holds the row of the node's key, IS_KEY, NO_NAME, or FIRST_NAME minus an index into `names`. A key node names the
+ * next node, and doesn't count as a part.
+ */
 const [IS_KEY, NO_NAME, FIRST_NAME] = [-1, -2, -3];
 /**
- * The two low bits of TYPE say what CONTENT is: the row after the node's parts; where its value begins, which ends with the node;
- * the value itself; or its index among the other values.
+ * The two low bits of TYPE say what CONTENT holds:
+ * - HAS_PARTS: the row after the node's last descendant;
+ * - IN_PLACE: the offset of the value, which ends where the node ends;
+ * - INTEGER: the value itself;
+ * - OTHER_VALUE: an index into `values`.
  */
 const [HAS_PARTS, IN_PLACE, INTEGER, OTHER_VALUE] = [0, 1, 2, 3];
 
-/** The nodes that a reader finds in one file, each before its parts. A node is a row. */
+/** The nodes of one file in pre-order, one per row. */
 export class NodeTable {
   readonly bytes: Uint8Array;
   /**
-   * A rough score, in bits, for how unlikely it is that other bytes parse this far. It is no measured probability. The table counts what
-   * all formats share. A reader adds what only it can tell, such as a length that fits exactly.
+   * A heuristic score, in bits, for how unlikely it is that a file of another format parses this far. The table scores features
+   * common to all formats. A reader adds its own, such as a length that fits exactly.
    */
   evidence = 0;
   private readonly maxNodes: number;
@@ -49,17 +55,17 @@ export class NodeTable {
     return this;
   }
 
-  /** The node that `readKey` adds names the next one. */
+  /** Reads a key node with `readKey`, and uses it as the name of the next node. */
   key<Input>(readKey: (input: Input, out: NodeTable) => void, input: Input): void {
     const row = this.size;
     this.nextName = IS_KEY;
     readKey(input, this);
-    // One first byte in eight begins a text, and nearly all real keys are texts.
+    // Only one random byte in eight begins a text, but nearly all real keys are texts.
     if (this.type(row).isText) this.evidence += 3;
     this.nextName = row;
   }
 
-  /** The node that `read` adds begins at `start`, with bytes that only change its style. `phrase` describes them. */
+  /** Extends the node that `read` adds back to `start`. The extra bytes only affect its style, to which `phrase` is appended. */
   prefix(start: number, phrase: string, read: () => void): void {
     const row = this.size;
     read();
@@ -68,7 +74,7 @@ export class NodeTable {
     this.places.set(row, START, start);
   }
 
-  /** Two values that mean the same but have other bytes in their spans differ in spelling. */
+  /** Adds a value. Equal values with different bytes in their spans count as a spelling difference. */
   value(type: NodeType, start: number, end: number, value: Value): void {
     if (value instanceof Uint8Array) {
       const from = value.byteOffset - this.bytes.byteOffset;
@@ -78,13 +84,13 @@ export class NodeTable {
       }
       if (type.isText) this.evidence += evidenceOfText(value, 0, value.length);
     } else if (end - start > 1) this.evidence++;
-    // Object.is, because -0 is no integer of the table.
+    // Object.is excludes -0, which an integer column can't store.
     if (typeof value === "number" && Object.is(value | 0, value))
       this.add(type, start, end, INTEGER, value);
     else this.add(type, start, end, OTHER_VALUE, this.values.push(value) - 1);
   }
 
-  /** A value that is the file's bytes from `from` to its end. An array for each text would take more memory than the file. */
+  /** Adds a value that refers to the file's bytes from `from` to `end`. An array per text would take more memory than the file. */
   valueInPlace(type: NodeType, start: number, from: number, end: number): void {
     if (type.isText) this.evidence += evidenceOfText(this.bytes, from, end);
     this.add(type, start, end, IN_PLACE, from);
@@ -98,7 +104,7 @@ export class NodeTable {
     this.opened.push(this.add(type, start, start, HAS_PARTS, this.size + 1));
   }
 
-  /** `type` replaces the first one, if the style only shows at the end. */
+  /** Ends a record or list. Pass `type` to replace the one given to {@link open}, if the style is only known at the end. */
   close(end: number, type?: NodeType): void {
     const row = this.opened.pop() as number;
     this.places.set(row, END, end);
@@ -107,14 +113,14 @@ export class NodeTable {
     if (row !== TOP && this.size > row + 1) this.evidence += 2;
   }
 
-  /** Ends all that is still open, at the end of the file or at a fault. */
+  /** Closes all open nodes, at the end of the file or at a parse error. */
   finish(end: number): void {
     const { evidence } = this;
     while (this.opened.length > 0) this.close(end);
     this.evidence = evidence;
   }
 
-  /** Returns a function that takes back all nodes from here on, for bytes that may or may not hold values. */
+  /** Returns a function that rolls back all nodes added after this call, for speculative parsing. */
   mark(): () => void {
     const { size, evidence, nextName, opened } = this;
     const depth = opened.length;
@@ -199,10 +205,10 @@ export class NodeTable {
   }
 }
 
-/** Only so many characters of a text count: any format would read a long text that another one has written. */
+/** Only the start of a text counts as evidence, because any format could read a long text that another format wrote. */
 const COUNTED_CHARACTERS = 8;
 
-/** A random byte is printable in three cases of eight. Control characters speak against a text. */
+/** Only three in eight random bytes are printable. Control characters count against a text. */
 function evidenceOfText(bytes: Uint8Array, start: number, end: number): number {
   const size = Math.min(end - start, COUNTED_CHARACTERS);
   let evidence = 0;

@@ -1,24 +1,24 @@
 import type { Compression } from "../../base/decompressor.ts";
 
-/** What nodes of one kind have in common. */
+/** The properties shared by all nodes of one kind. */
 export interface NodeType {
   /** Absent for a value. */
   readonly shape?: "record" | "list";
   /**
-   * How it is written, where the format has a choice. It completes "is written as …": "float64", "a list of indefinite length". Lengths
-   * in their shortest form must give the same style, whatever they count. Commas separate its phrases. After the first, a report leaves out
-   * the phrases that both files have.
+   * How the node is encoded, where the format has a choice. It completes "is written as …": "float64", "a list of indefinite
+   * length". All lengths in their shortest form must give the same style. Commas separate phrases; a report omits the phrases that
+   * both files share, except the first.
    */
   readonly style?: string;
-  /** Where other members stand between this list's elements. It completes "is written as …", and `--ignore 'member order'` covers it. */
+  /** Where other members interrupt this list. It completes "is written as …", and `--ignore 'member order'` covers it. */
   readonly interleaving?: string;
-  /** Nodes of different variants are different, whatever they hold. It is shown before them: "[0]". */
+  /** A label shown before the value, such as "[0]". Nodes with different variants always differ. */
   readonly variant?: string;
-  /** Its type is a guess, and this stands for its value in another type. Two nodes that agree in it may be the same value. */
+  /** If the type is a guess: the value under another possible type. Two nodes that agree here may be equal. */
   readonly otherReading?: string;
   /** The name for `--ignore` that covers its style. The default is "value spelling". */
   readonly form?: string;
-  /** This value only equals one with the same bytes. */
+  /** The value is compared byte for byte. */
   readonly isVerbatim?: true;
   /** Its bytes are UTF-8. */
   readonly isText?: true;
@@ -29,41 +29,41 @@ export interface NodeType {
   readonly isUnordered?: true;
   /** This list is the content of an archive. */
   readonly hasEntries?: true;
-  /** It has the value that a reader assumes if it is absent, so writing it is a matter of spelling. */
+  /** The value is the default for an absent field, so writing or omitting it is only a spelling difference. */
   readonly isDefault?: true;
-  /** It wouldn't be written if it were zero, or an empty list. */
+  /** Writers omit this node when it is zero or an empty list. */
   readonly isImplicit?: true;
   /** Some of its parts lie outside its span, so equal bytes in the span prove nothing. */
   readonly isScattered?: true;
-  /** It only says something about a content, such as its time or mode. Its difference is told after those of contents. */
+  /** File metadata, such as a time or mode. Its differences are reported after those in contents. */
   readonly isMetadata?: true;
 }
 
-/** A string is a word that is shown as it is: `null`, `0644`, `1.2.840`. It must differ whenever the meaning does. */
+/** A string is a literal that is shown unquoted: `null`, `0644`, `1.2.840`. Different meanings must give different strings. */
 export type Value = number | bigint | string | Uint8Array | Packed;
 
-/** Unpacks with the platform's decoder, within the limits. Throws Broken. */
+/** Decompresses within the size limits. Throws DecodeError. */
 export type Inflate = (bytes: Uint8Array, method: Compression) => Promise<Uint8Array>;
 
-/** A file in the file. It is compared in its own format. If both have equal bytes and aren't scattered, neither is unpacked. */
+/** An embedded file, which is compared in its own format. Two with equal bytes aren't unpacked, unless they are scattered. */
 export interface Packed {
-  /** May tell its format. */
+  /** Used to detect the format. */
   readonly fileName: string;
-  /** Its format, if the outer one says it. */
+  /** The format, if the outer file specifies it. */
   readonly as?: string;
-  /** What else decides whether it unpacks, such as a checksum that is stored elsewhere. */
+  /** Other data that decides whether unpacking succeeds, such as a checksum stored elsewhere. */
   readonly check?: string;
-  /** Its bytes, if they stand elsewhere, as those of a hard link do. */
+  /** The content, if it is stored elsewhere, as for a hard link. */
   readonly shared?: SharedContent;
-  /** Throws Broken; its offset doesn't matter. */
+  /** Throws DecodeError, whose offset is ignored. */
   unpack(inflate: Inflate): Promise<Uint8Array> | Uint8Array;
 }
 
-/** The content of several nodes. `equals` remembers its answers, because each of them asks. */
+/** Content that several nodes share. `equals` caches its results, because it is called for each node. */
 export interface SharedContent {
   readonly bytes: Uint8Array;
   equals(other: SharedContent): boolean;
 }
 
-/** The name of a packed member. At the top of a file, paths leave it out: `hp` in a.json.gz means what it does in a.json. */
+/** The name of the member that holds an embedded file. Paths omit it at the top level, so `hp` means the same in a.json.gz and a.json. */
 export const CONTENT = "content";

@@ -7,10 +7,10 @@ import { CONTENT, type NodeType } from "./node_type.ts";
 
 const BLOCK: NodeType = { shape: "record", style: "plain text", form: TEXT_ENCODING };
 const MARKED_BLOCK: NodeType = { ...BLOCK, style: "text after a byte order mark (BOM)" };
-/** In files that were joined, each block may have one. */
+/** In concatenated files, each block may have its own byte order mark. */
 const BOM = "\xef\xbb\xbf";
 const BEGIN = /(?<=^|^\xef\xbb\xbf)-----BEGIN ([ -~]{0,200}?)-----(?=[ \t]*[\r\n])/gm;
-/** Those of RFC 1421, which OpenSSL's old encrypted keys have. An empty line follows them. */
+/** RFC 1421 headers, as in OpenSSL's old encrypted keys. An empty line follows them. */
 const FIRST_HEADER = /[ \t]*\r?\n[\w-]+:/y;
 const EMPTY_LINE = /\n\r?\n/g;
 const LINE_END = /[ \t]*(\r\n|\r|\n|$)/y;
@@ -40,7 +40,7 @@ function find(pattern: RegExp, text: string, from: number): RegExpExecArray | nu
   return pattern.exec(text);
 }
 
-/** Line ends are a matter of spelling. */
+/** Converts CRLF to LF, so that line ends are only a spelling difference. */
 function addText(out: NodeTable, name: string, start: number, end: number): void {
   const bytes = out.bytes.subarray(start, end);
   const text = bytes.filter((byte, i) => byte !== 0x0d || bytes[i + 1] !== 0x0a);
@@ -73,7 +73,7 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
     ending !== usualEnd &&
       (ending === "" ? "no final line end" : `${JSON.stringify(ending)} at the end`),
   ]);
-  // OpenSSH's keys and encrypted ones are no DER.
+  // OpenSSH keys and encrypted keys aren't DER.
   const isDer = !hasHeaders && content[0] === 0x30;
   const packed = { fileName: "", ...(isDer && { as: "der" }), unpack: () => content };
   out.member(CONTENT).value({ style }, start, end, packed);

@@ -10,7 +10,7 @@ import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./proto
 
 type Known = Guess & { readonly maxNodes: number };
 
-/** The wire format of Protocol Buffers, read as `declared`. Without that, the schema is guessed and numbers name the fields. */
+/** The wire format of Protocol Buffers. Without a `declared` schema, one is guessed and fields are named by their numbers. */
 export function protobufBy(declared?: Message): BinaryFormat<Known> {
   return {
     prepare(files, maxNodes) {
@@ -32,7 +32,7 @@ export const PROTOBUF = protobufBy();
 
 const UNPACKED: NodeType = { shape: "list", style: "an unpacked list", isImplicit: true };
 
-/** "element" is one of a list. "explicit" stands beside other records of its field, so even a zero has an effect. */
+/** An "element" belongs to a list. An "explicit" record is one of several for the same field, so even a zero has an effect. */
 type Role = "member" | "element" | "explicit";
 
 class Reader {
@@ -48,7 +48,7 @@ class Reader {
     this.maxNodes = maxNodes;
   }
 
-  /** Adds the members of a message, up to its fault. */
+  /** Adds the members of a message, up to the first parse error. */
   readFields(
     message: Message,
     payload: Pick<WireRecord, "from" | "until">,
@@ -132,7 +132,7 @@ class Reader {
     const isEmpty = number === undefined ? from === until : Object.is(number, 0);
     const type = this.typeOf(field, record, isEmpty && role === "member", number);
     const value = field.words?.get(number as number) ?? number ?? wire.bytes.subarray(from, until);
-    // Only a schema tells that an absent float is zero.
+    // An absent float is only known to be zero if there is a schema.
     const isImplicit = type.float && role === "member" && !field.isGuessed && field.isImplicit;
     // Without its tag, a number has the same bytes in a packed list and in an unpacked one.
     out.value(
@@ -141,7 +141,7 @@ class Reader {
       end,
       value,
     );
-    // A row of equal bytes is a list too.
+    // A run of equal bytes also parses as a list, so elements don't count as evidence.
     if (role === "element" && !type.isText && end - from > 1) out.evidence--;
   }
 

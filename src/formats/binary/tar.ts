@@ -22,10 +22,10 @@ import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";
 import { BLOCK, type Header, isAtEnd, readData } from "./tar_header.ts";
 import { LinkTargets } from "./tar_links.ts";
 
-/** Most writers fill up the file to a multiple of this. */
+/** Most writers pad the file to a multiple of this size. */
 const RECORD = 20 * BLOCK;
 
-/** tar: V7, ustar, GNU and PAX. It needs to know whether all files are filled up: then the number of zeros at the end only follows. */
+/** tar: V7, ustar, GNU and PAX. If all files are padded to whole records, the amount of padding isn't compared. */
 export const TAR: BinaryFormat<boolean> = {
   prepare: (files) => files.every(({ length }) => length % RECORD === 0),
   *read(input, out, areFilled) {
@@ -94,7 +94,7 @@ function readEntry(
     start,
     ...nameOf(extended),
   );
-  // If the archive lacks the target, only its name stands for the content.
+  // If the archive lacks a hard link's target, compare the target's name instead of its content.
   const content = shared
     ? { fileName, shared, unpack: () => targets.unpack(shared) }
     : isLink
@@ -116,7 +116,7 @@ function readEntry(
 const STORED = { style: "stored" };
 const LINKED = { style: "a hard link" };
 
-/** A member has its own style, so that whoever ignores the member also ignores how it is written. */
+/** Each member has its own style, so that ignoring the member also ignores its encoding. */
 type Written = readonly [value: string, style?: string];
 
 /** The name of each member, where the header has it, and how to read it. */
@@ -182,7 +182,7 @@ function timeOf(extended: ExtendedHeader): Written {
   return [value, style];
 }
 
-/** `1000:100 (ada:users)`. `given` replaces the header's fields. */
+/** Formats an owner as `1000:100 (ada:users)`. `given` overrides the header's fields. */
 function ownerText(header: Header, given: readonly (string | undefined)[] = []): string {
   const own = [`${header.uid}`, `${header.gid}`, escaped(header.uname), escaped(header.gname)];
   const [uid, gid, user, group] = own.map((one, i) => (given[i] ?? one).replaceAll(":", "\\:"));

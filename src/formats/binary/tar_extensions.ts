@@ -3,7 +3,7 @@ import { Broken } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import { BLOCK, type Header, isAtEnd, readData, readHeader } from "./tar_header.ts";
 
-/** Headers that describe the next one. GNU's long names are read as the PAX records of the same meaning. */
+/** The header types that extend the next header. GNU's long names are read as the equivalent PAX records. */
 const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
   x: { kind: "a PAX header" },
   g: { kind: "a global PAX header" },
@@ -13,7 +13,7 @@ const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: str
 const MAX_INHERITED_BYTES = 4 * BLOCK;
 export const IS_TIME = /^(global_)?([acm]time|LIBARCHIVE\.creationtime)$/;
 
-/** It replaces a field of the header, or adds one. The keys of a global header begin with `global_`. */
+/** Overrides or adds a header field. Keys from a global header begin with `global_`. */
 export interface PaxRecord {
   readonly key: string;
   readonly value: Uint8Array;
@@ -33,13 +33,13 @@ export class ExtendedHeader {
   readonly header: Header;
   /** The keys of all records, in their order. */
   readonly keys: readonly string[];
-  /** Whether it has a global header that stands before an earlier entry. */
+  /** Whether the entry inherits a global header from an earlier entry. */
   readonly inherits: boolean;
-  /** Those that nobody has taken yet. */
+  /** The records that no `take…` call has consumed yet. */
   records: readonly PaxRecord[];
   private readonly extensions: Extension[];
 
-  /** A global header holds for all later entries, so each entry takes over those of the `previous` one. */
+  /** A global header applies to all later entries, so each entry inherits the global headers of `previous`. */
   constructor(input: Cursor, previous?: ExtendedHeader) {
     this.start = input.at;
     this.extensions = previous?.globals() ?? [];
@@ -48,7 +48,7 @@ export class ExtendedHeader {
     while (header.type in KINDS) {
       const { at } = input;
       const extension = readExtension(input, header);
-      // In an empty archive, a global header has no entry to describe, and stands for itself.
+      // A global header with no entry after it, as in an empty archive, becomes an entry itself.
       if (header.type === "g" && isAtEnd(input)) {
         input.at = at;
         break;
@@ -61,14 +61,14 @@ export class ExtendedHeader {
     this.keys = this.records.map(({ key }) => key);
   }
 
-  /** Large ones are only compared at their first entry: repeating them would take quadratic time. */
+  /** The global headers to pass on. Large ones are only compared at their first entry: repeating them would take quadratic time. */
   private globals(): Extension[] {
     const globals = this.extensions.filter(({ header }) => header.type === "g");
     const size = globals.reduce((sum, { header }) => sum + BLOCK + Number(header.size), 0);
     return size <= MAX_INHERITED_BYTES ? globals : [];
   }
 
-  /** The last record of a key counts. */
+  /** Removes the last record with this key, which overrides earlier ones, and returns its value. */
   take(key: string): Uint8Array | undefined {
     const found = this.records.findLast((one) => one.key === key);
     this.records = this.records.filter((one) => one !== found);
@@ -86,7 +86,7 @@ export class ExtendedHeader {
     return times;
   }
 
-  /** How a field is written. Some writers repeat it in the extensions' own headers, where others have a `usual` text. */
+  /** Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values that match `usual` aren't listed. */
   styleOf(isExtended: boolean, textOf: (one: Header) => string, usual: RegExp): string {
     const texts = this.extensions.map(({ header }) => textOf(header));
     return phrases([
@@ -95,7 +95,7 @@ export class ExtendedHeader {
     ]);
   }
 
-  /** An extension that only has times is a way to write the time, so `--ignore time` covers it. */
+  /** An extension that holds only times belongs to the style of `time`, so that `--ignore time` covers it. */
   stylesOf(owner: "time" | "entry"): string[] {
     const isOfTime = ({ records }: Extension) =>
       records.length > 0 && records.every(({ key }) => IS_TIME.test(key));

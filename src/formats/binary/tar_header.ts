@@ -3,7 +3,7 @@ import { phrases } from "./archive.ts";
 import { Broken } from "./broken.ts";
 import { type Cursor, narrowed } from "./cursor.ts";
 
-/** The blocks of a tar file (POSIX's pax, "ustar Interchange Format"), as numbers and texts. tar.ts says what they mean. */
+/** Parses the blocks of a tar file (POSIX's pax, "ustar Interchange Format") into numbers and texts. tar.ts interprets them. */
 
 export const BLOCK = 512;
 const [USTAR, GNU] = ["7573746172003030", "7573746172202000"];
@@ -13,12 +13,12 @@ const FORMATS: Readonly<Record<string, string>> = {
   "0000000000000000": "V7 tar",
 };
 const [CHECKSUM_AT, SPACE] = [148, 0x20];
-/** In GNU's sparse files, these bytes of the header and of each further block say that the map goes on. */
+/** In GNU sparse files: the offsets of the flag that says the map continues, in the header and in each further block. */
 const [GOES_ON, BLOCK_GOES_ON] = [482, 504];
 
 export type Header = ReturnType<typeof readHeader>;
 
-/** `style` has all that the other members don't tell about the block. */
+/** The result's `style` describes every detail of the block that the other members omit. */
 export function readHeader(input: Cursor) {
   const start = input.at;
   const block = input.take(BLOCK);
@@ -59,7 +59,7 @@ export function readHeader(input: Cursor) {
     ...{ uname: text(265, 32), gname: text(297, 32) },
     device: `${number("major", 329, 8)}:${number("minor", 337, 8)}`,
     prefix: text(345, magic === GNU ? 0 : 155),
-    /** When it was accessed and changed. */
+    /** The access and change times. */
     gnuTimes:
       magic === GNU ? [number("atime", 345, 12, "blank"), number("ctime", 357, 12, "blank")] : [],
   };
@@ -74,7 +74,7 @@ export function readHeader(input: Cursor) {
   };
 }
 
-/** Octal digits, or GNU's base 256. The value and the `ending` together give the bytes. */
+/** Parses octal digits or GNU's base 256. `value` and `ending` together determine the bytes. */
 function readNumber(field: Uint8Array): { value: number | bigint; ending: string } | null {
   if (field[0] === 0x80 || field[0] === 0xff) {
     const value = BigInt.asIntN(8 * field.length - 1, BigInt(`0x${hex(field)}`));
@@ -97,7 +97,7 @@ function sumOf(block: Uint8Array | Int8Array): number {
   return sum;
 }
 
-/** Whether the next block ends the archive, or the file has none. */
+/** Whether the next block is all zeros, or the file ends here. */
 export function isAtEnd({ bytes, at }: Cursor): boolean {
   return isZero(bytes.subarray(at, at + BLOCK));
 }

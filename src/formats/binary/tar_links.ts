@@ -21,7 +21,7 @@ export class LinkTargets {
     return this.byName.get(name);
   }
 
-  /** Throws TooLarge. */
+  /** Throws DecodeLimitError once the links have repeated too many bytes. */
   unpack({ bytes }: SharedContent): Uint8Array {
     this.bytesLeft -= bytes.length;
     if (this.bytesLeft < 0) throw new TooLarge(0, "its hard links repeat too many bytes");

@@ -100,7 +100,7 @@ function* readByDirectory(
   out.close(bytes.length, { ...ARCHIVE, style: phrases([directory.style, order]) });
 }
 
-/** A file that is cut off still has its first local headers. */
+/** Reads the local headers in sequence, which works even if the file is truncated. */
 function* readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
   const counter = new YieldCounter();
   while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
@@ -113,7 +113,7 @@ function* readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries):
   throw new Broken(input.at, "the central directory is missing, cut off or damaged");
 }
 
-/** The first data descriptor that counts the bytes before it. */
+/** Finds the first data descriptor whose compressed size equals its distance from the cursor. */
 function findDescriptor({ bytes, at }: Cursor): Partial<Header> {
   for (let end = bytes.indexOf(0x50, at); end >= 0; end = bytes.indexOf(0x50, end + 1)) {
     const packedSize = end - at;
@@ -121,7 +121,7 @@ function findDescriptor({ bytes, at }: Cursor): Partial<Header> {
       continue;
     const input = new Cursor(bytes, end + 4);
     const [checksum, , size] = [input.uint(4, true), input.skip(4), input.uint(4, true)];
-    // In zip64, those were the high bytes of the packed size.
+    // In zip64, the bytes just read as `size` are the high half of the compressed size.
     const isWide = size === 0 && checksum !== 0;
     return { checksum, packedSize, size: isWide ? input.uint(4, true) : size };
   }
@@ -161,7 +161,7 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
   if (flags & IS_ENCRYPTED || (method !== STORED && method !== DEFLATE)) {
     const variant = flags & IS_ENCRYPTED ? `encrypted ${methodName}` : methodName;
     out.member(CONTENT).value({ style, variant }, start, end, data);
-    // Nothing checks these.
+    // The content isn't unpacked, so its size and checksum are compared rather than verified.
     entries.describe("size", central.start, `${size}`);
     entries.describe("checksum", central.start, `0x${checksum.toString(16)}`);
   } else out.member(CONTENT).value({ style }, start, end, packed(fileName, data, central));
@@ -206,7 +206,7 @@ function deviations(local: Header, central: Header): string {
   ]);
 }
 
-/** Passes the checksum and sizes after a content, and says which of four forms they have. */
+/** Skips the data descriptor (checksum and sizes) after the content, and describes which of four forms it has. */
 function readDescriptor(input: Cursor, { checksum, packedSize, size }: Header): string {
   const { bytes, at } = input;
   for (const skipped of hasNumbers(bytes, at, [DESCRIPTOR, 4]) ? [4, 0] : [0]) {

@@ -3,7 +3,7 @@ import { modeText, phrases, timeText, twoDigits } from "./archive.ts";
 import { Cursor } from "./cursor.ts";
 import { type ExtraField, type Header, ZIP64 } from "./zip_records.ts";
 
-/** The metadata of a zip entry in words. Different bytes give different words. Info-ZIP's extrafld.txt describes the extra fields. */
+/** Describes a zip entry's metadata as text. Different bytes give different text. Info-ZIP's extrafld.txt defines the extra fields. */
 
 const [NTFS, PKWARE_UNIX, TIMES, OLD_UNIX, UNIX_2, OWNER] = [
   0x000a, 0x000d, 0x5455, 0x5855, 0x7855, 0x7875,
@@ -21,7 +21,7 @@ function topicOf({ id, data }: ExtraField): "time" | "owner" | "style" | "extra"
 /** The old Unix fields have two times, and then the owner. */
 const OLD_TIMES_BYTES = 8;
 
-/** What a header says. `isShortened` gives what the directory usually repeats of a local one. */
+/** Describes a header's metadata. `isShortened` limits a local header to the parts that the central directory usually repeats. */
 export function metadataOf(header: Header, isShortened = false) {
   const found = { time: [dosTime(header.time)], owner: [], extra: [], style: [] } as Record<
     ReturnType<typeof topicOf>,
@@ -111,7 +111,7 @@ function ownerIds(data: Uint8Array): string | null {
 const FILE_TYPES: Readonly<Record<number, string>> = { 4: "directory", 8: "file", 10: "symlink" };
 const [READ_ONLY, IS_DIRECTORY, MAY_WRITE] = [0x01, 0x10, 0o200];
 
-/** The external attributes: those of Unix, and those of DOS unless they follow from them. */
+/** Describes the external attributes. DOS attributes are omitted if the name and Unix mode imply them. */
 export function attributesOf({ mode, attributes, name }: Header) {
   const isDirectory = name.at(-1) === 0x2f;
   const bits = mode >> 12;

@@ -2,7 +2,7 @@ import { phrases } from "./archive.ts";
 import { Broken } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
 
-/** The records of a zip file (PKWARE's APPNOTE 6.3, section 4.3), as numbers. zip.ts says what they mean. */
+/** Parses the records of a zip file (PKWARE's APPNOTE 6.3, section 4.3). zip.ts interprets them. */
 
 export const [LOCAL, CENTRAL, DESCRIPTOR] = [0x04034b50, 0x02014b50, 0x08074b50];
 const [END, END_64, LOCATOR] = [0x06054b50, 0x06064b50, 0x07064b50];
@@ -10,7 +10,7 @@ const [END_BYTES, END_64_BYTES, LOCATOR_BYTES] = [22, 56, 20];
 export const ZIP64 = 1;
 
 export interface ExtraField {
-  /** -1 for bytes at the end that are no field. */
+  /** -1 for trailing bytes that don't form a field. */
   readonly id: number;
   readonly data: Uint8Array;
 }
@@ -34,7 +34,7 @@ export function readHeader(input: Cursor, signature: number) {
   const name = input.take(nameBytes);
   const extra = extraFields(input.take(extraBytes));
   const comment = input.take(commentBytes);
-  // zip64 has the numbers whose own fields are all ones.
+  // If a field is all ones, its real value is in the zip64 extra field.
   const wide = new Cursor(extra.find(({ id }) => id === ZIP64)?.data ?? new Uint8Array(0));
   const widened: string[] = [];
   const widen = (what: string, value: number, bytes = 8) => {
@@ -82,7 +82,7 @@ function extraFields(bytes: Uint8Array): ExtraField[] {
   return fields;
 }
 
-/** Whether these numbers, of the given sizes, stand at `at`. */
+/** Whether the bytes at `at` are these little-endian numbers, with the given sizes. */
 export function hasNumbers(
   bytes: Uint8Array,
   at: number,
@@ -97,7 +97,7 @@ export function hasNumbers(
   });
 }
 
-/** Where the central directory is, and what the records after it say. */
+/** The position of the central directory, and the contents of the end records. */
 export interface Directory {
   readonly start: number;
   readonly end: number;

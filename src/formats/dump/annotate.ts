@@ -3,12 +3,12 @@ import { TextBuffer } from "../../base/text_buffer.ts";
 import type { FieldMap, Leaf } from "./field_map.ts";
 import { decodeValue, isTextType } from "./value.ts";
 
-/** Bytes per line of the listing. Longer fields continue on the next line. */
+/** Bytes per line of the hex dump. Longer fields continue on the next line. */
 const LINE_BYTES = 8;
 
 /**
- * Lists one of our dumps the way the runbook prints it: one line per field with its offset, bytes, path and
- * value. Long fields continue on lines of their own. Ends with a newline.
+ * Prints a valid dump as the runbook does: one line per field with its offset, bytes, path and value. Long fields continue on
+ * further lines. Ends with a newline.
  */
 export function annotate(map: FieldMap, dump: Uint8Array): string {
   const lines = new FieldLines(dump);

@@ -35,9 +35,9 @@ import { addValueChanges } from "./value_changes.ts";
 const known = new WeakMap<Layout<never>, readonly ByteChange[]>();
 
 /**
- * Every single mistake that a program may make when it writes the right state: a wrong width, order, count and so on.
- * They are derived from the layout alone, so every layout has them. Signs are not among them: a signed integer of the same
- * width has the same bytes, and a wider one differs only from 2^31 on. The result is kept, since a layout is a constant.
+ * Every single mistake that a program may make when it encodes the correct state: a wrong width, order, count and so on. They are
+ * derived from the layout alone. Signedness isn't mutated: a signed integer of the same width has the same bytes, and a wider one
+ * differs only from 2^31 on. The result is cached, since a layout is constant.
  */
 export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
   const cached = known.get(layout);
@@ -51,7 +51,7 @@ export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
 
 const BITS = [8, 16, 32, 64] as const;
 
-/** The same type with other bits: u64le with 16 bits is u16le. */
+/** The same type with another width: u64le with 16 bits is u16le. */
 function withBits(type: IntegerType, bits: number): IntegerType {
   const order = /[lb]e$/.exec(type)?.[0] ?? "le";
   return `${type.slice(0, 1)}${bits}${bits === 8 ? "" : order}` as IntegerType;
@@ -68,7 +68,7 @@ class ByteChanges extends LayoutMutations {
         this.ofField(field, kind, siblings);
         siblings.fields.forEach((other, j) => {
           if (j > i) this.exchanged(field, other, siblings, j - i === 1);
-          // Next to its neighbour it would only swap places, which `exchanged` covers.
+          // Moving a field by one position is a swap, which is added above.
           if (j < i - 1 || j > i + 1) this.moved(i, j, siblings);
         });
       });
@@ -195,7 +195,7 @@ class ByteChanges extends LayoutMutations {
     this.add(`${a}:exchanged-with-${second.name}`, a, sentence, whole);
   }
 
-  /** Moves field number `from` to the place of number `to`; those between them close the gap. */
+  /** Moves the field at index `from` to index `to`, shifting the fields in between. */
   private moved(from: number, to: number, { prefix, fields }: SiblingFields): void {
     const [field, other] = [fields[from] as AnyField, fields[to] as AnyField];
     const a = prefix + field.name;
@@ -260,7 +260,7 @@ function within(
   });
 }
 
-/** The kinds of the integers that hold a length or a count. */
+/** The paths, without indexes, of the integers that hold a length or a count. */
 function countsOf(layout: readonly AnyField[]): Set<string> {
   const kinds = siblingsOf(layout).flatMap(({ prefix, fields }) =>
     fields.flatMap((field) => countOf(field) ?? []).map((name) => prefix + name),
@@ -298,7 +298,7 @@ function permutations(items: readonly number[]): number[][] {
   );
 }
 
-/** What a wrong program may sort the elements by: their key, or else their first integer. */
+/** The field that a buggy program may sort the elements by: their key, or else their first integer. */
 function keyOf(
   field: RepeatField<unknown>,
 ): { readonly name: string; text(element: unknown): string } | null {
@@ -370,7 +370,7 @@ function fixedSizeOf(field: AnyField): number | null {
   return "type" in field ? sizeOfNumber(field.type) : null;
 }
 
-/** The multiple of bytes at which a C compiler places the field. */
+/** The field's alignment in a C struct, in bytes. */
 function widestOf(field: AnyField): number {
   if (field.kind === "group") return Math.max(1, ...field.fields.map(widestOf));
   return "type" in field && !("length" in field) ? sizeOfNumber(field.type) : 1;

@@ -19,7 +19,7 @@ export function checkLayout(layout: Layout<never>): void {
 
 /** Where the fields are in the layout. */
 interface Within {
-  /** The path to them; empty at the top level. */
+  /** The path of the enclosing field; empty at the top level. */
   readonly owner: string;
   readonly inRepeat: boolean;
   /** The path to the surrounding repeat whose elements have a key, if there is one. */

@@ -6,19 +6,19 @@ import { isUnnamed } from "./unnamed_bytes.ts";
 import type { Leaf } from "./walk.ts";
 
 /**
- * A readable dump as a tree of lists, elements and fields. Unnamed bytes are gaps. A node is its first field times `levels`, plus its
- * level: 0 for the dump, then in turn a list and an element, and the highest for a field.
+ * A readable dump as a tree of lists, elements and fields. Unnamed bytes are gaps. A node is encoded as `firstField * levels +
+ * level`. Level 0 is the dump, lists and elements alternate below it, and the highest level is a field.
  */
 export class DumpTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = 0;
   readonly fault = null;
-  /** The number of each field among all, unnamed ones too, followed by the count of these. */
+  /** For each named field, its index among all fields, including unnamed ones. The last entry is the total count. */
   readonly numbers: number[] = [];
   private readonly leaves: Leaf[] = [];
   private readonly starts: number[] = [];
   private readonly ends: number[] = [];
-  /** The indexes of the elements around each field, `depth` numbers a field. */
+  /** The indexes of the enclosing elements, `depth` numbers per field. */
   private readonly indexes: number[] = [];
   private readonly depth: number;
   private readonly levels: number;
@@ -73,7 +73,7 @@ export class DumpTree implements Tree {
     if (level === this.levels - 1) return first + 1;
     const list = (level - 1) >> 1;
     const name = this.leaves[first]?.repeats[list];
-    // An element also ends where its own index changes, a list only with those around it.
+    // A list ends when an enclosing index changes. An element also ends when its own index changes.
     const shared = level >> 1;
     let field = first + 1;
     for (; this.leaves[field]?.repeats[list] === name; field++) {
@@ -84,7 +84,7 @@ export class DumpTree implements Tree {
     return field;
   }
 
-  /** How many elements are around a node. */
+  /** How many list elements enclose a node. */
   elementsAround(node: number): number {
     const level = node % this.levels;
     if (level < this.levels - 1) return (level - 1) >> 1;

@@ -207,7 +207,7 @@ function placeOf(start: number): SequenceCursor {
 }
 
 /**
- * Where to go on writing elements that have ids. Those that the previous sequence also began with are copied rather than
+ * Starts writing a sequence whose elements have ids. The prefix that it shares with the previous sequence is copied rather than
  * encoded: the nodes of a cluster mostly hold the same log.
  */
 function placeByIds(writer: Writer, start: number, field: object, ids: Int32Array): SequenceCursor {
@@ -261,9 +261,9 @@ function encodeUntil<T>(
 }
 
 /**
- * Reserves room for the rest of `count` elements, judging by the `written` ones, which take `size` bytes. Elements are
- * mostly alike, for instance the nodes of a cluster. The estimate is renewed whenever the number written has doubled;
- * `before` is that number at the last call.
+ * Reserves capacity for the rest of `count` elements, estimated from the `written` ones, which take `size` bytes. Elements are
+ * mostly alike, for instance the nodes of a cluster. The estimate is renewed whenever `written` has doubled; `before` is its value
+ * at the previous call.
  */
 function reserveFor(
   writer: Writer,
@@ -278,7 +278,7 @@ function reserveFor(
   writer.reserve(offset, Math.ceil((size / written) * (count - written) * SPARE));
 }
 
-/** Spare room, because later elements may be longer: their numbers have more digits. */
+/** Spare capacity, because later elements may be longer: their numbers have more digits. */
 const SPARE = 17 / 16;
 
 function writeAscii(writer: Writer, offset: number, text: string): number {
@@ -293,7 +293,7 @@ function writeBytes(writer: Writer, offset: number, bytes: Uint8Array): number {
   return offset + bytes.length;
 }
 
-/** Compiles a number. The most common type gets a function of its own, without any case distinction. */
+/** Compiles a number field. The most common type, u32le, has a fast path. */
 function compileNumber<T>({ type, value }: NumberField<T>): Encode<T> {
   if (type === "u32le") {
     return (writer, offset, of) => {

@@ -110,7 +110,7 @@ function readColumn<T>(
   return true;
 }
 
-/** Records where each element ends, and makes room for all. {@link numbers} must hold those of the texts. */
+/** Records where each element ends, and grows the buffer to fit. {@link numbers} must hold the texts' numeric suffixes. */
 function placeElements<T>(
   writer: Writer,
   { before, prefix, value }: TextPart<T>,
@@ -131,7 +131,7 @@ function placeElements<T>(
 
 /** Bytes that the view writes at once. */
 const WORD = 4;
-/** By number: its last four digits in ASCII, the first digit in the lowest byte. */
+/** Maps 0 to 9999 to four ASCII digits, the first digit in the lowest byte. */
 const DIGITS = new Uint32Array(10_000);
 for (let number = 0; number < DIGITS.length; number++) {
   DIGITS[number] = (pairOf(number % 100) << 16) | pairOf(Math.floor(number / 100));
@@ -146,7 +146,7 @@ function wordOf(text: string): number {
   return [3, 2, 1, 0].reduce((word, i) => 256 * word + text.charCodeAt(i), 0);
 }
 
-/** Writes the texts. {@link numbers} must hold theirs. */
+/** Writes the texts. {@link numbers} must hold their numeric suffixes. */
 function writeTexts<T>(
   { bytes, view }: Writer,
   { before, prefix, value }: TextPart<T>,
@@ -189,7 +189,7 @@ function writeTexts<T>(
   }
 }
 
-/** Writes one number of each element. The elements' places must be known. */
+/** Writes one number field of each element. The elements' offsets must be known. */
 function writeNumbers<T>(
   view: DataView,
   { shape, value, before, column, isLength }: NumberPart<T>,

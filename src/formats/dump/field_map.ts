@@ -21,12 +21,12 @@ export class FieldMap implements FieldSource {
     this.leaves = this.walk.leaves;
   }
 
-  /** Whether the dump itself holds every length and count. If one is missing, dumps can't be read. */
+  /** Whether the dump itself holds every length and count. Otherwise dumps can't be read. */
   get isReadable(): boolean {
     return this.walk.isReadable;
   }
 
-  /** A cursor before the first field of `dump`, which must be one of our dumps of this layout. */
+  /** A cursor before the first field of `dump`, which must be valid for this layout. */
   cursor(dump: Uint8Array): FieldCursor {
     return new FieldCursor(this.walk, dump);
   }
@@ -43,10 +43,7 @@ export function fieldMapOf(layout: Layout<never>): FieldMap {
   return map;
 }
 
-/**
- * Walks the fields of one of our dumps in order. The fields tile the dump: each begins where the one before it ends, and
- * the last ends with the dump.
- */
+/** Walks the fields of a valid dump in order. The fields cover the whole dump without gaps or overlaps. */
 export class FieldCursor extends FieldSteps {
   private instruction = 0;
   private readonly program: readonly Instruction[];
@@ -102,7 +99,7 @@ export class FieldCursor extends FieldSteps {
     return this.pathOf((this.leaf as Leaf).kind);
   }
 
-  /** Fills the cursor's indexes into a path without any. */
+  /** Fills each `[]` in a path with the cursor's current index. */
   pathOf(kind: string): string {
     let depth = 0;
     return kind.replaceAll("[]", () => `[${this.index[depth++]}]`);

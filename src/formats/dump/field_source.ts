@@ -3,7 +3,7 @@ import type { Leaf } from "./walk.ts";
 /** The cost of one field in units of work; a simulated message costs 1. */
 export const UNITS_OF_A_FIELD = 4;
 
-/** Names the bytes of dumps. This is all that comparing, aligning and reporting need of a layout. */
+/** Maps the bytes of dumps to fields. Comparing, aligning and reporting use a layout only through this interface. */
 export interface FieldSource {
   /** All kinds of fields that its dumps have. */
   readonly leaves: readonly Leaf[];

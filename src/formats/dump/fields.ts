@@ -9,8 +9,8 @@ export interface ReadField {
 }
 
 /**
- * The fields of `dump` in order, or null if it can't be read as a dump of this layout. Only here may the dump be somebody
- * else's, so its own counts decide how much is read. Each counted element takes bytes, so the dump's size bounds the work.
+ * The fields of `dump` in order, or null if it doesn't fit the layout. The dump may be untrusted: its own counts decide how much is
+ * read, but each counted element takes bytes, so its size bounds the work.
  */
 export function fieldsOf(map: FieldMap, dump: Uint8Array): ReadField[] | null {
   if (!map.isReadable) return null;

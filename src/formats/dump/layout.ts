@@ -330,19 +330,19 @@ export function innerOf(field: AnyField): readonly AnyField[] | null {
   return "fields" in field ? (field.fields as readonly AnyField[]) : null;
 }
 
-/** The prefix that a field adds to the kinds of the fields inside it. */
+/** The prefix that a field adds to the paths of the fields inside it. */
 export function prefixWithin({ kind, name }: AnyField): string {
   return `${name}${kind === "repeat" ? "[]" : ""}.`;
 }
 
-/** One mistake in writing dumps: the right state in a wrong layout. */
+/** One encoding mistake: the correct state written in a wrong layout. */
 export interface ByteChange {
-  /** Stable: the kind of field and the change, as in `nodes[].role:u32le`. */
+  /** A stable id made of the field's path and the change, as in `nodes[].role:u32le`. */
   readonly id: string;
-  /** The kind of field; empty if all fields change. */
+  /** The field's path without indexes; empty if all fields change. */
   readonly kind: string;
   /** One sentence that says exactly what is written differently. */
   readonly sentence: string;
-  /** The layout with the mistake. It reads the same values as the right one. */
+  /** The layout with the mistake. It reads the same values as the correct layout. */
   readonly layout: Layout<never>;
 }

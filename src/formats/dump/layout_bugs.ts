@@ -13,7 +13,7 @@ import {
 } from "./layout.ts";
 import type { IntegerType } from "./numbers.ts";
 
-/** Changes of layouts that known bugs of several labs and mutations share. */
+/** Layout edits shared by the mutations and the labs' known bugs. */
 
 /** Helpers to declare the known bugs of one layout. Each returns a list with one changed layout. */
 export function changesOf<T>(layout: Layout<T>) {
@@ -93,7 +93,7 @@ export function byText(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** Fields side by side, in the whole layout, a group or a repeat, and the prefix of their kinds. */
+/** The direct fields of a layout, group or repeat, and their common path prefix. */
 export interface SiblingFields {
   readonly prefix: string;
   readonly fields: readonly AnyField[];

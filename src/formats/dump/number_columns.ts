@@ -9,7 +9,7 @@ import type { Sequence } from "./layout.ts";
 export interface Column<T> {
   /** The column; null if this sequence has none. */
   readonly values: (of: T) => Int32Array | null;
-  /** By the element's id: the row with its value. Null if the id is the row. */
+  /** Maps an element's id to its row in the column. Null if the id is the row. */
   readonly rows: (of: T) => Int32Array | null;
 }
 
@@ -26,7 +26,7 @@ export function viewedInTurn<T extends { id: number }>(ids: Int32Array, view: T)
   return { length: ids.length, ids, at };
 }
 
-/** Columns by the function that returns an element's number. */
+/** Maps each getter made by {@link inColumn} to its column. */
 const known = new WeakMap<object, Column<never>>();
 
 /** Makes the function that returns an element's number from a {@link Column}: -1 if there is none. */

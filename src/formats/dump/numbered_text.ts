@@ -8,10 +8,10 @@ export interface Numbered<T> {
   readonly number: (of: T) => number;
 }
 
-/** By the function that returns a field's text. */
+/** Maps a text field's getter to its prefix and number. */
 const known = new WeakMap<object, Numbered<never>>();
 
-/** Marks `value`, which returns a text field's text, as returning `prefix` and `number` whenever `number` isn't negative. */
+/** Registers that the getter `value` returns `prefix` followed by `number`, whenever `number` isn't negative. */
 export function numbered<T>(
   prefix: string,
   number: (of: T) => number,
@@ -25,10 +25,10 @@ export function numberedOf<T>(value: (of: T) => string): Numbered<T> | null {
   return (known.get(value) as Numbered<T> | undefined) ?? null;
 }
 
-/** By the function that returns the length: the function that returns the text. */
+/** Maps a length field's getter to the getter of its text. */
 const texts = new WeakMap<object, object>();
 
-/** The function for the length field before such a text. */
+/** Creates the getter for the length field of a numbered text. */
 export function lengthOfNumbered<T>(value: (of: T) => string): (of: T) => number {
   const length = (of: T): number => value(of).length;
   texts.set(length, value);

@@ -8,7 +8,7 @@ export function isUnnamed(kind: string): boolean {
   return kind === UNNAMED;
 }
 
-/** Unnamed bytes are called by their offset: `@0x64`. */
+/** The path of unnamed bytes is their offset: `@0x64`. */
 export function unnamedPath(offset: number): string {
   return `@${hexOffset(offset)}`;
 }

@@ -116,7 +116,7 @@ export function utf8Text(bytes: Uint8Array): string {
   return chunks.join("");
 }
 
-/** A character beyond ASCII; its bytes if it would be invisible. */
+/** Decodes a non-ASCII character, or escapes its bytes if it would be invisible. */
 function clear(sequence: Uint8Array): string {
   const character = DECODER.decode(sequence);
   return UNCLEAR.test(character) ? Array.from(sequence, escaped).join("") : character;

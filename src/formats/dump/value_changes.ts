@@ -18,8 +18,8 @@ import {
 import { sizeOfNumber } from "./numbers.ts";
 
 /**
- * Mistakes in the values that a program writes: a neighbour's value, a number as a digit or a fraction, a wrong count, a
- * text composed differently. byte_changes.ts has the mistakes in how right values are written.
+ * Adds mistakes in the values that a program writes, rather than in their layout: a neighbour's value, a number as a digit or a
+ * float, a wrong count, a text composed differently.
  */
 export function addValueChanges(changes: LayoutMutations): void {
   for (const siblings of siblingsOf(changes.layout)) {

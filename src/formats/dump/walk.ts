@@ -2,7 +2,7 @@ import type { Count, Field, Layout, Length } from "./layout.ts";
 import { Lookup } from "./lookup.ts";
 import { integerText, sizeOfNumber } from "./numbers.ts";
 
-/** A field that holds bytes. It stands for all its copies in repeats. */
+/** A field without subfields. One leaf describes that field in every element of a repeat. */
 export interface Leaf {
   /** Its number in the layout, from 0. */
   readonly index: number;
@@ -15,12 +15,12 @@ export interface Leaf {
   /** The field that holds the length, if there is one: `payload_len`. */
   readonly sizeFrom: string | null;
   readonly names: readonly string[] | null;
-  /** The integer that means "none", in decimal digits; null if every value counts. */
+  /** The integer that means "none", in decimal digits; null if there is no such sentinel. */
   readonly none: string | null;
   readonly note: string;
   /** Whether it is part of a node of the cluster. */
   readonly inNode: boolean;
-  /** The kind of the field that identifies the surrounding element; null if that is its index. */
+  /** The path, without indexes, of the enclosing element's key field; null if elements are identified by index. */
   readonly keyKind: string | null;
   /** The surrounding repeats by path, outermost first: `nodes`, `nodes[].history`. */
   readonly repeats: readonly string[];
@@ -30,7 +30,7 @@ export interface Leaf {
   readonly place?: (offset: number) => string;
   /** Formats the value, if the type alone doesn't say how. */
   readonly shown?: (bytes: Uint8Array) => string;
-  /** The large block of bytes that this is a part of: the last index is an offset in it. */
+  /** Set if this leaf is a slice of a large byte field: that field. The last index of the path is then an offset into it. */
   readonly whole?: Leaf;
   /** The path of the innermost optional part around it; null if every element has the field. */
   readonly optional: string | null;
@@ -71,7 +71,7 @@ export type Instruction =
 
 type LeafInstruction = Extract<Instruction, { op: "leaf" }>;
 
-/** Stands for "no register": the integer isn't needed later, or there is none. */
+/** Used when an integer isn't needed later, or when a step reads no register. */
 export const NOT_KEPT = -1;
 
 /** A layout prepared for walking its dumps: its leaves, and a flat list of instructions. */
@@ -208,7 +208,7 @@ class Compiler implements Walk {
     return instruction;
   }
 
-  /** The register of an earlier integer. From now on the walk keeps that integer. */
+  /** The register of an earlier integer, allocated on first use so that the walk stores its value. */
   private register(name: Exclude<Count, number>, earlier: Lookup<LeafInstruction>): number {
     const integer = earlier.find(name);
     if (integer === null) {

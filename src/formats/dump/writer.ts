@@ -11,7 +11,7 @@ export interface WrittenSequence {
   readonly offsets: Uint32Array;
 }
 
-/** Limits for room reserved on a guess: this many bytes, or this many times what has been written, if that is more. */
+/** A speculative reservation is limited to GUESSED_BYTES, or to GUESSED_TIMES the written size if that is more. */
 const GUESSED_BYTES = 64 * 1024;
 const GUESSED_TIMES = 8;
 /** A minimum growth, so that several guesses that are slightly too low don't copy all bytes each time. */
@@ -21,10 +21,10 @@ const MIN_GROWTH = 5 / 4;
 export class Writer {
   bytes = new Uint8Array(1024);
   view = new DataView(this.bytes.buffer);
-  /** By repeat: the last written sequence whose elements have ids. */
+  /** For each repeat field, the last written sequence whose elements have ids. */
   readonly written = new Map<object, WrittenSequence>();
 
-  /** Makes room for `size` bytes from `offset`, the end of what has been written. */
+  /** Ensures capacity for `size` bytes from `offset`, the end of the written data. */
   roomFor(offset: number, size: number): void {
     const needed = offset + size;
     if (needed <= this.bytes.length) return;
@@ -42,7 +42,7 @@ export class Writer {
   }
 
   /**
-   * Makes room for `size` bytes that will probably follow, which saves copying the buffer as it grows. The limits keep a
+   * Reserves capacity for `size` bytes that will probably follow, which saves copying the buffer as it grows. The limits keep a
    * wrong guess cheap.
    */
   reserve(offset: number, size: number): void {

@@ -4,7 +4,7 @@ import { BACKSLASH, CLOSE_ARRAY, CLOSE_OBJECT, isOpening, isSpace, QUOTE } from 
 const SPACE = 0x20;
 const isClosing = (byte = 0): boolean => byte === CLOSE_ARRAY || byte === CLOSE_OBJECT;
 
-/** A value of JSON without its indentation; its strings stay as they are. A long one ends after what an excerpt at `from` needs. */
+/** Removes line breaks and indentation outside strings. A long value is truncated after the bytes that an excerpt at `from` needs. */
 export function onOneLine(value: Uint8Array, from = 0): Uint8Array {
   if (!isOpening(value[0])) return value;
   const line = new Uint8Array(Math.min(value.length, from + 2 * SHOWN_BYTES));

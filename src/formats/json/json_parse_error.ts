@@ -7,29 +7,29 @@ export interface JsonParseError {
   readonly offset: number;
   /** Where its line begins. */
   readonly start: number;
-  /** Both from 1. */
+  /** Line and column count from 1. */
   readonly line: number;
   readonly column: number;
-  /** The unexpected mark, word or string; null if the text ends too early. */
+  /** The unexpected token; null if the text ends too early. */
   readonly found: string | null;
-  /** The one before it; null if there is none nearby. */
+  /** The previous token; null if there is none nearby. */
   readonly before: string | null;
-  /** Whether the file begins as JSON, and whether a whole text of JSON comes before the fault. */
+  /** `isBegun`: the file begins with `{` or `[`. `isLines`: a complete JSON document comes before the error. */
   readonly isBegun: boolean;
   readonly isLines: boolean;
 }
 
-/** The file that isn't all JSON, though the other is. */
+/** A parse error in one of the two files, while the other is valid JSON. */
 export interface BrokenJson extends JsonParseError {
   readonly file: "expected" | "actual";
 }
 
-/** How many bytes to keep on each side of the fault. */
+/** How many bytes to search for a token on each side of the error. */
 const NEAR = 40;
 const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
 const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
 
-/** Describes the first fault of a file that isn't all JSON. */
+/** Describes the first parse error of a scanned file. */
 export function jsonParseError({ bytes, unfit }: JsonScan): JsonParseError {
   const first = firstToken(bytes);
   const { token: offset, text } = unfit ?? { token: first, text: first };

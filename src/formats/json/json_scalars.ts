@@ -13,12 +13,11 @@ const ENCODER = new TextEncoder();
 const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"].map((word) =>
   ENCODER.encode(word),
 );
-/** No number is longer. */
 const NUMBER_BYTES = 4096;
 /** The letters that may follow a backslash, and what they stand for. */
 const [LETTERS, MEANT] = ['"\\/bfnrt', '"\\/\b\f\n\r\t'] as const;
 
-/** What a byte is outside of strings. */
+/** The classes of bytes outside strings. */
 const [OTHER, NUMERIC, SPACE, MARK] = [0, 1, 2, 3] as const;
 const KINDS = new Uint8Array(256).fill(OTHER);
 for (const byte of ENCODER.encode("\t\n\v\f\r ")) KINDS[byte] = SPACE;
@@ -34,7 +33,7 @@ export function isOpening(byte: number | undefined): boolean {
 }
 
 export function afterSpace(bytes: Uint8Array, from: number): number {
-  // Mostly there is none, and V8 prepares each loop anew.
+  // Fast path: there is usually no white space, and entering a loop has a cost in V8.
   if ((bytes[from] as number) > 0x20) return from;
   let at = from;
   while (at < bytes.length && isSpace(bytes[at] as number)) at++;
@@ -51,7 +50,7 @@ export function afterString(bytes: Uint8Array, start: number): number {
   return -1;
 }
 
-/** The end of a number, `true`, `false` or `null`, or of what some programs write instead of a number; -1 if there is none. */
+/** The end of a number, `true`, `false`, `null`, `NaN` or `±Infinity`; -1 if none begins at `start`. */
 export function afterWord(bytes: Uint8Array, start: number): number {
   let at = start;
   while (at < bytes.length && KINDS[bytes[at] as number] === NUMERIC) at++;
@@ -109,7 +108,7 @@ function unitAt(bytes: Uint8Array, start: number): number {
 }
 
 function writeCharacter(code: number, into: ValueSink): void {
-  // JSON has control characters and lone surrogates only as escapes, so they equal no bytes.
+  // JSON allows control characters and unpaired surrogates only as escapes, so they must not equal any raw byte.
   if (code < 0x20 || code >> 11 === 0x1b) into.add(0x100 + code);
   else if (code < 0x80) into.add(code);
   else {

@@ -18,15 +18,15 @@ import {
 
 /** Values are nested at most this deep. */
 const MAX_LEVELS = 10_000;
-/** What lies deeper is one value. */
+/** Anything nested deeper is treated as a single value. */
 const TREE_LEVELS = LIMITS.nested_values;
-/** An object or array is kept if finding its parts again would take so many bytes. */
+/** An object or array is cached if finding its parts again would scan at least this many bytes. */
 export const KEPT_BYTES = 2048;
-/** In these top levels, every long one is kept, so that another file can go on from there. */
+/** In this many top levels, every long object or array is cached, so that the other file's scan can resume there. */
 const TOP_LEVELS = 8;
-/** How many bytes are read between two looks at whether others wait. */
+/** How many bytes are scanned between two chances to pause. */
 const CHUNK_BYTES = 16 * 1024;
-/** A file is given up once so many more of its lines are text than JSON. */
+/** The scan gives up once text lines outnumber JSON lines by more than this. */
 const SPARE_LINES = 16;
 const LINE_FEED = 0x0a;
 const [NO_JSON, PAUSED] = [-1, -2] as const;
@@ -49,23 +49,23 @@ export interface CachedValue {
  */
 export class JsonScan {
   readonly bytes: Uint8Array;
-  /** Where each text of JSON, and each other line, begins. Empty if the file is no JSON. */
+  /** The start of each JSON document and each plain text line. Empty if the file isn't JSON. */
   texts: Int32Array = new Int32Array(0);
-  /** The ends of the lines that are no JSON, by their starts. */
+  /** Maps the start of each plain text line to its end. */
   readonly others = new Map<number, number>();
   readonly cache = new Map<number, CachedValue>();
-  /** The objects and arrays that count as one value. */
+  /** The starts of objects and arrays that are nested so deeply that they count as single values. */
   readonly deep = new Set<number>();
-  /** The first token that doesn't fit, and the start of the text that has it; null if all is JSON. */
+  /** The offsets of the first invalid token and of the document that contains it; null if the whole file is JSON. */
   unfit: { readonly token: number; readonly text: number } | null = null;
   isTooDeep = false;
-  /** The starts of the texts so far, then of the parts of each open value. */
+  /** A stack of offsets: the documents so far, then the parts of each open value. */
   private starts = new Int32Array(64);
   private count = 0;
-  /** For each open value: its start, the index of its first part in `starts`, and the bytes in it that are kept. */
+  /** For each open value: its start, the index of its first part in `starts`, and how many of its bytes are in cached values. */
   private open = new Int32Array(3 * 16);
   private depth = 0;
-  /** Where to go on, or the token that doesn't fit. */
+  /** The offset at which to resume, or that of the invalid token. */
   private at = 0;
 
   private constructor(bytes: Uint8Array) {
@@ -73,8 +73,8 @@ export class JsonScan {
   }
 
   /**
-   * A lone number or string is more often text than JSON, so it only counts if `takesScalar`. What the file has in common with the
-   * beginning of `twin` isn't read again.
+   * Scans a file. A single number or string is more often text than JSON, so it is only accepted with `takesScalar`. The prefix that
+   * the file shares with `twin`, the other file's scan, isn't read again.
    */
   static *of(
     bytes: Uint8Array,
@@ -90,7 +90,7 @@ export class JsonScan {
     return scan;
   }
 
-  /** Takes over what `twin` has found before the last value that both files begin. Returns where that begins. */
+  /** Copies the results of `twin` for the files' common prefix. Returns the start of the value at which to resume. */
   private follow(twin: JsonScan): number {
     const equal = firstDifference(this.bytes, twin.bytes);
     let [parts, start] = [twin.texts, firstToken(this.bytes)];
@@ -115,10 +115,10 @@ export class JsonScan {
   private *readTexts(from: number, takesScalar: boolean, counter: YieldCounter): Work<boolean> {
     const { bytes, others } = this;
     for (let at = from; at < bytes.length; ) {
-      // The first text may be begun already.
+      // After reusing the other file's scan, the first document may already be open.
       const start = this.depth === 0 ? at : (this.open[0] as number);
       const texts = this.depth === 0 ? this.count : (this.open[1] as number) - 1;
-      // Once a text was no JSON, none may be longer than its line: else the same bytes would be read again and again.
+      // After the first error, limit each document to one line. Otherwise the same bytes would be scanned repeatedly.
       const read = this.unfit === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
       this.at = at;
       const isScalar = !isOpening(bytes[start]);
@@ -141,7 +141,7 @@ export class JsonScan {
     return 2 * others.size <= this.count;
   }
 
-  /** Reads on until the text ends, or until byte `until`. A loop, not a recursion: a text may be nested deep. */
+  /** Scans until the document ends, or until byte `until`. Iterative, because nesting may be deep. */
   private run(bytes: Uint8Array, until: number): number {
     for (let { at } = this; ; ) {
       this.at = at;
@@ -189,7 +189,10 @@ export class JsonScan {
     this.starts[this.count++] = start;
   }
 
-  /** The starts from index `from` on, of a value of `size` bytes. If that is most of the file, they may be too many to copy. */
+  /**
+   * The starts from index `from` on, for a value of `size` bytes. If the value is most of the file, hands over the array to avoid a
+   * large copy.
+   */
   private takeStarts(from: number, size: number): Int32Array {
     const { starts, count } = this;
     if (2 * size <= this.bytes.length || 2 * (count - from) <= starts.length) {

@@ -35,9 +35,9 @@ import { type JsonScan, KEPT_BYTES } from "./json_scan.ts";
 /** JSON lines are a record with one list of this name. */
 export const LINE = "line";
 const [FILE, LINES] = [-2, -3];
-/** Keeps a line of text apart from a word of JSON. */
+/** A type tag, so that a plain text line never equals a JSON literal. */
 const TEXT = -3;
-/** The last names of all trees, by a hash of their bytes. A long file of JSON lines has a tree for each line. */
+/** Caches recent member names by a hash of their bytes. All trees share it, because long JSON lines files have a tree per line. */
 const NAMES: (Name | undefined)[] = new Array(256).fill(undefined);
 const CACHED_NAME_BYTES = 256;
 const ABOUT_LINES: About = { isNumbered: true };
@@ -53,16 +53,16 @@ export class JsonTree implements Tree {
   private readonly scan: JsonScan;
   private readonly linesBefore: number;
   private lineNumbers: Int32Array | null = null;
-  /** A line of text may end in a colon, though no member follows. */
+  /** The ends of plain text lines. A colon there must not be mistaken for the colon after a member's name. */
   private readonly textEnds: ReadonlySet<number> | null;
   /**
-   * The start and end of the last values that were passed, so that each level doesn't read all levels below it again. It has
-   * room for all in a value that isn't kept.
+   * Caches the start and end of recently scanned values, so that each level doesn't rescan the levels below it. It is large enough
+   * for all values inside one that the scan didn't cache.
    */
   private readonly passed: Int32Array;
   private readonly opened: number[] = [];
 
-  /** If it `isLines`, each text of the file is an element of `line`. */
+  /** With `isLines`, each JSON document in the file is an element of the list `line`. */
   constructor(scan: JsonScan, isLines: boolean, linesBefore = 0) {
     this.bytes = scan.bytes;
     this.scan = scan;
@@ -174,7 +174,7 @@ export class JsonTree implements Tree {
       into.add(QUOTE);
       writeString(bytes, node + 1, end - 1, into);
     } else if (!writeDecimal(bytes, node, end, into)) {
-      // A word, or what is nested too deep: all but its white space.
+      // A literal, or a value that is nested too deeply: write everything except white space.
       for (let at = node; at < end; ) {
         const until = bytes[at] === QUOTE ? afterString(bytes, at) : at + 1;
         into.addBytes(bytes, at, until);
@@ -188,7 +188,7 @@ export class JsonTree implements Tree {
     return excerpt(this.isText(node) ? bytes : onOneLine(bytes, from), from);
   }
 
-  /** White space means nothing, after a name or in what is nested too deep. */
+  /** White space doesn't count, whether after a name or inside a value that is nested too deeply. */
   spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
     if (isOpening(this.bytes[expected.start])) return NO_FORMS;
     const nameOf = ({ tree: { bytes }, start }: Spelled) =>
@@ -198,7 +198,7 @@ export class JsonTree implements Tree {
       : [VALUE_SPELLING];
   }
 
-  /** Where the next element or name begins, or the bracket that closes. */
+  /** The offset of the next element or name, or of the closing bracket. */
   private afterPart(part: number): number {
     const { bytes } = this;
     const at = afterSpace(bytes, this.end(part));
@@ -213,7 +213,7 @@ export class JsonTree implements Tree {
     return this.scan.deep.size > 0 && this.scan.deep.has(node);
   }
 
-  /** 0 if the object or array must be read for it. */
+  /** The cached end of an object or array; 0 if it isn't cached. */
   private knownEnd(node: number): number {
     const slot = (2 * node) & (this.passed.length - 1);
     if (this.passed[slot] === node) return this.passed[slot + 1] as number;
@@ -248,7 +248,7 @@ export class JsonTree implements Tree {
     return at;
   }
 
-  /** The end of the name before a value; -1 if it is no member. */
+  /** The end of the name before a value; -1 if the value isn't an object member. */
   private nameEnd(part: number): number {
     const { bytes } = this;
     let at = part - 1;
@@ -267,13 +267,13 @@ export class JsonTree implements Tree {
   }
 }
 
-/** Where the value begins whose name begins at `start`. */
+/** The offset of a member's value, given the offset of its name. */
 function afterName(bytes: Uint8Array, start: number): number {
   return afterSpace(bytes, afterSpace(bytes, afterString(bytes, start)) + 1);
 }
 
 interface Name {
-  /** A character for each byte. */
+  /** The raw name, with one character per byte. */
   readonly written: string;
   readonly text: string;
 }

@@ -9,10 +9,10 @@ import { JsonTree, LINE } from "./json_tree.ts";
 
 const QUOTE = 0x22;
 
-/** JSON, or JSON lines if either file has several texts. */
+/** JSON, or JSON lines if either file has several documents. */
 export const JSON_FORMAT: Format = {
   *open([one, other], { selection, masks, linesBefore = 0, isNamed, fileNames = [], counter }) {
-    // A lone 1.10 may be a version, so it takes a file name or quotes to make JSON of a scalar.
+    // A bare 1.10 may be a version, so a scalar only counts as JSON with a JSON file extension or quotes.
     const isEvident =
       fileNames.some((name) => /\.(json|jsonl|ndjson)$/i.test(name)) || one[0] === QUOTE;
     const takesScalar = isNamed === true || (isEvident && selection.ignoresForm(VALUE_SPELLING));
@@ -22,7 +22,7 @@ export const JSON_FORMAT: Format = {
     const scans = [expected, actual];
     const isTooDeep = scans.some((scan) => scan.isTooDeep);
     const rules = [...selection.ignored, ...selection.only];
-    // If rules take lines out by a key, a file without any lines may match.
+    // If rules filter lines by key, an empty file may match.
     const mayBeEmpty = rules.some((rule) => "key" in (lineOf(rule) ?? {}));
     const isNoJson = ({ texts, bytes }: JsonScan) =>
       texts.length === 0 && !(mayBeEmpty && bytes.length === 0);
@@ -32,7 +32,7 @@ export const JSON_FORMAT: Format = {
         ? null
         : { file: unfit === expected ? "expected" : "actual", ...jsonParseError(unfit) };
     const hasText = unfit !== undefined;
-    // Timestamps are parts of text, so a log with some lines of JSON stays a log.
+    // Masks such as timestamps only apply to text, so a log with some JSON lines is compared as text.
     const isLog = hasText && masks.length > 0 && !isNamed;
     if (isLog || scans.some(isNoJson)) {
       return { trees: null, selection, broken, isTooDeep, isLog };
@@ -52,12 +52,12 @@ export const JSON_FORMAT: Format = {
   },
 };
 
-/** A trace of one step looks like a plain file. There, `line[].x` means its `x`. */
+/** JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to `x`. */
 function inOneStep(selection: Selection, trees: readonly JsonTree[]): Selection {
   const fitsIn = (rule: Rule) => trees.filter((tree) => namesOnlyLine(rule, tree)).length;
   const inFile = (rule: Rule) =>
     fitsIn(rule) === trees.length ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
-  // If only one file has the chosen line, the whole lines show why.
+  // If the rule matches the line of only one file, compare the whole lines to show why.
   const chosen = (rule: Rule) => (fitsIn(rule) === 1 ? { ...rule, path: [] } : inFile(rule));
   return selection.withRules(selection.ignored.map(inFile), selection.only.map(chosen));
 }

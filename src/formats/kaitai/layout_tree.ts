@@ -5,19 +5,19 @@ import type { PlainType } from "./walk/found_field.ts";
 import type { FieldRange, ReadFields } from "./walk/read_fields.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
 
-/** The node of the list whose first element is this row, and back. Nodes from 0 on are rows, and -1 is no node. */
+/** Converts the row of a list's first element to the list's node, and back. Nodes from 0 up are rows, and -1 is NONE. */
 const flipped = (number: number) => -2 - number;
 
-/** Keeps bits apart from the bytes that follow them in a value. */
+/** Added to single bits in a value, so that they never equal a byte. */
 const A_BIT = 256;
-/** The differ compares the changed parts of a record without a pause. */
+/** Limits `changedParts`, whose result the differ compares without pausing. */
 const FEW_ROWS = 128;
-/** The elements of a longer list are kept. */
+/** The elements of longer lists are cached. */
 const LONG_LIST = 256;
 
 /**
- * The fields of a dump as a tree. What can't be read is one more value, so the tree has no fault. Skipped elements are left out of their
- * lists: the other dump has the same.
+ * The fields of a dump as a tree. Unreadable bytes become one more value, so the tree never has a parse error. Lists omit skipped
+ * elements, which are identical in the other dump.
  */
 export class LayoutTree implements Tree {
   readonly fields: ReadFields;
@@ -26,16 +26,16 @@ export class LayoutTree implements Tree {
   readonly fault = null;
   /** The only gaps are elements that are skipped or hidden. */
   readonly hasFreeGaps = true;
-  /** For the first row of each list that was met, the row after the list. */
+  /** Maps the first row of each list visited so far to the row after that list. */
   private readonly listEnds: Uint32Array;
-  /** By the ids of kinds. */
+  /** Indexed by `FieldKind.id`. */
   private readonly abouts: About[] = [];
   private readonly view: DataView;
-  /** The elements of long lists, so that they are found once and freed. */
+  /** Caches the elements of long lists until `release`. */
   private readonly longLists = new Map<number, Uint32Array>();
   private readonly hidden: ReadonlySet<number>;
 
-  /** Lists are without the `hidden` elements. */
+  /** Lists omit the elements whose rows are in `hidden`. */
   constructor(fields: ReadFields, hidden: ReadonlySet<number> = new Set()) {
     const { dump } = fields;
     this.hidden = hidden;
@@ -88,7 +88,7 @@ export class LayoutTree implements Tree {
     for (let row = record + 1, end = fields.next(record); row < end; row = fields.next(row)) {
       if (this.name(row) !== name) continue;
       if (!fields.kind(row).isList) return row;
-      // That finds where the list ends.
+      // Called for its side effect: it fills `listEnds`.
       this.parts(record);
       return flipped(row);
     }
@@ -107,7 +107,7 @@ export class LayoutTree implements Tree {
       const kind = fields.kind(row);
       if (kind !== others.kind(row + shift) || kind.isList || kind.field === null) return null;
       const isStruct = kind.leaf === null;
-      // Only its fields know in which order a structure has the bits of a shared byte.
+      // The bit order in a shared byte depends on the structure's fields, so they must be compared one by one.
       if (isStruct && !(this.isOfBytes(row) && other.isOfBytes(row + shift))) return null;
       if (isStruct && fields.next(row) + shift !== others.next(row + shift)) return null;
       const isSame =
@@ -130,7 +130,7 @@ export class LayoutTree implements Tree {
     if ((end & 7) !== 0 || type.kind === "bits") {
       for (let bit = start; bit < end; bit++) into.add(fields.bit(node, bit));
     } else if ((start & 7) !== 0) {
-      // What can't be read may begin inside a byte, and have megabytes.
+      // The unreadable rest may begin inside a byte and be megabytes long, so only its first byte is written bit by bit.
       for (let bit = start; (bit & 7) !== 0; bit++) into.add(A_BIT + fields.bit(node, bit));
       into.addBytes(this.bytes, Math.ceil(start / 8), end / 8);
     } else if (type.kind !== "integer" && type.kind !== "float") {
@@ -146,7 +146,7 @@ export class LayoutTree implements Tree {
     return this.fields.shownCut(this.rows(node));
   }
 
-  /** Rules for certain elements don't show here, so elements are paired as in the report that named them. */
+  /** Disregards rules for specific elements, so that elements are paired as in the report from which the user took those paths. */
   about(node: number): About {
     const kind = this.fields.kind(this.firstRow(node)).origin;
     if (node < 0) return aboutList(kind);
@@ -200,7 +200,7 @@ function aboutKind({ leaf, field, ignored, isUnused }: FieldKind): About {
   };
 }
 
-/** A key that may differ identifies nothing. */
+/** An ignored key isn't used to pair elements. */
 function aboutList({ field, inner }: FieldKind): About {
   const key = field?.key ?? null;
   if (key === null) return {};

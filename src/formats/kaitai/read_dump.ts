@@ -6,12 +6,12 @@ import { LayoutTree } from "./layout_tree.ts";
 import type { EqualParts } from "./walk/quick_elements.ts";
 import { ReadFields } from "./walk/read_fields.ts";
 
-/** Reads a dump alone, without pauses. */
+/** Reads a whole dump without pausing. */
 export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ReadFields {
   return finished(readDumpInSlices(new FieldKinds(layout, selection), dump));
 }
 
-/** Reads a dump as {@link ReadFields.of} does, and then applies the rules that name certain elements. */
+/** Reads a dump with {@link ParsedDump.of}, then applies the rules that name elements by index or key. */
 export function* readDumpInSlices(
   kinds: FieldKinds,
   dump: Uint8Array,
@@ -26,10 +26,10 @@ export function* readDumpInSlices(
   return fields;
 }
 
-/** Showing a key takes as long as this many units of work. */
+/** The cost of matching one part, which may format its key, in units of work. */
 const UNITS_OF_A_PART = 8;
 
-/** Gives the parts of a node that its scope leaves out kinds that say so. */
+/** Marks the descendants of a node that its scope excludes as ignored. */
 function* select(tree: LayoutTree, node: number, scope: Scope, counter: YieldCounter): Work<void> {
   const isList = tree.shape(node) === "list";
   const parts = tree.parts(node);
@@ -38,7 +38,7 @@ function* select(tree: LayoutTree, node: number, scope: Scope, counter: YieldCou
     const part = parts[i] as number;
     const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
     const option = optionOf(inner);
-    // An index that --only chooses stays that index, whatever is missing before it.
+    // Elements that --only selects by index must keep that index, so the other elements aren't optional.
     if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
     else if (inner !== WHOLE && tree.shape(part) !== "value") {
       yield* select(tree, part, inner, counter);
@@ -51,7 +51,7 @@ function leaveOut(tree: LayoutTree, node: number, option: string, isOptional: bo
   const [from, until] = tree.rows(node);
   for (let at = from; at < until; at++) {
     const kind = fields.kind(at);
-    // Nobody knows which fields are in bytes that weren't read.
+    // Unread bytes can't be excluded, because their fields are unknown.
     const isKnown = kind.field !== null && !kind.isSkipped && !fields.isUnread(at);
     if (!isKnown || kind.ignored !== null) continue;
     fields.relabel(at, fields.kinds.leftOut(kind, option, isOptional && at === from));

@@ -2,12 +2,12 @@ import { losslessText } from "../../base/text/lossless_text.ts";
 import { MAX_COLUMNS, type RowSyntax, readRow, TAB } from "./rows.ts";
 
 const [LINE_FEED, RETURN, COMMA, SEMICOLON] = [0x0a, 0x0d, 0x2c, 0x3b];
-/** So many rows, within so many bytes, show how a table is written. */
+/** Limits on the sample from which the dialect is detected. */
 const [SAMPLE_ROWS, SAMPLE_BYTES] = [20, 1 << 16];
 
 /** How a table is written. */
 export interface Dialect extends RowSyntax {
-  /** All separators that fit equally well. With more than one, nobody knows the columns. */
+  /** All separators that fit equally well. With more than one, the columns are ambiguous. */
   readonly fittingSeparators: readonly string[];
   /** The names in the header; `column1` and so on where there are none. */
   readonly columns: readonly string[];
@@ -26,16 +26,19 @@ interface Sample {
   readonly isAll: boolean;
 }
 
-/** The name of a column: no number, and no line of a log. */
+/** A plausible column name, as opposed to a number or a log line. */
 const PLAIN_NAME = /^\p{L}[\p{L}\d_ .()/%-]{0,39}$/u;
-/** A name doesn't begin like a number or a date, and holds no time and no word such as pid=7. */
+/** Matches cells that can't be column names: they begin like a number or date, or contain a time or a pair such as pid=7. */
 const NO_NAME = /^\s*[-+.]?\d|=|\d:\d/;
 /** A year, or a quarter, month or day of it. */
 const PERIOD = /^\s*(18|19|20|21)\d\d([-/ ]?[A-Z]\d\d?|([-/]\d\d){1,2})?\s*$/;
 /** A cell without a comma, or with one between two digits. */
 const DECIMAL_COMMA_AT_MOST = /^[^,]*((?<=\d),\d[^,]*)?$/;
 
-/** A `.tsv` has tabs. Otherwise the separator gives most of the first rows the same number of cells. Without any, a table has one column. */
+/**
+ * Detects a table's dialect. A `.tsv` has tabs; otherwise the best separator splits the most sample rows into the same number of
+ * cells. If no separator fits, the table has one column.
+ */
 export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
   const head = bytes.subarray(0, SAMPLE_BYTES);
   const lineEnd = lineEndOf(head);
@@ -86,7 +89,7 @@ function sampleOf(head: Uint8Array, separator: number, lineEnd: number): Sample 
   return { separator, rows, isAll: rows.length === all.length };
 }
 
-/** The samples with the most rows. In a tie, one wins if its cells explain the other separators: as quoted text, or as decimal commas. */
+/** The samples with the most rows. Ties go to samples in which other separators occur only in quotes or as decimal commas. */
 function bestSamples(samples: readonly Sample[]): readonly Sample[] {
   const maxRows = Math.max(1, ...samples.map(({ rows }) => rows.length));
   const tied = samples.filter(({ rows }) => rows.length === maxRows);

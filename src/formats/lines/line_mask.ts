@@ -1,24 +1,24 @@
 import { charactersOf } from "../../base/text/byte_characters.ts";
 import { AFTER_COLOUR, TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
 
-/** The name of a word such as `pid=4033`, with its `=`. */
+/** The key of a pair such as `pid=4033`, with its `=`. */
 const WORD = String.raw`[A-Za-z_][\w.-]{0,63}=`;
 /** Keeps `pid=` from covering `ppid=` and `parent.pid=`. */
 const WORD_START = String.raw`(?:(?<![\w.\x80-\uffff-])|${AFTER_COLOUR})`;
-/** A value ends at other punctuation, which may begin the next one. */
+/** A value ends at any other punctuation, which may begin the next pair. */
 const VALUE = String.raw`(?:${TIMESTAMP}|[\w.+-]+)`;
 const IS_WORD = new RegExp(`^${WORD}$`);
 const WORDS = new RegExp(`${WORD_START}(${WORD})${VALUE}`, "g");
 
-/** Stands for a masked part: no line has a line feed in its text. */
+/** The placeholder for a masked part. A line's text never contains a line feed. */
 const ANY = "\n";
 
-/** Whether a name for --ignore stands for parts of lines: `timestamps`, or a word such as `pid=`. */
+/** Whether a value of --ignore masks parts of lines: `timestamps`, or a key such as `pid=`. */
 export function isMaskName(name: string): boolean {
   return name === TIMESTAMPS || IS_WORD.test(name);
 }
 
-/** The `name=value` words of a line, by their names. */
+/** The `name=value` pairs of a line, by name. */
 export function wordsIn(line: string): Map<string, string> {
   return new Map(Array.from(line.matchAll(WORDS), ([word, name = ""]) => [name, word]));
 }
@@ -35,13 +35,13 @@ export interface Parts {
 
 export const NO_PARTS: Parts = { table: new Int32Array(0), from: 0, until: 0 };
 
-/** The parts of lines that vary from run to run: timestamps, and the values of words such as `pid=`. */
+/** Masks the parts of lines that vary from run to run: timestamps, and the values of keys such as `pid=`. */
 export class LineMask {
   readonly names: readonly string[];
   private readonly words: readonly string[];
   private readonly pattern: RegExp;
 
-  /** The mask of those names that stand for parts of lines; null if none does. */
+  /** Builds a mask from the names that pass {@link isMaskName}; null if none does. */
   static of(names: readonly string[]): LineMask | null {
     const own = new Set(names.filter(isMaskName));
     return own.size === 0 ? null : new LineMask([...own]);
@@ -58,7 +58,7 @@ export class LineMask {
     this.pattern = new RegExp(parts.join("|"), "g");
   }
 
-  /** No part reaches over the end of a line, so many lines can be searched at once. */
+  /** A masked part never spans lines, so many lines can be searched at once. */
   search(bytes: Uint8Array, start: number, end: number): Parts {
     const { pattern, words } = this;
     const text = charactersOf(bytes, start, end);
@@ -89,21 +89,21 @@ export class LineMask {
     return rest.subarray(0, to);
   }
 
-  /** A masked line for a reader. */
+  /** Replaces the placeholders in a masked line with `<any>` or `<time>`, for display. */
   shown(masked: string): string {
     return this.words
       .reduce((text, name) => text.replaceAll(name + ANY, `${name}<any>`), masked)
       .replaceAll(ANY, "<time>");
   }
 
-  /** Where a line has the byte that is at `offset` in its masked form. */
+  /** Maps an offset in the masked line to the offset in the original line. */
   offsetIn(line: Uint8Array, offset: number): number {
     let at = offset;
     for (const { index, 0: one } of this.partsIn(line)) if (index < at) at += one.length - 1;
     return at;
   }
 
-  /** Compares the masked parts of two lines by their order. Has the first that differ of each name. */
+  /** Compares the masked parts of two lines in order. Returns the first differing pair for each mask name. */
   differing(expected: Uint8Array, actual: Uint8Array): Map<string, readonly [string, string]> {
     const found = new Map<string, readonly [string, string]>();
     const actualParts = this.partsIn(actual);
@@ -118,7 +118,7 @@ export class LineMask {
   private *partsIn(line: Uint8Array): Generator<RegExpExecArray, undefined> {
     const text = charactersOf(line, 0, line.length);
     for (let from = 0; ; ) {
-      // Another search may have moved it meanwhile.
+      // Another search may have changed `lastIndex` since the last yield.
       this.pattern.lastIndex = from;
       const found = this.pattern.exec(text);
       if (found === null) return;

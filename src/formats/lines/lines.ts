@@ -13,7 +13,7 @@ const ABOUT: About = { mustBeThere: true, areDistinctive: true };
 /** The search for line ends may pause after this many bytes. */
 const CHUNK_BYTES = 1 << 16;
 
-/** Any text, as the list `line`. Only a certain line can be ignored, and nothing can be chosen. */
+/** Any text, as the list `line`. `--ignore` only takes paths such as `line[3]`, and `--only` doesn't apply. */
 export const LINES: Format = {
   *open([one, other], options) {
     const { selection } = options;
@@ -25,7 +25,7 @@ export const LINES: Format = {
   },
 };
 
-/** Counts first, because a file may have as many lines as bytes, and a growing array would take twice the room. */
+/** Counts first, because a file may have as many lines as bytes, and a growing array would take twice the memory. */
 function* treeOf(bytes: Uint8Array, options: ParseOptions): Work<Tree> {
   const last = bytes.length - 1;
   let count = bytes.length === 0 ? 0 : 1;
@@ -53,7 +53,7 @@ function noteStarts(
   return line;
 }
 
-/** A line is the offset at which it begins. Its bytes include its end. */
+/** A line's node is its start offset. Its span includes the line end. */
 class LineTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = ROOT;

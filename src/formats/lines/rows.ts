@@ -1,12 +1,12 @@
 const [LINE_FEED, RETURN, QUOTE] = [0x0a, 0x0d, 0x22];
 export const TAB = 0x09;
 
-/** A row is read without a pause, so a wider one is no row of a table. */
+/** A row is read without pausing, so wider lines aren't treated as table rows. */
 export const MAX_COLUMNS = 4096;
 
 export interface RowSyntax {
   readonly separator: number;
-  /** CR if that alone ends a line, or else LF. LF and CR LF always do. */
+  /** CR if a bare CR ends a line, otherwise LF. LF and CR LF always end a line. */
   readonly lineEnd: number;
   /** The number of cells in a whole row. */
   readonly width: number;
@@ -20,13 +20,13 @@ export function readRow(bytes: Uint8Array, start: number, syntax: RowSyntax, edg
   const { length } = bytes;
   const { separator, lineEnd } = syntax;
   let plainEnd: number | undefined;
-  // Emptying the array would free its memory, for each row.
+  // Overwrite `edges` in place: emptying it would free its memory for each row.
   let count = 0;
   for (let at = start; ; at++) {
     edges[count++] = at;
     const after = bytes[at] === QUOTE ? closingQuote(bytes, at) + 1 : 0;
     if (after > 0 && (bytes[after] === separator || isLineEnd(bytes, after, lineEnd))) {
-      // Plain TSV has no quoting, so quotes enclose nothing if their lines are whole rows as they stand.
+      // Plain TSV has no quoting, so quotes are literal if their lines already have the right number of cells.
       plainEnd ??= separator === TAB ? endOfPlainRow(bytes, start, syntax) : -1;
       const isPlain =
         at < plainEnd && (after <= plainEnd || endOfPlainRow(bytes, after, syntax) >= 0);
@@ -51,7 +51,7 @@ function isLineEnd(bytes: Uint8Array, at: number, lineEnd: number): boolean {
   return byte === LINE_FEED || byte === lineEnd || (byte === RETURN && bytes[at + 1] === LINE_FEED);
 }
 
-/** The end of the line around `offset`, if all its separators together make a whole row; otherwise -1. */
+/** The end of the line around `offset`, if splitting at every separator gives `width` cells; otherwise -1. */
 function endOfPlainRow(bytes: Uint8Array, offset: number, syntax: RowSyntax): number {
   const { separator, lineEnd, width } = syntax;
   let [at, cells] = [offset, 1];

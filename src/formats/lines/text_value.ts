@@ -7,7 +7,7 @@ import { VALUE_SPELLING } from "../selection.ts";
 import type { Span, ValueSink } from "../tree.ts";
 import { LineMask, NO_PARTS, PART_SIZE, type Parts } from "./line_mask.ts";
 
-/** Ignoring this name lets lines end in LF or CR LF, and the last one in nothing. */
+/** The `--ignore` name that treats LF, CR LF and a missing final line end as equal. */
 export const LINE_ENDS = "line ends";
 
 export const [LINE_FEED, RETURN] = [0x0a, 0x0d];
@@ -18,7 +18,7 @@ export function textEnd(bytes: Uint8Array, start: number, end: number): number {
   return end - 2 >= start && bytes[end - 2] === RETURN ? end - 2 : end - 1;
 }
 
-/** A unit may follow it. Versions, addresses, times of day, hex and codes such as 007 have no numbers in them. */
+/** A number in text, possibly followed by a unit. Doesn't match in versions, addresses, times of day, hex or codes such as 007. */
 const NUMBER =
   /(?<![\w.]|\d:)-?(?:0|[1-9]\d{0,400})(?:\.\d{1,400})?(?:[eE][-+]?\d{1,4})?(?![\w.]{0,64}\d)/g;
 
@@ -37,7 +37,7 @@ function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSin
   into.addBytes(bytes, done, end);
 }
 
-/** No byte, so that no text equals it. */
+/** Outside the range of bytes, so that it never equals any text. */
 const A_MASKED_PART = -4;
 
 /** A line or a cell, with its masked parts. */
@@ -46,7 +46,7 @@ export interface MaskedText extends Span {
   readonly parts: Parts;
 }
 
-/** What the text of a line or of a cell means: masked parts are left out, and numbers are numbers. */
+/** Gives the canonical value of a line or cell: masked parts are left out, and numbers are parsed if the sink wants them. */
 export class TextValues {
   readonly mask: LineMask | null;
 
@@ -69,14 +69,14 @@ export class TextValues {
     writeText(bytes, done, end, into);
   }
 
-  /** The forms in which two texts differ that mean the same. */
+  /** Names the kinds of formatting difference between two equivalent texts. */
   forms(expected: MaskedText, actual: MaskedText): string[] {
     const forms: string[] = [];
     const { table, until } = expected.parts;
     const { table: others, until: otherUntil } = actual.parts;
     let at = expected.start;
     let otherAt = actual.start;
-    // Compares the next stretch of both texts, and moves past it.
+    // Compares the next range of both texts, and moves past it.
     const areEqualUntil = (end: number, otherEnd: number): boolean => {
       const isEqual = areEqualSpans(expected.bytes, at, end, actual.bytes, otherAt, otherEnd);
       at = end;
@@ -95,7 +95,7 @@ export class TextValues {
     return forms;
   }
 
-  /** In quotes, with `<time>` for a masked timestamp. A long text is cut, and ends in `…`. */
+  /** Quotes a text, with `<time>` for a masked timestamp. A long text is truncated with `…`. */
   show(text: Uint8Array, from: number): string {
     const shown = excerpt(from === 0 ? this.masked(text) : text, from);
     const whole = quoted((from === 0 && this.mask?.shown(shown)) || shown);
@@ -107,7 +107,7 @@ export class TextValues {
   }
 }
 
-/** The part in which two pieces of text differ in a form; null if that is all of them. */
+/** Shows just the parts of two texts that have this formatting difference; null if the whole texts should be shown. */
 export function shownForm(
   { form, piece }: { readonly form: string | null; readonly piece: string | null },
   ...both: [Uint8Array, Uint8Array]

@@ -11,10 +11,10 @@ import {
   unquoted,
 } from "./form.ts";
 
-/** A data URL, or the prefix that tells base64 from hex digits and from a file's name. */
+/** A data URL, or the prefix that distinguishes base64 from hex digits and file names. */
 export const BASE64_PREFIX = /^\s*(data:[^,\s]*;base64,|base64:)/;
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-/** A shorter text with a fault is some other word. */
+/** From this length on, a text counts as base64 even with a few invalid characters. */
 const MIN_FAULTY = 16;
 
 /** Base64 of either alphabet (RFC 4648), with or without padding and line breaks. */

@@ -2,11 +2,11 @@ import { LIMITS } from "../../base/limits.ts";
 import { encodingOf } from "../../base/text/given_text.ts";
 import { isText } from "../contents.ts";
 
-/** A look at the first bytes of two files, so that the readers only load for texts that may be printed bytes. */
+/** A quick check of the first bytes of two files, so that the decoders load only for texts that may be printed bytes. */
 
 const HEAD_BYTES = 256;
 
-/** How the forms begin: a row of digits, a word of base64, a listing, a list or a literal. */
+/** How the notations begin: hex digits, base64, a hex dump, a list or a literal. */
 const BEGINNINGS = [
   /^[\da-fx\\,: -]+([\r\n]|$)/i,
   /^[\w+/-]{3,}=*([\r\n]|$)/,
@@ -15,7 +15,7 @@ const BEGINNINGS = [
   /^(\[\d*\]\w+\{|<Buffer |Uint8Array\(|(bytearray\()?b["'])/,
 ];
 
-/** Texts that would decode, but are nearly always what they look like. */
+/** Texts that could be decoded, but are nearly always ordinary text. */
 const EVERYDAY = [
   // A word
   /^[a-z_-]{1,32}\d*$/i,
@@ -26,7 +26,7 @@ const EVERYDAY = [
 ];
 const HASH = /^([0-9a-f]{32}|[0-9a-f]{40}|[0-9a-f]{64}|[0-9a-f]{128})(?=\s|$)/i;
 
-/** Unless they `areTexts`, one file may be binary. */
+/** If `areTexts` is false, one of the files may be binary. */
 export function mayBePasted(files: readonly Uint8Array[], areTexts: boolean): boolean {
   if (files.some(({ length }) => length > LIMITS.hinted_text_bytes)) return false;
   const texts = areTexts ? files : files.filter(isText);

@@ -2,17 +2,17 @@ import type { Encoding } from "./encodings.ts";
 
 /** One way in which programs print bytes. */
 export interface Form {
-  /** As reports name it. */
+  /** The name in reports. */
   readonly name: string;
-  /** The values of `--as` that mean it, the nearest first. */
+  /** The values of `--as` that select this notation, best match first. */
   readonly encodings: readonly [Encoding, ...Encoding[]];
-  /** Whether a text is meant to have this form, even if it has a fault. `named` is the encoding that the user has given. */
+  /** Whether a text seems to use this notation, even if it has errors. `named` is the encoding that the user chose. */
   fits(text: string, named?: Encoding): boolean;
-  /** Throws a {@link Misprint}. Only a listing can stand for more bytes than it has characters, and at most for `maxBytes`. */
+  /** Throws a {@link NotationError}. `maxBytes` limits hex dumps, the only notation that can expand to more bytes than characters. */
   read(text: string, maxBytes: number): Uint8Array;
 }
 
-/** Why a text can't be decoded. `at` is an index into it. */
+/** A text can't be decoded. `at` is the index of the error in the text. */
 export class Misprint extends Error {
   readonly at: number;
 
@@ -22,19 +22,19 @@ export class Misprint extends Error {
   }
 }
 
-/** The first characters of a text decide on its form. */
+/** How many leading characters are used to detect the notation. */
 const HEAD_CHARACTERS = 1024;
 
-/** How printers and people mark what they have left out. */
+/** An ellipsis, which marks omitted bytes. */
 const CUT = /\.{2,}|…/;
 
-/** The beginning of a text, up to a mark for a cut. */
+/** The beginning of a text, up to the first ellipsis. */
 export function headOf(text: string): string {
   const [head = ""] = text.trimStart().slice(0, HEAD_CHARACTERS).split(CUT);
   return head.trimEnd();
 }
 
-/** The fault for whatever stands at `at`, where `expected` should. */
+/** Creates the error for an unexpected character at `at`. */
 export function unexpected(text: string, at: number, expected: string): Misprint {
   const [rest = ""] = text.slice(at, at + 24).split(/[\r\n>\]]/);
   if (rest.search(CUT) === 0 || rest.search(CUT) === 1) {
@@ -59,7 +59,7 @@ export function skip(pattern: RegExp, text: string, at: number): number {
 
 export const SPACE = /\s*/y;
 
-/** Replaces the first match with spaces, so that all else keeps its place. */
+/** Replaces the first match with spaces, which preserves all offsets. */
 export function blanked(text: string, pattern: RegExp): string {
   return text.replace(pattern, (found) => " ".repeat(found.length));
 }
@@ -72,7 +72,7 @@ export function unquoted(text: string): string {
   return " ".repeat(opening.length) + text.slice(opening.length, end);
 }
 
-/** Narrower rows are a list of words or numbers. */
+/** Shorter lines are taken as a list of words or numbers, rather than as one wrapped word. */
 const MIN_WRAPPED_WIDTH = 16;
 
 /** Whether a text is one word, which may be broken into rows of one width. */
@@ -84,7 +84,7 @@ export function isOneWord(text: string): boolean {
   );
 }
 
-/** Whether a global pattern matches at least `parts` in `whole` characters of a text. */
+/** Whether a global pattern matches at least the fraction `parts / whole` of a text's characters. */
 export function hasShare(text: string, pattern: RegExp, parts: number, whole: number): boolean {
   return (text.match(pattern)?.join("").length ?? 0) * whole >= text.length * parts;
 }

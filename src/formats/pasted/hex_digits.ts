@@ -25,20 +25,20 @@ export const HEX_DIGITS: Form = {
     if (head.endsWith("=") || BASE64_PREFIX.test(head)) return false;
     const digits = head.replace(/\b0x|\\x|[\s,:]|\b-\b/gi, "");
     if (digits === "") return false;
-    // Five of eight hex digits are decimal ones, but hardly one of six digits of base64.
+    // Decimal digits make up 5/8 of hex, but under 1/6 of base64.
     const isEvident =
       /^(0x|\\x)[0-9a-f]{1,2}\b|^0x[0-9a-f]{4}/i.test(head) ||
       (hasShare(digits, /\d/g, 1, 3) &&
         hasShare(digits, /[0-9a-f]/gi, isOneWord(head) ? 9 : 8, 12));
     if (named === "base64" && isOneWord(head)) return isEvident && digits.length >= 6;
-    // A short word such as `faded` has no odd digit: it is no hex at all.
+    // A short text of odd length, such as `faded`, is a word rather than hex with a missing digit.
     const isWord = digits.length % 2 === 1 && digits.length < 8;
     return isEvident || (/^[0-9a-f]+$/i.test(digits) && !isWord);
   },
   read: (text) => readGroups(unquoted(text)),
 };
 
-/** What Node prints for a Buffer. It leaves out all after the first 50 bytes. */
+/** A Buffer as Node prints it. Node omits everything after the first 50 bytes. */
 export const BUFFER: Form = {
   name: "hex",
   encodings: ["hex", "numbers"],

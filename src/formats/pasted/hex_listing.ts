@@ -1,7 +1,7 @@
 import { bytesOfHex, hexOffset } from "../../base/hex.ts";
 import { type Form, Misprint, matchAt, SPACE, skip, unexpected } from "./form.ts";
 
-/** How the first row of a listing begins. Hex digits in groups must not fit, even if the first group is zero. */
+/** How the first row of a hex dump begins. Plain groups of hex digits must not match, even if the first group is zero. */
 const FIRST_ROWS = [
   // xxd
   /^[0-9a-f]{4,16}: +[0-9a-f]{2}/i,
@@ -9,7 +9,7 @@ const FIRST_ROWS = [
   /^(0{4,16}|[0-9a-f]{7}0) {2,}[0-9a-f]{2}(\s|$)/i,
   // od, and hexdump without -C
   /^(0{7} [0-9a-f]{2}|0{6} [0-9a-f]{2}\s)/i,
-  // A web page has shown several spaces as one.
+  // Copied from a web page that collapsed the spaces.
   /^0{8}( [0-9a-f]{2})+( \||\s+00000010\s)/i,
 ];
 
@@ -27,13 +27,13 @@ export const HEX_DUMP: Form = {
 const OFFSET = /([0-9a-f]{4,16})(:?)(?=\s|$)/iy;
 const GROUP = /( +)((?:[0-9a-f]{2}){1,256})(?=\s|$)/iy;
 const REST_OF_ROW = /[^\r\n]*/y;
-/** In all listings but that of xxd, whose width is an option. */
+/** Applies to all hex dumps except xxd's, whose width is configurable. */
 const ROW_BYTES = 16;
 
 function readListing(text: string, maxBytes: number): Uint8Array {
   let bytes = new Uint8Array(text.length >> 1);
   let [size, lastRow] = [0, 0];
-  /** Where the `*` stands that waits for the next offset. */
+  /** The position of a `*` whose repeats end at the next offset. */
   let star: number | null = null;
   for (let at = skip(SPACE, text, 0); at < text.length; at = skip(SPACE, text, at)) {
     if (text[at] === "*") {
@@ -75,7 +75,7 @@ function readListing(text: string, maxBytes: number): Uint8Array {
   return bytes.slice(0, size);
 }
 
-/** Reads what follows an offset. The characters may look like digits too, so only the gap before them tells where the bytes end. */
+/** Reads a row after its offset. The character column may look like hex too, so only the gap before it shows where the bytes end. */
 function readRow(text: string, from: number, isXxd: boolean) {
   let [digits, at, widest] = ["", from, 0];
   while (isXxd || digits.length < 2 * ROW_BYTES) {

@@ -1,7 +1,7 @@
 import type { Encoding } from "./encodings.ts";
 import { type Form, headOf, Misprint, matchAt, SPACE, skip, unexpected } from "./form.ts";
 
-/** What may stand before the bracket of a list. */
+/** The prefixes that may come before a list's opening bracket. */
 const TYPES = [
   // Go
   /\[\d*\](?:byte|u?int8)(?=\{)/,
@@ -22,7 +22,7 @@ const CLOSING: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")"
 const NUMBER = /(?:\(byte\) ?|'(?=0x))?(-?)(0x)?([0-9a-f]+)(?:_?[ui]8|')?(?!\w|\.\d)/iy;
 const SEPARATOR = /\s*,?\s*/y;
 
-/** Whether a text is decimal numbers without brackets. `10 20` and `100` are only if the user says so. */
+/** Whether a text is decimal numbers without brackets. Ambiguous texts such as `10 20` and `100` need `--as numbers`. */
 function isBareList(head: string, named?: Encoding): boolean {
   const numbers = head.split(/[\s,]+/).filter((number) => number !== "");
   if (!numbers.every((number) => /^(0|-?[1-9]\d{0,2})$/.test(number))) return false;
@@ -30,7 +30,7 @@ function isBareList(head: string, named?: Encoding): boolean {
   return numbers.length > 1 && numbers.some((number) => !/^\d\d$/.test(number));
 }
 
-/** What follows the opening bracket of a list of numbers; null if the text is none. */
+/** The text after the opening bracket; null if the text isn't a list of numbers. */
 function insideOf(text: string): string | null {
   const [opening] = OPENING.exec(text) ?? [];
   if (opening === undefined) return null;
@@ -55,7 +55,7 @@ export const NUMBERS: Form = {
   read: (text) => readList(text, 10),
 };
 
-/** A list of which each number says that it is hex. */
+/** A list of numbers with the prefix `0x`. */
 export const PREFIXED_NUMBERS: Form = {
   ...NUMBERS,
   encodings: ["numbers", "hex"],

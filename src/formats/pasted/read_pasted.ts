@@ -11,7 +11,7 @@ import { STRING_LITERAL } from "./string_literal.ts";
 
 /** Bytes that were printed as text, as people paste them into bug reports. */
 
-/** A text has the first form that fits it. */
+/** In order of priority: the first notation that fits is used. */
 const FORMS: readonly Form[] = [
   HEX_DUMP,
   BUFFER,
@@ -29,12 +29,12 @@ const PLAINEST: Readonly<Record<Encoding, Form>> = {
   numbers: NUMBERS,
 };
 
-/** The form of a text by its own looks; null if it has none. */
+/** Detects the notation of a single text; null if none fits. */
 export function formOf(text: string, named?: Encoding): Form | null {
   return FORMS.find((form) => form.fits(text, named)) ?? null;
 }
 
-/** The forms of the texts that are compared. If the user has named an encoding, one text has it; another may evidently have its own. */
+/** Detects the notation of each compared text. If the user named an encoding, at least one text must use it; the other may differ. */
 export function formsOf(texts: readonly (string | null)[], named?: Encoding): (Form | null)[] {
   const areHexLists =
     named === "hex" && texts.every((text) => text === null || HEX_NUMBERS.fits(text));
@@ -48,7 +48,7 @@ export function formsOf(texts: readonly (string | null)[], named?: Encoding): (F
   return own.map((form, i) => (texts[i] === null ? null : (isMet && form) || PLAINEST[named]));
 }
 
-/** Texts that fit a second form, and take it if the other text evidently has it. */
+/** Ambiguous texts: detected as `first`, but read as `second` if the other text clearly uses that notation. */
 const SECOND_FORMS: readonly {
   first: Form;
   second: Form;
@@ -75,7 +75,7 @@ const SECOND_FORMS: readonly {
   },
 ];
 
-/** Two texts of one shape come from the same kind of printer, so they are read in one base. */
+/** Two texts of the same shape were probably printed the same way, so read both in the same base. */
 function inOneBase(
   texts: readonly (string | null)[],
   forms: readonly (Form | null)[],
@@ -100,7 +100,7 @@ export interface PasteError {
   readonly message: string;
 }
 
-/** Decodes a text. A listing may repeat its rows up to `maxBytes`. */
+/** Decodes a text. A hex dump may repeat its rows up to `maxBytes`. */
 export function readPasted(text: string, form: Form, maxBytes: number): Uint8Array | PasteError {
   try {
     return form.read(text, maxBytes);
@@ -119,7 +119,7 @@ export function textIn(bytes: Uint8Array): string | null {
   return isUnicode ? text : null;
 }
 
-/** One line that gives the same `bytes` as a text, under the same `--as`, and that is neither an option nor like a file's name. */
+/** Rewrites a text as one line that decodes to the same `bytes` under the same `--as`, and can't be mistaken for a flag or file name. */
 export function inOneLine(text: string, form: Form, bytes: Uint8Array): string {
   const line = text.trim().replace(/\s+/g, " ");
   if (form === BASE64)

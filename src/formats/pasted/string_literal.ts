@@ -13,10 +13,10 @@ export const STRING_LITERAL: Form = {
     const head = text.trimStart().slice(0, 1024);
     const hasEscape = head.includes("\\");
     if (/^(bytearray|bytes)?\(b["']/.test(head)) return true;
-    // Python also prints its hex digits and its base64 so.
+    // Python also prints hex and base64 as `b'…'`.
     if (/^b["']/.test(head)) return hasEscape || (named !== "hex" && named !== "base64");
     if (/^["']/.test(head)) return hasEscape;
-    // Bytes of which each has its `\x`, or only the first, as in PostgreSQL, are hex digits.
+    // With `\x` before every byte, or only before the first as in PostgreSQL, the text counts as hex digits.
     const isHex = /^((\\x[0-9a-f]{1,2}[\s,]*)+(\\x?)?|\\x[0-9a-f]+)$/i.test(headOf(text));
     return /^[ -~]*\\x[0-9a-f]{2}/i.test(head) && !isHex;
   },
@@ -47,7 +47,7 @@ export const STRING_LITERAL: Form = {
   },
 };
 
-/** The byte that a character or an escape stands for, and the length of that. */
+/** Decodes one character or escape. Returns the byte and the number of characters consumed. */
 function byteAt(text: string, at: number, opening: string): [byte: number, length: number] {
   const code = text.charCodeAt(at);
   if (at === text.length) throw unexpected(text, at, "the closing quote");

@@ -14,12 +14,12 @@ export function messagesIn({ root }: Definitions): Type[] {
   return within(root).filter((one) => one instanceof protobuf.Type);
 }
 
-/** `shop.Order` */
+/** The name without its leading dot: `shop.Order`. */
 export function fullNameOf({ fullName }: ReflectionObject): string {
   return fullName.slice(1);
 }
 
-/** The schema of a message and of all that it holds. Throws a ProtoError if one of their types is lacking. */
+/** The schema of a message and all nested messages. Throws a ProtoError if a type is undeclared. */
 export function declaredSchema(top: Type, definitions: Definitions): Message {
   return new SchemaBuilder(definitions).build(top);
 }
@@ -89,11 +89,11 @@ class SchemaBuilder {
     if (SCALARS.has(name)) return { kind: SCALARS.get(name) as Kind };
     const found = resolve(name, declared);
     if (found === null) throw this.unknownType(name, declared);
-    // The library needs it to tell a group.
+    // protobufjs needs the resolved type to recognise a group.
     declared.resolvedType = found;
     if (found instanceof protobuf.Type)
       return { kind: KINDS.message, message: this.messageOf(found) };
-    // Of several names for one number, the first one counts.
+    // If several names have the same number, the first wins.
     const words =
       this.enums.get(found) ??
       new Map(

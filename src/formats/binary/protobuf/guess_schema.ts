@@ -5,7 +5,7 @@ import { GROUP, I32, I64, LEN, tagOf, VARINT, Wire } from "./wire.ts";
 
 export interface Guess {
   readonly message: Message;
-  /** Bits against chance, from the numbers of the fields and from lengths that fit. */
+  /** How strongly the field numbers and matching lengths suggest protobuf, in bits. */
   readonly evidence: number;
   /** Whether the files have too many records, so that the schema lacks some fields. */
   readonly isPartial?: boolean;
@@ -25,7 +25,7 @@ type Test = (wire: Wire, from: number, until: number) => boolean;
 /** The payloads of one tag at one path, in all files. */
 class Payloads {
   readonly wires: readonly Wire[];
-  /** A file, a start and an end for each. There may be millions. */
+  /** Three numbers per payload: file, start and end. There may be millions of payloads. */
   private readonly places: number[] = [];
 
   constructor(wires: readonly Wire[]) {
@@ -36,7 +36,7 @@ class Payloads {
     return this.places.length / 3;
   }
 
-  /** Files are added in their order. */
+  /** Relies on payloads being added in file order. */
   get isInAllFiles(): boolean {
     return this.places[0] === 0 && this.places.at(-3) === this.wires.length - 1;
   }
@@ -66,18 +66,18 @@ class Payloads {
   }
 }
 
-/** What the files have under one field number. */
+/** All occurrences of one field number in the files. */
 interface Seen {
   readonly byWireType: Map<number, Payloads>;
   isRepeated: boolean;
-  /** Counts the message in which it was last seen. */
+  /** The number of the last message that had this field, from 1. */
   lastIn: number;
 }
 
 /** Deeper payloads stay bytes. Each level may be a list and a record. */
 const MAX_DEPTH = LIMITS.nested_values / 2 - 2;
 
-/** Bits of evidence. A random byte is the tag of one of two given numbers in one case of 32, and a given length in one of 256. */
+/** Evidence scores in bits. A random byte is the tag of one of two given fields with probability 1/32, and a given length with 1/256. */
 const BITS = {
   nextNumber: 4,
   smallNumber: 1,
@@ -87,7 +87,7 @@ const BITS = {
 };
 
 class Guesser {
-  /** The last record ends with the file. */
+  /** The initial score is for the last record ending exactly at the end of the file. */
   evidence = 3;
   recordsLeft: number;
 
@@ -123,7 +123,7 @@ class Guesser {
         if (packed !== null) message.set(tagOf(number, LEN), field);
         const fits = isRecord || (kind === KINDS.string && ofTag.count(isLongText) > 0);
         const bits = bitsOfNumber(number, previous) + (fits ? BITS.fittingLength : 0);
-        // Two unrelated files would add up their luck.
+        // A field that only one file has counts half, or the chance matches of two unrelated files would add up.
         const share = ofTag.isInAllFiles || packed !== null ? 1 : 1 / 2;
         this.evidence += isMixed && packable === null ? BITS.otherWireType : bits * share;
       }
@@ -154,7 +154,7 @@ class Guesser {
         });
       });
     } catch (error) {
-      // The reader names the limit when it meets a field that the schema lacks.
+      // The reader reports the limit when it reaches a field that the schema lacks.
       if (error !== ENOUGH) throw error;
     }
     return fields;
@@ -174,7 +174,7 @@ function packedWireType({ byWireType, isRepeated }: Seen): number | null {
   if (wireType === undefined || byWireType.size !== 2) return null;
   const isPacked = byWireType.get(LEN)?.every((wire, from, until) => {
     let at = from;
-    // Any ASCII text is a row of varints, so several numbers need a field that repeats.
+    // Any ASCII text parses as varints, so accept several numbers only if the field repeats.
     do at = wire.scalarEnd(wireType, at, until);
     while (isRepeated && at >= 0 && at < until);
     return at === until || (isRepeated && from === until);
@@ -200,7 +200,7 @@ function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
   return 2 * texts >= filled ? KINDS.string : KINDS.bytes;
 }
 
-/** Whether all fit 32 bits, and one is negative in 10 bytes. Then one in 5 bytes may be negative too. */
+/** Whether all values fit 32 bits, and at least one is a negative 10-byte varint. If so, 5-byte varints may be negative too. */
 function areInt32(payloads: Payloads): boolean {
   const isNegative: Test = (wire, from, until) =>
     until - from === 10 && wire.varint(from, until) >= 2n ** 64n - 2n ** 31n;
@@ -209,7 +209,7 @@ function areInt32(payloads: Payloads): boolean {
   return negative > 0 && negative + payloads.count(isSmall) === payloads.size;
 }
 
-/** The bits of counters and times are floats of absurd sizes, and so are those of most hashes. */
+/** Guesses by magnitude: counters, times and most hashes are absurdly large or small when read as floats. */
 function areFloats(payloads: Payloads, { read }: Kind, largest: number): boolean {
   let lead = 0;
   const nans = new Set<string>();
@@ -227,11 +227,14 @@ const isLongText: Test = (_, from, until) => until - from >= 4;
 
 const isMessage: Test = (wire, from, until) => wire.each(from, until, () => {}) === null;
 
-/** Many short texts parse as messages, and stay texts. But the tag of a text in field 1 is a line feed, with which few texts begin. */
+/**
+ * Many short texts also parse as messages, and count as texts. The exception is a leading line feed: few texts have one, and it is
+ * the tag of a string in field 1.
+ */
 const isPlainText: Test = (wire, from, until) =>
   wire.isText(from, until) && !(wire.bytes[from] === tagOf(1, LEN) && isMessage(wire, from, until));
 
-/** It begins with one of the first fields, and has no number that needs a tag of three bytes. */
+/** Whether the payload is a message that begins with a field below 8, and has no tag of three or more bytes. */
 const isUsualMessage: Test = (wire, from, until) => {
   let isUsual = from < until && (wire.bytes[from] as number) < tagOf(8, 0);
   const error = wire.each(from, until, ({ start, tagEnd }) => {

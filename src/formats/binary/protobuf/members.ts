@@ -15,15 +15,15 @@ export interface Member {
   readonly field: Field;
   /** Where its records begin. */
   readonly starts: number[];
-  /** The records of its name so far, its own included. */
+  /** How many records with this field name were read so far, including this member's. */
   records: number;
   /** Other fields may interrupt a list. This maps the start of each record that resumes it to the field before that record. */
   after: Map<number, string> | null;
-  /** A later record replaces it, or it is one of several messages that parsers merge. */
+  /** How parsers combine this record with others for the same field or oneof; null if there are no others. */
   fate: "overwritten" | "merged" | "overwrites" | null;
 }
 
-/** The members of a message in the order in which they begin, up to its fault. */
+/** The members of a message in order of first appearance, up to the first parse error. */
 export function membersOf(
   wire: Wire,
   message: Message,
@@ -56,7 +56,7 @@ export function membersOf(
   return { members, fault };
 }
 
-/** The last value of a field or oneof counts. Only messages of the same field are merged instead. */
+/** The last value of a field or oneof wins, except that messages of the same field are merged. */
 function settleFates(members: readonly Member[]): void {
   const nextIn = new Map<string, Member>();
   for (let i = members.length - 1; i >= 0; i--) {
@@ -75,7 +75,7 @@ function settleFates(members: readonly Member[]): void {
 
 const NO_FIELDS: Message = new Map();
 
-/** A record whose tag the schema lacks is an unknown field, as for every parser. Its number names it. */
+/** Looks up a record's field. A tag that the schema lacks becomes an unknown field, named by its number. */
 export function fieldOf(wire: Wire, message: Message, { tag, from, until }: WireRecord): Field {
   const known = message.get(tag);
   if (known !== undefined) return known;

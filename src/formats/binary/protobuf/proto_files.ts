@@ -12,12 +12,12 @@ export interface ProtoFile {
   readonly text: string;
 }
 
-/** Says what is wrong, and in which file. */
+/** An invalid .proto file. The message names the file. */
 export class ProtoError extends Error {}
 
 export interface Definitions {
   readonly root: Root;
-  /** The paths of imports that have no file. Many only declare options, so they are no fault until a type is lacking. */
+  /** The imports that weren't found. Many only declare options, so this is an error only once a type is missing. */
   readonly lacking: readonly string[];
 }
 
@@ -28,7 +28,7 @@ const RARE = new Map<string, INamespace[]>([
   ["type", [type]],
 ]);
 
-/** The well-known types of an import, with their names. Any other import has none. */
+/** The well-known types that an import provides, with their names; empty for other imports. */
 function wellKnown(path: string): [name: string, json: AnyNestedObject][] {
   const name = /^google\/protobuf\/(\w+)\.proto$/.exec(path)?.[1];
   const files = name === undefined ? [] : (RARE.get(name) ?? [protobuf.common.get(path)]);
@@ -102,7 +102,10 @@ function parseInto(root: Root, { name, text }: ProtoFile): string[] {
   });
 }
 
-/** The library adds a group's message to the oneof around it, which refuses all but fields. It belongs to the oneof's message. */
+/**
+ * Works around protobufjs, which adds a group's type to the enclosing oneof and then rejects it. The type belongs to the oneof's
+ * message.
+ */
 function withGroupsInOneofs<Result>(parse: () => Result): Result {
   const { prototype } = protobuf.OneOf;
   const { add } = prototype;

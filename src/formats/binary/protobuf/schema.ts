@@ -20,11 +20,11 @@ export interface Field {
   readonly isMap?: boolean;
   /** The names of an enum's or a bool's values. */
   readonly words?: ReadonlyMap<number, string>;
-  /** Its kind is shown before its values, because the same name may have another wire type elsewhere. */
+  /** Whether values are labelled with their type, because the same field may have another wire type elsewhere. */
   readonly showsKind?: boolean;
-  /** A guessed field whose different values may be one value: a negative int32 in 5 and in 10 bytes, or numbers that are packed and not. */
+  /** Why different values of a guessed field may be equal: a negative int32 in 5 or 10 bytes, or numbers that are packed or unpacked. */
   readonly doubt?: "int32" | "packed" | undefined;
-  /** It only seems to hold messages, so bytes that are none aren't a fault. */
+  /** The type is only a guess, so a payload that isn't a valid message doesn't cause a parse error. */
   readonly isGuessed?: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface Kind {
   /** For styles: "a varint". */
   readonly noun: string;
   readonly type: NodeType;
-  /** Only numbers have it. */
+  /** Set only for numeric types. */
   readonly read?: (wire: Wire, from: number, until: number) => number | bigint;
 }
 
@@ -51,7 +51,7 @@ function decoding(
   return { wireType, noun, type: { ...type, style }, ...(read && { read }) };
 }
 
-/** Every parser drops the bits that a type has no room for. */
+/** Drops the bits that exceed the type's width, as every parser does. */
 function varint(
   bits: 32 | 64,
   convert: (unsigned: bigint) => bigint,
@@ -90,7 +90,7 @@ const READINGS = {
   group: decoding(GROUP, "a group", { shape: "record" }),
 };
 
-/** By their names in .proto files. An enum is an int32 with words. */
+/** The field types by their names in .proto files. An enum is an int32 with named values. */
 export const KINDS = Object.fromEntries(
   Object.entries(READINGS).map(([name, one]) => [name, { ...one, name }]),
 ) as Readonly<Record<keyof typeof READINGS, Kind>>;

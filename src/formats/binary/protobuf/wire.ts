@@ -4,12 +4,12 @@ import { plural } from "../../../base/text/plural.ts";
 import type { ParseError } from "../../tree.ts";
 import { narrowed } from "../cursor.ts";
 
-/** The wire types: the low three bits of a tag. The others are the field's number. */
+/** The wire types: the low three bits of a tag. The remaining bits are the field number. */
 export const [VARINT, I64, LEN, GROUP, END_GROUP, I32] = [0, 1, 2, 3, 4, 5] as const;
 
 const MAX_VARINT_BYTES = 10;
 const MAX_TAG = 2 ** 32 - 1;
-/** A shorter group is searched again rather than remembered. */
+/** The size in bytes above which a group's end tag is cached. */
 const LONG_GROUP = 64;
 
 /** A tag with its payload, which the encoding guide calls a record. */
@@ -31,11 +31,11 @@ export function tagOf(number: number, wireType: number): number {
   return 8 * number + wireType;
 }
 
-/** Splits a file into records. Faults are returned, because a guess meets millions of them and throwing is slow. */
+/** Splits a file into records. Errors are returned, because guessing a schema causes millions of them and throwing is slow. */
 export class Wire {
   readonly bytes: Uint8Array;
   readonly view: DataView;
-  /** The end tag of each long group, by its start. Otherwise each group around it would search it again. */
+  /** Caches the end tag of each long group by its start. Otherwise it would be rescanned for each enclosing group. */
   private readonly endTags = new Map<number, WireRecord>();
 
   constructor(bytes: Uint8Array) {
@@ -43,7 +43,7 @@ export class Wire {
     this.view = viewOf(bytes);
   }
 
-  /** Visits the records of a message, up to its fault. */
+  /** Visits the records of a message, up to the first parse error. */
   each(from: number, until: number, visit: (record: WireRecord) => void): WireParseError | null {
     for (let at = from; at < until; ) {
       const record = this.recordAt(at, until);
@@ -87,7 +87,7 @@ export class Wire {
       return end <= limit ? end : -1;
     }
     for (let at = from; at < limit && at < from + MAX_VARINT_BYTES; at++) {
-      // The tenth byte has room for one bit.
+      // The tenth byte can hold only one bit.
       const bound = at - from === MAX_VARINT_BYTES - 1 ? 2 : 0x80;
       if ((this.bytes[at] as number) < bound) return at + 1;
     }

@@ -54,10 +54,10 @@ export class UnreadInstance {
   }
 }
 
-/** Stands for the value of an instance that is being evaluated, to detect one that depends on itself. */
+/** A placeholder for an instance that is being evaluated, to detect cycles. */
 const BEGUN: LayoutValue = [];
 
-/** Units for each expression, beside those of its operators. */
+/** The base cost of an expression in units of work, on top of its operators. */
 const BEGUN_UNITS = 4;
 
 /** Evaluates a layout's expressions with the values of one dump. */
@@ -73,7 +73,7 @@ export class DumpExpressions implements ExpressionHost {
     this.effort = effort;
   }
 
-  /** Does `work` with the values of a structure. Adds the path and offset of the field to errors of its expressions. */
+  /** Runs `work` in the scope of a structure. Adds the field's path and offset to errors from expressions. */
   with<Result>(
     struct: ReadStruct,
     field: LayoutField,
@@ -148,7 +148,7 @@ export class DumpExpressions implements ExpressionHost {
     });
   }
 
-  /** The order that the nearest structure with such a rule computes. */
+  /** Evaluates the computed byte order of the nearest structure that declares one. */
   isLittleEndian(of: ReadStruct): boolean {
     const { endian } = of.type;
     if (endian === null) {
@@ -212,14 +212,14 @@ export class DumpExpressions implements ExpressionHost {
   }
 }
 
-/** What is wrong with an expression; null if the error has another cause. */
+/** The message for an error that an expression caused; null for any other error. */
 function faultOfLayout(error: unknown): string | null {
   if (error instanceof DumpParseError || !(error instanceof Error)) return null;
   if (error instanceof LayoutError || error.name === "Error") return error.message;
   return isStackFull(error) ? "too many operators and instances need each other" : null;
 }
 
-/** Where an instance with a position begins, and what it may read. */
+/** The stream that an instance reads from, positioned at its `pos`. */
 export function rangeOf(instance: LayoutInstance, scope: ExpressionScope): ByteRange {
   const range = instance.io === null ? scope.self.io : evaluate(instance.io, scope);
   if (!(range instanceof ByteRange)) throw new Error(`io is ${kindOf(range)}`);

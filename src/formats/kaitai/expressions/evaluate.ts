@@ -23,7 +23,7 @@ import type { Expression } from "./parse_expression.ts";
 import { exact } from "./parse_expression.ts";
 import { memberOfText } from "./text_members.ts";
 
-/** What expressions need from the reader of the dump. */
+/** The services that the dump's reader provides to expressions. */
 export interface ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
   readonly effort: Effort;
@@ -92,7 +92,7 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
   }
 }
 
-/** Counts the work for a value that is looked at as a whole. */
+/** Charges the work budget for scanning a whole text, byte array or list. */
 export function spendOn(value: LayoutValue, { host }: Pick<ExpressionScope, "host">): void {
   if (typeof value === "string" || value instanceof Uint8Array) {
     host.effort.spend(value.length >> 1);
@@ -191,7 +191,7 @@ function memberOf(
   if (of !== null && typeof of === "object" && "struct" in of) {
     return memberOfStruct(of.struct, name, scope);
   }
-  // Reversing takes an array of characters.
+  // `reverse` costs more, because it builds an array of characters.
   if (typeof of === "string") scope.host.effort.spend(of.length >> (name === "reverse" ? 0 : 2));
   const found =
     of instanceof ByteRange

@@ -1,4 +1,3 @@
-/** The words of an expression. */
 export interface Word {
   readonly kind: "number" | "float" | "text" | "pattern" | "name" | "sign" | "end";
   readonly text: string;
@@ -13,7 +12,7 @@ const WORDS = [
   ["sign", /::|<<|>>|<=|>=|==|!=|[-+*/%|^&~<>?:.,()[\]]/y],
 ] as const;
 
-/** Splits an expression into words. Throws an Error that names an unexpected character. */
+/** Throws an Error that names the first unexpected character. */
 export function wordsOf(source: string): Word[] {
   const words: Word[] = [];
   let at = 0;

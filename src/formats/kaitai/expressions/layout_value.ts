@@ -1,6 +1,6 @@
 import type { LayoutEnum, LayoutField, LayoutType } from "../layout/field_type.ts";
 
-/** A floating-point number of 4 or 8 bytes. Whole numbers have another type because they divide differently. */
+/** A float of 4 or 8 bytes. It is wrapped to distinguish it from integers, which divide differently. */
 export class Fraction {
   readonly value: number;
   readonly bytes: 4 | 8;
@@ -53,7 +53,7 @@ export interface ReadStruct {
   /** null for the main type of a file, which is its own root. */
   readonly root: ReadStruct | null;
   readonly io: ByteRange;
-  /** The structure around it, the field of that structure, and its index in a list or -1. */
+  /** The enclosing structure, its field that holds this structure, and the index in that field's list, or -1. */
   readonly holder: ReadStruct | null;
   readonly field: LayoutField | null;
   readonly index: number;
@@ -78,7 +78,7 @@ export type LayoutValue =
   | { readonly struct: ReadStruct }
   | readonly LayoutValue[];
 
-/** `units[3].hp` */
+/** The full path of a field in `holder`, such as `units[3].hp`. */
 export function pathIn(holder: ReadStruct, name: string, index: number): string {
   let path = index < 0 ? name : `${name}[${index}]`;
   for (let at = holder; at.holder !== null; at = at.holder) {

@@ -28,7 +28,7 @@ export function parseExpression(source: string, place: SourcePlace): Expression 
   try {
     return new Parser(source).whole();
   } catch (error) {
-    // Instances are parsed when others need them. Then the stack may be full through no fault of this expression.
+    // Instances are parsed lazily during evaluation, so a stack overflow may have nothing to do with this expression.
     if (isStackFull(error as Error)) throw error;
     const { message } = error as Error;
     return refuse(place, `the expression ${JSON.stringify(source)} can't be read: ${message}`);
@@ -40,7 +40,7 @@ export function isStackFull({ name, message }: Error): boolean {
   return name !== "Error" && /call stack|stack overflow/i.test(message);
 }
 
-/** A number where that is exact, else the bigint. */
+/** Converts to a number if the value is a safe integer. */
 export function exact(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;

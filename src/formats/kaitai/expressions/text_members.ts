@@ -31,7 +31,7 @@ function charactersIn(text: string): number {
   return count;
 }
 
-/** Where the character with this number begins. */
+/** Converts an index in characters to an index in UTF-16 units. */
 function indexOf(text: string, character: number): number {
   let at = 0;
   for (let left = character; left > 0 && at < text.length; left--) {

@@ -25,6 +25,6 @@ export function bytesOfUnits(
     else at += first < 0xc0 ? 1 : first < 0xe0 ? 2 : isPair ? 4 : 3;
     left -= isPair && unit === "UTF-16 units" ? 2 : 1;
   }
-  // What the dump lacks has at least a byte for each.
+  // Each unit beyond the end of the dump needs at least one byte.
   return at - from + Math.max(0, left);
 }

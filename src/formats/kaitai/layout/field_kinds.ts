@@ -11,7 +11,7 @@ import type { FoundField, PlainType } from "../walk/found_field.ts";
 import type { LayoutField, LayoutType } from "./field_type.ts";
 import type { LayoutFile } from "./read_layout.ts";
 
-/** The leaf of a field, with what the layout says about it. */
+/** A leaf with the layout's documentation and hint, and a decoder. */
 export interface LayoutLeaf extends Leaf {
   readonly doc: string | null;
   /** A hint at the cause of a mismatch. */
@@ -30,7 +30,7 @@ function shownIn(bytes: Uint8Array, found: FoundField | null): string {
   return found === null ? hex(bytes) : shownFound(found);
 }
 
-/** What all fields at one path without indexes, `units[].hp`, have in common. Structures have kinds too. */
+/** The properties shared by all fields or structures at one path without indexes, such as `units[].hp`. */
 export class FieldKind {
   readonly id: number;
   /** The id of the first kind at this path: a switch may give a field several types. */
@@ -41,25 +41,25 @@ export class FieldKind {
   readonly field: LayoutField | null;
   readonly type: PlainType | LayoutType;
   readonly path: string;
-  /** The lists around it, `units`, and its own if it is an element. */
+  /** The paths of the enclosing lists, such as `units`. For an element, this includes its own list. */
   readonly repeats: readonly string[];
-  /** Twice its index in its structure, plus 1 for the unused bits after it. Unread bytes come last. */
+  /** The sort order in its structure: twice the field's index, plus 1 for the unused bits after the field. Unread bytes come last. */
   readonly place: number;
   /** Whether it is the unused bits after a bit field. */
   readonly isUnused: boolean;
-  /** Why it may differ: the reason for it, or for a structure around it; null if it may not. */
+  /** Why the field, or an enclosing structure, is ignored; null if it is compared. */
   readonly ignored: string | null;
   /** The layout's hint at the cause of a mismatch: its own, or that of the nearest structure around it. */
   readonly culprit: string | null;
   /** The selection as it applies to all fields of this kind. */
   scope: Scope = WHOLE;
-  /** If a rule leaves these fields out by the index or key of an element, the kind that they have without it; else the kind itself. */
+  /** If this kind is a copy for elements that a rule excludes by index or key: the original kind. Otherwise this kind. */
   origin: FieldKind = this;
-  /** Whether it is elements that one dump may lack anywhere in their list, because such a rule leaves them out. */
+  /** Whether these are excluded elements, which a dump may lack anywhere in their list. */
   isOptional = false;
   /** null for structures. */
   leaf: LayoutLeaf | null = null;
-  /** The kind that came after it in a dump the last time. */
+  /** The kind that last came after this one in a dump, to speed up the next lookup. */
   following: FieldKind | null = null;
   /** The kinds inside a structure. A field has several if a switch chooses its type. */
   readonly inner = new Map<LayoutField, FieldKind[]>();
@@ -95,12 +95,12 @@ export class FieldKind {
     this.culprit = field?.culprit ?? outer?.culprit ?? null;
   }
 
-  /** Whether it stands for many elements that weren't read. */
+  /** Whether this kind is a placeholder for a run of skipped elements. */
   get isSkipped(): boolean {
     return this.type === SKIPPED;
   }
 
-  /** Whether it is the elements of a list. */
+  /** Whether fields of this kind are list elements. */
   get isList(): boolean {
     return this.field !== null && this.field.repeat !== null;
   }
@@ -117,13 +117,13 @@ export function isComparedLeaf({ leaf, ignored, isUnused }: FieldKind): boolean 
 }
 
 /**
- * A tree has as many paths as nodes. After this many kinds, a field is of one kind wherever it is, and that kind's path begins with
- * an ellipsis.
+ * Recursive types can give every node its own path. Beyond this limit, a field shares one kind across all positions, and that kind's
+ * path begins with an ellipsis.
  */
 const MAX_KINDS = 4096;
 export const ANYWHERE = "…";
 
-/** Why a field may be there or not: no case of its switch matches, so it has no bytes. */
+/** The reason for ignoring a field whose switch has no matching case. Such a field has no bytes. */
 export const IS_NOTHING = "it has no type";
 
 const UNREAD: PlainType = { kind: "contents", label: "hex", expected: new Uint8Array(0) };
@@ -132,9 +132,9 @@ const SKIPPED: PlainType = { ...UNREAD };
 /** The kinds of fields in some dumps of one layout. */
 export class FieldKinds {
   readonly layout: LayoutFile;
-  /** What is compared, apart from what the layout ignores. */
+  /** The user's selection. The layout may ignore further fields. */
   readonly selection: Selection;
-  /** Whether structures that stand for one value are read as one field. Not if a part of one may differ. */
+  /** Whether single-value structures, such as varints, are read as one field. False if a rule names a field inside one. */
   readonly hasValues: boolean;
   readonly all: FieldKind[] = [];
   private readonly paths = new Map<string, number>();
@@ -142,7 +142,7 @@ export class FieldKinds {
   readonly main: FieldKind;
   /** Bytes that belong to no field. */
   readonly unnamed: FieldKind;
-  /** The leaves of all kinds that are no structures, by their indexes. */
+  /** The leaves of all kinds except structures, indexed by `Leaf.index`. */
   readonly leaves: [LayoutLeaf, ...LayoutLeaf[]] = [
     { ...unnamedLeaf(0), doc: null, culprit: null, read: () => null },
   ];
@@ -179,7 +179,7 @@ export class FieldKinds {
     type: PlainType | LayoutType,
     holder: ReadStruct,
   ): FieldKind {
-    // Mostly the same kind follows as the last time.
+    // Fast path: kinds usually come in the same order as last time.
     const likely = this.last.following;
     if (
       likely !== null &&
@@ -253,7 +253,7 @@ export class FieldKinds {
     return kind;
   }
 
-  /** The kind of those fields of `origin` that `option` leaves out in certain elements. */
+  /** A copy of `origin` for the fields that `option` excludes in specific elements. */
   leftOut(origin: FieldKind, option: string, isOptional: boolean): FieldKind {
     const { id, outer, field, type, path, leaf } = origin;
     const key = `${id} ${option} ${isOptional}`;
@@ -302,9 +302,7 @@ export class FieldKinds {
   }
 }
 
-/**
- * The name of the same type in the layouts of the labs: `u32le` for `u4le`. Widths and byte orders are compared by these names.
- */
+/** The type's name in the built-in labs: `u32le` for `u4le`. Widths and byte orders are compared by these names. */
 function typeName(type: PlainType): string {
   if (type.kind === "text") return "utf8";
   if (type.kind !== "integer" && !(type.kind === "float" && type.bytes === 8)) return "hex";

@@ -134,7 +134,7 @@ export interface LayoutParam extends SourcePlace {
   readonly value: Expression | null;
 }
 
-/** A part of the text that shows a structure: words, or the value of an expression. */
+/** A part of a structure's display template: literal text, or an expression. */
 export interface ShownPart {
   readonly text: string;
   readonly value: Expression | null;
@@ -151,7 +151,7 @@ export interface LayoutType extends SourcePlace {
   readonly types: ReadonlyMap<string, LayoutType>;
   readonly enums: ReadonlyMap<string, LayoutEnum>;
   readonly encoding: string | null;
-  /** null if the byte order is fixed, or that of the structure around. */
+  /** null if the byte order is fixed, or inherited from the enclosing structure. */
   readonly endian: ComputedEndian | null;
   /** How the structure is shown if it is a single value, such as a varint; else null. */
   readonly shown: readonly ShownPart[] | null;

@@ -4,10 +4,10 @@ import type { FieldType, LayoutInstance, LayoutType } from "./field_type.ts";
 import { LayoutError } from "./layout_error.ts";
 import { type LayoutFile, typesIn } from "./read_layout.ts";
 
-/** The language has no key for a checksum, so its name must tell. */
+/** Kaitai Struct can't declare a checksum, so checksums are recognised by name. */
 const CHECKSUM = /(^|_)(checksum|crc\d*c?|adler\d*)(_|$)/;
 
-/** Tells the fields whose values follow from other fields: sizes, counts, offsets and checksums. It only decides the order of a report. */
+/** Returns a test for fields that are derived from others: sizes, counts, offsets and checksums. It only affects the order of a report. */
 export function followingFields({ files }: LayoutFile): (kind: FieldKind) => boolean {
   const names = new Set<string>();
   for (const type of [...files.values()].flatMap(typesIn)) {
@@ -38,7 +38,7 @@ function sizesOf(type: FieldType): (Expression | null)[] {
   return "extent" in type ? [type.extent?.size ?? null] : [];
 }
 
-/** null if there is none. An instance that nothing needs may be wrong. */
+/** null if the instance is missing or invalid. Unused instances are allowed to be invalid. */
 function instanceOf({ instances }: LayoutType, name: string): LayoutInstance | null {
   try {
     return instances.get(name)?.() ?? null;
@@ -48,7 +48,7 @@ function instanceOf({ instances }: LayoutType, name: string): LayoutInstance | n
   }
 }
 
-/** The one field that a rule converts, as in `head - 0x80`; null for `width * height`, which are causes rather than results. */
+/** The only field that an expression uses, as in `head - 0x80`. null for `width * height`, whose fields are inputs rather than derived. */
 function onlyName(rule: Expression): string | null {
   if (rule.kind === "name") return rule.name;
   // `length.value` is the value of a varint.

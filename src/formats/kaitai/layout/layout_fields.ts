@@ -4,12 +4,12 @@ import { rowEnd } from "../../dump/unnamed_bytes.ts";
 import type { ReadFields } from "../walk/read_fields.ts";
 import type { LayoutLeaf } from "./field_kinds.ts";
 
-/** A leaf without the function that reads it: the page gets these leaves, and functions can't be sent. */
+/** A leaf without `read`: these leaves are sent to the web UI, and functions can't be sent. */
 type NamedLeaf = Omit<LayoutLeaf, "read">;
 
 /**
- * The fields of one dump by the user's layout, for code that names whole bytes. Bit fields that share bytes are one field, and the
- * fields cover the whole dump: bytes without a name, and all that can't be read, are rows.
+ * The fields of a dump under a user's layout, for code that works in whole bytes. Bit fields that share bytes are merged. The fields
+ * cover the whole dump: unnamed and unreadable bytes are split into fixed-size rows.
  */
 export class LayoutFields implements FieldSource {
   readonly leaves: readonly NamedLeaf[];
@@ -20,7 +20,7 @@ export class LayoutFields implements FieldSource {
     this.read = read;
     const { leaves } = read.kinds;
     const all: NamedLeaf[] = leaves.map(({ read: _, ...leaf }) =>
-      // A tree may be too deep for paths made of a kind and indexes.
+      // In a deeply recursive layout, the path can't be rebuilt from the kind and the indexes.
       leaf.kind.startsWith("…") ? { ...leaf, place: (offset) => this.pathAt(offset) } : leaf,
     );
     this.leaves = all;
@@ -56,7 +56,7 @@ class LayoutSteps extends FieldSteps {
   declare leaf: NamedLeaf | null;
   private readonly fields: LayoutFields;
   private readonly read: ReadFields;
-  /** The numbers of the current field, of the next one, and of the structures around it. */
+  /** The rows of the current field, the next field and the enclosing structures. */
   private at = -1;
   private ahead = 0;
   private readonly around: number[] = [];

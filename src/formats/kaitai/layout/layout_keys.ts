@@ -23,7 +23,7 @@ export const KEYS = {
   value: words("value doc doc-ref enum if"),
 } as const;
 
-/** Our extensions of fields. */
+/** Assay's extension keys. */
 const OWN_KEYS = [
   "-assay-ignore",
   LEFTOVER_MARK,
@@ -54,8 +54,8 @@ const OF_TYPES: Readonly<Record<FieldType["kind"], ReadonlySet<string>>> = {
 };
 
 /**
- * Refuses an unknown key if it may be meant to change how bytes are read or compared, and warns of any other, such as `author`.
- * Extensions of other programs begin with a dash and are ignored; ours begin with -assay-.
+ * Rejects an unknown key that may be meant to affect parsing or comparing, and warns about others, such as `author`. Other programs'
+ * extensions begin with a dash and are ignored; Assay's begin with -assay-.
  */
 export function checkKeys(
   of: string,
@@ -78,14 +78,14 @@ export function checkKeys(
   }
 }
 
-/** The keys that say how bytes are read, by the part that has them. */
+/** The keys that affect parsing, by section. */
 const READING = {
   meta: words("imports encoding endian bit-endian"),
   type: words("meta params seq instances types enums"),
 };
 const DESCRIBING = words("id doc doc-ref");
 
-/** The keys that say how bytes are read, and that may have been misspelt or misplaced in a part with these `keys`. */
+/** The keys that affect parsing and may have been misspelt or misplaced in a section that allows `keys`. */
 function readingKeysAround(keys: ReadonlySet<string>): string[] {
   if (keys === KEYS.member) return [];
   const ofTypes = [...READING.meta, ...READING.type];
@@ -93,7 +93,7 @@ function readingKeysAround(keys: ReadonlySet<string>): string[] {
   return [...ofTypes, ...KEYS.switch, ...ALL].filter((key) => !DESCRIBING.has(key));
 }
 
-/** Whether a key is a known one with a few wrong letters, or a word of it: `until` for `repeat-until`. */
+/** Whether `key` is a misspelling of `known`, or one of its words: `until` for `repeat-until`. */
 function mayMean(key: string, known: string): boolean {
   const typed = key.toLowerCase();
   const isWord = !known.startsWith("-") && known.split("-").includes(typed);
@@ -108,7 +108,7 @@ const ALL = new Set([
   ...Object.values(OF_TYPES).flatMap((keys) => [...keys]),
 ]);
 
-/** Checks for keys that no field may have, and refuses `pos` and its like outside instances. */
+/** Checks for unknown field keys, and rejects `pos`, `io` and `value` outside instances. */
 export function checkFieldKeys(
   id: string,
   members: Members,

@@ -14,7 +14,7 @@ function numberNamed(name: string): string | null {
   return `did you mean ${letter}${bytes}${bytes === 1 ? "" : order}? Sizes are in bytes`;
 }
 
-/** Finds types and enums by name, each once. */
+/** Resolves types and enums by name, and caches the results. */
 export class LayoutNames {
   readonly files: ReadonlyMap<string, LayoutType>;
   private readonly types = new Map<readonly string[], LayoutType>();

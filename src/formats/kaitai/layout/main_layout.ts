@@ -1,6 +1,6 @@
 import { itemsOf, membersOf, readYaml, textOf, type YamlNode } from "./yaml_node.ts";
 
-/** The text of a layout, and what messages call it. */
+/** The text of a layout, and its file name for messages. */
 export interface LayoutText {
   readonly file: string;
   readonly text: string;
@@ -23,7 +23,7 @@ function importsOf({ file, text }: LayoutText): string[] {
   return imports.map(importedFile).filter((other) => other !== file);
 }
 
-/** The imports of a layout, as `meta` names them. A single one needs no list. */
+/** The entries of `meta.imports`, which is a list or a single name. */
 export function importsIn(root: YamlNode): readonly YamlNode[] {
   const meta = root.kind === "map" ? membersOf(root.entries.get("meta"), "meta") : new Map();
   const imports = meta.get("imports");

@@ -55,7 +55,7 @@ export interface LayoutFile {
   readonly warnings: readonly string[];
   /** The text of the main file. */
   readonly text: string;
-  /** The most fields to read from a dump. If missing, the limit depends on the size of the dump. */
+  /** The maximum number of fields to read from a dump. If missing, the limit depends on the size of the dump. */
   readonly max_steps?: number;
 }
 
@@ -64,7 +64,7 @@ export function readLayout(file: string, text: string, readImport: ReadImport): 
   return finished(readLayoutInSlices(file, text, readImport));
 }
 
-/** The same, with pauses. */
+/** Like {@link readLayout}, but can pause. */
 export function* readLayoutInSlices(
   file: string,
   text: string,
@@ -307,7 +307,7 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
     condition: at("if"),
     io: at("io"),
     pos: at("pos"),
-    // Whoever reads the instance has checked its condition.
+    // The condition is checked before the instance is read.
     field:
       value === null
         ? { ...readField(members, name, place, defaults, true), condition: null }

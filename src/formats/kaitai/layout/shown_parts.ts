@@ -4,8 +4,8 @@ import { LayoutError } from "./layout_error.ts";
 import { membersOf, type YamlNode } from "./yaml_node.ts";
 
 /**
- * Reads `-webide-representation: "{value:dec}"`, by which Kaitai's tools show a structure. Returns null for a mere caption: the text must
- * have every field, or only values that are calculated from all of them.
+ * Parses `-webide-representation: "{value:dec}"`, the template with which Kaitai's tools show a structure. Returns null unless the
+ * template covers every field, either directly or by using only instances calculated from them.
  */
 export function shownPartsOf(
   node: YamlNode | undefined,
@@ -14,7 +14,7 @@ export function shownPartsOf(
 ): readonly ShownPart[] | null {
   if (node?.kind !== "text" || !node.text.includes("{")) return null;
   const parts = partsOf(node.text, node);
-  // If a field is ignored, only a part of the value is compared.
+  // A field that is ignored or has a tolerance must be compared separately.
   if (parts === null || fields.some(({ ignored, tolerance }) => ignored !== null || tolerance))
     return null;
   const names = parts
@@ -31,7 +31,7 @@ export function shownPartsOf(
   return fields.every(({ id }) => used.has(id)) ? parts.filter(({ text }) => text !== "") : null;
 }
 
-/** null if something in braces is no expression, which Kaitai's tools tolerate. */
+/** null if braces hold an invalid expression, which Kaitai's tools tolerate. */
 function partsOf(caption: string, node: YamlNode): ShownPart[] | null {
   try {
     return caption.split(/\{([^{}]*)\}/).map((part, i): ShownPart => {

@@ -6,7 +6,7 @@ type Files = ReadonlyMap<string, LayoutType>;
 
 const NUMBER = /^(?:[us]([1248])|f([48]))(?:le|be)?$/;
 
-/** The bits of each type, or why it has no fixed size. Two fields of the same type would double the work at each level. */
+/** Caches each type's size in bits, or why it has none. Otherwise two fields of the same type would double the work at each level. */
 const known = new WeakMap<LayoutType, number | string>();
 
 /** The size of a type in bits, for `sizeof<header>`. Throws an Error if the size isn't fixed. */

@@ -2,7 +2,7 @@ import type { FieldType, LayoutField } from "./field_type.ts";
 
 type BitsType = Extract<FieldType, { kind: "bits" }>;
 
-/** By bit order and width. Kinds of fields tell types apart by their identity. */
+/** Shared objects, indexed by bit order and width, because `FieldKinds` compares types by identity. */
 const TYPES = [false, true].map((isLittleEndian) =>
   Array.from({ length: 8 }, (_, bits): BitsType => {
     return { kind: "bits", label: `b${bits}`, bits, isLittleEndian };
@@ -28,7 +28,7 @@ export function unusedAfter(field: LayoutField): LayoutField {
   return unused;
 }
 
-/** Some fields, and the unused bits that may follow them. */
+/** Inserts a field for the unused bits after each field that may be a bit field. */
 export function withUnused(fields: readonly LayoutField[]): LayoutField[] {
   return fields.flatMap((field) => (mayBeBits(field.type) ? [field, unusedAfter(field)] : field));
 }

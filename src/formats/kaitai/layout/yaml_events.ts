@@ -4,15 +4,15 @@ import { refuse } from "./layout_error.ts";
 /** How deep a layout may nest. Real ones have about ten levels. */
 export const LEVELS = 64;
 
-/** What the parser found in a text. The events' offsets refer to `text`. */
+/** The YAML parser's output. The events' offsets refer to `text`. */
 export interface YamlEvents {
   readonly text: string;
   readonly events: readonly Event[];
 }
 
 /**
- * The text for the parser, with the same offsets. The parser refuses control characters, which a description in another code page may
- * have, and takes tabs between `{ }` for indentation.
+ * Replaces characters that trip the parser, without changing offsets. It rejects control characters, which a description in another
+ * code page may contain, and mistakes tabs inside `{ }` for indentation.
  */
 function tamed(text: string): string {
   return text
@@ -42,7 +42,7 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
   return { text, events };
 }
 
-/** The parser's reason in plain words, and the offset in the text that needs a look. */
+/** Rewrites the parser's error in plain words, and finds the offset of its likely cause. */
 function faultOf(reason: string, text: string, found: number): { at: number; words: string } {
   const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf("\n") + 1;
   // A key without a colon goes on in the next line, where the parser stops.

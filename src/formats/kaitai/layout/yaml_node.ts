@@ -46,7 +46,7 @@ interface Anchored {
   readonly levels: number;
 }
 
-/** What follows a key that has a value. */
+/** Matches the colon after a key. */
 const COLON = /['"]?\s*:/y;
 
 class Converter {
@@ -142,7 +142,7 @@ class Converter {
     refuse(name, `"${name.text}" has no value; ${advice}`);
   }
 
-  /** Whether the list or map ends here. If so, it goes on behind it. */
+  /** Whether the list or map ends here. If so, consumes the end event. */
   private ends(): boolean {
     const isEnd = this.events[this.next]?.type === EVENT_ID.POP;
     if (isEnd) this.next++;

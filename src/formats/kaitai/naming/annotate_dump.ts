@@ -28,12 +28,12 @@ export function* annotatedText(
   yield lines.text.take();
 }
 
-/** Longer bytes are shown in parts of this size, so that a change marks only its own part. */
+/** Long byte fields are split into lines of this size, so that a diff marks only the changed line. */
 const PART_BYTES = 32;
 
 /**
- * A dump as names and values, a line each. Unlike offsets, they stay the same if something before them grows. Different dumps get
- * different lines, or git would hide a change.
+ * A dump as one name and value per line. Offsets are omitted, because they shift when an earlier field grows. Different dumps must
+ * give different text, or git would hide a change.
  */
 export function* namesAndValues(
   layout: LayoutFile,
@@ -97,7 +97,7 @@ export function* annotatedJson(
   const text = new TextBuffer();
   let separator = "\n";
   text.add('{"fields":[');
-  // Programs get the fields of all structures.
+  // JSON is for programs, so single-value structures aren't collapsed.
   yield* listed(walkFor(layout, dump), parsed, text, (found, ...path) => {
     const value = found.value();
     const name = value instanceof EnumValue ? `,"name":${JSON.stringify(value.name)}` : "";
@@ -116,7 +116,7 @@ export function* annotatedJson(
   yield text.take();
 }
 
-/** Lists the bytes without a name: where they lie, or after all fields if instances may still name them. */
+/** Lists the bytes that belong to no field: in place, or after all fields if instances may still cover them. */
 class UnnamedBytes {
   private readonly size: number;
   private readonly list: (start: number, end: number) => void;

@@ -3,7 +3,7 @@ import { Fraction } from "../expressions/layout_value.ts";
 import type { FieldExtent } from "../layout/field_type.ts";
 import type { FoundField } from "../walk/found_field.ts";
 
-/** Whether other bytes could be shown as the same value. A listing without bytes must add them then. */
+/** Whether different bytes could be shown as the same value. If so, output that has only values must add the bytes. */
 export function hidesBytes(found: FoundField, dump: Uint8Array): boolean {
   const { type, valueStart, valueEnd, end } = found;
   if (type.kind === "value") return true;
@@ -54,7 +54,7 @@ export class UnusedBitLines {
     this.last = endBit % 8 === 0 ? null : { path: found.path(), endBit, isLittleEndian };
   }
 
-  /** Lists those after the last field. */
+  /** Lists the unused bits after the last field. */
   end(): void {
     if (this.last === null) return;
     const { path, endBit, isLittleEndian } = this.last;

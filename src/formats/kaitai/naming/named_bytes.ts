@@ -15,7 +15,7 @@ export class NamedBytes {
     for (let at = Math.max(start, 8 * last); at < end; at++) this.mark(at);
   }
 
-  /** Whether all of some bytes are marked. */
+  /** Whether every byte in the range is marked. */
   has(start: number, end: number): boolean {
     return this.next(start, end, false) === end;
   }
@@ -29,7 +29,7 @@ export class NamedBytes {
     }
   }
 
-  /** The first byte from `start` on that is marked, or isn't; `end` if there is none. */
+  /** The first byte from `start` on whose mark equals `isMarked`; `end` if there is none. */
   private next(start: number, end: number, isMarked: boolean): number {
     const other = isMarked ? 0 : 255;
     let at = start;

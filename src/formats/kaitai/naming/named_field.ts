@@ -6,10 +6,10 @@ import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import { withUnused } from "../layout/unused_bits.ts";
 
-/** How many names a mistyped one is compared with. */
+/** The maximum number of field names searched for a spelling suggestion. */
 const MAX_NAMES = 2000;
 
-/** A field that a path goes through or ends in. A switch may give one name to several. */
+/** A field along a path. With a switch, one step may match several fields. */
 interface Passed {
   /** The steps up to the field, or up to its element. */
   readonly path: Path;
@@ -17,7 +17,7 @@ interface Passed {
   readonly within: LayoutType;
 }
 
-/** What is wrong with the name of a field, such as `units[].hp` or `units[id=7]`; null if the layout has such a field. */
+/** Checks a path such as `units[].hp` or `units[id=7]`. Returns an error message, or null if the layout has that field. */
 export function unknownField(layout: LayoutFile, name: string): string | null {
   const path = readPath(name) ?? [];
   const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
@@ -33,7 +33,7 @@ function keyPath(path: Path, i: number, key: string): Path {
   return [...path.slice(0, i + 1), { name: key }];
 }
 
-/** The selection, with the keys of the elements around what `--only` chooses: they say which elements belong together. */
+/** Extends `--only` with the keys of the enclosing elements, which are needed to pair those elements. */
 export function withKeys(layout: LayoutFile, selection: Selection): Selection {
   const { ignored, only } = selection;
   const keys = only.flatMap(({ text, path }) =>
@@ -92,7 +92,7 @@ function typesOf(
   return all.flatMap((one) => typesOf(one, field, within, names));
 }
 
-/** The names of all fields. Skips structures inside themselves. */
+/** The paths of all fields, without following recursive types. */
 function namesIn({ main, names }: LayoutFile): string[] {
   const found: string[] = [];
   const add = (type: LayoutType, prefix: string, around: readonly LayoutType[]): void => {

@@ -27,10 +27,10 @@ export function shownField(value: LayoutValue): string {
   return typeof value === "boolean" ? String(value) : kindOf(value);
 }
 
-/** The value of a field that was found, for people to read. Bytes that aren't valid UTF-8 are shown as the dump has them. */
+/** Formats a parsed field for display. Invalid UTF-8 bytes are escaped rather than replaced. */
 export function shownFound(found: FoundField): string {
   const { field, type, bits } = found;
-  // Unused bits are no number.
+  // Unused bits are shown in binary, because they don't represent a number.
   if (field?.after && type.kind === "bits") return `0b${bits.toString(2).padStart(type.bits, "0")}`;
   const bytes = found.utf8();
   return bytes === null ? shownField(found.value()) : utf8Text(bytes);

@@ -7,9 +7,9 @@ const FIELDS_PER_BYTE = 16;
 /** Units between two pauses: a few milliseconds. */
 const PIECE_UNITS = 160_000;
 
-/** Counts the work that a layout causes, because a few lines of it may ask for any amount. */
+/** Limits the work of reading a dump, because even a short layout can demand any amount. */
 export class Effort {
-  /** Whether `layout.most_steps` is the bound, rather than the size of the dump. */
+  /** Whether the limit comes from `layout.max_steps`, rather than from the size of the dump. */
   readonly isCapped: boolean;
   private left: number;
   /** The work ends when `left` gets below this. */
@@ -17,7 +17,7 @@ export class Effort {
   private pieceEnd: number;
   private readonly refuse: () => never;
 
-  /** `refuse` throws the error when the whole work takes too much. */
+  /** `refuse` is called to throw the error when the total budget runs out. */
   constructor(bytes: number, max: number | undefined, refuse: () => never) {
     const usual = LIMITS.layout_steps + FIELDS_PER_BYTE * bytes;
     this.isCapped = max !== undefined && max < usual;
@@ -34,7 +34,7 @@ export class Effort {
     throw new Error(`its expression takes more than ${max} steps (layout_expression_steps)`);
   }
 
-  /** Whether the whole work has taken too much. */
+  /** Whether the total budget has run out. */
   get isSpent(): boolean {
     return this.left < 0;
   }

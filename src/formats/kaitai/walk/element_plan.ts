@@ -6,28 +6,28 @@ import type { FieldType, LayoutField, LayoutType, ValidRule } from "../layout/fi
 import { mainOf } from "../layout/layout_names.ts";
 import { type Input, KnownResults, keyAt, namesIn } from "./known_results.ts";
 
-/** How the bytes of a kind of fields are passed. */
+/** How the batch reader finds the end of a field. */
 export type Form = "fixed" | "bits" | "constant" | "sized" | "terminated" | "rest" | "struct";
 
-/** A size or count; undefined or negative if only the walk can tell. */
+/** A size or count; undefined or negative if `DumpWalk` has to read the element instead. */
 export interface Amount {
   get(): number | undefined;
 }
 
-/** A field with one of its types. All plans have all members, so that the reader's code stays quick. */
+/** How to read a field as one of its types. All plans have all members, which keeps the reader's code monomorphic. */
 export interface TypePlan {
   readonly form: Form;
   readonly kind: FieldKind;
-  /** Of "fixed", its bytes; of "bits", its bits; of "terminated", the last byte. */
+  /** For "fixed", the size in bytes; for "bits", the size in bits; for "terminated", the terminator. */
   readonly number: number;
   readonly isLittleEndian: boolean;
-  /** Of "sized", and of a structure with a size of its own. */
+  /** Set for "sized", and for a structure with an explicit size. */
   readonly size: Amount | null;
-  /** Of "struct". */
+  /** The fields of a "struct". */
   readonly parts: readonly FieldPlan[];
 }
 
-/** A field of a structure in an element, or the element's own field. */
+/** How to read a list's element, or a field nested in that element. */
 export class FieldPlan implements Input {
   readonly field: LayoutField;
   /** The kind of its structure. */
@@ -42,17 +42,17 @@ export class FieldPlan implements Input {
   valid: KnownResults<boolean> | null = null;
   /** null for a type that only the walk can read. */
   readonly types = new Map<FieldType | null, TypePlan | null>();
-  /** The field whose structure has it; null for the element's own field. */
+  /** The plan of the enclosing structure; null for the element itself. */
   readonly around: FieldPlan | null;
-  /** How many structures of the element are around it. */
+  /** The nesting depth within the element. */
   readonly level: number;
   /** All fields of its structure, and how many come before it. */
   private readonly siblings: ReadonlyMap<string, FieldPlan>;
   private readonly place: number;
 
-  /** Whether an expression needs its value. Then the reader leaves it in the following members. */
+  /** Whether an expression needs the field's value. If so, the reader stores it in the members below. */
   isNeeded = false;
-  /** Its bits as a number; null if its condition is false, undefined if it is too long. */
+  /** The field's bits as a cache key; null if its condition is false, undefined if it is too long. */
   key: number | null | undefined = null;
   kind: FieldKind | null = null;
   start = 0;
@@ -83,20 +83,20 @@ export class FieldPlan implements Input {
 
 /** A value from outside the list. It stays the same while the list is read. */
 interface OuterValue {
-  /** From the structure that has the list. */
+  /** The path from the structure that holds the list. */
   readonly names: readonly string[];
   key: unknown;
 }
 
-/** Deeper structures are for the walk: a type may contain itself. */
+/** Deeper structures are left to `DumpWalk`, since a type may be recursive. */
 export const MAX_LEVELS = 8;
 
 /** Thrown while planning a field that only the walk can read. */
 class Unplanned {}
 
 /**
- * Plans how to pass the elements of one list, from the kinds of fields that the walk has found. An expression may use earlier fields of
- * its own structure, and single values from outside the list. The walk's evaluator gives all results.
+ * Plans how `ElementReader` scans the elements of one list, from the field kinds that `DumpWalk` has seen. An expression may use
+ * earlier fields of its own structure, and scalar values from outside the list. All expressions go through the walk's evaluator.
  */
 export class ElementPlans {
   /** null if only the walk can read the elements. */
@@ -124,13 +124,13 @@ export class ElementPlans {
     this.element = element.isOfBits ? null : planned(() => this.withRules(element));
   }
 
-  /** Takes the structure whose list is read next. */
+  /** Sets the structure whose list is read next. */
   enter(holder: ReadStruct): void {
     this.holder = holder;
     for (const value of this.outerValues) value.key = keyAt(holder, value.names);
   }
 
-  /** null if only the walk can read this type, or if it must find its kind first. */
+  /** null if only the walk can read this type, or if the walk hasn't seen it yet. */
   ofType(plan: FieldPlan, type: FieldType | null): TypePlan | null {
     const known = plan.types.get(type);
     if (known !== undefined) return known;
@@ -198,7 +198,7 @@ export class ElementPlans {
     const { type, valid } = field;
     const types =
       type.kind === "switch" ? [type.other, ...type.cases.map(([, one]) => one)] : [type];
-    // A size is planned with its type, when the fields that it needs were passed already.
+    // Sizes are planned lazily with their types, after their inputs were scanned, so mark those inputs now.
     const sizes = types.flatMap((one) => (one && "extent" in one && one.extent?.size) || []);
     for (const [name] of sizes.flatMap(namesIn)) {
       const earlier = plan.earlier(name);
@@ -226,7 +226,7 @@ export class ElementPlans {
     return this.results(plan, [rule], (self) => this.expressions.number(rule, self, plan.field));
   }
 
-  /** `own` has the field itself if the rules may call it `_`. */
+  /** Creates a cached evaluator for `rules`. `own` holds the field itself if the rules may refer to it as `_`. */
   private results<Result>(
     plan: FieldPlan,
     rules: readonly Expression[],
@@ -306,7 +306,7 @@ function planned<Plan>(make: () => Plan): Plan | null {
   }
 }
 
-/** Only single fields of one plain type can be inputs. */
+/** Marks a field as an input of an expression. Lists, structures and switches can't be inputs. */
 function needed(plan: FieldPlan): FieldPlan {
   const { type, repeat } = plan.field;
   if (type.kind === "own" || type.kind === "switch" || repeat !== null) throw new Unplanned();

@@ -3,12 +3,12 @@ import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
 import type { ElementPlans, FieldPlan, TypePlan } from "./element_plan.ts";
 import type { BatchRows } from "./field_rows.ts";
 
-/** Stands for an element that the walk must read: it has something new or unusual, or it breaks a rule. */
+/** Returned instead of a position if `DumpWalk` must read the element: it has something new or unusual, or it breaks a rule. */
 const UNKNOWN = -1;
 
 /** A batch has at most this many rows. */
 const MAX_ROWS = 8192;
-/** A field of up to this many bits has a key. */
+/** The maximum width of a field that can serve as a cache key. */
 const KEY_BITS = 48;
 
 /** The rows of the last batch. They are used before the next one is read, so all readers share them. */
@@ -19,7 +19,7 @@ export const BATCH: BatchRows = {
   sizes: new Uint32Array(MAX_ROWS),
 };
 
-/** Adds the first rows of {@link BATCH} to the numbers of their kinds. `counts` must have all kinds. */
+/** Counts the first `rows` rows of {@link BATCH} by kind. `counts` must have an entry for every kind. */
 export function countRows(rows: number, counts: number[]): void {
   const { ids } = BATCH;
   for (let row = 0; row < rows; row++) (counts[ids[row] as number] as number)++;
@@ -29,13 +29,13 @@ export function countRows(rows: number, counts: number[]): void {
 export interface Batch {
   readonly count: number;
   readonly rows: number;
-  /** The byte after them. */
+  /** The byte offset after the last element. */
   readonly end: number;
 }
 
 /**
- * Reads the elements of a list as the walk would, several times as fast: it makes no structures and no values. It gives up on an element
- * rather than explain a fault. Positions are in bits.
+ * Reads list elements several times as fast as `DumpWalk`, because it builds no structures or values. It leaves invalid elements to
+ * the walk, which explains the error. Positions are in bits.
  */
 export class ElementReader {
   private readonly dump: Uint8Array;
@@ -56,8 +56,8 @@ export class ElementReader {
   }
 
   /**
-   * Reads at most `max` elements from byte `start` on that end by byte `end`; the first has this `index`. The last one is left to the
-   * walk, which then is in the state that it would have reached alone.
+   * Reads at most `max` elements between the bytes `start` and `end`, numbered from `index`. The last one is left to the walk, so
+   * that the walk ends up in the same state as without batching.
    */
   read(start: number, end: number, index: number, max: number, isInByte: boolean): Batch {
     const { element } = this.plans;
@@ -68,7 +68,7 @@ export class ElementReader {
     while (element !== null && count < max) {
       const { rows } = this;
       const next = this.readElement(element, index + count, at, 8 * end);
-      // Empty elements are for the walk, which bounds their number.
+      // Leave empty elements to the walk, which limits their number.
       if (next <= at) break;
       last = at;
       lastRow = rows;
@@ -182,7 +182,7 @@ export class ElementReader {
     }
   }
 
-  /** Leaves a field in its plan, for expressions. */
+  /** Stores a field's position and cache key in its plan, for expressions. */
   private keep(plan: FieldPlan, type: TypePlan, start: number, end: number): void {
     const { dump } = this;
     const { form, isLittleEndian } = type;

@@ -3,15 +3,15 @@ import { firstOf } from "../../../base/search.ts";
 import type { FieldKind } from "../layout/field_kinds.ts";
 
 const FIRST_SIZE = 1024;
-/** The rows of a block, 16, count their places from one base. */
+/** Each block of 16 rows stores its positions relative to one base. */
 const BLOCK_BITS = 4;
-/** Stands for a distance that doesn't fit its column. */
+/** Marks a distance that overflows its column and is stored in `far`. */
 const FAR = 0xffff;
-/** The bits of an index that its row has, and the mark of a structure beside them. */
+/** A row stores the low 7 bits of its index, and a flag for structures in the eighth. */
 const LOW_BITS = 0x7f;
 const STRUCT = 0x80;
 
-/** Where the upper bits of the indexes change among the rows of one kind, and to what. */
+/** The upper bits of one kind's indexes, run-length encoded: the rows at which they change, and the new values. */
 interface UpperBits {
   readonly rows: number[];
   readonly values: number[];
@@ -19,7 +19,7 @@ interface UpperBits {
 
 /** Rows in plain columns. */
 export interface BatchRows {
-  /** Of their kinds. */
+  /** The `FieldKind.id` of each row. */
   readonly ids: Uint32Array;
   readonly indexes: Int32Array;
   /** The first bit of a field or structure. */
@@ -29,8 +29,8 @@ export interface BatchRows {
 }
 
 /**
- * The table of a dump's fields and structures: each row has a kind, an index and a place. A dump may have many millions, so a row takes
- * four bytes. Numbers are stored as their distances from a near one.
+ * The table of a dump's fields and structures: each row has a kind, an index and a position. A dump may have many millions, so a row
+ * takes only four bytes, with numbers stored relative to a nearby base.
  */
 export class FieldRows {
   size = 0;
@@ -38,7 +38,7 @@ export class FieldRows {
   private ids: Uint8Array | Uint32Array = new Uint8Array(FIRST_SIZE);
   /** The low bits of the index plus 1, and STRUCT. */
   private indexes = new Uint8Array(FIRST_SIZE);
-  /** By the ids of kinds. */
+  /** Indexed by `FieldKind.id`. */
   private readonly uppers: (UpperBits | undefined)[] = [];
   /** A field stores how many bits after its block's base it begins. A structure stores its number of rows. */
   private distances = new Uint16Array(FIRST_SIZE);
@@ -105,7 +105,7 @@ export class FieldRows {
     this.endBit = endBit;
   }
 
-  /** Another kind must have the same origin. */
+  /** The new kind must have the same `origin` as the old one. */
   setKind(at: number, { id }: FieldKind): void {
     this.makeRoom(0);
     this.ids[at] = id;
@@ -149,7 +149,7 @@ export class FieldRows {
     }
   }
 
-  /** Makes room for more rows, and for the ids of all kinds. */
+  /** Grows the columns for `rows` more rows, and widens `ids` once there are over 256 kinds. */
   private makeRoom(rows: number): void {
     if (this.kinds.length > 0x100 && this.ids instanceof Uint8Array) {
       this.ids = new Uint32Array(this.ids);

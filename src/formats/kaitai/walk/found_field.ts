@@ -15,7 +15,7 @@ import { decodeText } from "./decode_text.ts";
 export interface ValueType {
   readonly kind: "value";
   readonly label: string;
-  /** The value that these bytes have; the bytes themselves if they have none. */
+  /** Decodes the bytes, or returns them unchanged if they aren't a valid value. */
   readonly valueIn: (bytes: Uint8Array) => LayoutValue;
 }
 

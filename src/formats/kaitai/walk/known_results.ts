@@ -8,14 +8,14 @@ export interface Input {
   readonly key: unknown;
 }
 
-/** An expression keeps this many results. With more, its inputs hardly repeat. */
+/** The cache size per expression. If there are more results, the inputs rarely repeat. */
 const MAX_RESULTS = 1024;
 
-/** Remembers what an expression gave for the values of its inputs. Most depend on a tag or a flag, which has few values. */
+/** Caches an expression's results by its inputs. Most expressions depend on a tag or a flag, which has few values. */
 export class KnownResults<Result> {
   private readonly inputs: readonly Input[];
   private readonly evaluate: () => Result;
-  /** One level for each input. The last one has the result under null. */
+  /** Nested maps, one level per input. The innermost holds the result under the key null. */
   private readonly known = new Map<unknown, unknown>();
   private size = 0;
 
@@ -87,7 +87,7 @@ function isName(rule: Expression): boolean {
   return rule.kind === "name" || (rule.kind === "member" && isName(rule.of));
 }
 
-/** The key of a value that was read before, by its names from a structure on; undefined unless it is a number, a text or a flag. */
+/** The cache key of an already read value, at the path `names` from `struct`; undefined unless the value is a scalar. */
 export function keyAt(struct: ReadStruct, names: readonly string[]): unknown {
   let value: LayoutValue | undefined = { struct };
   for (const name of names) {

@@ -17,10 +17,10 @@ export interface DumpParseResult {
   unreadable?: readonly string[];
 }
 
-/** Writes one field. A path comes in pieces: joining them for millions of fields takes long. */
+/** Writes one field. The path comes in segments, because joining them for millions of fields is slow. */
 type WriteField = (found: FoundField, ...path: readonly string[]) => void;
 
-/** Text is passed on in pieces of this many bytes. */
+/** Text is yielded in chunks of about this size. */
 const PIECE = 1 << 16;
 
 /** Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete when the generator ends. */

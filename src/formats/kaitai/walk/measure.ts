@@ -34,7 +34,7 @@ export function measure(
   return { start: at, end, next };
 }
 
-/** Most texts end within this many bytes. A call of indexOf() takes longer than to look at them here. */
+/** Most texts end within this many bytes, for which a loop is faster than calling indexOf(). */
 const NEAR = 32;
 
 /**

@@ -7,7 +7,7 @@ import { NamedBytes } from "../naming/named_bytes.ts";
 import { FIELD_UNITS } from "./effort.ts";
 import type { FoundField } from "./found_field.ts";
 
-/** An instance that has a position, and what it may read. */
+/** An instance with a `pos`, and the stream that it reads from. */
 export interface PlacedInstance {
   readonly of: ReadStruct;
   readonly field: LayoutField;
@@ -16,7 +16,7 @@ export interface PlacedInstance {
 
 const LISTED_FAULTS = 10;
 
-/** The instances with a position of all structures that were read. */
+/** Iterates over the instances with a `pos`, in all structures read so far. */
 export class PlacedInstances {
   private readonly structs: ReadStruct[] = [];
   /** The next structure, and its next instance. */
@@ -35,7 +35,7 @@ export class PlacedInstances {
     this.named = new NamedBytes(bytes);
   }
 
-  /** What is wrong with instances that can't be read. */
+  /** The error messages of unreadable instances. */
   get faults(): readonly string[] {
     return this.unreadable;
   }
@@ -44,9 +44,9 @@ export class PlacedInstances {
     if (this.unreadable.length < LISTED_FAULTS) this.unreadable.push(words);
   }
 
-  /** Whether the bytes of a field have no name yet. They get one. */
+  /** Marks a field's bytes as read. Returns false if the field is in an instance and all its bytes were read before. */
   isNew({ start, end, firstBit, type }: FoundField): boolean {
-    // Bit fields share bytes, and empty fields have none: they are like the field before them.
+    // Bit fields share bytes and empty fields have none, so they inherit the previous field's result.
     const isLikeLast = start === end || (type.kind === "bits" && firstBit % 8 !== 0);
     if (!isLikeLast) this.isRepeated = this.isBegun && this.named.has(start, end);
     this.named.add(start, end);
@@ -57,7 +57,7 @@ export class PlacedInstances {
     if (struct.type.placed.length > 0) this.structs.push(struct);
   }
 
-  /** The next instance, or one that its position needs; null after the last one. */
+  /** The next instance, or an unread instance that it depends on; null at the end. */
   next(host: ExpressionHost): PlacedInstance | UnreadInstance | null {
     this.isBegun = true;
     for (;;) {
@@ -75,7 +75,7 @@ export class PlacedInstances {
         this.instance++;
         if (found !== null) return found;
       } catch (error) {
-        // This one is asked for again when the other is known.
+        // This instance is retried after its dependency has been read.
         if (error instanceof UnreadInstance) return error;
         this.instance++;
         if (error instanceof DumpParseError || !(error instanceof Error)) throw error;

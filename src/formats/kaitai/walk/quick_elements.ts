@@ -8,32 +8,32 @@ import { type Batch, countRows, ElementReader } from "./element_reader.ts";
 import { keyAt } from "./known_results.ts";
 import type { WalkFrame } from "./walk_frame.ts";
 
-/** Elements of a list that weren't read. They are one row among the fields of their dump. */
+/** Consecutive list elements that were skipped. Together they take one row in the dump's table. */
 export interface SkippedRun {
-  /** The index of the equal stretch that has them, and their bytes counted from its start. */
+  /** The index of the equal range that contains the run. `start` and `end` are relative to that range. */
   readonly stretch: number;
   readonly start: number;
   readonly end: number;
   readonly element: FieldKind;
   readonly count: number;
-  /** How many fields and structures of each kind they have, by the ids of the kinds. */
+  /** The number of fields and structures in the run, indexed by `FieldKind.id`. */
   readonly counts: readonly number[];
-  /** What their reading depends on, beside their bytes. */
+  /** The values outside the list that affect how the run is parsed. */
   readonly outerValues: readonly { readonly names: readonly string[]; readonly key: unknown }[];
   readonly isInByte: boolean;
 }
 
-/** The parts of a dump that the other dump has too. */
+/** The byte ranges of a dump that are identical in the other dump. */
 export interface EqualParts {
   readonly stretches: readonly Span[];
-  /** What the other dump has skipped, if it was read first. This one then skips the same or nothing. */
+  /** The runs that the other dump skipped, if it was read first. This dump may only skip the same runs. */
   readonly runs?: readonly SkippedRun[];
 }
 
 interface List {
   readonly plans: ElementPlans;
   readonly reader: ElementReader;
-  /** How often in a row the reader has given up, and how many elements the walk reads before it is asked again. */
+  /** Backoff: the reader's consecutive failures, and how many elements the walk reads before the next attempt. */
   failures: number;
   waiting: number;
 }
@@ -41,18 +41,18 @@ interface List {
 const MAX_WAITING = 64;
 
 /**
- * Takes the elements of lists from the walk: it skips them where the other dump has the same bytes, and reads them in batches elsewhere.
- * One element on each side of a skipped run is still read, so that a difference has its neighbours.
+ * The fast path for lists: skips elements where the other dump has the same bytes, and reads them in batches elsewhere. One element
+ * on each side of a skipped run is still read, as context for a difference.
  */
 export class QuickElements {
   private readonly dump: Uint8Array;
   private readonly kinds: FieldKinds;
   private readonly expressions: DumpExpressions;
   private readonly equal: EqualParts;
-  /** The first stretch and the first of the other dump's runs that the walk hasn't passed. */
+  /** The indexes of the next equal range, and of the other dump's next skipped run. */
   private stretch = 0;
   private run = 0;
-  /** By the first kind of their elements. */
+  /** Keyed by the first kind of the list's elements. */
   private readonly lists = new Map<FieldKind, List>();
 
   constructor(
@@ -86,7 +86,7 @@ export class QuickElements {
     const found = isEqual
       ? this.skipped(list, frame, element, end, max)
       : reader.read(io.at, end, frame.element, max, io.bitsLeft > 0);
-    // Only the walk notes leftovers.
+    // Only the walk records bytes after a terminator.
     const isRead = found.count > 0 && (isEqual || !plans.hasLeftovers);
     list.failures = isRead ? 0 : list.failures + 1;
     list.waiting = Math.min(list.failures >> 2, MAX_WAITING);
@@ -128,7 +128,7 @@ export class QuickElements {
     const isInByte = io.bitsLeft > 0;
     let [at, count] = [io.at, 0];
     for (;;) {
-      // A later batch begins with an element that was passed before.
+      // A later batch begins with an element that the previous batch has already checked.
       const batch = reader.read(at, end, 0, max - count, isInByte && count === 0);
       if (batch.count === 0) break;
       countRows(batch.rows, counts);

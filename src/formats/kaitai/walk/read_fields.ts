@@ -22,10 +22,10 @@ import { alignToByte } from "./read_bits.ts";
 import { DumpWalk, type LayoutViolation } from "./walk_dump.ts";
 import type { WalkFrame } from "./walk_frame.ts";
 
-/** Fields by their numbers; the last one is excluded. */
+/** A range of rows; `until` is excluded. */
 export type FieldRange = readonly [from: number, until: number];
 
-/** A structure that is being read, with its number. */
+/** A structure that is being read, with its row. */
 interface OpenStruct {
   /** null for the whole dump. */
   readonly struct: ReadStruct | null;
@@ -33,44 +33,44 @@ interface OpenStruct {
   readonly at: number;
 }
 
-/** Bytes after the terminator of a text that the layout lets differ. `at` is the number of the text. */
+/** Bytes after a text's terminator, which the layout ignores. `at` is the text's row. */
 export interface Leftover {
   readonly at: number;
   readonly start: number;
   readonly end: number;
 }
 
-/** Of more leftovers nothing is told. */
+/** Further leftovers aren't reported. */
 const MAX_LEFTOVERS = 1000;
 
 const SHOWN_VALUES = 40;
 const SHOWN_CHARACTERS = 256;
 
 /**
- * The fields and structures of a dump, numbered from 0 in its order: a structure comes before its parts. They cover the dump up to
- * byte `end`, because unused bits and bytes without a name are fields too. Positions are in bits.
+ * The fields and structures of a dump, as rows in pre-order. They cover the dump up to byte `end`, because unused bits and unnamed
+ * bytes are fields too. Positions are in bits.
  */
 export class ReadFields {
   readonly dump: Uint8Array;
-  /** The same with all leftovers. If the layout doesn't fit, these may be anything. */
+  /** The original dump, including the bytes after terminators. If the layout doesn't fit, those bytes may be real data. */
   readonly written: Uint8Array;
   readonly kinds: FieldKinds;
   private end = 0;
-  /** Why it can't be read any further; null if it was read to its end. */
+  /** Why the dump can't be read any further; null if it was read to its end. */
   fault: string | null = null;
-  /** Whether the fault is a limit. */
+  /** Whether a limit caused the parse error. */
   isCutShort = false;
   breaches: readonly LayoutViolation[] = [];
   wrongConstant: LayoutViolation | null = null;
   /** How many bytes come after the last field. */
   unnamed_end = 0;
-  /** The number of what can't be read; -1 if there is nothing. */
+  /** The row of the unreadable bytes; -1 if there are none. */
   unread = -1;
   /** The first leftovers that aren't padding. */
   readonly leftovers: Leftover[] = [];
   /** The elements that weren't read; none if the dump was read in full. */
   readonly skipped: { readonly row: number; readonly run: SkippedRun }[] = [];
-  /** The dump with padding in their places; null if there are none. */
+  /** A copy of the dump with leftovers replaced by padding; null if there are no leftovers. */
   private padded: Uint8Array | null = null;
 
   private readonly view: DataView;
@@ -154,7 +154,7 @@ export class ReadFields {
     if (elements.size === 0) return this;
     const gone = new Int32Array(this.size);
     for (const first of elements) {
-      // An earlier element of the same list has done it.
+      // Already handled with an earlier element of the same list.
       if (gone[first] !== 0) continue;
       const { field } = this.kind(first);
       const isInList = (at: number) => at < this.size && this.kind(at).field === field;
@@ -187,7 +187,7 @@ export class ReadFields {
     return `${file} names only ${dump.length - unnamed_end} of ${dump.length} bytes; check it with assay annotate`;
   }
 
-  /** Whether this can't be read, or comes after that. */
+  /** Whether a row is at or after the parse error. */
   isUnread(at: number): boolean {
     return this.unread >= 0 && at >= this.unread;
   }
@@ -201,7 +201,7 @@ export class ReadFields {
     return this.rows.index(at) - (this.gone?.[at] ?? 0);
   }
 
-  /** The number after its last part. */
+  /** The row after this row's last descendant. */
   next(at: number): number {
     return this.rows.next(at);
   }
@@ -215,7 +215,7 @@ export class ReadFields {
     return at;
   }
 
-  /** Its first bit. At `size`, where the last field ends. */
+  /** The first bit of a row. For `at === size`, the end of the last field. */
   start(at: number): number {
     return this.rows.start(at);
   }
@@ -264,13 +264,13 @@ export class ReadFields {
     return values.join(",");
   }
 
-  /** The same, but cut if it is long. Paths show a key so. */
+  /** Like {@link shownValues}, but truncates long text. Keys in paths have this form. */
   shownCut(range: FieldRange): string {
     const text = this.shownValues(range);
     return text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text;
   }
 
-  /** The numbers of some neighbours, such as the elements of a list. */
+  /** The rows of the siblings in a range, such as the elements of a list. */
   neighbours([from, until]: FieldRange): Uint32Array {
     const all = new Uint32Array(this.neighbourCount([from, until]));
     for (let [at, i] = [from, 0]; at < until; at = this.next(at)) all[i++] = at;
@@ -293,7 +293,7 @@ export class ReadFields {
   /** The path of a field or structure: `docks[0].ships[3]`. */
   path(at: number, around: readonly number[] = this.structuresAround(at)): string {
     if (this.kind(at).field === null) return this.name(at);
-    // The first one is the whole dump.
+    // Skip the root structure.
     return [...around.slice(1), at].map((one) => this.name(one)).join(".");
   }
 
@@ -307,7 +307,7 @@ export class ReadFields {
     return around;
   }
 
-  /** The field or structure at the same place as one of another dump, with the same indexes; -1 if there is none. */
+  /** The row with the same path and indexes as row `other` of another dump; -1 if there is none. */
   like(others: ReadFields, other: number): number {
     let found = 0;
     for (const one of [...others.structuresAround(other), other].slice(1)) {
@@ -323,7 +323,7 @@ export class ReadFields {
     return found;
   }
 
-  /** Whether `count` rows have the same types and relative places as some of another dump. */
+  /** Whether `count` rows have the same types and relative positions in both dumps. */
   areReadAlike(from: number, others: ReadFields, otherFrom: number, count: number): boolean {
     const shift = count === 1 ? 0 : others.start(otherFrom) - this.start(from);
     for (let i = from, j = otherFrom; i < from + count; i++, j++) {
@@ -403,7 +403,7 @@ export class ReadFields {
     if (this.leftovers.length < MAX_LEFTOVERS) this.leftovers.push({ at, start, end });
   }
 
-  /** Adds all that can't be read as one field: the one at which the reading stopped. */
+  /** Adds the unreadable rest of the dump as a single field: the one at which parsing stopped. */
   private addUnread(place: DumpParseError["place"]): void {
     if (place !== null) this.endParts(place.holder);
     const { kinds } = this;
@@ -417,7 +417,7 @@ export class ReadFields {
     }
   }
 
-  /** Adds the last bytes of parts with a size of their own that `holder` isn't in. They don't belong to what can't be read. */
+  /** Adds the trailing bytes of open, sized structures that don't enclose `holder`, so that they don't count as unreadable. */
   private endParts(holder: ReadStruct): void {
     const around = new Set<ReadStruct | null>([null]);
     for (let at: ReadStruct | null = holder; at !== null; at = at.holder) around.add(at);
@@ -427,7 +427,7 @@ export class ReadFields {
     if (part !== null) this.skipTo(part.io.end);
   }
 
-  /** All lower ids get a count too. */
+  /** Also initialises the counts of all lower ids. */
   private addCount(id: number, count: number): void {
     while (this.counts.length <= id) this.counts.push(0);
     (this.counts[id] as number) += count;
@@ -438,7 +438,7 @@ export class ReadFields {
     return this.rows.add(kind, index, bit);
   }
 
-  /** Ends the structures that `holder` isn't in, and begins those that it is in. */
+  /** Closes and opens structures until `holder` is the innermost open one. */
   private enter(holder: ReadStruct): OpenStruct {
     const { open, kinds } = this;
     const begun: ReadStruct[] = [];

@@ -10,7 +10,7 @@ import type { ElementaryType, FoundField, PlainType } from "./found_field.ts";
 import { type Measured, measure } from "./measure.ts";
 import { readBits } from "./read_bits.ts";
 
-/** For types of the layout, those that a program uses instead. */
+/** Maps types in the layout to the types that a program wrote instead. */
 export type WrittenTypes = ReadonlyMap<PlainType, ElementaryType>;
 
 /** Reads fields that aren't structures. */
@@ -21,7 +21,7 @@ export class PlainReader {
   private readonly unit: CountedUnit | null;
   private readonly written: WrittenTypes;
 
-  /** `unit` is what the lengths of texts count; null for bytes, as layouts mean it. */
+  /** `unit` is the unit of text lengths; null for bytes, as in Kaitai Struct. */
   constructor(
     dump: Uint8Array,
     expressions: DumpExpressions,
@@ -35,7 +35,7 @@ export class PlainReader {
     this.written = written;
   }
 
-  /** Reads a field into `found`. Returns what is wrong with a constant, else null. */
+  /** Reads a field into `found`. Returns an error message if a constant has the wrong bytes, else null. */
   read(
     found: FoundField,
     struct: ReadStruct,

@@ -10,7 +10,7 @@ import type { PlainReader } from "./read_plain.ts";
 
 type OwnType = Extract<FieldType, { kind: "own" }>;
 
-/** For structures without any value that an expression may use. */
+/** Shared by all structures whose values no expression uses. */
 const NO_VALUES = new Map<string, LayoutValue>();
 
 /** The structure that is the whole dump. */

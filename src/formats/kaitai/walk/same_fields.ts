@@ -15,7 +15,7 @@ export function areComparable(
   return !kind.isUnused || kind.type === other.type;
 }
 
-/** Whether an ignored field gives two numbers opposite byte orders, and so other values. */
+/** Whether two numbers differ because an ignored field gives them opposite byte orders. */
 function areReversed(expected: ReadFields, i: number, actual: ReadFields, j: number): boolean {
   const { type } = expected.kind(i);
   const { type: other } = actual.kind(j);
@@ -48,7 +48,7 @@ export function haveSameBytes(
   return true;
 }
 
-/** How many bytes of two fields differ. Those that only one has differ. */
+/** How many bytes of two fields differ, including the extra bytes of the longer field. */
 export function differingBytes(
   expected: ReadFields,
   i: number,
@@ -67,8 +67,8 @@ export function differingBytes(
 }
 
 /**
- * Whether two dumps agree in what the layout can't read. Ignored fields right before that count too: they may have taken the bytes of
- * later ones.
+ * Whether the unreadable parts of two dumps are equal. Ignored fields just before them are compared too, because those may have
+ * consumed the bytes of later fields.
  */
 export function haveSameUnread(expected: ReadFields, actual: ReadFields): boolean {
   const [one, other] = [expected, actual].map((fields) => {

@@ -8,7 +8,7 @@ import { decodeText } from "./decode_text.ts";
 import type { ValueType } from "./found_field.ts";
 import { rootStruct } from "./read_struct.ts";
 
-/** What this needs of another walk. */
+/** The methods of `DumpWalk` that this module needs. */
 interface Walk {
   readAlone(struct: ReadStruct): ReadStruct;
   valueOfStruct(struct: ReadStruct): LayoutValue;
@@ -70,7 +70,7 @@ function readIn(walk: Walk, given: ReadStruct): ReadStruct | null {
   }
 }
 
-/** A larger structure is more than a value, whatever its layout says. */
+/** A larger structure is never treated as a single value, whatever its layout says. */
 export const MAX_BYTES = 32;
 
 /** The value that a structure stands for, such as the number of a varint; null if it is more than one value. */
@@ -91,13 +91,13 @@ export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutV
     }
     return text;
   } catch (error) {
-    // Then its fields are shown.
+    // Fall back to showing the structure's fields.
     if (error instanceof UnreadInstance || (error as Error).name === "Error") return null;
     throw error;
   }
 }
 
-/** A value in the format that its caption asks for, after the text `before`. */
+/** Applies the format from the display template. `before` is the text so far. */
 function formatted(value: LayoutValue, format: ShownPart["format"], before: string): LayoutValue {
   if (format === "str" && value instanceof Uint8Array) return decodeText(value, "UTF-8");
   if (format !== "hex" || !isWhole(value)) return value;

@@ -25,14 +25,13 @@ export interface LayoutViolation {
   readonly rule: string;
 }
 
-/** May move a frame past the next elements of its list. Returns how many fields it has read for that; 0 if the frame stays. */
+/** May advance a frame past the next elements of its list. Returns the number of rows added; 0 if the frame didn't move. */
 type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
-/** How many violations are kept. */
 const LISTED_VIOLATIONS = 10;
-/** Units for each field of a structure, though its condition may be false or its list empty. */
+/** The cost of entering a field in units of work, even if its condition is false or its list empty. */
 const ENTERED_UNITS = 4;
-/** Units for a field that is read in a batch. */
+/** The cost of a field that is read in a batch, in units of work. */
 const QUICK_UNITS = 4;
 
 /** Reads a dump field by field. Bytes that the layout doesn't describe are skipped. */
@@ -40,7 +39,7 @@ export class DumpWalk {
   /** The current field. */
   found: FoundField;
   readonly breaches: LayoutViolation[] = [];
-  /** The first constant with other bytes, such as a magic number, unless the layout ignores it. */
+  /** The first constant with wrong bytes, such as a magic number, unless the layout ignores it. */
   wrongConstant: LayoutViolation | null = null;
   readonly expressions: DumpExpressions;
 
@@ -62,8 +61,8 @@ export class DumpWalk {
   private skip: Skip | null = null;
 
   /**
-   * `unit` is what the lengths of texts count; null for bytes, as layouts mean it. `written` has the types in which the program
-   * writes some numbers.
+   * `unit` is the unit of text lengths; null for bytes, as in Kaitai Struct. `written` overrides number types with those that the
+   * program really wrote.
    */
   constructor(
     layout: LayoutFile,
@@ -88,7 +87,7 @@ export class DumpWalk {
     return this;
   }
 
-  /** Asks `skip` between the elements of each list that no expression needs. */
+  /** Calls `skip` between the elements of each list that no expression needs. */
   withSkipping(skip: Skip): this {
     this.skip = skip;
     return this;
@@ -105,7 +104,7 @@ export class DumpWalk {
     return this;
   }
 
-  /** Whether the current field belongs to such an instance. */
+  /** Whether the current field belongs to an instance added by {@link withInstances}. */
   get isInInstance(): boolean {
     return this.placed?.isBegun === true;
   }
@@ -115,7 +114,7 @@ export class DumpWalk {
     return this.placed?.faults ?? [];
   }
 
-  /** Begins anew with a structure in a part of the dump. Returns it when all of it was read. */
+  /** Restarts the walk at `struct`, reads that structure completely and returns it. */
   readAlone(struct: ReadStruct): ReadStruct {
     this.frames[0] = new WalkFrame(struct, struct.type.fields, struct.io, null);
     this.depth = 0;
@@ -141,7 +140,7 @@ export class DumpWalk {
     }
   }
 
-  /** The same as next(), but returns "pause" every few milliseconds, so that others can go on. */
+  /** Like next(), but returns "pause" every few milliseconds, so that other requests can run. */
   step(): "field" | "end" | "pause" {
     if (this.error !== null) throw this.error;
     for (;;) {
@@ -169,7 +168,7 @@ export class DumpWalk {
     return true;
   }
 
-  /** Whether only one instance can't be read. Then the next one follows. */
+  /** If the error affects only the current instance, records it, abandons the instance and returns true. */
   private isOfInstance(error: unknown): boolean {
     if (!(error instanceof DumpParseError) || !this.isInInstance || this.effort.isSpent)
       return false;
@@ -180,13 +179,13 @@ export class DumpWalk {
     return true;
   }
 
-  /** Does the next piece of reading; true if that was a field which isn't a structure. */
+  /** Does one step; true if that read a field which isn't a structure. */
   private isAtField(): boolean {
     try {
       return this.readOn();
     } catch (error) {
       if (!(error instanceof UnreadInstance)) throw error;
-      // All that was done can be done again when the instance is known.
+      // The step is safe to repeat once the instance has been read.
       this.readAside(error);
       return false;
     }
@@ -265,7 +264,7 @@ export class DumpWalk {
     return this.isNewField();
   }
 
-  /** Whether the current field is returned. */
+  /** Whether to return the current field to the caller. */
   private isNewField(): boolean {
     return this.asides === 0 && (this.placed === null || this.placed.isNew(this.found));
   }
@@ -321,7 +320,7 @@ export class DumpWalk {
     return this.expressions.with(struct, field, index, null, () => found.value());
   }
 
-  /** Reads an instance that an expression needs. The current field stays what it is. */
+  /** Starts reading an instance that an expression needs. The current field is restored afterwards. */
   private readAside({ of, field, range }: UnreadInstance): void {
     const isReading = ({ aside, struct, fields }: WalkFrame) =>
       aside !== null && struct === of && fields[0]?.id === field.id;

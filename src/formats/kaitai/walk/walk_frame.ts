@@ -7,7 +7,7 @@ export class WalkFrame {
   struct: ReadStruct;
   fields: readonly LayoutField[];
   io: ByteRange;
-  /** The field where the walk goes on after an instance that an expression needed; null if none is read here. */
+  /** If this frame reads an instance for an expression: the field to restore afterwards. Otherwise null. */
   aside: FoundField | null;
 
   /**
@@ -22,7 +22,7 @@ export class WalkFrame {
   /** The current element if it is a structure that was read; else null. */
   child: ReadStruct | null = null;
   isKept = false;
-  /** The values of the current list, if they are kept. */
+  /** The values of the current list, if expressions may need them. */
   kept: LayoutValue[] | null = null;
   /** The first byte of the current element. */
   start = 0;
