@@ -1,18 +1,17 @@
 import type { Provenance } from "./expected.ts";
 
 /**
- * What every lab offers, whatever its kind. src/api/routes/offered_lab.ts has what the API asks of it, src/cli/exam/examine.ts what
- * an exam asks, src/cli/bisection/bisection.ts what a bisection asks. Diagnosis, traces and events need a simulation. There are
- * three kinds:
+ * The interface that all kinds of lab share. The API needs more in src/api/routes/offered_lab.ts, exams in src/cli/exam/examine.ts
+ * and bisections in src/cli/bisection/bisection.ts. Diagnosis, traces and events need a simulation. There are three kinds:
  *
- * - a simulated lab computes the right dump (src/front_door/local_checker.ts). It also knows bugs and events: labs/lab.ts;
- * - a recorded one has it in files (src/diagnose/recorded/recorded_lab.ts), from a folder or an oracle;
- * - a reference program writes it when it is asked (src/cli/lab_folder/right_dumps.ts).
+ * - a simulated lab computes the expected dump (src/front_door/local_checker.ts). It also knows bugs and events: labs/lab.ts;
+ * - a recorded lab reads it from files (src/diagnose/recorded/recorded_lab.ts), in a folder or on an oracle;
+ * - a reference program writes it on demand (src/cli/lab_folder/right_dumps.ts).
  */
 export interface AnyLab<Case> {
-  /** The right dump of a case: the final one, or that after a step. */
+  /** The expected dump of a case: the final dump, or the dump after step `after`. */
   dumpOf(one: Case, after?: number | null): Promise<RightDump>;
-  /** The right digest of each step; null if nobody knows them. */
+  /** The expected digest of each step; null if the lab has no digests for the case. */
   digestsOf(one: Case): Promise<DigestList | null>;
   /** Lists the fields of a dump with their values; null without a layout. */
   readonly annotate: ((dump: Uint8Array) => Iterable<string>) | null;
@@ -20,7 +19,7 @@ export interface AnyLab<Case> {
   readonly ignored: readonly string[];
 }
 
-/** A right dump, and where it comes from. */
+/** An expected dump and its origin. */
 export interface RightDump {
   readonly dump: Uint8Array;
   readonly sha256: string;
@@ -30,7 +29,7 @@ export interface RightDump {
   readonly after?: number | null;
 }
 
-/** A word for the state after each step, as programs print them with `--digests`. */
+/** One digest per step, starting at step `first`, as programs print them with `--digests`. */
 export interface DigestList {
   readonly first: number;
   readonly words: readonly string[];

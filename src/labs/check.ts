@@ -10,7 +10,7 @@ const NAME = /^[a-z][a-z0-9_]*$/;
 const HASH = /^[0-9a-f]{64}$/;
 const ID = /^[a-z][a-z0-9-]*$/;
 
-/** Checks a lab's declarations beyond what their types ensure. Returns a sentence for each fault. */
+/** Checks a lab's declarations beyond what their types ensure. Returns a sentence for each issue. */
 export function faultsOfLab(lab: Lab): string[] {
   const names = (["title", "summary", "specification", "step_name", "program"] as const).flatMap(
     (name) => (lab[name].trim() === "" ? [`its ${name} is empty`] : []),
@@ -81,7 +81,7 @@ function faultsOfSuites(suites: readonly Suite[], bugs: readonly Bug[]): string[
       if (!HASH.test(sha256) || size_bytes < 1) {
         found.push(`scenario ${scenario} of suite ${id} has no hash and size of a dump`);
       }
-      // A new lab has none until `npm run suites` computes it.
+      // In a new lab, this hash is empty until `npm run suites` computes it.
       if (!HASH.test(digests_sha256) && digests_sha256 !== "") {
         found.push(`scenario ${scenario} of suite ${id} has no hash of its digests`);
       }

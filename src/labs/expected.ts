@@ -78,14 +78,14 @@ export function simulate(scenario: Scenario): Uint8Array {
 }
 
 /**
- * Hashes a simulated dump. If one of the lab's suites has a hash for the scenario, the two must agree; if they don't, the
- * mistake is ours, and the error says so.
+ * Hashes a simulated dump. If one of the lab's suites has a hash for the scenario, the two must agree; a mismatch is reported as a
+ * bug in Assay.
  */
 export async function seal(scenario: Scenario, dump: Uint8Array): Promise<Expected> {
   return sealed(scenario, dump, await sha256Hex(dump));
 }
 
-/** Like {@link seal}, for a dump whose hash is known. */
+/** Like {@link toExpected}, for a dump whose hash is known. */
 export function sealed(scenario: Scenario, dump: Uint8Array, sha256: string): Expected {
   const { lab } = scenario;
   // The suites only have hashes of final dumps.

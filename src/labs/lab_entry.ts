@@ -5,9 +5,9 @@ import type { Lab } from "./lab.ts";
 /** A lab that is loaded when it is needed. Most requests need only one. */
 export interface LabEntry {
   readonly id: string;
-  /** The same as in the lab, for lists of labs that aren't loaded. */
+  /** A copy of the lab's name, so that labs can be listed without loading them. */
   readonly name: string;
-  /** The same as in the lab, for reports that are shown without loading it. */
+  /** A copy of the lab's `step_name`, so that reports can be shown without loading the lab. */
   readonly step_name: string;
   /** The constant at the beginning of its dumps, to recognise them; null if there is none. */
   readonly magic: string | null;
@@ -34,7 +34,7 @@ function loaded(lab: Lab): LabEntry {
   return { id, name, step_name, magic: magicOf(layout), load: async () => lab };
 }
 
-/** The lab whose dumps begin like these bytes; null if there is none. */
+/** The lab whose magic bytes `dump` starts with; null if there is none. */
 export function labBegunIn(registry: Registry, dump: Uint8Array): LabEntry | null {
   const isBegun = ({ magic }: LabEntry): boolean =>
     magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);

@@ -9,5 +9,5 @@ export const REGISTRY: Registry = [
   { id: "paxos", name: "Multi-Paxos", step_name: "tick", magic: "DSEPAX01", load: async () => (await import("./paxos/index.ts")).paxos },
 ];
 
-/** The web UI opens on the README's example. Assay finds no cause but this bug for its dump. */
+/** The web UI opens on the README's example. This bug is the only cause that Assay finds for its dump. */
 export const SHOWN_FIRST = { lab: "zab", example: "A", bug: "counter-from-zero" } as const;

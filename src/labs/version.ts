@@ -6,10 +6,10 @@ import type { Suite } from "./parts/suite.ts";
 /** The version of the code. */
 export const ENGINE_VERSION: string = packageJson.version;
 
-/** The version of all reports and answers in JSON. It goes up if a member is removed or changes its meaning, not if one is added. */
+/** The version of all JSON reports and responses. It goes up if a member is removed or changes its meaning, not if one is added. */
 export const SCHEMA_VERSION = 1;
 
-/** The versions that an answer depends on. */
+/** The versions that a response depends on. */
 export interface Versions {
   readonly engine: string;
   /** The version of the lab's specification. */
@@ -21,8 +21,8 @@ export interface Versions {
 const hashes = new WeakMap<Suite, string>();
 
 /**
- * SHA-256 of a suite's scenarios and the hashes of their dumps, as canonical JSON. Hashes of listings are left out, because no lab
- * publishes them.
+ * SHA-256 of a suite's scenarios and the hashes of their dumps, as canonical JSON. `digests_sha256` is left out, because no lab
+ * publishes it.
  */
 export async function suiteSha256(suite: Suite): Promise<string> {
   const known = hashes.get(suite);
@@ -40,7 +40,7 @@ export async function suiteSha256(suite: Suite): Promise<string> {
   return hash;
 }
 
-/** The versions behind an answer about `lab`. */
+/** The versions to report in a response about `lab`. */
 export async function versionsOf(lab: Lab): Promise<Versions> {
   return {
     engine: ENGINE_VERSION,

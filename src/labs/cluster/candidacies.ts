@@ -11,19 +11,19 @@ interface VoteReply {
   readonly isYes: boolean;
 }
 
-/** How a lab describes candidates. Each stands in an election with a number, its term or ballot. */
+/** Reads candidacies from a lab's states and messages. An election's "number" is its term or ballot. */
 export interface CandidacyWords extends CandidacyTexts {
   readonly leading: string;
   readonly seeking: string;
   /** The node's current number, for example `4` or `2.1`. */
   numberOf(row: Row): string;
-  /** The number for which a message asks for support; null for other messages. */
+  /** The term or ballot of a vote request; null for other messages. */
   requestIn(message: MessageArrival): string | null;
-  /** The answer to such a request: support or a refusal; null for other messages. */
+  /** Reads the reply to a vote request; null for other messages. */
   answerIn(message: MessageArrival): VoteReply | null;
   /** The sender's number in a message. A higher one ends the receiver's candidacy. */
   reportedIn(message: MessageArrival): string | null;
-  /** Whether only a leader sends a message. Absent if no two nodes stand with the same number. */
+  /** Whether only leaders send this message. Absent if two candidates never share a number. */
   isOfLeader?(message: MessageArrival): boolean;
 }
 
@@ -34,7 +34,7 @@ export class Candidacies implements ElectionListener {
   private readonly all: Candidacy[] = [];
   /** By node: its current candidacy. */
   private readonly open = new Map<number, Candidacy>();
-  /** By node, in the current step: the first higher number that it is told, or its own one from a leader. */
+  /** By node, in the current step: the first number received that is higher than its own, or equal and from a leader. */
   private readonly reported = new Map<number, string>();
 
   constructor(words: CandidacyWords, context: ElectionContext) {
@@ -52,7 +52,7 @@ export class Candidacies implements ElectionListener {
     if (event.kind === "delivered") this.hear(event, receiver);
   }
 
-  /** Whether a message ends the receiver's candidacy or leadership. */
+  /** Records the message's number if it ends the receiver's candidacy or leadership. */
   private hear(message: MessageArrival, receiver: Row): void {
     const { words, reported } = this;
     const { to } = message;
@@ -77,7 +77,7 @@ export class Candidacies implements ElectionListener {
     if (!own || answer?.number !== own.number) return;
     if (!answer.isYes) own.refusals++;
     else if (message.kind === "lost") own.lostSupport++;
-    // Support after the majority changes nothing.
+    // Votes beyond a majority aren't counted.
     else if (1 + own.supporters.size <= Math.floor(this.context.nodes / 2)) {
       own.supporters.add(message.from);
     }

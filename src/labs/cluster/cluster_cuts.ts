@@ -83,7 +83,7 @@ function endedAt(cut: MadeCut, at: number): MadeCut[] {
   return at <= cut.from ? [] : [{ ...cut, until: at, end: at }];
 }
 
-/** The cut without a node from a tick on. Other nodes that it unplugs stay unplugged. */
+/** Reconnects `node` from tick `at` on. The cut's other unplugged nodes stay unplugged. */
 function pluggedIn(cut: MadeCut, node: number, at: number, nodes: number): MadeCut[] {
   if (!cut.unplugged.includes(node)) return [cut];
   const others = cut.unplugged.filter((id) => id !== node);
@@ -93,7 +93,7 @@ function pluggedIn(cut: MadeCut, node: number, at: number, nodes: number): MadeC
   ];
 }
 
-/** The cut without the link between two nodes from a tick on. */
+/** Restores the link between the two nodes in `ends` from tick `at` on. */
 function linked(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
   const rest = cut.links.filter(({ src, dst }) => !ends.includes(src) || !ends.includes(dst));
   if (rest.length === cut.links.length) return [cut];
@@ -101,7 +101,7 @@ function linked(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
   return [...endedAt(cut, at), ...(rest.length === 0 ? [] : [after])];
 }
 
-/** Adds a cut. Cuts of the same links inside it are removed, and one that ends when it begins is extended. */
+/** Adds a cut. It absorbs cuts of the same links that lie within it or end exactly where it begins. */
 function joined(made: readonly MadeCut[], added: MadeCut): MadeCut[] {
   const text = linksText(added.links);
   const same = made.filter(({ links }) => linksText(links) === text);
@@ -146,7 +146,7 @@ function withCuts(scenario: CutScenario, made: readonly MadeCut[]): Recut {
   return { parameters, unplugged: unpluggedText(made, nodes) };
 }
 
-/** The unplugged nodes of the cuts that together cut every link at the same time: `tick,node,…`. */
+/** If simultaneous cuts cover every link, the links don't show which nodes were unplugged. Lists those as `tick,node,…`. */
 function unpluggedText(made: readonly MadeCut[], nodes: number): string | null {
   const groups = Map.groupBy(made, ({ from, end }) => `${from},${end}`);
   const reported = [...groups.values()].flatMap((cuts) => {

@@ -4,12 +4,12 @@ import type { Arrived, FoundationFault, FoundationWatch } from "../parts/events.
 import { bigOf, type Drawing, generatorFault, SURE } from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
-/** More random numbers say nothing new. */
+/** Further samples add no information. */
 const MAX_DRAWINGS = 400;
 const DELAYS = 3;
 /**
- * How often a wrong delay is right by chance. More than one in three: short delays are left out more often than long ones, because then an
- * earlier message may have held the message up.
+ * The probability that a wrong delay matches by chance, out of PROBABILITY_SCALE. It is above one in three because short delays are
+ * skipped more often than long ones: an earlier message on the link may have held the message up.
  */
 const BY_CHANCE = 4_500;
 

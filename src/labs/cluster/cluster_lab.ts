@@ -8,7 +8,7 @@ import {
 } from "./cluster_parameters.ts";
 import { clusterTimerConstants } from "./fit_timing.ts";
 
-/** What all labs with a cluster over the simulated network declare alike. The payload of a command is `prefix` and a number. */
+/** The declarations shared by all labs that use the simulated network. A command's payload is `prefix` and a number. */
 export function clusterLab(id: string, prefix: string) {
   return {
     id,

@@ -11,25 +11,25 @@ import {
 } from "../parts/narration.ts";
 import { type Cut, cutsOf, describeCut, LinkCuts } from "./cuts.ts";
 
-/** What a lab in which nodes elect a leader says of its leaders. */
+/** Reads leaders and their proposals from a lab's states and events. */
 export interface LeaderWords {
   /** The role of a node that leads. */
   readonly leading: string;
-  /** Under what a node leads, by its row: `epoch 2`. */
+  /** Names the term, epoch or ballot in a leader's row: `epoch 2`. */
   reignOf(row: Rows[number]): string;
-  /** Whether a majority has accepted what the node leads. Absent if its election already shows that. */
+  /** Whether a majority has accepted the leader's epoch. Absent if winning the election already implies that. */
   isAccepted?(row: Rows[number]): boolean;
-  /** The command that an event proposes; null of another event. */
+  /** The command that an event proposes; null for other events. */
   commandIn(event: LabEvent): string | null;
 }
 
-/** What elections are told from, beside the events and states of a run. */
+/** The facts needed to describe elections, besides the events and states of a run. */
 export interface ElectionContext {
   readonly nodes: number;
   readonly cuts: LinkCuts;
 }
 
-/** Listens to the elections of a run, and tells them when it is over. */
+/** Collects the elections of a run, and returns them as episodes when the run ends. */
 export interface ElectionListener {
   /** `rows` are the states before the step. */
   event?(event: RunEvent, rows: Rows): void;
@@ -42,7 +42,7 @@ type ListenTo = (context: ElectionContext, first: Rows) => ElectionListener;
 interface Leadership {
   readonly node: number;
   readonly from: number;
-  /** Its row when it last led. */
+  /** The node's state in the last step in which it led. */
   row: Rows[number];
   /** The commands that it proposes. */
   readonly proposed: string[];
@@ -62,7 +62,7 @@ class ClusterNarrator implements Narrator {
   private readonly leaders = new Map<number, Leadership>();
   /** The commands of the current step. */
   private proposed: { readonly node: number; readonly command: string }[] = [];
-  /** Leaderships that are over. They are told after the elections, which matter more if there are too many episodes to list. */
+  /** Finished leaderships. They are emitted after the elections, which matter more if there are too many episodes to list. */
   private readonly ended: Episode[] = [];
 
   constructor(
@@ -138,7 +138,7 @@ class ClusterNarrator implements Narrator {
     });
   }
 
-  /** A run in which nobody stands for election. */
+  /** The episode for a run without candidates. */
   private quiet(): Episode {
     const last = this.stepsMade - 1;
     return {

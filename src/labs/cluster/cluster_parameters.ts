@@ -15,7 +15,7 @@ export interface ClusterParameters {
   readonly request?: readonly ClientRequest[] | undefined;
 }
 
-/** One more client command, beside those of `proposals`. */
+/** An extra client command, in addition to those that `proposals` schedules. */
 export interface ClientRequest {
   readonly tick: number;
 }
@@ -82,7 +82,7 @@ export const declaration = {
   } satisfies Parameter<readonly ClientRequest[]>,
 };
 
-/** The most client commands that fall due in a run. */
+/** The maximum number of client commands in a run. */
 export function commandsIn({ proposals, request = [] }: ClusterParameters): number {
   return proposals + request.length;
 }
@@ -146,8 +146,8 @@ function distinct<T extends object>(list: readonly T[]): T[] {
 }
 
 /**
- * A scenario in which (i + 1) * rounds, which schedules the commands, exceeds 32 bits. A program that overflows proposes late commands
- * too early, and so in an earlier term. A right program needs some milliseconds, but its listing takes minutes.
+ * A scenario in which (i + 1) * rounds, which schedules the commands, exceeds 32 bits. A program that overflows proposes late
+ * commands too early, and so in an earlier term. A correct program runs it in milliseconds, but takes minutes to print its digests.
  */
 export const LARGE: ReadonlyMap<string, string> = new Map([
   ["seed", "1"],

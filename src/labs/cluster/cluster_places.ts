@@ -1,6 +1,5 @@
 import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 
-/** How commands reach a leader. */
 export const COMMANDS = "Commands go to the wrong leader, in the wrong tick or nowhere";
 export const HEARTBEATS = "Heartbeats aren't sent when they are due";
 const TIMER = "The election timer runs out in the wrong tick";
@@ -114,7 +113,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
 }
 
-/** The rules of all clusters and a lab's own. */
+/** Adds the descriptions of broken rules that all clusters share to a lab's own. */
 export function clusterRules(own: BrokenRules): BrokenRules {
   return {
     start_election: "A node begins its election wrongly",

@@ -14,7 +14,10 @@ export function clusterLoop(lab: string) {
   return { deliver, tick, command: steps("propose.a") };
 }
 
-/** The steps for the words of `clusterPlaces`. `set` is a field that is a set, and `arrival` the lab's own step for the delay of a message. */
+/**
+ * Maps each `word` of `clusterPlaces` to steps of the specification. `set` names a node field that holds a set, and `arrival` is the
+ * lab's own step for the delay of a message.
+ */
 export function clusterPlaceSteps(lab: string, set: string, arrival: readonly RuleId[] = []) {
   const steps = stepsIn(lab);
   return {

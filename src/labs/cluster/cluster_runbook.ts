@@ -2,7 +2,7 @@ import type { DivergenceSite, RunbookRow } from "../lab.ts";
 
 /** Runbook rows for labs whose dump is a list of nodes. */
 
-/** Returns a function that tells whether a place has one of these kinds. */
+/** Returns a predicate: whether the first difference is in a field of one of these kinds. */
 export function kinds(...list: readonly string[]) {
   return ({ kind }: DivergenceSite): boolean => list.includes(kind);
 }

@@ -1,7 +1,10 @@
 import type { TimerForm } from "../parts/events.ts";
 import { deadlinesWith, EXPECTED_TIMING } from "./timing.ts";
 
-/** The two timers of a cluster with a leader. `deadline` names the election timer's; the others say when each one runs out. */
+/**
+ * The two timers of a cluster with a leader. `deadline` names the column with the election deadline; `election` and `heartbeat`
+ * describe when each timer fires.
+ */
 export function clusterTimers(deadline: string, election: string, heartbeat: string): TimerForm[] {
   const section = "on_tick";
   const due = (timer: string) => (values: object, node: number, tick: number) =>

@@ -8,7 +8,7 @@ export interface Cut {
   readonly links: readonly Link[];
 }
 
-/** A cut as a person made it: a node is unplugged, the cluster is split, or a link is cut. */
+/** A cut as a user would describe it: a node is unplugged, the cluster is split, or a link is cut. */
 export interface MadeCut extends Cut {
   /** The nodes that it unplugs: nothing that they send or are sent arrives. Empty for a split or a single link. */
   readonly unplugged: readonly number[];
@@ -24,12 +24,12 @@ export interface Unplugged {
 
 /** A sentence names up to this many links one by one. */
 const NAMED_LINKS = 6;
-/** Up to this many cut links with the same times are told one by one. */
+/** Up to this many links with the same start and end become separate cuts. */
 const SINGLE_LINKS = 3;
 
 /**
- * A scenario's cuts in order of their beginning. A partition lasts for the whole run. Links with the same times are told apart by what
- * they have in common. `chosen` helps where every link is cut: then any node could be the one that was left alone.
+ * A scenario's cuts, sorted by start. A partition lasts for the whole run. Links with the same start and end are grouped into
+ * unplugged nodes, splits and single links. If every link is cut, any node could be an unplugged one, so `chosen` names them.
  */
 export function cutsOf(
   { partition = [], outage = [] }: { partition?: readonly Link[]; outage?: readonly Outage[] },
@@ -78,7 +78,7 @@ export function linksBetween(side: readonly number[], others: readonly number[])
   );
 }
 
-/** Whether a cut changes nothing because its links are of nodes that another one unplugs meanwhile. */
+/** Whether a cut is redundant: each of its links touches a node that `other` unplugs for the whole time. */
 function isWithin({ from, until, links, unplugged }: MadeCut, other: MadeCut): boolean {
   return (
     other.from <= from &&
@@ -88,7 +88,7 @@ function isWithin({ from, until, links, unplugged }: MadeCut, other: MadeCut): b
   );
 }
 
-/** Tells apart the cuts that have the same times. */
+/** Splits links with the same start and end into separate cuts. */
 function madeOf(
   group: MadeCut,
   nodes: number,
@@ -111,7 +111,7 @@ function madeOf(
   const unplug = (node: number) => ({ ...group, links: linksOf(node, nodes), unplugged: [node] });
   const rest = links.filter(({ src, dst }) => !own.includes(src) && !own.includes(dst));
   if (own.length === 0) {
-    // The other links of the node may be cut by themselves, for longer.
+    // The node counts as unplugged if its remaining links are covered by other cuts.
     const ends = [...counts.keys()].filter((id) => counts.get(id) === links.length);
     const [only, ...more] = ends.filter((id) => all.isAlone(id, nodes, from, until));
     if (only !== undefined && more.length === 0) return [unplug(only)];
@@ -119,7 +119,7 @@ function madeOf(
   return [...own.map(unplug), ...apart(rest).map((some) => ({ ...group, links: some }))];
 }
 
-/** Links that are neither of an unplugged node nor between two sides: one by one if there are few. */
+/** Splits links by pair of nodes. They stay one group if they separate two sides, or if there are many. */
 function apart(links: readonly Link[]): (readonly Link[])[] {
   if (links.length === 0) return [];
   if (sidesOf(links) !== null) return [links];
@@ -136,7 +136,7 @@ interface Sides {
   readonly isBothWays: boolean;
 }
 
-/** The two sides that the links are between, if they are all links from one to the other. */
+/** Finds two groups of nodes such that `links` are exactly the links from one to the other, or both ways; otherwise null. */
 function sidesOf(links: readonly Link[]): Sides | null {
   const has = new Set(links.map(({ src, dst }) => `${src},${dst}`));
   const first = Math.min(...links.map(({ src }) => src));

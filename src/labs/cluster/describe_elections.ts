@@ -10,7 +10,7 @@ export interface CandidacyTexts {
   readonly support: string;
 }
 
-/** One node's attempt to become the leader, with one number. */
+/** One node's attempt to become the leader in one term or ballot. */
 export interface Candidacy {
   readonly node: number;
   readonly number: string;
@@ -18,16 +18,16 @@ export interface Candidacy {
   /** The tick in which it ends; the length of the run if it doesn't. */
   until: number;
   readonly supporters: Set<number>;
-  /** How many answers support it but are lost, and how many refuse it. */
+  /** The number of granted votes that the network lost. */
   lostSupport: number;
   refusals: number;
   lostRequests: number;
   end: "won" | "timer" | "stepped down" | "run over";
-  /** If it stepped down: the number that it was told. */
+  /** If it stepped down: the term or ballot that made it do so. */
   reported: string | null;
 }
 
-/** All candidacies with the same number. */
+/** All candidacies in the same term or ballot. */
 interface Election {
   readonly number: string;
   readonly candidacies: readonly Candidacy[];
@@ -38,7 +38,7 @@ interface Election {
 
 /** This many consecutive elections that fail for the same reason become one episode. */
 const FOLDED = 3;
-/** The longest time for a request and its answer, in ticks. */
+/** The longest time for a request and its reply, in ticks. */
 const ANSWERED = 2 * LONGEST_DELAY + 1;
 
 /** An episode for each election, in the order of their numbers. */
@@ -105,14 +105,14 @@ class ElectionTeller {
       kind: "told",
       words: `node ${last.node} learns of ${noun} ${last.reported}`,
     };
-    // If it stood for longer, it lost for another reason.
+    // A candidacy that outlasted a round trip failed for another reason.
     if (learns && last.until - last.from < ANSWERED) return learns;
     const unheard = candidacies.find((one) => one.lostSupport > 0);
     if (unheard !== undefined) {
       return { kind: "answers", words: `${support}s for node ${unheard.node} are lost` };
     }
     const { refusals, supporters } = first;
-    // Those that refuse would have been enough; nobody knows what the others would have answered.
+    // The refused votes would have completed a majority. The votes of the other nodes are unknown.
     if (candidacies.length === 1 && 1 + supporters.size + refusals >= majority) {
       return { kind: "refused", words: `too many refuse node ${first.node}` };
     }
@@ -186,7 +186,7 @@ class ElectionTeller {
   }
 }
 
-/** Says who stands first. */
+/** Describes the timeout that starts the earliest candidacy. */
 function beginOf(candidacies: readonly Candidacy[]): string {
   const { node, from } = candidacies.reduce((first, one) => (one.from < first.from ? one : first));
   return `Node ${node}'s election timer runs out in tick ${from}.`;

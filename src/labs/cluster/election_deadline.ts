@@ -3,15 +3,15 @@ export interface TimedNode {
   isTimerExpired(tick: number): boolean;
 }
 
-/** No election timer of a right run is longer, in ticks. */
+/** The maximum election timeout in a correct run, in ticks. */
 export const LONGEST_TIMER = 300;
 
-/** The deadline if none is found. No run has so many ticks. */
+/** The deadline of a timer that never expires. It exceeds the length of any run. */
 export const NEVER = 2 ** 30;
 
 /**
- * The first tick in which a node's election timer has run out. It asks the node's own rule, which may be a wrong one, and assumes
- * that a timer that has run out stays so. It asks a copy of the node, because the rule stores what it computes.
+ * Finds the first tick in which a node's election timer has expired, by binary search with the node's own (possibly buggy) rule.
+ * Assumes that an expired timer stays expired. Works on a copy of the node, because the rule caches its result.
  */
 export function electionDeadline(node: TimedNode): number {
   const copy: TimedNode = Object.assign(Object.create(Object.getPrototypeOf(node)), node);

@@ -13,15 +13,15 @@ const NAMES: readonly (readonly [keyof Timing, string])[] = [
   ["span", "election timeout's random span"],
 ];
 
-/** Some value fits any one sample, and a second sample fits it by chance in a few runs of a hundred. */
+/** Extra samples needed to confirm a fit: one sample always fits, and a second fits by chance in a few percent of runs. */
 const SPARE_SAMPLES = 2;
 /** The shortest of several timers expires first, so the span may be many times as long as any sample. */
 const MAX_SPAN = { times: 20, ticks: 100_000 };
 
-/** The constants of one timer that give its samples. */
+/** The constants of one timer that reproduce its samples. */
 type Fitted<K extends keyof Timing> = Pick<Timing, K> & {
   readonly unknowns: number;
-  /** The number of samples that the expected constants don't give. */
+  /** The number of samples that contradict the expected constants. */
   readonly wrong: number;
 };
 

@@ -21,7 +21,7 @@ import {
 import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 
-/** A reading of docs/specification/kernel.md, "Ticks and messages", right or wrong. */
+/** An interpretation of docs/specification/kernel.md, "Ticks and messages", correct or wrong. */
 export interface NetworkVariant {
   /** Whether `seq` counts the messages of the whole cluster, of each sender or of each link. */
   readonly counts: "cluster" | "sender" | "link";
@@ -29,11 +29,11 @@ export interface NetworkVariant {
   readonly order: readonly ("src" | "dst" | "seq")[];
   /** Whether a cut link loses the messages that arrive during the cut, or those that are sent then. */
   readonly loses: "arriving" | "sent";
-  /** On which cut links messages take no seq: on none, in partitions, or also in outages. */
+  /** Which cuts drop a message before it gets a seq: none, partitions, or both partitions and outages. */
   readonly silent: "none" | "partition" | "all";
   /** Converts a random number to a delay in ticks, from 0. */
   readonly delay: Remainder;
-  /** The fewest ticks between two arrivals on a link. */
+  /** The minimum number of ticks between two arrivals on a link. */
   readonly apart: number;
 }
 
@@ -49,7 +49,7 @@ export const RIGHT_NETWORK: NetworkVariant = {
   apart: 0,
 };
 
-/** A message under way. Its lane contains no other message. */
+/** A message in flight. Its lane contains no other message. */
 interface Message {
   readonly src: number;
   readonly dst: number;

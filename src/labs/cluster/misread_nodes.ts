@@ -5,7 +5,7 @@ import { HI, LO, splitmix64 } from "../kernel/splitmix64.ts";
 import type { Remainder } from "../parts/remainders.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
-/** A misreading of the rules that all nodes share. Missing members are right. */
+/** A misreading of the rules that all nodes share. An absent member means the correct rule. */
 export interface NodeVariant {
   /** The size of a quorum. */
   readonly quorum?: (nodes: number) => number;

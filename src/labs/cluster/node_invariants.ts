@@ -2,8 +2,8 @@ import type { DumpInvariant, Invariant } from "../lab.ts";
 import { dumpInvariant, numberIn, statedAs } from "../parts/dump_invariant.ts";
 
 /**
- * Declares invariants of a cluster's dump: of each node, or of all nodes together. They have their own statement or that of one of the
- * lab's invariants. Messages name a node by its index, because its id may be wrong.
+ * Helpers that declare invariants of a cluster's dump, per node or across nodes. The `…ById` forms take their statement from
+ * `invariants`. Messages name a node by its index, because its id may be wrong.
  */
 export function nodeInvariants<N extends { readonly id: number; readonly role: number }>(
   invariants: readonly Invariant[],
@@ -50,7 +50,7 @@ export function quorumOf(nodes: readonly unknown[]): number {
   return Math.floor(nodes.length / 2) + 1;
 }
 
-/** `led` has for each node the term or epoch that it leads, or null. `word` is the lab's name for that. */
+/** Reports nodes that lead the same term or epoch. `led` has each node's, or null for non-leaders; `word` is "term" or "epoch". */
 export function* leadersOfOneReign(
   word: string,
   led: readonly (number | bigint | null)[],
@@ -64,7 +64,7 @@ export function* leadersOfOneReign(
   }
 }
 
-/** The entries of the list `name` whose command has no higher number than the command before it. */
+/** Reports the entries of the list `name` whose command number isn't above the previous one. */
 export function* commandsOutOfOrder(
   name: string,
   entries: readonly { readonly payload: string }[],

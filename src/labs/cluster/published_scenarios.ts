@@ -5,7 +5,7 @@ type Published = readonly [size_bytes: number, sha256: string];
 
 const E = { seed: "42", nodes: "3", rounds: "1000", proposals: "3", partition: "0,1,0,2,1,0,2,0" };
 
-/** The scenarios that all published labs with clusters share. Their hashes only serve to check simulations; they are never answers. */
+/** The scenarios that all published cluster labs share. Their hashes only check the simulation; they never replace its result. */
 const SCENARIOS = {
   A: ["Three nodes, five proposals", { seed: "42", nodes: "3", rounds: "1000", proposals: "5" }],
   B: ["Five nodes, twenty proposals", { seed: "7", nodes: "5", rounds: "2000", proposals: "20" }],

@@ -3,7 +3,7 @@ import type { ClusterParts } from "./cluster_misreadings.ts";
 import { NEVER } from "./election_deadline.ts";
 import type { MisreadableNode } from "./misread_nodes.ts";
 
-/** The nodes of all labs have this field, though some keep it private. */
+/** The nodes of all labs have `heartbeat_due`, though some keep it private. */
 type BeatingNode = MisreadableNode & { heartbeat_due: number };
 
 /** Runs a cluster whose timers follow another rule. It works from outside, so that correct runs pay nothing for it. */

@@ -32,7 +32,7 @@ export function jitter(values: object, node: number, start: number, span: number
   return moduloU32(halves[HI] as number, halves[LO] as number, span);
 }
 
-/** The rule for the deadlines of both timers. All clusters with elections have the same. */
+/** The rule for the deadlines of both timers, shared by all clusters with elections. */
 export function deadlinesWith({ heartbeat, min, span }: Timing, values: object) {
   return (timer: string, node: number, start: number): number =>
     start + (timer === "heartbeat" ? heartbeat : min + jitter(values, node, start, span));

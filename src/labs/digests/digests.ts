@@ -17,9 +17,9 @@ export interface StepDigest {
   readonly sha256: string;
 }
 
-/** Options for digests; without any they are those of a right run. */
+/** The defaults give the digests of a correct run. */
 interface DigestOptions {
-  /** The most bytes to hash; by default LIMITS.digest_bytes. */
+  /** The maximum number of bytes to hash. Default: LIMITS.digest_bytes. */
   readonly byteLimit?: number;
   /** The options and the encoding of a run with a known bug. */
   readonly options?: RunOptions;

@@ -11,40 +11,40 @@ export interface KnownState {
   readonly sha256: string;
 }
 
-/** Whether a program's state after a step is the right one. */
+/** A program's state hash, compared with the expected hash. */
 export interface CheckedState extends KnownState {
   readonly expected: string;
   readonly agrees: boolean;
 }
 
-/** The next question, or the result. */
+/** The next step to check, or the result of the bisection. */
 export type BisectionFinding =
   | {
       readonly kind: "ask";
       readonly step: number;
-      /** How many questions remain at most, including this one. */
+      /** The maximum number of checks left, including this one. */
       readonly at_most: number;
     }
   | {
       readonly kind: "agreement";
-      /** Whether every step is known to be right, not just some of them. */
+      /** Whether every step was checked, not just some of them. */
       readonly is_complete: boolean;
     }
   | {
       readonly kind: "divergence";
-      /** The first wrong state found. The state before it is right, or there is none. */
+      /** The first wrong step found. The step before it, if any, is correct. */
       readonly step: number;
-      /** The next step that is known to be right; null if there is none. */
+      /** The next step that is known to be correct; null if there is none. */
       readonly agrees_again: number | null;
-      /** Whether all steps before it are known to be right. */
+      /** Whether all earlier steps are known to be correct. */
       readonly is_first: boolean;
     };
 
 /**
- * Chooses the next question of the search for the first wrong step, from the known states alone. The last step comes first: a
- * run that ends right counts as right. After that it halves the range between the lowest wrong step and the highest right one
- * before it. A later step that is right again is reported, since an earlier mistake may then have been skipped. `steps` is at
- * least 1, and no step may be known twice.
+ * Chooses the next step to check in the search for the first wrong step, from the known states alone. The last step comes first: a
+ * run that ends correctly counts as correct. After that it halves the range between the lowest wrong step and the highest correct
+ * one before it. A later step that is correct again is reported, since an earlier mistake may then have been skipped. `steps` is at
+ * least 1, and `known` must not repeat a step.
  */
 export function nextFinding(
   steps: number,
@@ -84,8 +84,8 @@ function halvings(distance: number): number {
 }
 
 /**
- * Compares a program's states with those of a right run, which goes as far as the last of them. Throws a WorkLimitError if
- * that takes more than `byteLimit` bytes to hash.
+ * Compares a program's states with those of a correct run, simulated up to the last known step. Throws a WorkLimitError if that
+ * takes more than `byteLimit` bytes to hash.
  */
 export async function checkStates(
   scenario: Scenario,

@@ -6,7 +6,7 @@ import { unitsOfDump } from "../../base/work.ts";
 import { advance, workOf } from "../expected.ts";
 import type { Run } from "../lab.ts";
 
-/** Hashes by the array that a run returned for a state. */
+/** Cached hashes, keyed by the array that a run returned for a state. */
 const hashes = new WeakMap<Uint8Array, string>();
 
 /**
@@ -25,13 +25,13 @@ interface HashingOptions {
   readonly runContext: RunContext | undefined;
   /** The bytes of a state to hash. */
   bytesOf(run: Run): Uint8Array;
-  /** The most bytes to hash in total. An unchanged state counts each time. */
+  /** The maximum number of bytes to hash in total. An unchanged state counts each time. */
   readonly limit?: {
     readonly bytes: number;
     /** What to suggest if `step` exceeds the limit. */
     remedyAt(step: number): Remedy;
   };
-  /** Is called with the size of each new state. Unchanged states are neither written nor hashed again. */
+  /** Called with the size of each new state. Unchanged states are neither written nor hashed again. */
   spend?(bytes: number): void;
 }
 

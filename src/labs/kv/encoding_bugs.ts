@@ -23,7 +23,7 @@ function byNumber(snapshot: Snapshot): Entry[] {
     .map(({ entry }) => entry);
 }
 
-/** The entries and the deleted keys: those that were once live, or with `ofDeadKeys` all keys of a Del. */
+/** The entries plus tombstones for deleted keys that were once live, or with `includesDeadKeys` for the key of every Del. */
 function withTombstones(snapshot: Snapshot, ofDeadKeys: boolean): Entry[] {
   const { state, log, keys } = snapshot;
   const isTombstone = new Map<number, boolean>();
@@ -38,7 +38,7 @@ function withTombstones(snapshot: Snapshot, ofDeadKeys: boolean): Entry[] {
   return [...allEntries(snapshot), ...deleted].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** The layout with tombstones. `ofDeadKeys` adds tombstones for keys that weren't live when they were deleted. */
+/** The layout with tombstones. `includesDeadKeys` adds tombstones for keys that weren't live when they were deleted. */
 function tombstones(ofDeadKeys: boolean): Layout<Snapshot> {
   return withEmptyValues((snapshot) => withTombstones(snapshot, ofDeadKeys));
 }

@@ -4,11 +4,11 @@ import { VALUES } from "./cluster.ts";
 import type { KvParameters } from "./parameters.ts";
 import { resolve } from "./parameters.ts";
 
-/** More operations say nothing new. */
+/** Further operations add no information. */
 const OPERATIONS = 60;
 const DRAWS = 3;
 
-/** Watches what a program draws for its first operations. */
+/** Checks the random numbers behind a program's first operations. */
 class WorkloadFoundation implements FoundationWatch {
   private readonly seed: bigint;
   private readonly keys: bigint;
@@ -53,12 +53,12 @@ class WorkloadFoundation implements FoundationWatch {
     this.drawings.push({ use, x: this.argument(at), fits, chance });
   }
 
-  /** What the stateful generator hands to splitmix64 for its output `at`. */
+  /** The argument that the stateful generator passes to splitmix64 for output number `at`. */
   private argument(at: number): bigint {
     return BigInt.asUintN(64, this.seed + BigInt(at) * GAMMA);
   }
 
-  /** If the right generator gives most of the values, in any order, the numbers are right and their use is wrong. */
+  /** If the correct generator gives most of the values, in any order, the numbers are correct and their use is wrong. */
   private isOnlyUse(): boolean {
     const outputs = new Set<bigint>();
     for (let at = 0; at < (DRAWS + 1) * OPERATIONS; at++) {

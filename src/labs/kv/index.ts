@@ -20,7 +20,7 @@ import { start } from "./run.ts";
 import { runbook } from "./runbook.ts";
 import { scope } from "./scope.ts";
 
-/** The published scenarios (docs/specification/kv.md). Their hashes only serve to check simulations; they are never answers. */
+/** The published scenarios (docs/specification/kv.md). Their hashes only check the simulation; they never replace its result. */
 const scenarios: readonly PublishedScenario[] = [
   {
     id: "A",

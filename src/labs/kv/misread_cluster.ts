@@ -12,7 +12,7 @@ import type { Rules } from "./rules.ts";
 type Draw = "kind" | "key" | "value";
 type Part = "cut" | "heal" | "operation";
 
-/** A reading of docs/specification/kv.md, "Workload", right or wrong. Draws are u64. */
+/** An interpretation of docs/specification/kv.md, "Workload", correct or wrong. Draws are u64. */
 export interface WorkloadVariant {
   /** The purposes of an operation's three draws, in order. */
   readonly draws: readonly Draw[];
@@ -29,7 +29,7 @@ export interface WorkloadVariant {
   readonly failed: "stays" | "is-proposed-again" | "is-withdrawn";
 }
 
-/** Keys with negative numbers are stored under numbers from here down. Random keys are lower. */
+/** Negative keys are stored under substitute numbers that count down from this one. Random keys are lower. */
 const ABOVE_KEYS = 0xffff_ffff;
 const MODULUS = BigInt(VALUES);
 
@@ -64,7 +64,7 @@ export class MisreadCluster extends Cluster {
   private readonly variant: WorkloadVariant;
   /** The operation to propose again. */
   private failed: Operation | null = null;
-  /** The negative numbers of keys, by the number that stands for each. Slots can't have negative numbers. */
+  /** Maps each negative key to its substitute number, because KeySlots can't hold negative numbers. */
   private readonly negative = new Map<number, number>();
 
   constructor(

@@ -11,7 +11,7 @@ import {
 
 const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
 
-/** Stretches of operations that are committed, or are not: docs/specification/kv.md, "Workload". */
+/** Describes ranges of committed and uncommitted operations: docs/specification/kv.md, "Workload". */
 export const narration: Narration = (_, first, tell) => new KvNarrator(first, tell);
 
 interface Stretch {
@@ -77,7 +77,7 @@ class KvNarrator implements Narrator {
     });
   }
 
-  /** `rows` are after its last operation. */
+  /** `rows` are the states after the range's last operation. */
   private endStretch(rows: Rows): void {
     if (this.stretch === null) return;
     const { from, committed, cut, count } = this.stretch;
@@ -87,7 +87,7 @@ class KvNarrator implements Narrator {
     const operations = `${count} ${count === 1 ? "operation" : "operations"}`;
     const [are, wait] = count === 1 ? ["is", "waits"] : ["are", "wait"];
     const next = from + count;
-    // The first operation with a majority again commits those before it, too.
+    // Once a majority is back, the next operation also commits the earlier ones.
     const isLater = next < this.stepsMade && Number(this.rows[0]?.[COMMIT_INDEX]) >= next;
     const end = isLater
       ? `${wait}, and ${are} committed in operation ${next}`

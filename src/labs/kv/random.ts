@@ -26,8 +26,8 @@ export function randomScenario(draws: Draws): Map<string, string> {
 }
 
 /**
- * Scenarios that reveal slips: the number of keys isn't a power of two, the cut begins or ends with the run or one operation off, or the
- * heal comes so late that the snapshot shows its effect.
+ * Scenarios for edge cases: the number of keys isn't a power of two, the cut begins or ends within one operation of the run's start
+ * or end, or the heal comes so late that the snapshot shows its effect.
  */
 export function directedScenario(draws: Draws): Map<string, string> {
   const ops = draws.pick([draws.below(12), draws.between(10, 120), draws.between(100, 700)]);

@@ -11,9 +11,9 @@ export const simulation: SimulationSources = {
   except: [
     ...["VIGNA_MULTIPLIER_LOW", "HI", "LO"],
     ...["ABSENT", "keyText"],
-    // Sorting reuses the order of earlier dumps, so with a change in it a dump would depend on earlier dumps.
+    // Sorting reuses the order of earlier dumps, so mutating it would make a dump depend on earlier dumps.
     ...["inOrder", "ordering", "freshSlots", "placeOf", "rankOfNumber", "numberOfRank"],
-    // The hash table isn't a rule of the specification, and with a change in it a search may never end.
+    // The hash table isn't a rule of the specification, and mutating it could make a lookup endless.
     ...["KeySlots", "SPREAD", "MOST_DIGITS", "DIGITS_BASE", "POWERS_OF_TEN", "FIRST_ROOM"],
     ...["SORTED_AT_ONCE", "SORTED_PARTS", "RANKS", "partOf"],
     ...["grow", "enlarged", "release", "releaseLarge", "LARGE_BYTES", "copy"],

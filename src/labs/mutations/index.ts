@@ -26,9 +26,9 @@ export interface Mutation {
   readonly rule: BrokenRule;
 }
 
-/** Which mutants a right run can be affected by, and its cost. */
+/** The mutations that can affect a correct run, and the cost of that run. */
 export interface Reach {
-  /** The mutants whose code the run executes. All others run exactly like the right simulation. */
+  /** The mutations whose code the run executes. The others can't change the run. */
   readonly mutations: ReadonlySet<number>;
   /** The run's work in units of {@link MutantOptions.fuel}. */
   readonly fuel: number;
@@ -40,11 +40,11 @@ export interface MutantOptions extends RunOptions {
   readonly fuel?: number;
 }
 
-/** Mutants that give the same dumps in all listed scenarios. Only one of them needs to run. */
+/** Mutations that give the same dumps in all scenarios of the suites. Only one of them needs to run. */
 export interface MutationClass {
-  /** The mutant to run. */
+  /** The mutation to run. */
   readonly number: number;
-  /** All mutants of the class, beginning with the one to run. */
+  /** All mutations of the class, beginning with the one to run. */
   readonly members: readonly number[];
   /** The mutant's outcome in a listed scenario, a letter as in MutationData.outcomes; null if it isn't known. */
   readonly outcomeIn: (scenario: string) => string | null;
@@ -52,11 +52,11 @@ export interface MutationClass {
   readonly bugs: readonly BugVariant[];
 }
 
-/** Keeps values, not promises: the promise of a request that the runtime has killed never settles. */
+/** Caches values, not promises: the promise of a request that the runtime has killed never settles. */
 const loaded = new Map<string, Mutations | null>();
 
 /**
- * The mutants of a lab's simulation; null if the lab hasn't declared its sources. They are loaded on first use and kept, so
+ * The mutations of a lab's simulation; null if the lab hasn't declared its sources. They are loaded on first use and cached, so
  * programs that don't need them pay nothing.
  */
 export async function mutationsOf(lab: Lab): Promise<Mutations | null> {
@@ -74,9 +74,9 @@ async function load(lab: Lab): Promise<Mutations | null> {
   return generated === undefined ? null : new Mutations(generated, await generated.simulation());
 }
 
-/** The mutants of one lab, and runs with some of them switched on. */
+/** Describes the mutations of one lab, and starts runs with some of them switched on. */
 export class Mutations {
-  /** How many there are; they are numbered 1 .. count. */
+  /** Mutations are numbered 1 .. count. */
   readonly count: number;
   private readonly generated: GeneratedLab;
   private readonly made: InstrumentedLab;
@@ -101,18 +101,18 @@ export class Mutations {
     return this.made.ranks[number] as number;
   }
 
-  /** Whether a mutant only changes code that other programs don't have: the arithmetic of halves, or the places of words in memory. */
+  /** Whether a mutation only changes code that other programs don't have: arithmetic on 32-bit halves, or memory offsets. */
   isOfOurs(number: number, what: "halves" | "memory"): boolean {
     return this.made.own[what].includes(number);
   }
 
-  /** The number of a mutant; null if this build doesn't have it. */
+  /** The number of a mutation; null if this build doesn't have it. */
   numberOf(id: string): number | null {
     const number = this.ids.indexOf(id);
     return number > 0 ? number : null;
   }
 
-  /** The descriptions of all mutants; mutant n is at index n - 1. Loaded on first use. */
+  /** The descriptions of all mutations; mutation n is at index n - 1. Loaded on first use. */
   async describe(): Promise<readonly Mutation[]> {
     if (this.texts !== null) return this.texts;
     const columns = readColumns((await this.generated.texts()).texts);
@@ -122,7 +122,7 @@ export class Mutations {
     return this.texts;
   }
 
-  /** The classes worth trying: without mutants that are known to change no dump, or to crash or never end. */
+  /** The classes worth trying: without mutations that are known to change no dump, or to crash or never end. */
   async classes(): Promise<readonly MutationClass[]> {
     if (this.classified !== null) return this.classified;
     const { classes } = await this.generated.classes();
@@ -130,7 +130,7 @@ export class Mutations {
     return this.classified;
   }
 
-  /** Runs the right simulation as far as the scenario asks for, and records which mutants' code it executes. */
+  /** Runs the correct simulation as far as the scenario asks for, and records which mutations' code it executes. */
   reach(scenario: Scenario, options: RunOptions = {}): Reach {
     return finished(this.reaching(scenario, options));
   }
@@ -166,8 +166,8 @@ export class Mutations {
   }
 
   /**
-   * The mutants whose code a run executes in the steps `from` .. `until` - 1 and while writing the state afterwards. The run has
-   * the given mutants switched on. `isBegun` includes code that runs before the first step.
+   * The mutations whose code a run executes in the steps `from` .. `until` - 1 and while writing the state afterwards. The run has
+   * the mutations in `numbers` switched on. `includesStart` adds the code that runs before step `from`.
    */
   passed(
     scenario: Scenario,
@@ -189,7 +189,7 @@ export class Mutations {
       while (run.step_index < until) run.step();
       run.digestInput();
     } catch (error) {
-      // What it has executed until then still counts.
+      // Code that ran before the mutant aborted still counts.
       if (!(error instanceof MutantEnded)) throw error;
     } finally {
       $.watch(false);
@@ -208,19 +208,19 @@ export class Mutations {
   }
 
   /**
-   * Starts a run with one mutant; 0 stands for the right simulation. Several runs may take turns. This method, `step` and `dump`
-   * throw a MutantEnded if the mutant crashes or has used up its fuel.
+   * Starts a run with one mutation; 0 means the correct simulation. Runs may be interleaved. This method, `step` and `dump` throw a
+   * MutantAborted if the mutant crashes or has used up its fuel.
    */
   start(scenario: Scenario, number: number, options: MutantOptions = {}): MutantRun {
     return this.startAll(scenario, number === 0 ? [] : [number], options);
   }
 
-  /** Starts a run with several mutants. No two may change the same place ({@link areApart}). */
+  /** Starts a run with several mutations. No two may change the same place ({@link areCompatible}). */
   startAll(scenario: Scenario, numbers: readonly number[], options: MutantOptions = {}): MutantRun {
     return new MutantRun(this.made, scenario, numbers, options);
   }
 
-  /** Whether these mutants can be on together: no two of them change the same place. */
+  /** Whether these mutations can be on together: no two of them change the same place. */
   areApart(numbers: readonly number[]): boolean {
     return new Set(numbers.map((number) => this.made.$.slotOf(number))).size === numbers.length;
   }

@@ -1,10 +1,10 @@
 /**
- * What is known of each mutant is generated as columns: texts with a line for each mutant, from number 1 on. Similar values stand
- * together there, so they compress to half the size of rows. src/build/write_columns.ts writes them.
+ * Data about mutations is generated as columns: strings with one line per mutation, from number 1 on. Similar values are then
+ * adjacent, so they compress to half the size of rows. src/build/write_columns.ts writes them.
  */
 export type MutationColumns<Name extends string> = Readonly<Record<Name, string>>;
 
-/** The values of all mutants, each column as a list. */
+/** Splits each column into a list with one value per mutation. */
 export function readColumns<Name extends string>(
   columns: MutationColumns<Name>,
 ): Record<Name, string[]> {
@@ -12,7 +12,7 @@ export function readColumns<Name extends string>(
   return Object.fromEntries(lists);
 }
 
-/** Numbers that mostly grow, as their differences. */
+/** Delta-encodes a list, which shortens numbers that mostly ascend. */
 export function differencesOf(numbers: readonly number[]): number[] {
   return numbers.map((number, i) => number - (numbers[i - 1] ?? 0));
 }
@@ -30,7 +30,7 @@ export function sumsOf(differences: readonly number[]): number[] {
 export function splitSentence(sentence: string, where: string): { words: string; code: string } {
   const parts = sentence.split("`");
   const words = parts.filter((_, i) => i % 2 === 0).join("`");
-  // The original code comes last in a sentence, and is mostly that of the mutant before.
+  // Reversed for compression: a sentence quotes the original code last, and the previous mutation usually quotes it too.
   const code = parts.filter((_, i) => i % 2 === 1).toReversed();
   const isPlaced = words.startsWith(`${where}: `);
   return { words: isPlaced ? words.slice(where.length) : words, code: code.join("`") };

@@ -7,9 +7,7 @@ import type { LogEntry } from "../parts/log_entry.ts";
 import type { InstrumentedLab } from "./generated/index.js";
 import { OutOfFuel } from "./switch.ts";
 
-/**
- * The default fuel: about a second of CPU. The right runs of the published scenarios need at most 35 000.
- */
+/** The default fuel (work budget): about a second of CPU. Correct runs of the published scenarios need at most 35 000. */
 export const MAX_FUEL = 1 << 24;
 
 /** In the instrumented code, a message or a step takes up to this many times as long. */
@@ -30,12 +28,12 @@ export class MutantEnded extends Error {
   }
 }
 
-/** Whether an error means that a changed run has crashed or would never end. */
+/** Whether an error means that a run with a mutation or bug has crashed or would never end. */
 export function isEnded(error: unknown): error is MutantEnded | WorkLimitError {
   return error instanceof MutantEnded || error instanceof WorkLimitError;
 }
 
-/** A run with some mutants. It switches them on, and all others off, before each call. */
+/** A run with some mutations. It switches them on, and all others off, before each call. */
 export class MutantRun implements Run {
   /** The fuel that is left for the steps. */
   fuel: number;
@@ -123,7 +121,7 @@ export class MutantRun implements Run {
   *log(node: number, last: string | null): Iterable<LogEntry> {
     const entries = this.within(this.total, () => this.run.log?.(node, last) ?? []);
     const reading = entries[Symbol.iterator]();
-    // A changed log may have no end.
+    // A mutant's log may be endless.
     for (let count = 0; count < LIMITS.messages; count++) {
       const { done, value } = this.within(this.total, () => reading.next());
       if (done) return;
@@ -132,7 +130,7 @@ export class MutantRun implements Run {
     throw new MutantEnded(new OutOfFuel());
   }
 
-  /** Always empty: checking invariants has no fuel limit and relies on a right history. */
+  /** Always empty: checking invariants has no fuel limit and relies on a correct history. */
   violations(): readonly BrokenInvariant[] {
     return [];
   }

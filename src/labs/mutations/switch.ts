@@ -6,13 +6,13 @@ export class OutOfFuel extends Error {
   }
 }
 
-/** Where a lab's mutants are, by mutant number. Index 0 is unused. */
+/** The locations of a lab's mutations, by mutation number. Index 0 is unused. */
 export interface MutationPlaces {
-  /** The first mutant at the same place. Only one mutant per place can be on. */
+  /** The first mutation at the same place. Only one mutation per place can be on. */
   readonly slots: readonly number[];
-  /** The function that the mutant changes; 0 if it is outside of functions. */
+  /** The function that the mutation changes; 0 if it is outside of functions. */
   readonly bodies: readonly number[];
-  /** The mutants that change a constant. */
+  /** The mutations that change a constant. */
   readonly in_constants: readonly number[];
   readonly region_count: number;
   readonly body_count: number;
@@ -20,19 +20,19 @@ export interface MutationPlaces {
 
 /** Controls a lab's instrumented simulation while it runs. Each lab has one. src/build generates the code that uses it. */
 export class Switch {
-  /** By slot: the mutant that is on; 0 if none is. */
+  /** By slot: the mutation that is on; 0 if none is. */
   readonly s: Uint16Array;
   /** By function: whether to run its instrumented copy (1) or the plain one (0). */
   readonly b: Uint8Array;
-  /** The fuel that is left: loop iterations, and eighths of allocated words. */
+  /** The remaining fuel. A loop iteration costs one unit, and so do eight allocated words. */
   f = 0;
   /** By region of the sources: 1 if a run has executed it since {@link forget}. Only recorded while {@link watch} is on. */
   readonly c: Uint8Array;
   /** Functions that set the modules' constants, in the order in which the modules were loaded. */
   private readonly constants: (() => void)[] = [];
-  /** By mutant: 1 if it changes a constant. Switching it sets all constants again. */
+  /** By mutation: 1 if it changes a constant. Switching it sets all constants again. */
   private readonly changesConstant: Uint8Array;
-  /** By mutant: its slot and its function. */
+  /** By mutation: its slot and its function. */
   private readonly slots: Uint16Array;
   private readonly bodies: Uint16Array;
   private on: readonly number[] = [];
@@ -56,7 +56,7 @@ export class Switch {
     make();
   }
 
-  /** Switches these mutants on, at most one per slot, and all others off. */
+  /** Switches these mutations on, at most one per slot, and all others off. */
   select(mutations: readonly number[]): void {
     const before = this.on;
     const wasCutShort = this.isSelecting;

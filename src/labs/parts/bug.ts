@@ -4,30 +4,30 @@ import type { ByteChange, Layout } from "../../formats/dump/layout.ts";
 export interface BugText {
   /** Never rename or reuse an id. */
   readonly id: string;
-  /** Stands above a wrong dump, so it must not read like the right rule. */
+  /** Shown as the heading for a wrong dump, so it must not read like the correct rule. */
   readonly title: string;
   /** One sentence: what exactly the program does wrong. */
   readonly description: string;
   /** Says what a developer would notice. A protocol bug names its harm here, or {@link STAYS_SAFE} if it does none. */
   readonly effect: string;
-  /** How it breaks what the protocol promises, if it always does. The effect then says the same. */
+  /** How the bug breaks the protocol's safety guarantees, if it always does. `effect` then repeats this text. */
   readonly unsafe?: string;
-  /** The query of a run in which it breaks an invariant, if it breaks none in the suites. */
+  /** The query string of a scenario in which the bug breaks an invariant, if it breaks none in the suites. */
   readonly unsafe_in?: string;
   /** Why programmers make this mistake: a language, an idiom or an oversight. */
   readonly cause: string;
   /** The id of the runbook row that leads to this bug; null if there is none. */
   readonly runbook: string | null;
-  /** Where to look, and what is right. */
+  /** Where to look, and the correct behaviour. */
   readonly fix: string;
 }
 
-/** Ends the effect of a bug that does no harm. */
+/** The last sentence of `effect` for a harmless bug. */
 export const STAYS_SAFE = "This breaks no safety rule.";
 
 /**
- * `protocol`: the program breaks a rule of the simulation. `encoding`: it writes a right state wrongly. `transport`: the dump or its
- * hash was changed after it was written; all labs share these bugs.
+ * `protocol`: the program breaks a rule of the simulation. `encoding`: it writes a correct state wrongly. `transport`: the dump or
+ * its hash was changed after it was written; all labs share these bugs.
  */
 export type BugKind = "protocol" | "encoding" | "transport";
 
@@ -87,7 +87,7 @@ export function knownBugs<R, T>(
   };
 }
 
-/** Returns a function that makes the rules of each variant from the changed ones. */
+/** Returns a function that builds one set of rules per variant, by overriding some of the correct rules. */
 export function withChanges<R extends object>(right: R) {
   return (first: Partial<R>, ...others: readonly Partial<R>[]): readonly [R, ...R[]] => [
     { ...right, ...first },
@@ -119,14 +119,14 @@ export function rulesWith<R extends object>(
 /** A wrong way to write a state: a known bug or a mutation of the layout. */
 export type Encoding = BugVariant | ByteChange;
 
-/** The layout of an encoding; without one, the right layout. */
+/** The layout for a wrong encoding, or the correct layout if `encoding` is undefined. */
 export function layoutOf<T>(
   layout: Layout<T>,
   bugs: readonly BugWith<Layout<T>>[],
   encoding: Encoding | undefined,
 ): Layout<T> {
   if (encoding === undefined) return layout;
-  // Changes are made from this lab's layout, so they fit its state.
+  // Layout mutations are derived from this lab's layout, so the cast is safe.
   return "layout" in encoding ? (encoding.layout as Layout<T>) : readingOf(bugs, encoding);
 }
 

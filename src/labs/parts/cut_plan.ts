@@ -7,7 +7,7 @@ export interface CutScenario {
   /** The parameters as text, without defaults. */
   readonly query: readonly (readonly [name: string, text: string])[];
   readonly steps: number;
-  /** What {@link Recut} has kept of the cuts beside the parameters. */
+  /** The `unplugged` of the {@link EditedScenario} that this scenario came from. */
   readonly unplugged?: string | null;
 }
 
@@ -53,7 +53,7 @@ export type CutSwitch =
   /** Ends one of the scenario's cuts, by its index. */
   | { readonly place: number; readonly at: number };
 
-/** A scenario with other cuts. */
+/** A scenario after its cuts were edited. */
 export interface Recut {
   /** Its parameters as text. */
   readonly parameters: Readonly<Record<string, string>>;
@@ -69,7 +69,7 @@ export interface CutPlan {
   readonly parameters: readonly string[];
   /** The scenario's cuts in order of their beginning. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
-  /** The scenario with only those cuts whose indexes are in `kept`, and perhaps a new one. */
+  /** The scenario with only the cuts whose indexes are in `retained`, plus `added` if given. */
   changed(scenario: CutScenario, kept: readonly number[], added: NewCut | null): Recut;
   switched(scenario: CutScenario, change: CutSwitch): Recut;
 }

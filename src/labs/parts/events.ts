@@ -90,9 +90,9 @@ export interface EventRules {
   readonly arrival: string;
   /** What a node does in each tick without a message. */
   readonly tick: string;
-  /** Watches a program's events for mistakes below the protocol. `values` are the scenario's parameters. */
+  /** Checks a program's events for wrong random numbers or delivery order. `values` are the scenario's parameters. */
   foundation?(values: object): FoundationWatch;
-  /** The procedure that changes the dumped node in a step without events. `values` are the scenario's parameters. */
+  /** Names the procedure that changes the dumped node in `step` without an event. `values` are the scenario's parameters. */
   untold?(values: object, step: number): string | null;
 }
 
@@ -139,7 +139,7 @@ export function kindOf(kinds: readonly EventKind[], event: LabEvent): EventKind 
   return found;
 }
 
-/** A mistake below the protocol, by a program's own events. It shows whatever the protocol does. */
+/** A bug in the random generator or the delivery order. The program's own events show it, whatever its protocol does. */
 export type FoundationFault =
   /** The random numbers are wrong. */
   | (GeneratorFault & { readonly kind: "generator" })
@@ -159,9 +159,9 @@ export interface Arrived {
   readonly seq: number;
 }
 
-/** Watches a program's events, in order, for mistakes below the protocol. */
+/** Watches a program's events, in order, for a {@link FoundationDefect}. */
 export interface FoundationWatch {
   take(event: Readonly<Record<string, unknown>>): void;
-  /** The worst mistake so far; null if there is none. */
+  /** The worst defect so far; null if there is none. */
   fault(): FoundationFault | null;
 }

@@ -1,8 +1,8 @@
 import { formatU64, type U64 } from "../../base/u64.ts";
 
-/** Reads splitmix64 in one of the ways in which programs get it wrong. `x` and the result are u64. */
+/** A common wrong implementation of splitmix64. `x` and the result are u64. */
 interface GeneratorVariant {
-  /** Whether one use of the numbers may make this mistake by itself. */
+  /** Whether a cast at a single call site could have the same effect. */
   readonly isCast?: true;
   /** What the program does. It completes "splitmix64 …". */
   readonly does: string;
@@ -81,39 +81,39 @@ const READINGS: readonly GeneratorVariant[] = [
   { does: "keeps only the upper 32 bits", of: (x) => right(x) >> 32n, isCast: true },
 ];
 
-/** Something that a program did with a random number. */
+/** An observed use of a random number by a program. */
 export interface Drawing {
-  /** What it was used for. Each use has a rule of its own, which may be wrong although the number is right. */
+  /** What the number was used for. Each use has its own rule, which may be wrong although the number is correct. */
   readonly use: string;
   /** The argument of splitmix64. */
   readonly x: bigint;
   /** Whether a result of splitmix64 leads to what the program did. */
   fits(random: bigint): boolean;
-  /** How often a wrong number leads to it, in parts of {@link SURE}. At least 1. */
+  /** The probability that a wrong number fits too, out of {@link PROBABILITY_SCALE}. At least 1. */
   readonly chance: number;
 }
 
-/** What a program's drawings say of its generator. */
+/** Evidence that a program's random generator is wrong. */
 export interface GeneratorFault {
-  /** How many drawings there are, and how many the right generator gives. */
+  /** The number of samples. `right` counts those that fit the correct generator. */
   readonly drawings: number;
   readonly right: number;
-  /** What the program's splitmix64 does, if a common mistake gives every drawing; else null. */
+  /** What the program's splitmix64 does, if a common mistake fits every sample; else null. */
   readonly does: string | null;
 }
 
-/** Chances are in parts of this. */
+/** Probabilities are integers; this value means 100 %. */
 export const SURE = 10_000;
-/** A common mistake that gives every drawing does so by chance less often than once in so many programs. */
+/** A common mistake is only named if the odds against it fitting every sample by chance are at least this high. */
 const UNLIKELY = 100 * SURE;
-/** In standard deviations. */
+/** The significance threshold, in standard deviations. */
 const CLEARLY = 3;
-/** A program may lose digits of such a seed, in a double or in 32 bits. Then its generator may be right. */
+/** From this seed on, a program may lose digits in a double or in 32 bits, and get wrong numbers from a correct generator. */
 const LARGE_SEED = 1n << 31n;
 
 /**
- * Whether the random numbers themselves are wrong: then the right generator gives no more drawings than chance does, whatever they were
- * used for. Null if it is right, or if there are too few drawings to tell.
+ * Detects a wrong random generator: for every use, the correct generator fits no more samples than chance would. Returns null if the
+ * generator is correct, or if there are too few samples to tell.
  */
 export function generatorFault(all: readonly Drawing[], seed: bigint): GeneratorFault | null {
   const isRight = ({ x, fits }: Drawing): boolean => fits(right(x));
@@ -131,7 +131,7 @@ export function generatorFault(all: readonly Drawing[], seed: bigint): Generator
     odds < UNLIKELY
       ? undefined
       : variants.find(({ of }) => all.every(({ x, fits }) => fits(of(x))));
-  // If all numbers have one use, its rule may be wrong instead. And the right generator would have to stand out.
+  // With only one use, that use's rule may be wrong instead. Each use also needs enough samples to reveal a correct generator.
   const isSure =
     seed < LARGE_SEED &&
     uses.length > 1 &&
@@ -140,7 +140,7 @@ export function generatorFault(all: readonly Drawing[], seed: bigint): Generator
   return { drawings: all.length, right: all.filter(isRight).length, does: found?.does ?? null };
 }
 
-/** Whether chance alone hardly ever gives so many of the drawings. */
+/** Whether `count` fitting samples exceed what chance would give by more than `deviations` standard deviations. */
 function isBeyondChance(count: number, all: readonly Drawing[], deviations: number): boolean {
   const mean = all.reduce((sum, { chance }) => sum + chance, 0);
   const variance = all.reduce((sum, { chance }) => sum + chance * (SURE - chance), 0);
@@ -148,7 +148,7 @@ function isBeyondChance(count: number, all: readonly Drawing[], deviations: numb
   return beyond > 0 && beyond * beyond > deviations * deviations * variance;
 }
 
-/** The right generator. */
+/** The correct splitmix64. */
 export function randomOf(x: bigint): bigint {
   return right(x);
 }

@@ -1,7 +1,7 @@
 import type { PeerSet } from "../kernel/peer_set.ts";
 import type { ScopeColumn, ScopeValue } from "../lab.ts";
 
-/** Text for hidden fields of nodes, the same in every lab. */
+/** Helpers that declare the columns of a trace and format their values, the same in every lab. */
 
 const NOBODY = "none";
 

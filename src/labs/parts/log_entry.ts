@@ -8,7 +8,7 @@ export interface LogEntry {
   readonly place: number;
   /** Empty for a no-op. */
   readonly command: string;
-  /** The term, epoch or ballot that it was proposed in; empty where the node doesn't know it, or where there are none. */
+  /** The term, epoch or ballot that it was proposed in; empty if the node doesn't know it or the lab has none. */
   readonly reign: string;
   /** Whether the node knows that it is committed. */
   readonly isCommitted: boolean;

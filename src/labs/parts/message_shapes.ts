@@ -23,8 +23,8 @@ export const NUMBER: ArgumentKind<unknown> = {
 export interface MessageForm {
   readonly name: string;
   /**
-   * What the sender says by it, as the end of the event's sentence: `asks for a vote in term {term}`. `{prev.index}` is a part of a value,
-   * and `{zxid}` all its parts with dots between. `{ok?yes|no}` takes the second text if the value is false, 0 or empty.
+   * A template for the end of the event's sentence: `asks for a vote in term {term}`. `{prev.index}` is a part of a value, and
+   * `{zxid}` all its parts joined by dots. `{ok?yes|no}` takes the second text if the value is false, 0 or empty.
    */
   readonly says: string;
   /** The heading of the section with the receiver's rule. */
@@ -48,7 +48,7 @@ export function contentWordsOf<State>(shapes: readonly MessageShape<State>[]): n
   return Math.max(0, ...sizes);
 }
 
-/** The same types as events describe them. */
+/** Converts message shapes to the form in which events describe them. */
 export function messageForms<State>(shapes: readonly MessageShape<State>[]): MessageForm[] {
   return shapes.map(({ contents, ...shape }) => ({
     ...shape,

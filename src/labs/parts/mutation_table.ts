@@ -1,28 +1,28 @@
 import type { BugVariant } from "./bug.ts";
 
 /**
- * The contents of data/<lab>/changes.json: the results of `node scripts/mutants.ts classify` for all mutations of a lab's
- * simulation (src/labs/mutations). Each change has a short key, see {@link keyOf}; keys are joined without a separator. A missing change is
- * newer than the file. Changes with the same dumps and listings in all listed scenarios form a class.
+ * The contents of data/<lab>/changes.json: the results of `node scripts/mutants.ts classify` for all mutations of a lab's simulation
+ * (src/labs/mutations). Each mutation has a short key, see {@link keyOf}; keys are joined without a separator. A missing mutation is
+ * newer than the file. Mutations with the same dumps and digests in all listed scenarios form a class.
  */
 export interface MutationData {
   /** The ids of the suites' scenarios that were run. `random` more were drawn with `seed`. */
   readonly scenarios: string;
   readonly random: number;
   readonly seed: number;
-  /** Changes that had no effect on dumps and listings. */
+  /** Mutations that had no effect on dumps and digests. */
   readonly unseen: string;
-  /** Changes that had no effect except that a run failed or exceeded its work limit. */
+  /** Mutations that had no effect except that a run failed or exceeded its work limit. */
   readonly broken: string;
   /** The keys of each class, with a space between classes. */
   readonly classes: string;
   /**
-   * For each class, a letter for each listed scenario. `.` means no effect, `l` only the listing differs, `e` the work limit was
+   * For each class, a letter for each listed scenario. `.` means no effect, `l` only the digests differ, `e` the work limit was
    * exceeded, `c` the run failed. Any other letter means a wrong final dump and is derived from its hash, see {@link letterOf}. So
    * only the few classes with a submission's letter must be run.
    */
   readonly outcomes: string;
-  /** By the index of a class, the known bugs with the same dumps and listings, as `bug:variant`. */
+  /** By the index of a class, the known bugs with the same dumps and digests, as `bug:variant`. */
   readonly bugs: Readonly<Record<string, string>>;
 }
 
@@ -37,7 +37,7 @@ export interface MutationTable {
 }
 
 export interface MutationClassRow {
-  /** The keys of its changes, at least one. Only the first is run. */
+  /** The keys of its mutations, at least one. Only the first is run. */
   readonly members: readonly string[];
   /** A letter for each of the listed scenarios. */
   readonly outcomes: string;
@@ -90,7 +90,7 @@ export function isOtherDump(letter: string): boolean {
 const KEY_LENGTH = 5;
 const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_";
 
-/** The short key of a change: a hash of its id. `classify` checks that a lab's keys are unique. */
+/** The short key of a mutation: a hash of its id. `classify` checks that a lab's keys are unique. */
 export function keyOf(id: string): string {
   const hash = textHash(id);
   let key = "";

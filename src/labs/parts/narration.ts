@@ -1,39 +1,39 @@
 import type { RunEvent } from "./events.ts";
 
-/** A part of a run that can be told as one thing, in a lab's own words. */
+/** A phase of a run, such as an election, described in the lab's own terms. */
 export interface Episode {
-  /** What it is: `election`, `leadership`, `cut`. */
+  /** For example `election`, `leadership` or `cut`. */
   readonly kind: string;
-  /** The steps from <= step < until; both are the same of one that the run has not come to. */
+  /** The steps from <= step < until. The range is empty if the run hasn't reached the episode. */
   readonly from: number;
   readonly until: number;
-  /** The nodes that it is about. */
+  /** The nodes involved. */
   readonly nodes: readonly number[];
   /** A few words: `Term 2: node 3 is elected`. */
   readonly title: string;
-  /** What happens in it, in a sentence or two. */
+  /** A description in a sentence or two. */
   readonly sentences: readonly string[];
 }
 
 /** By row of the lab's scope: the values of its columns. */
 export type Rows = readonly (readonly (number | string)[])[];
 
-/** The scenario of a run: its steps, and its parameters as they were read. */
+/** The scenario of a run: its number of steps and its parsed parameters. */
 export interface Narrated {
   readonly steps: number;
   readonly values: object;
 }
 
-/** Listens to a run from its start, and tells each episode when it is over. */
+/** Observes a run from its start, and emits each episode when it is over. */
 export interface Narrator {
   event(event: RunEvent): void;
-  /** After each step. */
+  /** Called after each step. */
   step(step: number, rows: Rows): void;
-  /** The run is over: what has begun is told as far as it went. */
+  /** Called when the run ends. Emits the unfinished episodes. */
   end(): void;
 }
 
-/** Begins to listen to a run of `scenario` whose first state is `first`. */
+/** Creates the narrator for a run of `scenario` whose initial state is `first`. */
 export type Narration = (
   scenario: Narrated,
   first: Rows,
@@ -51,10 +51,10 @@ export function named(noun: string, ids: readonly number[]): string {
   return `${noun}${ids.length === 1 ? "" : "s"} ${listed(ids)}`;
 }
 
-/** Nodes that a sentence names one by one. */
+/** A sentence names at most this many nodes individually. */
 const NAMED = 8;
 
-/** The same, where the number of nodes says more than a long list: `51 nodes`. */
+/** Like {@link nounWithIds}, but gives only the count for a long list: `51 nodes`. */
 export function counted(noun: string, ids: readonly number[]): string {
   return ids.length > NAMED ? `${ids.length} ${noun}s` : named(noun, ids);
 }
@@ -64,12 +64,11 @@ export function spanned(noun: string, from: number, until: number): string {
   return until - from <= 1 ? `${noun} ${from}` : `${noun}s ${from} to ${until - 1}`;
 }
 
-/** The text with a capital at its beginning: a sentence. */
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** A sentence as a title or a clause: without its full stop. */
+/** Removes the full stop, so that a sentence can serve as a title or a clause. */
 export function withoutStop(sentence: string): string {
   return sentence.replace(/\.$/, "");
 }

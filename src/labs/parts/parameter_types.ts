@@ -32,7 +32,7 @@ export interface ParameterType<T> {
 
 export interface Parameter<T> {
   readonly type: ParameterType<T>;
-  /** The flag of a program under exam. */
+  /** The flag for the program under test. */
   readonly flag: string;
   readonly description: string;
   readonly example: string;
@@ -41,7 +41,7 @@ export interface Parameter<T> {
   readonly default: string | null;
   /** Whether Assay added the parameter to the published lab. */
   readonly extension: boolean;
-  /** Whether only a user ever gives it, so that programs need not know it. Reports and diagnosis ignore it unless it is given. */
+  /** Whether only users set the parameter, so programs need not support it. Reports and diagnosis ignore it unless it is set. */
   readonly is_opt_in?: boolean;
 }
 

@@ -1,6 +1,9 @@
 import type { Scenario } from "../lab.ts";
 
-/** The node that would get a request after each step, as the steps that change it. -1 is the step before the first, and no node. */
+/**
+ * Tracks which node would receive a client request: `steps` are the steps that change it, `values` the new recipients. Step -1 is
+ * the initial state, and node -1 means no recipient.
+ */
 export function recipientsIn(scenario: Scenario): { steps: number[]; values: number[] } {
   const [steps, values] = [[-1], [-1]];
   const run = scenario.start();

@@ -1,6 +1,6 @@
 /**
- * Names that a lab's parameters can't have, because queries, links to the page and command lines use them for something else. A test
- * compares the list with all three.
+ * Names that a lab's parameters can't have, because queries, links to the web UI and command lines use them for something else. A
+ * test compares the list with all three.
  */
 export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   // Queries of the endpoints
@@ -20,7 +20,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "fields",
   "of",
   "path",
-  // Links to the page, in addition to those above
+  // Links to the web UI, in addition to those above
   "lab",
   "sha256",
   "dump",

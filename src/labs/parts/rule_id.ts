@@ -22,7 +22,7 @@ export function ruleOfSection(reference: string): RuleId | null {
   return named && `${named.page}#${title}`;
 }
 
-/** The rule that has a step; a rule's own id stays as it is. */
+/** The id of the rule that contains a step. A rule's id is returned unchanged. */
 export function ruleOfStep(step: RuleId): RuleId {
   return step.split(".")[0] as RuleId;
 }

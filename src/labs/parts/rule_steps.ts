@@ -3,19 +3,19 @@ import type { RuleId } from "./rule_id.ts";
 type StepsBy = Readonly<Record<string, readonly RuleId[]>>;
 
 /**
- * Which steps of a lab's specification do what. A lab exports this as `ruleSteps` of `rule_steps.ts`. Only the build reads that file,
- * and fails if an id doesn't exist.
+ * Maps messages, fields and events to the steps of a lab's specification that produce them. A lab exports this as `ruleSteps` of
+ * `rule_steps.ts`. Only the build reads that file, and fails if an id doesn't exist.
  */
 export interface RuleSteps {
   /** By type of message. `Type true` and `Type false` have the steps that send it with this flag. */
   readonly sends?: StepsBy;
   /** By field of a node's state. `role Leader` has the steps that set this value. */
   readonly sets?: StepsBy;
-  /** The fields that no dump has and no message carries. A rule that reads one may fail because it went wrong earlier. */
+  /** The fields that no dump has and no message carries. A rule that reads one may seem broken because the field was set wrongly. */
   readonly hidden?: readonly string[];
   /** By field of the dump, such as `entries[].key`, if its steps are the same whatever rule was running. */
   readonly fields?: StepsBy;
-  /** By kind of event, or by `kind member` if a member has its own steps. Also by the name of an untold change. */
+  /** By kind of event, or by `kind member` if a member has its own steps. Also by the name of a procedure that has no event. */
   readonly events?: StepsBy;
   /** By `Type content`, `Type content.part`, or `Type content.part on Handled` while the sender handles that message. */
   readonly contents?: Readonly<Record<string, ContentRule>>;
@@ -38,13 +38,13 @@ export interface ContentRule {
   readonly steps: readonly RuleId[];
   /** The step that passes the value on, if that isn't the one that sends the message. */
   readonly passed?: readonly RuleId[];
-  /** Whether the sender's dump has the value. If that is right, the program keeps this rule. */
+  /** Whether the sender's dump has the value. If the dumped value is correct, the program follows this rule. */
   readonly isDumped?: true;
   /** The hidden column with the value. It tells which rule set the value last. */
   readonly column?: string;
 }
 
-/** Makes ids of the anchors in one page. */
+/** Returns a function that turns anchors in one page of the specification into rule ids. */
 export function stepsIn(page: string) {
   return (...anchors: string[]): RuleId[] => anchors.map((anchor) => `${page}#${anchor}` as const);
 }
@@ -52,7 +52,7 @@ export function stepsIn(page: string) {
 /** A paragraph, an item of a list, a row of a table or a block of code. */
 export interface Step {
   readonly id: RuleId;
-  /** As the page has it, with its number and its line breaks, but without links. */
+  /** The text in the specification, with its number and line breaks, but without links. */
   readonly text: string;
   readonly isCode?: true;
   /** The step that it is listed under. */
@@ -73,7 +73,7 @@ export interface Rule {
   readonly section: string;
   /** The steps of a `section` stand alone. Those of the other kinds run in order. */
   readonly kind: "section" | "sequence" | "procedure" | "handler";
-  /** What a handler's message says. */
+  /** For a handler: the introduction that explains its message. */
   readonly lead?: string;
   readonly steps: readonly Step[];
 }

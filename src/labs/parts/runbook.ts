@@ -2,7 +2,7 @@ import { isIntegerType } from "../../formats/dump/numbers.ts";
 import { ascii } from "../../formats/dump/value.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
 
-/** Rows that all labs share, before their own: submissions that aren't dumps, and integers in the wrong byte order. */
+/** Runbook rows that precede each lab's own: for submissions that aren't dumps, and integers in the wrong byte order. */
 
 const NOT_A_DUMP = "not-a-dump";
 const SENT = "sent-";
@@ -31,7 +31,7 @@ function beginningOf(head: Uint8Array): string {
   return ascii(isWide ? rest.filter((byte) => byte !== 0) : head);
 }
 
-/** Whether an integer has the right bytes in reverse order. */
+/** Whether an integer has the expected bytes in reverse order. */
 function isReversed({ type, expected, actual }: DivergenceSite): boolean {
   if (type === null || !isIntegerType(type) || !type.endsWith("le")) return false;
   return (

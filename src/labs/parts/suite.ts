@@ -1,6 +1,6 @@
 import type { Bug, BugVariant } from "./bug.ts";
 
-/** A scenario of a suite: its parameters as text, and the hashes and size of the right dump. */
+/** A scenario of a suite: its parameters as text, and the hashes and size of the expected dump. */
 export interface SuiteScenario {
   /** Stable and unique in the lab. Several suites may contain the scenario. */
   readonly id: string;
@@ -20,8 +20,8 @@ export interface SuiteScenario {
 export type PublishedScenario = Omit<SuiteScenario, "digests_sha256">;
 
 /**
- * The effect of known bugs on a suite. By the bug's id, a text for each of its variants, with a character for each scenario. `.` means a
- * right dump: the scenario doesn't detect the bug. In the same scenario, equal characters mean equal dumps.
+ * The effect of known bugs on a suite. By the bug's id, a text for each of its variants, with a character for each scenario. `.`
+ * means a correct dump: the scenario doesn't detect the bug. In the same scenario, equal characters mean equal dumps.
  */
 export type Kills = Readonly<Record<string, readonly string[]>>;
 
@@ -30,19 +30,19 @@ export const SURVIVES = ".";
 /** How many mutations of the lab's simulation a suite detects. */
 export interface MutationScore {
   readonly tried: number;
-  /** Changes that affect a dump or a listing in any suite or in a random scenario. The score is relative to these. */
+  /** Mutations that affect a dump or the digests in any suite or in a random scenario. The score is relative to these. */
   readonly seen: number;
-  /** Changes that affect a final dump of the suite. */
+  /** Mutations that affect a final dump of the suite. */
   readonly by_dump: number;
-  /** Changes that affect a final dump or a listing of the suite. */
+  /** Mutations that affect a final dump or the digests of the suite. */
   readonly by_listing: number;
   /** The number of random scenarios that were run in addition to the suites. */
   readonly random: number;
-  /** For each scenario of the suite, the number of changes that affect its final dump. */
+  /** For each scenario of the suite, the number of mutations that affect its final dump. */
   readonly by_scenario: Readonly<Record<string, number>>;
 }
 
-/** An earlier version of a suite. It had the first `size` scenarios of today's. */
+/** An earlier version of a suite. It had the first `size` scenarios of the current version. */
 export interface EarlierVersion {
   readonly version: string;
   readonly size: number;
@@ -65,7 +65,7 @@ export interface Suite {
   readonly mutation: MutationScore | null;
 }
 
-/** Former ids of suites, with today's ids. */
+/** Maps former ids of suites to their current ids. */
 const OLDER_IDS: Readonly<Record<string, string>> = { complete: "catalogue" };
 
 /** Finds a suite by its id or a former one. The result has the id that was asked for. Returns null if there is none. */
@@ -77,8 +77,8 @@ export function suiteById(suites: readonly Suite[], id: string): Suite | null {
 }
 
 /**
- * The version of a suite that has exactly these of its scenarios, such as one that a user saved; today's if there is none. Other ids
- * don't matter.
+ * Finds the earlier version of a suite whose scenarios are exactly `ids`, such as one that a user saved; otherwise returns the
+ * current version. Ids that aren't in the suite are ignored.
  */
 export function versionWith(suite: Suite, ids: ReadonlySet<string>): Suite {
   const { scenarios, earlier = [] } = suite;
@@ -98,13 +98,13 @@ export function versionWith(suite: Suite, ids: ReadonlySet<string>): Suite {
   };
 }
 
-/** A suite in a list. `alias_of` is today's id if the suite is listed under a former one. */
+/** A suite in a list. `alias_of` is its current id if the suite is listed under a former one. */
 export interface ListedSuite {
   readonly suite: Suite;
   readonly alias_of?: string;
 }
 
-/** The suites, followed by those that have a former id once more. Programs that look for a former id still find it. */
+/** The suites, followed by an alias for each former id, so that programs that look for a former id still find it. */
 export function withOlderIds(suites: readonly Suite[]): ListedSuite[] {
   const older = Object.entries(OLDER_IDS).flatMap(([id, alias_of]) => {
     const suite = suiteById(suites, id);

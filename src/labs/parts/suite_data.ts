@@ -2,7 +2,7 @@ import type { Kills, MutationScore, PublishedScenario, Suite, SuiteScenario } fr
 
 /** The contents of data/<lab>/suites.json: generated suites and their measurements. */
 export interface SuiteData {
-  /** By the id of a published scenario, the hash of its listing. */
+  /** The `digests_sha256` of each published scenario, by id. */
   readonly listings: Readonly<Record<string, string>>;
   readonly catalogue: FoundData;
   /** The suite also contains the published scenarios and those of `catalogue`, which aren't repeated here. */

@@ -1,6 +1,6 @@
 import type { Misreading } from "./bug.ts";
 
-/** The tick in which a timer expires that a node set in tick `start`. It is asked in every tick, `now`, in which the timer may expire. */
+/** The tick in which a timer expires that a node set in tick `start`. Called in every tick, `now`, in which the timer may expire. */
 export type DeadlineRule = (timer: string, node: number, start: number, now: number) => number;
 
 /** A timer that a program set in tick `start`, and that expired `ticks` later. */
@@ -18,22 +18,22 @@ export interface WrongConstant {
   readonly actual: number;
 }
 
-/** Other timer constants. A lab can't list these misreadings, because any value is possible, so the id holds the values. */
+/** Wrong timer constants. A lab can't list these misreadings, because any value is possible, so the id holds the values. */
 export interface TimerMisreading extends Misreading {
   readonly constants: readonly WrongConstant[];
 }
 
-/** Constants that give all samples. */
+/** Constants that reproduce all samples. */
 export interface TimerFit {
   readonly misreading: TimerMisreading;
-  /** How many values were chosen to make it fit. */
+  /** The number of free parameters in the fit. */
   readonly unknowns: number;
-  /** Whether so many samples fit that chance is ruled out. */
+  /** Whether enough samples fit to rule out chance. */
   readonly isConfirmed: boolean;
 }
 
 export interface TimerConstants {
-  /** Wrong constants that give all samples, the likeliest first. `values` are the scenario's parameters. */
+  /** Wrong constants that reproduce all samples, the likeliest first. `values` are the scenario's parameters. */
   fit(values: object, samples: readonly TimerSample[]): TimerFit[];
   /** Null if the id doesn't name wrong constants. */
   misreading(id: string): TimerMisreading | null;

@@ -52,7 +52,7 @@ function isStanding({ role }: Node): boolean {
   return role > FOLLOWER && role < ROLE_NAMES.length;
 }
 
-/** Every ballot that a node has, with the place of its field. (0, 0) stands for none, except in an accept. */
+/** Every ballot that a node has, with the path of its field. (0, 0) means no ballot, except in an accept. */
 function* ballotsOf({ promised, my_ballot, accepts }: Node): Iterable<[string, Ballot]> {
   if (compare(promised, ZERO) !== 0) yield ["promised", promised];
   if (compare(my_ballot, ZERO) !== 0) yield ["my_ballot", my_ballot];

@@ -42,7 +42,7 @@ export const paxos = defineLab({
   specification: "paxos-1",
   program: "paxosctl",
   start,
-  // Each proposal needs two table rows, and for each node a message under way, two slots and two places in the dump.
+  // Each proposal needs two table rows, and for each node a message in flight, two slots and two entries in the dump.
   weigh: (parameters) => commandsIn(parameters) * (40 + parameters.nodes * 90),
   suites: suitesOf(scenarios, suites),
   random: randomScenario,

@@ -28,11 +28,11 @@ export const NACK = 7;
 export interface MessageContext {
   readonly ballots: Ballots;
   readonly pvalues: PValues;
-  /** The sender's. */
+  /** The values that the sender has accepted. */
   readonly accepts: Accepts;
 }
 
-/** An argument that is an id or another integer with a meaning. */
+/** A one-word argument, such as a row id, that `read` decodes. */
 function byNumber(
   form: ValueForm,
   read: (context: MessageContext, number: number) => unknown,

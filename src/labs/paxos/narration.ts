@@ -31,7 +31,7 @@ const text = (ballot: unknown): string => {
   return `${round}.${proposer}`;
 };
 
-/** Candidacies by ballots: docs/specification/paxos.md, "Handlers". */
+/** Describes the elections, one per ballot: docs/specification/paxos.md, "Handlers". */
 export const narration = clusterNarration(
   {
     leading,

@@ -24,7 +24,7 @@ const LEARNED_FEWER =
 const LEARNED_MORE =
   "If it is too high: a quorum is nodes/2 + 1 distinct acceptors of one ballot, and a follower learns by Decided, not by accepting.";
 
-/** We have no published table for this lab, so all rows are ours. The more specific ones come first. */
+/** This lab has no published runbook, so Assay supplies all rows. The more specific ones come first. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
   {

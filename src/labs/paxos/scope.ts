@@ -20,7 +20,7 @@ export const hidden: readonly ScopeColumn[] = [
   integerColumn("waiting", "Values of the cluster that wait for a leader"),
 ];
 
-/** Show at most this many slots. A leader may have thousands under way. */
+/** Show at most this many slots. A leader may have thousands of undecided ones. */
 const REPORTED_SLOTS = 8;
 
 export function hiddenRowOf(

@@ -5,7 +5,7 @@ import type { ProposalTracking } from "../parts/log_entry.ts";
 
 const leading = "Leader";
 
-/** Elections by terms: docs/specification/raft.md, "Handlers". */
+/** Describes the elections, one per term: docs/specification/raft.md, "Handlers". */
 export const narration = clusterNarration(
   {
     leading,

@@ -72,7 +72,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     fix: "quorum = nodes/2 + 1, by integer division.",
     readings: but({ quorumIsMajority: false }),
   },
-  // Before vote-ignores-log: if both fit a dump, the first is named first, and this one claims less.
+  // Before vote-ignores-log: if both fit a dump, reports name them in this order, and this bug is the narrower claim.
   {
     id: "vote-by-length",
     title: "Votes go by the log's length instead of its last term",
@@ -98,7 +98,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     fix: "Grant a vote only if the candidate's (last_term, last_index) >= the node's (last_term, length).",
     readings: but({ voteComparesLogs: false }),
   },
-  // Many mistakes give the same run, so the words must be true of all of them.
+  // Many mistakes give the same run, so the description must fit all of them.
   {
     id: "votes-never-granted",
     title: "No vote is ever granted",

@@ -60,7 +60,7 @@ function directedOutages(draws: Draws, size: Size): Outage[] {
   return outage.length > 0 ? outage : [{ from, until: from, src: 0, dst: 1 }];
 }
 
-/** A tick soon after `from`. In half of the cases, messages of a proposal are under way then. */
+/** A tick soon after `from`. In half of the cases, messages of a proposal are in flight then. */
 function whenItMatters(draws: Draws, { rounds, proposals }: Size, from: number): number {
   const next = Math.ceil((from * (proposals + 1)) / Math.max(1, rounds));
   if (draws.below(2) === 0 || next > proposals) return from;

@@ -2,7 +2,7 @@ import { afterEnd, kinds, nodeCountRow, nodeIdRow } from "../cluster/cluster_run
 import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
-/** We have no published table for this lab, so all rows are ours. */
+/** This lab has no published runbook, so Assay supplies all rows. */
 export const runbook: readonly RunbookRow[] = [
   ...sharedRows,
   {

@@ -6,7 +6,7 @@ import type { DigestPart, Run, Scenario } from "../lab.ts";
 import type { RunEvent } from "../parts/events.ts";
 import { type ChangedField, changesBetween } from "./changes.ts";
 
-/** What a right run does in one step. */
+/** The events and state changes in one step of a correct run. */
 export interface StepSummary {
   readonly step: number;
   /** The first events in order. */
@@ -17,7 +17,7 @@ export interface StepSummary {
   readonly changes_total: number;
 }
 
-/** Describes what a right run does in a step. Throws a WorkLimitError. */
+/** Describes what a correct run does in a step. Throws a WorkLimitError. */
 export function* summariseStep(scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
   const run = scenario.start();
   try {

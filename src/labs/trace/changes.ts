@@ -52,8 +52,8 @@ interface RecordField {
 }
 
 /**
- * Reads a dump as records. A record is a single field, or all fields of a keyed element. So elements after an inserted one are still
- * compared with themselves.
+ * Reads a dump as records. A record is a single field, or all fields of a keyed element. Elements are paired by key, so an insertion
+ * doesn't make all later ones differ.
  */
 class Records {
   /** The fields of the current record; empty at the end. */

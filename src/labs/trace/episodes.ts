@@ -13,7 +13,7 @@ export interface Episodes {
   readonly total: number;
 }
 
-/** Tells a right run as episodes; empty if the lab doesn't support that. Throws a WorkLimitError. */
+/** Summarises a correct run as episodes; empty if the lab doesn't support that. Throws a WorkLimitError. */
 export function* narrate(scenario: Scenario): Work<Episodes> {
   const { narration } = scenario.lab;
   if (narration === undefined) return { listed: [], total: 0 };

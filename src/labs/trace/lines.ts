@@ -8,7 +8,7 @@ import type { RunEvent } from "../parts/events.ts";
 
 /** Examining a node's state takes as long as this many messages. */
 const UNITS_OF_A_ROW = 4;
-/** The same with hidden fields. Some of these are lists of all nodes. */
+/** The cost of a row with hidden fields, some of which are lists of all nodes. */
 const UNITS_OF_A_FULL_ROW = 80;
 
 /** The cluster after a step. */

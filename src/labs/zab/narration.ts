@@ -3,11 +3,11 @@ import type { Votes } from "../lab.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
 import { LeaderSearches } from "./leader_searches.ts";
 
-/** Elections of the fast leader election: docs/specification/zab.md, "Handlers". */
+/** Describes the rounds of fast leader election: docs/specification/zab.md, "Handlers". */
 export const narration = clusterNarration(
   {
     leading: "Leading",
-    // A leader has promised itself its epoch before it has the history of it.
+    // A new leader sets accepted_epoch at once, but current_epoch only after discovery.
     reignOf: ([, , accepted_epoch]) => `epoch ${accepted_epoch}`,
     isAccepted: ([, current_epoch, accepted_epoch]) => current_epoch === accepted_epoch,
     commandIn: ({ kind, payload }) => (kind === "injected" ? String(payload) : null),
@@ -42,7 +42,7 @@ export const votes: Votes = {
     const voters = all
       .map((vote) => vote.split(":").map(Number))
       .flatMap(([voter, candidate]) => (candidate === node ? [voter] : []));
-    // A node that votes for another one is no candidate.
+    // A node that votes for another node isn't a candidate.
     return voters.includes(node) ? voters.join(" ") : "";
   },
 };

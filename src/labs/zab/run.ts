@@ -53,7 +53,7 @@ function* entriesOf(
   for (let id = last_zxid; id !== ROOT; id = histories.parent(id)) {
     const zxid = `${histories.epoch(id)}.${histories.counter(id)}`;
     isReached ||= zxid === last;
-    // Zxids ascend, so the history doesn't have it.
+    // Zxids ascend, so once the walk is below `last`, the history can't contain it.
     if (!isReached && last !== null && isBelow(histories, id, last)) return;
     if (!isReached) continue;
     const isCommitted = histories.compare(id, last_committed) <= 0;

@@ -3,25 +3,25 @@ import type { BugVariant } from "../../parts/bug.ts";
 import type { MutationColumns } from "../mutation_columns.ts";
 import type { Switch } from "../switch.ts";
 
-/** What `node scripts/mutants.ts` generates from a lab's sources; the modules beside this file are not committed. */
+/** The simulation that `node scripts/mutants.ts` generates from a lab's sources. The modules beside this file are not committed. */
 export interface InstrumentedLab {
   readonly $: Switch;
-  /** The parameters of a run, of values as they were read. Throws what the lab's own does. */
+  /** Turns parsed values into the parameters of a run. Throws the same errors as the lab's own `resolve`. */
   resolve(values: object): object;
   start(parameters: object, options: RunOptions): Run;
-  /** By number of a mutant, from 1 (0 is none): the region of the sources that it is in. */
+  /** The source region of each mutation, by mutation number. Index 0 is unused. */
   readonly regions: readonly number[];
   readonly ids: MutationColumns<IdColumn>;
-  /** By number: how likely the mistake is, from 0. */
+  /** The rank of each mutation, by mutation number; 0 is the likeliest mistake. */
   readonly ranks: readonly number[];
-  /** The numbers of the mutants that only change code of our own. */
+  /** The numbers of the mutations that only change Assay's implementation details. */
   readonly own: Readonly<Record<"halves" | "memory", readonly number[]>>;
 }
 
 /** The parts of an id, between its colons. */
 export type IdColumn = "name" | "mutator" | "hash";
 
-/** A mutant in words, and its BrokenRule. `values` are joined by a space, and what is null is empty. */
+/** The description of a mutation, and its BrokenRule. `values` are joined by a space, and null is stored as an empty string. */
 export type TextColumn =
   | ("file" | "line" | "where" | "section" | "words" | "code")
   | ("breaks" | "place" | "is_spoken" | "values");
@@ -31,9 +31,9 @@ export interface ClassColumns {
   readonly scenarios: readonly string[];
   /** By class: how many members it has. */
   readonly sizes: readonly number[];
-  /** The numbers of all members, class by class, as differences. */
+  /** The mutation numbers of all members, class by class, delta-encoded. */
   readonly members: readonly number[];
-  /** By class, a letter for each scenario. Classes that the file doesn't have come last, and have none. */
+  /** By class, an outcome letter for each scenario. Classes missing from changes.json come last and have no letters. */
   readonly outcomes: string;
   readonly bugs: Readonly<Record<number, readonly BugVariant[]>>;
 }
