@@ -21,9 +21,9 @@ export type Part =
   | "more-sets"
   | "more-lines"
   | "effects"
-  /** The ids of a bug or a pair. `reading` is the variant, from 0; null if the bug has only one. */
+  /** The ids of a bug or a pair of bugs. `reading` is the variant, from 0; null if the bug has only one. */
   | { readonly bugs: readonly string[]; readonly reading: number | null }
-  /** Another scenario, in the lab's words. */
+  /** A related scenario, as the lab describes it. */
   | { readonly scenario: string };
 
 export type Reason =
@@ -37,7 +37,7 @@ export type Reason =
   | "large-run"
   /** This oracle has a smaller budget than the usual limits. */
   | "small-budget"
-  /** Sets grow one change at a time, and only while they come closer to the program. */
+  /** The search adds one change to a set at a time, and no addition matched the program better. */
   | "not-closer"
   /** The user ended the search. */
   | "ended";
@@ -48,7 +48,7 @@ export interface LeftOut {
   readonly why: Reason;
 }
 
-/** The causes of one kind that give a submission, the likeliest first, and how far the budget reached. */
+/** The causes of one kind that reproduce a submission, the likeliest first, with what the search tried and skipped. */
 export interface Matches<T> {
   readonly found: readonly T[];
   readonly tried: number;

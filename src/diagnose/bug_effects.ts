@@ -19,14 +19,14 @@ export interface BugEffects {
 }
 
 interface EffectOptions {
-  /** The hash of the program's dump. It picks the variant; otherwise the first one that shows is taken. */
+  /** The hash of the program's dump, which selects the variant. Without it, the first variant that changes the run is used. */
   readonly sha256?: string | null;
   readonly runContext?: RunContext | undefined;
-  /** The most units of work for comparing two runs; LIMITS.changed_work by default. */
+  /** The maximum number of units of work for comparing two runs; LIMITS.changed_work by default. */
   readonly max?: number;
 }
 
-/** Runs a scenario with a bug, given by a name for {@link changedScenarios}, beside the right run. */
+/** Compares a buggy run of a scenario with the correct run. `name` identifies the bug, as in {@link changedScenarios}. */
 export async function effectsOfBug(
   scenario: Scenario,
   name: string,
@@ -49,10 +49,7 @@ export async function effectsOfBug(
   return { changed: giving ?? variants[0], departure: null, harm: null };
 }
 
-/**
- * Adds to the first finding what it does to the run of a scenario, if it explains all that was seen. An oracle with a small budget leaves
- * that out.
- */
+/** Adds the simulated effects to the first finding, if that finding explains all evidence. Skipped on a small budget. */
 export async function withEffects<D extends Diagnosis>(
   diagnosis: D,
   scenario: Scenario,

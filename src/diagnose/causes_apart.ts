@@ -9,15 +9,15 @@ import { letterOf } from "../labs/parts/mutation_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
-/** A cause as the variants that a program with it may have. A cause outside the program has none, and changes no other dump. */
+/** The variants of one candidate cause. Empty for a cause outside the program, which doesn't affect other scenarios. */
 export type Rival = readonly Hypothesis[];
 
-/** The share of a diagnosis's work that may go into steps of runs whose dumps no table has. */
+/** The share of the diagnosis budget for simulating dumps that the precomputed tables lack. */
 const SHARE = 1 / 100;
 
 /**
- * The id of the listed scenario whose dump tells the most causes apart, known bugs before all others; null if none tells any apart.
- * `all` has the likeliest first, and `seen` the scenarios that were run.
+ * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
+ * the likeliest cause first, and `seen` has the scenarios that were already run.
  */
 export async function bestScenario(
   lab: Lab,
@@ -63,14 +63,17 @@ export async function bestScenario(
 
 const isKnownBug = ([first]: Rival): boolean => first === undefined || first.bugs.length > 0;
 
-/** Stands for a dump that may equal any other. */
+/** Placeholder for an unknown dump, which may equal any other. */
 const UNKNOWN = "?";
 
 function lettersOf(rivals: readonly Rival[], letter: (one: Hypothesis) => string): string[][] {
   return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
 }
 
-/** Scores the pairs of causes that can't give the same dump. A pair with one of the first `known` outweighs all without. */
+/**
+ * Scores the pairs of causes that can't give the same dump. The first `known` causes are known bugs, and one pair with a known bug
+ * outweighs all other pairs.
+ */
 function pairsApart(letters: readonly (readonly string[])[], known: number): number {
   let pairs = 0;
   for (const [i, own] of letters.entries()) {
@@ -80,11 +83,11 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
       if (!isAlike) pairs += i < known ? letters.length ** 2 : 1;
     }
   }
-  // Of equally good scenarios, one that shows the likeliest cause is better: a wrong dump says more than a right one.
+  // On a tie, prefer a scenario that the likeliest cause fails: a wrong dump says more than a correct one.
   return pairs > 0 && !letters[0]?.includes(SURVIVES) ? 2 * pairs + 1 : 2 * pairs;
 }
 
-/** The letter of its dump in the tables (mutation_table.ts); null if they lack it. */
+/** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
 function recorded({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
   if ("reading" in one.part && isKnownToPass(suites, id, one.part.reading)) return SURVIVES;
   return one.dumpIn?.(id) ?? null;

@@ -12,13 +12,13 @@ import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
 /** The dump that a change gives, and the work that it took. */
 interface Made {
-  /** Null if it gives no dump or the right one. */
+  /** Null if the mutation gives no dump, or the expected dump. */
   readonly sha256: string | null;
   readonly work: number;
   readonly bytes: number;
 }
 
-/** Finds mutations that give a wrong dump. The results of all runs are kept with the expected dump, for later submissions. */
+/** Finds mutations that reproduce a wrong dump. Results are cached with the expected dump, for later submissions. */
 export class ChangedDumps {
   private readonly expected: Expected;
   private readonly made = new Map<Hypothesis, Made>();
@@ -27,7 +27,7 @@ export class ChangedDumps {
     this.expected = expected;
   }
 
-  /** `right` is the right run at its end; null if it is too large to repeat with changes. */
+  /** `correctRun` must be finished. It is null if the run is too large to repeat for each mutation. */
   async giving(
     sha256: string,
     right: Run | null,
@@ -70,7 +70,7 @@ export class ChangedDumps {
     return (await this.make(change, right, undefined)).sha256;
   }
 
-  /** The scenario's id if tables contain its final dumps; otherwise null. */
+  /** The scenario's id in the precomputed tables; null if they don't cover this dump. */
   private get tabled(): string | null {
     const { listed, after } = this.expected.scenario;
     return after === null ? (listed?.id ?? null) : null;
@@ -85,7 +85,8 @@ export class ChangedDumps {
     right: Run,
     runContext: RunContext | undefined,
   ): Promise<Made> {
-    // With many changes, a cluster never settles and sends dozens of times as many messages. Changes with a known result are rare, so they may.
+    // Many mutations keep a cluster from settling, so it sends dozens of times as many messages. Only the few that are known to end
+    // in a wrong dump get a higher limit.
     const isKnown = this.tabled !== null && change.tabled(this.tabled) === "d";
     const limits = isKnown ? { message_limit: LIMITS.changed_work } : undefined;
     const { dump, work } = await dumpOfHypothesis(

@@ -30,25 +30,25 @@ export type ChangedPart =
   | { readonly of: "carrying"; readonly transportBug: TransportBug };
 
 /**
- * The budget of a changed run: so many times the messages, or the loop iterations, of the right one, and some more, for small runs.
- * Patience multiplies it.
+ * Limits on the messages and loop iterations (fuel) of a changed run: `factor` times the correct run's count, plus `extra` for small
+ * runs. The option `patience` multiplies them.
  */
 const MESSAGES = { times: 4, besides: 2_000 };
 const FUEL = { times: 8, besides: 20_000 };
-/** The patience with a run that isn't one of thousands: its changes have explained something before. */
+/** Multiplies the limits for the few runs whose changes have already explained some evidence. */
 export const PATIENT = 10;
 
-/** If the work isn't enough for so many runs, no hypothesis is tried. */
+/** No hypothesis is tried unless the budget allows this many runs. */
 export const MIN_RUNS = 20;
 
 export interface ChangedRunOptions extends RunOptions {
-  /** {@link PATIENT} by default; infinite if only the usual limits of a run apply. */
+  /** Multiplies the fuel limit; {@link HIGH_PATIENCE} by default. If it is infinite, only the usual limits of a run apply. */
   readonly patience?: number;
-  /** Takes the place of the budget for loop iterations. */
+  /** Overrides the limit on loop iterations. */
   readonly fuel?: number;
 }
 
-/** The options for a changed run, by the work of the right one. */
+/** The limits of a changed run, scaled from the `work` of the correct run. */
 export function limitedBy(work: number, patience: number): ChangedRunOptions {
   const messages = patience * (MESSAGES.times * work + MESSAGES.besides);
   return { patience, message_limit: Math.min(LIMITS.messages, messages) };
@@ -56,15 +56,15 @@ export function limitedBy(work: number, patience: number): ChangedRunOptions {
 
 const known = new WeakMap<Lab, ChangedRuns>();
 
-/** Runs programs of a lab that have some changes. */
+/** Simulates a lab with known bugs or mutations applied. */
 export class ChangedRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
   private readonly names: NamedChanges;
-  /** Changes of the layout that amount to known encoding bugs, by the bug's id. Looked for when two of them are combined. */
+  /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
   private named: ReadonlyMap<string, ByteChange> | null = null;
   private readonly layouts = new Map<string, Encoding | null>();
-  /** What the right run of each scenario reaches; null if it is too large. */
+  /** The mutation sites that each scenario's correct run executes, and its fuel; null if the run is too large. */
   private readonly reaches = new WeakMap<Scenario, Reach | null>();
 
   private constructor(lab: Lab, mutations: Mutations | null) {
@@ -80,7 +80,7 @@ export class ChangedRuns {
     return runs;
   }
 
-  /** Whether these can be combined: no two change the same place, and their layouts fit together. */
+  /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
   isPossible(parts: readonly ChangedPart[]): boolean {
     const numbers = numbersOf(parts);
     if (numbers.length > 1 && this.mutations?.areApart(numbers) === false) return false;
@@ -89,7 +89,7 @@ export class ChangedRuns {
     return !parts.some(isWriting) || this.encodingOf(parts) !== null;
   }
 
-  /** Starts a run with all of them. It also throws a MutantEnded if it can't continue. */
+  /** Starts a run with all the changes applied. The run throws a MutantEnded if it can't continue. */
   start(parts: readonly ChangedPart[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
     const { patience = PATIENT, fuel, ...others } = options;
     const asked = this.scenarioOf(parts, scenario);
@@ -116,15 +116,15 @@ export class ChangedRuns {
     return part.of !== "simulation" || this.reachOf(scenario)?.mutations.has(part.number) !== false;
   }
 
-  /** Does in pieces what a scenario's first run with a change of the simulation needs. */
+  /** Caches which mutation sites a scenario executes. Works in time slices, so that the first mutated run doesn't block. */
   async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
     if (this.mutations === null || this.reaches.has(scenario)) return;
     this.reaches.set(scenario, await runInSlices(this.mutations.reaching(scenario), runContext));
   }
 
   /**
-   * The lab's mutations of the simulation whose place a run with all of these reaches before step `until`. The others
-   * can't have an effect so far. Null if the lab has none.
+   * The mutations whose code a run with these changes executes before step `until`. No other mutation can have an effect by then.
+   * Null if the lab has no mutations.
    */
   passed(
     parts: readonly ChangedPart[],
@@ -169,7 +169,7 @@ export class ChangedRuns {
     }
   }
 
-  /** The known encoding bug that a change of the layout amounts to; null if there is none. The first call takes some runs. */
+  /** The known encoding bug that is equivalent to a layout mutation, or null. The first call simulates a few scenarios. */
   bugOf(change: ByteChange): Bug | null {
     return this.names.bugOf(change);
   }
@@ -227,7 +227,7 @@ export class ChangedRuns {
   }
 }
 
-/** The mutations of a lab's layout: those that any layout has, and its own. */
+/** The generic layout mutations, plus those that the lab declares. */
 export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly ByteChange[] {
   return [...byteChangesOf(layout), ...layout_changes];
 }
@@ -246,7 +246,7 @@ function changedRules(parts: readonly ChangedPart[]): Pick<RunOptions, "bugs" | 
   };
 }
 
-/** Whether it only changes how a state is written. */
+/** Whether a change only affects how a state is encoded. */
 export function isWriting(part: ChangedPart): boolean {
   return part.of === "encoding" || part.of === "layout";
 }

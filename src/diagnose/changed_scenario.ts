@@ -18,11 +18,11 @@ export interface ChangedScenario {
   readonly kind: "run" | "written" | "scenario";
   /** Simulates the wrong program. */
   readonly scenario: Scenario;
-  /** The same runs with a right encoding, to show them beside the right run. */
+  /** Like `scenario`, but with the correct encoding, so that it can be shown beside the correct run. */
   readonly simulated: Scenario;
 }
 
-/** A change with its name and words. */
+/** A change with its name and description. */
 interface NamedChange extends Pick<ChangedScenario, "name" | "title" | "explanation"> {
   readonly parts: readonly ChangedPart[];
 }
@@ -66,7 +66,7 @@ function changed(
     );
     if (taken !== undefined) return asked(taken, scenario);
     if (some.length === 0) return scenario;
-    // Only one run is wanted, so it may take as long as any other.
+    // This is a single run, not a search, so only the usual limits apply.
     const patience = Number.POSITIVE_INFINITY;
     return {
       ...scenario,
@@ -166,7 +166,7 @@ function withOther(scenario: Scenario, name: string): ChangedScenario | null {
   };
 }
 
-/** Another scenario with its state after the same step, or its final state if it is shorter. */
+/** Makes `other` stop after the same step as the requested scenario, or at its end if it is shorter. */
 function asked(other: Scenario, { after }: Scenario): Scenario {
   return { ...other, after: after === null || after >= other.steps ? null : after };
 }

@@ -40,7 +40,7 @@ export function classesOf(
   return classes;
 }
 
-/** The same for a list that has the readings of known bugs among the changes. */
+/** Like {@link groupIntoClasses}, for a list that mixes bug variants and mutations. */
 export function classesAmong(found: readonly Hypothesis[]): readonly ChangeClass[] {
   const bugs = new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
   const changes = found.filter((one) => one.changes > 0);
@@ -56,7 +56,7 @@ export function sharedOf(classes: readonly ChangeClass[]): Shared {
   };
 }
 
-/** A finding for each known bug of these classes, and for the first classes without one. Scenarios in `seen` are left out of `confirm`. */
+/** A finding for each known bug, and for the first classes that have no known bug. `confirm` omits the scenarios in `seen`. */
 export async function findingsOfClasses(
   lab: Lab,
   classes: readonly ChangeClass[],
@@ -79,7 +79,7 @@ export async function findingsOfClasses(
   return findings;
 }
 
-/** The first changes of a class in words. */
+/** Describes up to LIMITS.listed_members mutations of a class, and counts them all. */
 export async function describeClass({
   hypotheses,
 }: ChangeClass): Promise<Pick<Finding, "changes" | "changes_total">> {

@@ -3,7 +3,7 @@ import { dumpFileLine } from "../labs/parts/dumping_line.ts";
 
 /** Transport bugs that are recognised by the received bytes alone (transport_corruption.ts). */
 
-/** A bug that isn't recognised by changing the right dump. */
+/** Declares a transport bug that has its own detection code, instead of a function that corrupts the expected dump. */
 export function recognised(text: BugText): Bug {
   return catalogued("transport", { ...text, readings: [null] });
 }

@@ -4,7 +4,7 @@ import { FORM, STRAY_TEXT } from "./corruption_bugs.ts";
 import { waysOf } from "./transport_corruption.ts";
 import { carriedDumps } from "./transports.ts";
 
-/** The damage on the way that turns one file into exactly the other; null if none does. */
+/** The transport bug that turns `expected` into exactly `actual`; null if there is none. */
 export async function damageBetween(expected: Uint8Array, actual: Uint8Array): Promise<Bug | null> {
   for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;
   // Files aren't sent with curl -d. In an unknown format, more text may be more data.

@@ -38,7 +38,7 @@ import { DumpScorer, type Explanation } from "./weigh.ts";
 /** A submission that differs from the expected dump. */
 export interface Mismatch {
   readonly sha256: string;
-  /** The submission; null if only a hash was submitted or the dump was too large to be kept. */
+  /** The submission; null if only a hash was submitted or the dump was too large to buffer. */
   readonly bytes: Uint8Array | null;
   readonly isHash: boolean;
   /** The runbook row of the first divergence, if there is one. */
@@ -60,7 +60,7 @@ export interface DiagnosisOptions {
 /**
  * Finds known bugs and mutations that give exactly the submission, within the budget of limits.ts. Known bugs of all kinds come
  * first, including related scenarios and neighbouring steps, then mutations. If nothing fits, all other steps and pairs of bugs are
- * tried too. If the cause index has the submission, it stands in for the simulations.
+ * tried too. A hit in the cause index replaces the simulations.
  */
 export async function diagnose(
   expected: Expected,
@@ -88,7 +88,7 @@ export async function diagnose(
   await runContext?.queue?.();
   const suspects = takeSuspects(expected, runContext?.diagnosis_work);
   const diagnosis = await run(suspects, null, runContext);
-  // If the diagnosis was aborted, the suspects are incomplete and aren't returned.
+  // An aborted diagnosis doesn't get here, so its incomplete suspects aren't cached.
   giveBackSuspects(expected, suspects);
   return diagnosis;
 }
@@ -99,7 +99,7 @@ const WEIGHING = 20;
 class Diagnosing {
   private readonly expected: Expected;
   private readonly mismatch: Mismatch;
-  /** The submission. A large one is only checked for damage in transport. */
+  /** The submitted bytes, of any size. A large submission is only checked for transport corruption. */
   private readonly arrived: Uint8Array | null;
   private readonly registry: Registry;
   private readonly runContext: RunContext | undefined;
@@ -108,7 +108,7 @@ class Diagnosing {
   private readonly budget: Budget;
   private readonly leftOut = new Set<LeftOut>();
   private readonly suspects: Suspects;
-  /** Possible damage in transport. */
+  /** The kinds of transport corruption that could have produced the submission. */
   private ways: readonly TransportCorruption[] = [];
   private readonly reproducing: Named[] = [];
   private readonly changes: Hypothesis[] = [];
@@ -204,7 +204,7 @@ class Diagnosing {
     );
   }
 
-  /** If the dump begins like those of another lab, no bug of this lab explains it. */
+  /** Detects a dump of another lab, which no bug of this lab can explain. */
   private async foreign(isIndexed: boolean): Promise<Finding | null> {
     if (this.arrived === null) return null;
     const begun = labBegunIn(this.registry, this.arrived);
@@ -264,7 +264,7 @@ class Diagnosing {
         confirm: [],
       });
     }
-    // The state of a distant step may fit by chance, so every other cause is likelier. The first and the final state are no chance.
+    // The state of a distant step may match by chance, so it ranks last. The initial and final states are exempt.
     const isChance = ({ support }: Finding) =>
       this.hasTriedAllSteps &&
       support.kind === "other-steps" &&
@@ -367,7 +367,7 @@ class Diagnosing {
     this.tried.bugs += this.ways.length;
   }
 
-  /** Recognises damage in transport of a wrong dump: after undoing the damage, it begins like a dump. */
+  /** Detects a dump that is both wrong and corrupted in transport: with the corruption undone, it begins with the magic. */
   private wrapped(): Finding[] {
     const { dump } = this.expected;
     const [magic] = this.lab.field_map.leaves;
@@ -383,7 +383,10 @@ class Diagnosing {
       });
   }
 
-  /** Comes after the program's own bugs, because many scenarios share the same dump if nothing has happened yet. */
+  /**
+   * Looks for a published scenario with the submitted hash. This ranks below the program's own bugs, because many scenarios have the
+   * same dump while nothing has happened yet.
+   */
   private async recogniseByHash(): Promise<void> {
     const { sha256 } = this.mismatch;
     const { scenario } = this.expected;

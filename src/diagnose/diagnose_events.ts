@@ -12,8 +12,8 @@ import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts"
 import { UNITS_OF_A_RUN, workOfRight } from "./reproduction.ts";
 
 /**
- * Finds known bugs and mutations that give every line of a wrong listing of events. If none does, finds those that give the most
- * steps of it, the first wrong one included. `timers` have been simulated already, and compete with them.
+ * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line, finds those that match longest,
+ * including the first wrong step. The fitted `timers` are already simulated, and are ranked with the other causes.
  */
 export async function diagnoseEvents(
   scenario: Scenario,
@@ -25,14 +25,15 @@ export async function diagnoseEvents(
   const { bugs, changes } = await hypothesesOf(scenario.lab);
   const correctWork = await workOfRight(scenario, runContext);
   const briefly = limitedBy(correctWork, 1);
-  // A run that ends at its limit looks like one that differs. So one that gives the first wrong step may send all that the log has.
+  // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
+  // whole log.
   const patiently = limitedBy(correctWork + seen.events.count, PATIENT);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
   const counter = runContext?.counter ?? new YieldCounter();
   function* comparedFrom(hypothesis: Hypothesis, from: number, options = briefly): Work<number> {
-    // There are thousands of runs, and most are too short to yield by themselves.
+    // Yield between runs: there are thousands, and most are too short to reach a yield point.
     if (counter.shouldYieldAfter(UNITS_OF_A_RUN)) yield;
     const run = unlessEnded(() => hypothesis.start(scenario, options));
     if (run === null) return seen.wrong;
@@ -43,7 +44,7 @@ export async function diagnoseEvents(
       run.release?.();
     }
   }
-  /** Each hypothesis gives the listing up to, but not including, its returned step. */
+  /** For each hypothesis, the first step in which its run differs from the event log. */
   function* reachesOf(hypotheses: readonly Hypothesis[]): Work<number[]> {
     const reaches: number[] = [];
     for (const one of hypotheses) {
@@ -72,7 +73,7 @@ export async function diagnoseEvents(
     const ids = timers.fits.map(({ misreading }) => misreading.id);
     const fitted = await timerHypotheses(scenario.lab, ids);
     tried.changes += fitted.length;
-    // Values that were chosen to fit say less than a known bug that fits as it is.
+    // A known bug that matches is stronger evidence than constants that were fitted to match.
     if (found.every(({ changes }) => changes > 0)) {
       found = timers.fits[0]?.isConfirmed ? [...fitted, ...found] : [...found, ...fitted];
     }

@@ -20,7 +20,7 @@ export interface EvidenceDiagnosis extends Diagnosis {
 
 /**
  * Finds known bugs and mutations that explain all evidence about a program. At least one observation must be wrong. A hypothesis
- * that only explains a part isn't a finding, unless there was no work left to test the rest.
+ * that only explains a part isn't a finding, unless the budget ran out before the rest was tested.
  */
 export async function diagnoseEvidence(
   all: Evidence,
@@ -59,7 +59,7 @@ export async function diagnoseEvidence(
   };
 }
 
-/** The diagnosis if causes give every state of the program, but other messages. Only a known bug is worth telling then. */
+/** The diagnosis when causes reproduce every state of the program, but not its messages. Only known bugs are reported then. */
 async function similar(
   evidence: Evidence,
   classes: readonly ChangeClass[],
@@ -103,7 +103,7 @@ function distinguishedBy(evidence: Evidence, classes: readonly ChangeClass[]): s
     .filter((id) => !seen.has(id));
 }
 
-/** Chooses the next step: the listing of a wrong run, a scenario that tells the candidates apart, all scenarios, or fresh ones. */
+/** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
 function nextOf(
   evidence: Evidence,
   classes: readonly ChangeClass[],

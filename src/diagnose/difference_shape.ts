@@ -19,7 +19,7 @@ export type DifferenceShape =
       readonly expected: number;
       readonly actual: number;
     }
-  /** The dump can't be read with its first wrong number, such as a count, but can with the right one. */
+  /** The first wrong number, such as a count, makes the dump unparsable. With the expected number, it parses. */
   | {
       readonly kind: "impossible";
       readonly field: string;
@@ -93,7 +93,7 @@ export function otherOrder({ reordered, swapped, edits }: Alignment): Difference
   return { kind: "other-order", list: path, count: order.length, key, isAll };
 }
 
-/** The field as the key that its list is sorted by; null if it is none. Nodes are sorted by their id. */
+/** Describes a field that is the sort key of its list; null for other fields. Nodes are sorted by their id. */
 function keyOf({ kind, keyKind, inNode, repeats, type }: Leaf) {
   const name = kind.slice(`${repeats.at(-1)}[].`.length);
   const isKey = kind === keyKind || (inNode && repeats.length === 1 && name === "id");
@@ -149,7 +149,7 @@ export function shapeOf(
   return { kind: "whole-kind", field_kind: kind, fields: total };
 }
 
-/** `alike` is the number of fields of the same kind in the dump. */
+/** `fieldCount` is the number of fields of the same kind in the dump. */
 function damagedByte({ first }: Comparison, alike: number): DifferenceShape | null {
   if (first === null || first.leaf === null || !isFarOff(first.leaf, first, alike)) return null;
   const { offset } = first;

@@ -3,31 +3,31 @@ import type { StateKind } from "../labs/digests/search.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 
 /**
- * All observations of one program. A hypothesis must explain all of them: the wrong states, the right states before them, and the right
- * dumps of other scenarios.
+ * All observations of one program. A hypothesis must explain all of them: the wrong states, the correct states before them, and the
+ * scenarios that the program passes.
  */
 export interface Evidence {
   readonly lab: Lab;
   /** One case for each scenario, passed or failed. */
   readonly cases: readonly CaseEvidence[];
-  /** Timer constants that its event logs suggest, as ids of misreadings. Hashes can test such values, but don't show them. */
+  /** Timer constants fitted to the program's event logs, as ids of misreadings. Hashes can confirm such values, but not reveal them. */
   readonly timer_fits?: readonly string[] | undefined;
 }
 
 /** The observations of a program in one scenario. */
 export interface CaseEvidence {
   readonly scenario: Scenario;
-  /** The scenario's dump; null if unknown. */
+  /** The hash of the scenario's dump; null if unknown. */
   readonly final: SeenHash | null;
-  /** The whole output of --digests; null if unknown, or if `states` has its lines. */
+  /** The hash of the whole output of --digests; null if unknown, or if `states` has its lines. */
   readonly listing: SeenHash | null;
   /** Single states, sorted by step. */
   readonly states: readonly SeenState[];
-  /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be right. */
+  /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
   readonly events?: string | null;
 }
 
-/** A program's SHA-256 in lower case, and whether it is right. */
+/** A program's SHA-256 in lower case, and whether it is correct. */
 export interface SeenHash {
   readonly sha256: string;
   readonly agrees: boolean;
@@ -43,7 +43,7 @@ function seenIn({ final, listing, states }: CaseEvidence): readonly SeenHash[] {
   return [...states, ...[final, listing].filter((one) => one !== null)];
 }
 
-/** Whether a hash is wrong. */
+/** Whether any hash of the case is wrong. */
 export function isWrong(one: CaseEvidence): boolean {
   return seenIn(one).some(({ agrees }) => !agrees);
 }

@@ -10,7 +10,7 @@ import type { MutationDescription } from "./hypotheses.ts";
 import type { Mistaken } from "./suspects.ts";
 import type { Explanation } from "./weigh.ts";
 
-/** The findings of a diagnosis. report/diagnosis_words.ts writes the sentences. */
+/** The findings of a diagnosis. The sentences are written in report/diagnosis/. */
 
 /** The evidence for a finding. Sizes are in bytes, and steps count from 0. */
 export type Support =
@@ -18,7 +18,7 @@ export type Support =
   | {
       readonly kind: "same-bytes";
       readonly size_bytes: number;
-      /** Whether the whole expected dump can be read from them. */
+      /** Whether the whole expected dump can be recovered from the submitted bytes. */
       readonly isIntact?: boolean;
     }
   | { readonly kind: "same-hash" }
@@ -26,16 +26,16 @@ export type Support =
   /** The submitted hash is that of an empty file. */
   | { readonly kind: "empty-hash" }
   | { readonly kind: "prefix"; readonly size_bytes: number; readonly of_bytes: number }
-  /** The submitted hash is the right one of another scenario. */
+  /** The submitted hash is the expected hash of another scenario. */
   | { readonly kind: "listed-hash"; readonly lab: Lab; readonly scenario: SuiteScenario }
   /** The submission begins like the dumps of another lab. `scenario` is the most similar one; null if none was compared. */
   | { readonly kind: "other-magic"; readonly lab: Lab; readonly scenario: SuiteScenario | null }
   | { readonly kind: "other-scenarios"; readonly found: readonly Omit<Mistaken, "bytes">[] }
   /** The submission is the state after each of these steps. -1 means before the first step, and `total` after one step too many. */
   | { readonly kind: "other-steps"; readonly found: readonly number[]; readonly total: number }
-  /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if there was no work left. */
+  /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if the budget ran out. */
   | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
-  /** The bug gives the listing's steps before `until`, or every line if `until` is null. `isCutShort`: the rest wasn't compared. */
+  /** The bug reproduces the digests or event log before step `until`; null means every line. `isCutShort`: the rest wasn't compared. */
   | { readonly kind: "listing"; readonly until: number | null; readonly isCutShort?: true }
   | { readonly kind: "partial"; readonly explanation: Explanation }
   /** The differences have a pattern. */
@@ -72,7 +72,7 @@ export interface Finding {
   readonly support: Support;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];
-  /** What it does to the run of a scenario, whose id is null if no suite has it. Only the first finding may have this. */
+  /** How the bug affects a scenario's run. `scenario` is null outside the suites. Only set on the first finding. */
   readonly effects?: {
     readonly scenario: string | null;
     readonly departure: Departure;
@@ -95,7 +95,7 @@ export type NextObservation =
   | { readonly kind: "listing" }
   /** A scenario of the suites in which the remaining candidates give different dumps. */
   | { readonly kind: "scenario"; readonly id: string }
-  /** All scenarios of a suite with their listings. */
+  /** All scenarios of a suite with their digests. */
   | { readonly kind: "suite"; readonly id: string }
   /** The events of all scenarios: the program prints none, and other bugs may give the same states with other messages. */
   | { readonly kind: "events" }
@@ -124,11 +124,11 @@ export interface Diagnosis {
     readonly steps: number;
   };
   readonly left_out: readonly LeftOut[];
-  /** Why a dump that nothing explains can't be read; absent if it can. */
+  /** The parse error of an unexplained dump; absent if the dump parses. */
   readonly unreadable?: string;
 }
 
-/** The correct predictions that a proof needs: in this many fresh scenarios, and of these in this many where the program is wrong. */
+/** A proof needs correct predictions in `runs` fresh scenarios, and the program must fail `wrong` of them. */
 export const TO_PREDICT = { runs: 200, wrong: 100 } as const;
 
 /** The correct predictions of a candidate so far. A wrong prediction would have ruled it out. */

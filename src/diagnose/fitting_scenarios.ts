@@ -11,8 +11,8 @@ import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
 /**
- * The scenarios in which a known bug or a mutation gives exactly a wrong dump. The budget may run out, so put the likeliest
- * scenarios first. Known bugs aren't tried again in those of `tried`.
+ * The scenarios in which a known bug or a mutation gives exactly this wrong dump. The budget may run out, so put the likeliest
+ * scenarios first. Known bugs are skipped for the scenarios in `tried`.
  */
 export async function fittingScenarios(
   lab: Lab,

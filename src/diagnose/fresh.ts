@@ -10,20 +10,20 @@ import { type Predictions, TO_PREDICT } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { type Candidate, keyOf, outcomeOf } from "./outcome.ts";
 
-/** The most scenarios to draw for a candidate. */
+/** The maximum number of scenarios to draw for a candidate. */
 const DRAWN = 12_000;
-/** Run this many of them to see how useful they are, and more if too few go wrong. */
+/** How many random scenarios are simulated for ranking. The maximum applies if the candidate fails too few. */
 const WEIGHED = 250;
 const MAX_WEIGHED = 1_000;
-/** Drawing this many takes up to twenty milliseconds, because some labs run a cluster to find its leader. */
+/** Drawing this many scenarios takes up to 20 ms, because some labs run a cluster to find its leader. */
 const DRAWS_PER_SLICE = 25;
-/** The most similar changes from which the scenarios should tell the candidate apart. */
+/** The scenarios should distinguish the candidate from up to this many similar mutations. */
 const RIVALS = 3;
-/** How many of these may be equivalent to the candidate in all suites. */
+/** How many rivals may be equivalent to the candidate in all suites. */
 const ALIKE = 2;
-/** Compares runs only by some of their states. The states of chosen scenarios are written and hashed several times. */
+/** Runs are compared by a sample of their states. Their size is limited, because a chosen scenario's states are hashed several times. */
 const LOOKING = { every: 32, max_bytes: LIMITS.fresh_bytes };
-/** The most steps and messages of a chosen scenario. A fast program needs some milliseconds for it. */
+/** The maximum number of steps and messages of a chosen scenario. A fast program needs some milliseconds for it. */
 const STEPS = 4_000;
 const MESSAGES = 30_000;
 
@@ -117,15 +117,15 @@ export async function predictionsOf(
 
 export interface FreshOptions {
   readonly runContext?: RunContext | undefined;
-  /** The most steps to simulate when choosing them. */
+  /** The maximum number of steps to simulate when choosing scenarios. */
   readonly work?: number | undefined;
   /** The flags of scenarios that were already run without a result. */
   readonly asked?: ReadonlySet<string>;
 }
 
 /**
- * Chooses scenarios to test the predictions of the first candidate. In half of them it predicts a wrong run. Those in which similar changes
- * behave differently come first, because they would reveal that the program has one of these instead.
+ * Chooses scenarios that test the first candidate's predictions. In half of them it predicts a wrong run. Prefers scenarios in which
+ * similar mutations behave differently, because they would reveal that the program has such a mutation instead.
  */
 export async function freshScenarios(
   evidence: Evidence,

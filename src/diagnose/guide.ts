@@ -21,27 +21,27 @@ interface Checkpoint {
   readonly step: number;
   readonly of: StateKind;
   readonly sha256: string;
-  /** Whether this is the program's final state. A changed run may take another number of steps to its own. */
+  /** Whether this is the program's final state. A changed run may end after a different number of steps. */
   readonly isEnd?: boolean;
 }
 
-/** How many of the program's states in one scenario some changes reproduce together. */
+/** How many of the program's states in one scenario a set of changes reproduces. */
 export interface Agreement {
-  /** States that agree before the first that doesn't. */
+  /** The number of matching states before the first mismatch. */
   readonly agreeing: number;
-  /** All states that were seen. The hash of a whole listing counts as one more. */
+  /** The number of observed states. The hash of all digests counts as one more. */
   readonly total: number;
   /** The step of the first state that doesn't agree; null if all do. */
   readonly step: number | null;
 }
 
-/** An agreement and the run's states up to there. With them, another run can be given up as soon as it differs. */
+/** An agreement with fingerprints of the run's states, so that another run can be abandoned as soon as it differs. */
 export interface Profile extends Agreement {
   /** The {@link fingerprint} of the run's state at each checkpoint. */
   readonly fingerprints: readonly number[];
 }
 
-/** The work that may still be done, in messages and steps; written and hashed bytes are converted. */
+/** The remaining work, in messages and steps. Written and hashed bytes are converted to that unit. */
 export class WorkLeft {
   left: number;
   constructor(left: number) {
@@ -49,16 +49,16 @@ export class WorkLeft {
   }
 }
 
-/** One state in ten is counted. Most are the same as in an earlier run, and are neither written nor hashed again. */
+/** Only a tenth of each state's cost is charged: most states repeat an earlier run's, and aren't written or hashed again. */
 const STATES_FOR_ONE = 10;
 /** The fixed cost of starting a run. */
 const UNITS_OF_A_RUN = 50;
 
-/** Compares runs with what was seen of a program in one scenario. */
+/** Compares changed runs with the observations of a program in one scenario. */
 export class Guide {
   readonly scenario: Scenario;
   readonly isWrong: boolean;
-  /** The work of the right run. */
+  /** The work of the correct run. */
   readonly work: number;
   private readonly checkpoints: readonly Checkpoint[];
   private readonly listing: string | null;
@@ -94,7 +94,7 @@ export class Guide {
     return this.checkpoints.length > 1;
   }
 
-  /** With patience, because a wrong program may send many more messages than the right one. Runs that differ are given up long before. */
+  /** Uses high limits, because a wrong program may send many more messages. Runs that differ are abandoned long before the limit. */
   private start(parts: readonly ChangedPart[]): Run {
     return this.runs.start(parts, this.scenario, limitedBy(this.work, PATIENT));
   }
@@ -106,24 +106,21 @@ export class Guide {
     return { agreeing, total, step, fingerprints };
   }
 
-  /**
-   * Like `profile`, but returns null unless the run agrees longer than `base`. It is given up at the first state that differs
-   * from that run's.
-   */
+  /** Like `profile`, but returns null unless the run matches more states than `base`. Stops at the first mismatch. */
   longer(parts: readonly ChangedPart[], base: Profile): Promise<Agreement | null> {
     return this.follow(parts, base, null).then((found) =>
       found.agreeing > base.agreeing ? found : null,
     );
   }
 
-  /** Whether a run with these changes reproduces everything that was seen. */
+  /** Whether a run with these changes reproduces all observations. */
   async gives(parts: readonly ChangedPart[]): Promise<boolean> {
     return (await this.follow(parts, null, null)).step === null;
   }
 
   /**
-   * `base` is a run that differs at some state. Returns the ways to write a state with which a run with these changes
-   * reproduces it. Returns none if this run has the same state there as `base`: then the changes add nothing to the writing.
+   * Returns the `encodings` that, together with `parts`, reproduce the first state that `base` gets wrong. Returns none if `parts`
+   * leave that state as in `base`, because they then contribute nothing.
    */
   async writings(
     parts: readonly ChangedPart[],
@@ -184,7 +181,7 @@ export class Guide {
             agreeing++;
             continue;
           }
-          // The same state as in `base`, where it differed.
+          // This run repeats the wrong state of `base`.
           if (known !== undefined && own === known) return lost(step);
         }
         if ((await stateSha256(state)) !== sha256) return lost(step);
@@ -198,7 +195,7 @@ export class Guide {
       }
       return { agreeing, total, step: null };
     } catch (error) {
-      // The run fails or never ends, and the program did neither.
+      // The simulated run crashed or hung, but the program did neither.
       if (isEnded(error)) {
         return lost(run?.step_index ?? 0);
       }
@@ -255,7 +252,7 @@ export class Guide {
 
 const fingerprints = new WeakMap<Uint8Array, number>();
 
-/** A fast 32-bit hash. It may collide, so whatever is found by it is checked by SHA-256. */
+/** A fast 32-bit hash. It may collide, so results are confirmed with SHA-256. */
 function fingerprint(state: Uint8Array): number {
   const known = fingerprints.get(state);
   if (known !== undefined) return known;

@@ -10,7 +10,7 @@ import { violationsOf } from "./check/violations.ts";
 
 /** Where the run with a bug first breaks an invariant. */
 export interface Harm {
-  /** The scenario's id if a suite has it, its parameters, and whether it is the one that was asked about. */
+  /** The scenario's id (null outside the suites), its parameters, and whether it is the requested scenario. */
   readonly scenario: string | null;
   readonly query: Scenario["query"];
   readonly isHere: boolean;
@@ -26,8 +26,8 @@ type InvariantViolation = Pick<Harm, "step" | "invariant" | "how">;
 const UNITS_OF_A_CHECK = 20;
 
 /**
- * Looks in a scenario, and in other ones if the bug is known to be unsafe. `bug` is a name for {@link changedScenarios}. Null if no
- * invariant breaks within LIMITS.changed_work.
+ * Finds an invariant that a bug breaks: in the given scenario, then in others if the bug is known to be unsafe. `bug` is a name for
+ * {@link changedScenarios}. Null if no invariant breaks within LIMITS.changed_work.
  */
 export async function harmOfBug(
   own: Scenario,
@@ -73,7 +73,7 @@ function* firstViolation(
   }
 }
 
-/** The scenarios in which an unsafe bug may do its harm. */
+/** The scenarios in which an unsafe bug may break an invariant. */
 function harmfulScenarios(lab: Lab, name: string): Scenario[] {
   const bug = lab.bugs.find(({ id, unsafe }) => unsafe && id === name.replace(/:\d+$/, ""));
   if (bug === undefined) return [];

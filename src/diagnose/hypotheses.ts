@@ -15,9 +15,9 @@ import {
 } from "./changed_runs.ts";
 import { PROGRAM_TRANSPORT_BUGS } from "./transports.ts";
 
-/** Describes a mutation of a right program. */
+/** Describes a mutation of a correct program. */
 export interface MutationDescription {
-  /** Stable: the place, then the kind of change. */
+  /** A stable id, made of the location and the kind of change. */
   readonly id: string;
   /** What is changed: the simulation, the dump's layout, the parameters, or a rule that the lab declares easy to misread. */
   readonly of: "simulation" | "layout" | "parameters" | "misreading";
@@ -36,42 +36,42 @@ export interface MutationDescription {
 
 /** A way in which a program may deviate from the specification. It is tested by a run. */
 export interface Hypothesis {
-  /** Stable: `bug:ID/READING`, or the id of the change. */
+  /** A stable id: `bug:ID/VARIANT`, or the mutation's id. */
   readonly id: string;
-  /** The known bugs that it is a reading of, or that no scenario of the suites distinguishes from it. */
+  /** The known bugs that this hypothesis is a variant of, or is equivalent to in all suites. */
   readonly bugs: readonly Bug[];
-  /** The number of mutations that it stands for; 0 for a known bug. */
+  /** The number of equivalent mutations that this hypothesis represents; 0 for a known bug. */
   readonly changes: number;
   readonly part: ChangedPart;
   /**
-   * Its recorded result in a scenario of the suites: `d` another dump, `l` only another listing, `e` never ends, `c` fails,
-   * `.` no difference; null if none is recorded. This only saves runs whose result is known.
+   * The precomputed outcome in a listed scenario: `d` wrong dump, `l` only wrong digests, `e` never ends, `c` crashes, `.` no
+   * difference; null if unknown. Only used to skip runs.
    */
   tabled(scenario: string): string | null;
-  /** The recorded letter of its final dump there: `.` for the right one; null if none is recorded. */
+  /** The precomputed letter for the final dump in a listed scenario: `.` for the expected dump; null if unknown. */
   dumpIn?(scenario: string): string | null;
-  /** Whether its recorded result allows this wrong dump in a scenario of the suites. Absent if no results are recorded. */
+  /** Whether the precomputed outcome in a listed scenario is compatible with this hash. Absent if nothing is precomputed. */
   mayGive?(scenario: string, sha256: string): boolean;
-  /** Does a run's preparation in pieces. Without it, `start` does that in one go. */
+  /** Prepares a run in time slices. Otherwise `start` prepares it without pausing. */
   prepare?(scenario: Scenario, runContext: RunContext | undefined): Promise<void>;
-  /** Starts a run with it alone; null if the run would be right. The run also throws a MutantEnded if it can't continue. */
+  /** Starts a run with only this change; null if it has no effect here. The run throws a MutantEnded if it can't continue. */
   start(scenario: Scenario, options?: ChangedRunOptions): Run | null;
-  /** Whether it only changes where our simulation keeps something in memory. Other programs have no such rule to get wrong. */
+  /** Whether the mutation only affects the memory management of Assay's simulation. Other programs can't have such a bug. */
   readonly isOfMemory?: boolean;
-  /** Describes the changes that it stands for. */
+  /** Describes the mutations that this hypothesis represents. */
   describe(): Promise<readonly MutationDescription[]>;
-  /** The changes that it stands for, if there are several. Scenarios of no suite may tell them apart. */
+  /** The individual mutations of a class. Scenarios outside the suites may distinguish them. */
   readonly members?: Members;
 }
 
-/** Changes that no scenario of the suites tells apart. In other scenarios each is run by itself. */
+/** Mutations that are equivalent in all suites. In other scenarios they run separately. */
 export interface Members {
   readonly each: readonly Hypothesis[];
-  /** A hypothesis for those that are left, at least one. The first is run for all. */
+  /** Narrows the class to a non-empty subset. Its first mutation runs on behalf of the rest. */
   only(left: readonly Hypothesis[]): Hypothesis;
 }
 
-/** Every hypothesis of a lab: readings of known bugs, and mutations, the likeliest first. */
+/** Every hypothesis of a lab: variants of known bugs, and mutations, the likeliest first. */
 export interface Hypotheses {
   readonly bugs: readonly Hypothesis[];
   readonly changes: readonly Hypothesis[];
@@ -88,8 +88,8 @@ export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
 }
 
 /**
- * The hypotheses that are combined when one alone doesn't explain a program. They include transport bugs that a program may
- * have itself, before it hashes. Changes that amount to a known bug are left out, because the bug is there.
+ * The hypotheses to combine when no single one explains a program. Includes transport bugs that may occur inside a program, before
+ * it hashes. Omits mutations that duplicate a known bug.
  */
 export async function layoutMutationsOf(
   lab: Lab,
@@ -120,7 +120,7 @@ export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise
 function make(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
   const { lab, mutations } = runs;
   const simulation = classes
-    // Other programs don't calculate with halves of 64-bit numbers. Their mistakes are among the misreadings.
+    // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
     .filter(({ number }) => !mutations?.isOfOurs(number, "halves"))
     .map((one) => new SimulationChange(runs, mutations as Mutations, one))
     .toSorted((a, b) => a.rank - b.rank);
@@ -192,7 +192,7 @@ function layoutChange(runs: ChangedRuns, change: ByteChange): Hypothesis {
   );
   return {
     ...made,
-    // Looked up on demand: few changes are ever found, and the first name takes some runs.
+    // Lazy, because few mutations are ever reported, and the first lookup simulates several scenarios.
     get bugs() {
       const bug = runs.bugOf(change);
       return bug === null ? [] : [bug];
@@ -222,7 +222,7 @@ function misread(runs: ChangedRuns, { id, sentence, where, section }: Misreading
   return hypothesis(runs, `misreading:${id}`, { of: "misreading", id }, { change });
 }
 
-/** A class of mutations of the simulation. The first is run for all. */
+/** A class of equivalent mutations of the simulation. The first runs on behalf of the rest. */
 class SimulationChange implements Hypothesis {
   readonly id: string;
   readonly bugs: readonly Bug[];

@@ -9,8 +9,8 @@ import type { Hypothesis } from "./hypotheses.ts";
 const UNITS_OF_A_FAILURE = 10_000;
 
 /**
- * The dump that a hypothesis gives in a scenario, and the work of its run. The dump is null if the run would be right, or doesn't end.
- * `right` is the right run at its end: a mistake in writing needs no other.
+ * The dump that a hypothesis gives in a scenario, and the work of its run. The dump is null if the hypothesis has no effect, or the
+ * run doesn't finish. `correctRun` must be finished; encoding changes reuse it instead of simulating.
  */
 export async function dumpOfHypothesis(
   one: Hypothesis,

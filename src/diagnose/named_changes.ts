@@ -6,7 +6,7 @@ import { runOf } from "../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 
-/** The final state of a right run, with its dumps by encoding bug. */
+/** The final state of the correct run, with its dumps by encoding bug. */
 interface State {
   readonly run: Run;
   readonly right: Uint8Array;
@@ -19,9 +19,9 @@ interface EncodingVariant {
 }
 
 /**
- * Finds the known encoding bug that a change of the layout amounts to, because a bug's text explains more. Both must give the
- * same bytes in the final states of the lab's first short scenarios, and wrong ones in at least one. So these scenarios should
- * have varied states: uncommitted history, deleted keys, ten items of a kind.
+ * Finds the known encoding bug that is equivalent to a layout mutation, because a bug's text explains more. Both must give the same
+ * final dumps in the lab's first short scenarios, and at least one dump must be wrong. So these scenarios should have varied states:
+ * uncommitted history, deleted keys, ten items of a kind.
  */
 export class NamedChanges {
   private readonly readings: readonly EncodingVariant[];
@@ -39,7 +39,7 @@ export class NamedChanges {
       .slice(0, LIMITS.naming_states);
   }
 
-  /** The bug that a change amounts to; null if there is none. */
+  /** The known bug that is equivalent to a layout mutation; null if there is none. */
   bugOf(change: ByteChange): Bug | null {
     const known = this.names.get(change);
     if (known !== undefined) return known;

@@ -13,7 +13,7 @@ export function nameOfScenario({ listed, query }: Pick<Scenario, "listed" | "que
   return KIND + text;
 }
 
-/** The scenario of such a name; null for other names. Throws a Problem if the lab has no such scenario. */
+/** Parses a `scenario:` name; null for other names. Throws a Problem if the lab has no such scenario. */
 export function scenarioOfName(lab: Lab, name: string): Scenario | null {
   if (!name.startsWith(KIND)) return null;
   const text = name.slice(KIND.length);

@@ -5,7 +5,7 @@ import type { Run } from "../labs/lab.ts";
 import { DEARER, MutantEnded } from "../labs/mutations/run.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
-/** The changes that a program may have: one, or several that only together explain what was seen. Empty for the right program. */
+/** The changes that a program may have: one, or several that only together explain the observations. Empty for the correct program. */
 export type Candidate = readonly Hypothesis[];
 
 /** Names a candidate, whatever the order of its changes. */
@@ -17,7 +17,7 @@ export function keyOf(candidate: Candidate): string {
 }
 
 interface Looking {
-  /** Hash only the state after every so many steps. */
+  /** The number of steps between hashed states. */
   readonly every: number;
   /** Limit for the bytes of all states together, estimated from the hashed ones. */
   readonly max_bytes?: number;

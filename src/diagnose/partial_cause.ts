@@ -10,7 +10,7 @@ import { changedScenarios } from "./changed_scenario.ts";
 import type { SeenState } from "./evidence.ts";
 import type { Diagnosis, Finding } from "./findings.ts";
 
-/** A run gives the states before the step `until`, which is infinite if it gives all. */
+/** A run reproduces the states before step `until`, which is infinite if it reproduces all of them. */
 interface Agreement {
   readonly until: number;
   /** Whether the budget ended the comparison, and no difference was seen. */
@@ -18,8 +18,8 @@ interface Agreement {
 }
 
 /**
- * Adds to a diagnosis without findings the known bug that gives the most digests, the first wrong one included. A program with several
- * bugs follows its first one until the next acts.
+ * For a diagnosis without findings, adds the known bug that reproduces the most digests, including the first wrong one. A program
+ * with several bugs behaves like its first bug until the next takes effect.
  */
 export async function withPartialCause(
   diagnosis: Diagnosis,
@@ -45,7 +45,7 @@ export async function withPartialCause(
   }
   if (best === null) return diagnosis;
   const { bug, isCutShort } = best;
-  // A bug may give every line if the diagnosis had no budget to try it.
+  // A bug may match every line here, if the main diagnosis ran out of budget before trying it.
   const until = Number.isFinite(best.until) ? best.until : null;
   const finding: Finding = {
     certainty: until === null ? "reproduces" : "consistent",

@@ -12,10 +12,10 @@ const PLAIN_HEX = /^[0-9a-f\n]*$/;
 const PEM_MARKS = /^-----[^\n]*-----\s*$/gm;
 /** A word or two before a list, as in `dump: [68 83]`. */
 const LABEL = /^[a-z][\w ]{0,40}[:=]? (?=\[)/i;
-/** A text of fewer bytes may be a word. */
+/** Text that decodes to fewer bytes may be an ordinary word. */
 const MIN_PRINTED_BYTES = 8;
 
-/** The dumps that a text may stand for, each with the bug that prints it so. Some texts can be read in several forms. */
+/** Decodes a dump that was printed as text. Yields each possible decoding, with the bug that prints that form. */
 export function* printedDumps(printed: string): Generator<Carried> {
   const text = printed.replace(PEM_MARKS, "").replace(LABEL, "");
   for (const form of new Set(ENCODINGS.flatMap((encoding) => formOf(text, encoding) ?? []))) {

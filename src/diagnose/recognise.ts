@@ -20,7 +20,7 @@ const CHUNK_BYTES = 4;
 const MAX_BYTES = 16_384;
 
 interface DumpChunks {
-  /** How often each piece is there. */
+  /** How often each overlapping chunk of CHUNK_BYTES bytes occurs. */
   readonly counts: ReadonlyMap<number, number>;
   readonly total: number;
 }
@@ -36,19 +36,19 @@ function piecesOf(dump: Uint8Array): DumpChunks {
   return { counts, total };
 }
 
-/** The pieces of a dump of so many bytes. */
+/** The number of chunks in a dump of this size. */
 function piecesIn(bytes: number): number {
   return Math.max(0, Math.min(bytes, MAX_BYTES) - CHUNK_BYTES + 1);
 }
 
-/** How many pieces two dumps have in common, in any place: from 0 (none) to 1000 (all). */
+/** The share of chunks that two dumps have in common, at any offset: from 0 (none) to 1000 (all). */
 function likeness(a: DumpChunks, b: DumpChunks): number {
   let common = 0;
   for (const [piece, count] of a.counts) common += Math.min(count, b.counts.get(piece) ?? 0);
   return inThousandths(common, a.total, b.total);
 }
 
-/** The highest likeness that dumps with so many pieces can have. */
+/** An upper bound on the similarity of dumps with `a` and `b` chunks. */
 function maxLikeness(a: number, b: number): number {
   return inThousandths(Math.min(a, b), a, b);
 }
@@ -60,28 +60,28 @@ function inThousandths(common: number, a: number, b: number): number {
 /** A dump's lab and likely scenario, recognised from the dump alone. */
 export interface Recognised {
   readonly lab: Lab;
-  /** Whether it begins exactly as the lab's dumps do; else its magic is damaged. */
+  /** Whether the dump begins with the lab's exact magic. If not, the magic is damaged. */
   readonly is_certain: boolean;
-  /** The listed scenario that it is most likely of; null if it can't be of any, or identifies none. */
+  /** The listed scenario that most likely produced the dump; null if none fits or can be identified. */
   readonly scenario: SuiteScenario | null;
-  /** Whether it is the right dump of that scenario. */
+  /** Whether the dump is that scenario's expected dump. */
   readonly is_right: boolean;
-  /** Whether it may as well be the right dump of a run with other parameters. */
+  /** Whether the dump could equally be correct for other parameters. */
   readonly is_guess: boolean;
   /**
-   * Whether a bug gives exactly this dump in the guessed scenario. That may be chance: one of the many bugs tried may give
-   * the right dump of another seed.
+   * Whether a bug gives exactly this dump in the guessed scenario. That may be chance: one of the many bugs tried may give the
+   * expected dump of another seed.
    */
   readonly is_fitting?: boolean;
   /** More scenarios in which a bug gives this dump, or one that begins with it. Only the user knows which one was run. */
   readonly others?: readonly SuiteScenario[];
   /** Set if it is the expected dump of this scenario, but also a wrong dump of a published one. Then `scenario` is null. */
   readonly ambiguous_with?: string;
-  /** What it shows of its run's parameters. */
+  /** The run's parameters that can be inferred from the dump. */
   readonly shown: readonly ShownValue[];
 }
 
-/** A magic with one wrong byte in so many is still recognised. */
+/** A magic is still recognised with one wrong byte per this many bytes. */
 const BYTES_OF_A_FAULT = 4;
 
 /** The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null if that isn't clear. */
@@ -104,11 +104,11 @@ function faultsIn(magic: string, dump: Uint8Array): number {
 }
 
 /**
- * The lab as whose dump some bytes read with its magic put right. Two labs may have one layout: then it is the one that gives the
- * right dump, or whose magic is more similar. Null if that isn't clear.
+ * Finds the lab whose layout parses the dump once the magic is replaced. If several do, prefers the lab that expects the repaired
+ * dump, then the closest magic. Null on a tie, or if none does.
  */
 async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
-  // Each lab takes a copy.
+  // The dump is copied for each lab, so skip large dumps.
   if (dump.length > LIMITS.diagnosed_dump_bytes) return null;
   const found: { readonly lab: Lab; readonly faults: number }[] = [];
   for (const { magic, load } of registry) {
@@ -125,7 +125,7 @@ async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | nu
 }
 
 /**
- * Recognises the lab of a dump by its magic, and the scenario by its contents, even if the dump was damaged on its way. Null if it
+ * Recognises the lab of a dump by its magic, and the scenario by its contents, even if the dump was damaged in transport. Null if it
  * begins like no lab's dump.
  */
 export async function recognise(
@@ -144,7 +144,7 @@ export async function recognise(
   return lab && inLab(lab, dump, false, runContext);
 }
 
-/** The scenario whose right dump has a hash, in any lab. */
+/** Finds the scenario, in any lab, whose expected dump has this hash. */
 export async function recogniseHash(
   sha256: string,
   registry: Registry,
@@ -166,7 +166,7 @@ function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
     : { ...found, scenario, is_right: true };
 }
 
-/** What may have been sent, where it arrived as text or compressed. */
+/** The possible originals of a dump that arrived as text or compressed. */
 async function sentAs(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
   if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
   return (await waysOf(arrived, registry)).flatMap((way) => way.undone ?? []);
@@ -203,7 +203,7 @@ async function inLab(
     runContext?.diagnosis_work === undefined &&
     dump.length <= LIMITS.weighed_dump_bytes
   ) {
-    // A bug may make a dump unlike its right one, so published scenarios are always tried. They come first, as more people run them.
+    // A bug may change a dump beyond recognition, so published scenarios are always tried. They come first, as more people run them.
     const tried = possible.filter((one) => similar.includes(one) || lab.scenarios.includes(one));
     const isWhole = (own: Uint8Array) => areEqual(own, dump);
     // Less than half of a dump fits too many runs.
@@ -225,12 +225,12 @@ async function inLab(
     }
   }
   const [scenario = similar[0] ?? null, ...others] = fitting;
-  // With a damaged magic it is wrong whatever the parameters.
+  // A dump with a damaged magic is wrong for any parameters.
   const is_guess = is_certain && fitting.length === 0;
   return { ...found, scenario, others, is_right: false, is_guess };
 }
 
-/** The scenarios in which the cause index has a wrong dump; null if there are none. */
+/** The scenarios for which the cause index has this hash; null if there are none. */
 async function byIndex(
   lab: Lab,
   possible: readonly SuiteScenario[],
@@ -246,7 +246,7 @@ async function byIndex(
     : { scenario, others, is_guess: true, is_fitting: true };
 }
 
-/** Whether a known bug gives a dump that fits in a scenario. */
+/** Whether any known bug gives a dump in this scenario that `fits` accepts. */
 async function isGivenByBug(
   lab: Lab,
   listed: SuiteScenario,
@@ -274,7 +274,7 @@ async function isGivenByBug(
   return false;
 }
 
-/** The scenario of whose right dump these bytes are the beginning; null if there is none. */
+/** The scenario whose expected dump begins with these bytes; null if there is none. */
 async function cutOffFrom(
   lab: Lab,
   scenarios: readonly SuiteScenario[],
@@ -292,12 +292,13 @@ async function cutOffFrom(
 /** Most people run published scenarios, so another one must be more similar by this much, in thousandths. */
 const HEAD_START = 60;
 
-/** Known bugs are tried in so many similar scenarios. */
+/** The number of similar scenarios in which known bugs are tried. */
 const SIMILAR = 4;
 
 /**
- * The scenarios whose right dumps are most similar, the best first. Runs only those whose size allows it; with a small budget it runs
- * none, and takes the nearest size. `shown` is null for a dump that may be cut off: it is compared with as many of their bytes.
+ * The scenarios with the most similar expected dumps, the best first. Skips those whose size rules them out. On a small budget it
+ * simulates nothing, and picks the nearest size. `shown` is null for a dump that may be truncated, which is compared with prefixes
+ * of the same length.
  */
 async function mostSimilar(
   lab: Lab,

@@ -15,19 +15,19 @@ import { givesEvents, type Messages, type StartChanged } from "./surety.ts";
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {
   readonly found: readonly Hypothesis[];
-  /** What they reproduce: all evidence, or the part for which there was enough work. */
+  /** The evidence that was checked: all of it, unless the budget ran out. */
   readonly on: Evidence;
   /** The numbers of known bugs and mutations that were tried. */
   readonly tried: { readonly bugs: number; readonly changes: number };
   readonly left_out: readonly LeftOut[];
-  /** `other` if some give every state, but none of them the program's events. They are then still in `found`. */
+  /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `found`. */
   readonly messages: Messages;
 }
 
-/** A program is diagnosed again after each round of new scenarios, with all earlier ones. */
+/** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
 const works = new WeakMap<Scenario, number>();
 
-/** The work of the right run of a scenario. */
+/** The work of the correct run of a scenario. */
 export async function workOfRight(
   scenario: Scenario,
   runContext: RunContext | undefined,
@@ -42,10 +42,10 @@ export async function workOfRight(
   return work;
 }
 
-/** If only the hash of a listing is wrong, every state must be written and hashed. That multiplies the cost of a run. */
+/** The cost multiplier for a run that must hash every state, because only the hash of all digests is known to be wrong. */
 const HASHED = 8;
 
-/** Describing, writing and hashing a run's events takes so many times as long as the run. */
+/** The cost multiplier for a run whose events are formatted and hashed. */
 const OBSERVED = 4;
 
 /** The fixed cost of a run: it has to be prepared, and may fail late in a step that isn't counted. */
@@ -57,14 +57,14 @@ export interface ReproductionOptions {
   readonly work?: number;
   /** Bytes that may be written and hashed; LIMITS.changed_bytes by default. */
   readonly bytes?: number;
-  /** What earlier calls found out. Evidence only grows, so most of it needn't be run again. */
+  /** The results of earlier calls. Evidence only grows, so most cases needn't run again. */
   readonly memory?: Memory | undefined;
 }
 
-/** By case and hypothesis: whether the hypothesis gives the case. */
+/** Caches whether a hypothesis reproduces a case, by case and hypothesis. */
 export type Memory = WeakMap<CaseEvidence, Map<string, boolean>>;
 
-/** A case of the evidence, and the work of its right run. */
+/** A case of the evidence, and the work of its correct run. */
 interface Weighed {
   readonly seen: CaseEvidence;
   readonly work: number;
@@ -127,7 +127,7 @@ class Reproducer {
       const isSpent = giving !== null && giving.cases < cases.length;
       if (isSpent) {
         this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });
-        // The work is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
+        // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
         const isWrongGiven = cases.slice(0, giving.cases).some(({ seen }) => isWrong(seen));
         const isTelling = isWrongGiven && 2 * giving.cases >= suites;
         if (found.length > 0 || !isTelling) break;
@@ -153,8 +153,8 @@ class Reproducer {
   }
 
   /**
-   * Hypotheses that give every state may differ in their events. Keeps those that give the program's, or all of them if none does. If
-   * the work is spent before, those that weren't compared are kept, and nothing is said about events.
+   * Keeps the hypotheses that also reproduce the program's events, or all of them if none does. If the budget runs out, unchecked
+   * hypotheses stay, and `messages` is "unseen".
    */
   private async withEvents(
     found: readonly Hypothesis[],
@@ -181,7 +181,7 @@ class Reproducer {
     return { found: giving, messages: isSpent ? "unseen" : "same" };
   }
 
-  /** Null if the work is spent before all cases have been compared. */
+  /** Null if the budget is spent before all cases have been compared. */
   private async givesEventsOf(
     hypothesis: Hypothesis,
     cases: readonly Weighed[],
@@ -214,8 +214,8 @@ class Reproducer {
   }
 
   /**
-   * Sorts the cases. The suites' come first, because there one run stands for all changes that no suite tells apart. Wrong cases
-   * come before right ones, and cheap ones before dear ones, because most hypotheses fail the first.
+   * Sorts the cases. Listed scenarios come first, because there one run covers a whole class of mutations. Failed cases precede
+   * passed ones, and cheap cases precede expensive ones, because the first case rules out most hypotheses.
    */
   private async weighed(): Promise<Weighed[]> {
     const cases: Weighed[] = [];
@@ -224,7 +224,7 @@ class Reproducer {
     }
     const cost = ({ seen, work }: Weighed): number =>
       (firstWrong(seen) === null ? HASHED : 1) * work;
-    // Too dear to run for every hypothesis, so these cases come last.
+    // Cases that are too expensive to run for every hypothesis come last.
     const isDear = (one: Weighed): boolean => one.work * MIN_RUNS > this.work;
     const rank = (one: Weighed): number => {
       if (isDear(one)) return 4;
@@ -233,9 +233,7 @@ class Reproducer {
     return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
   }
 
-  /**
-   * The part of a hypothesis that reproduces everything: if it stands for several changes, those that do. Null if none does.
-   */
+  /** Narrows a hypothesis to the mutations that reproduce every case that the budget allows; null if none does. */
   private async givingAll(
     hypothesis: Hypothesis,
     cases: readonly Weighed[],
@@ -243,14 +241,14 @@ class Reproducer {
     if (cases.some(({ seen }) => isContradicted(hypothesis, seen))) return null;
     let left = hypothesis;
     for (const [index, one] of cases.entries()) {
-      // Its changes are alike in scenarios with recorded results, but may differ in others.
+      // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
       const { listed } = one.seen.scenario;
       const isTabled = listed !== null && left.tabled(listed.id) !== null;
       const members = isTabled ? undefined : left.members;
       const giving: Hypothesis[] = [];
       for (const member of members?.each ?? [left]) {
         if (this.work < one.work || this.bytes < 0) return { hypothesis: left, cases: index };
-        // It isn't given up as early once it has reproduced a case.
+        // A hypothesis gets higher limits once it has reproduced a case.
         const patience = index === 0 ? 1 : PATIENT;
         const key = `${member.id} ${patience}`;
         const find = () => this.gives(member, one, patience);
@@ -287,13 +285,13 @@ class Reproducer {
       run = hypothesis.start(part.scenario, options);
       return run === null ? !isWrong(part) : await this.shows(run, part);
     } catch (error) {
-      // The run fails or never ends, and the program did neither.
+      // The simulated run crashed or hung, but the program did neither.
       if (isEnded(error)) return false;
       throw error;
     } finally {
       this.work -= run === null ? 0 : workOf(run);
       run?.release?.();
-      // There are thousands of runs, and most are too short to yield by themselves.
+      // Yield between runs: there are thousands, and most are too short to reach a yield point.
       if (this.runContext?.counter.shouldYieldAfter(UNITS_OF_A_RUN)) await this.runContext.pause();
     }
   }
@@ -332,7 +330,7 @@ class Reproducer {
   }
 }
 
-/** Whether the recorded results already show that a hypothesis gives something else. */
+/** Whether the precomputed outcomes already rule out a hypothesis for this case. */
 function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   const { listed, after } = seen.scenario;
   const known = listed === null ? null : hypothesis.tabled(listed.id);
@@ -340,7 +338,7 @@ function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   const { final, listing, states } = seen;
   // The hypothesis makes no difference in this scenario.
   if (known === ".") return isWrong(seen);
-  // It never ends or fails, so it has neither a final dump nor a listing.
+  // The run hangs or crashes, so it has neither a final dump nor complete digests.
   if (known === "e" || known === "c") return (final !== null && after === null) || listing !== null;
   if (listing?.agrees === true) return true;
   if (final === null || after !== null) return false;
@@ -350,7 +348,7 @@ function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
 }
 
-/** The first wrong state of a case and the right one before it; null if no state is wrong. */
+/** The first wrong state of a case and the correct one before it; null if no state is wrong. */
 function firstWrong(seen: CaseEvidence): CaseEvidence | null {
   const { states, final } = seen;
   const at = states.findIndex(({ agrees }) => !agrees);

@@ -21,16 +21,16 @@ export interface FoundSet {
   readonly members: Candidate;
 }
 
-/** The set that reproduces most of what was seen, if none reproduces all of it. */
+/** The set that reproduces the most evidence, if no set reproduces all of it. */
 export interface Closest {
   readonly members: Candidate;
-  /** A scenario that it doesn't reproduce. */
+  /** A scenario that the set doesn't reproduce. */
   readonly scenario: Scenario;
-  /** How far it agrees in that scenario. */
+  /** How far the set matches in that scenario. */
   readonly agreement: Agreement;
-  /** Failing scenarios that it reproduces. */
+  /** The number of failing scenarios that the set reproduces. */
   readonly given: number;
-  /** Failing scenarios in which it was run. */
+  /** The number of failing scenarios in which the set was run. */
   readonly of: number;
 }
 
@@ -40,9 +40,9 @@ export interface Several {
   /** Null if a set was found, or if the best one reproduces no failing scenario. */
   readonly closest: Closest | null;
   readonly tried: {
-    /** Sets that were run, including mutations. */
+    /** The number of sets that were run, including sets of one. */
     readonly sets: number;
-    /** Sets that agreed longer than without their last change. */
+    /** The number of sets that matched more states than without their last change. */
     readonly accepted: number;
   };
   readonly left_out: readonly LeftOut[];
@@ -52,9 +52,9 @@ export interface SeveralOptions {
   readonly runContext?: RunContext | undefined;
   /** Messages, steps and states that may be simulated; LIMITS.several_work by default. */
   readonly work?: number | undefined;
-  /** The most changes in a set. */
+  /** The maximum number of changes in a set. */
   readonly max?: number;
-  /** Called now and then. If it returns true, the search ends with what it has found. */
+  /** Polled during the search. If it returns true, the search stops with its results so far. */
   readonly isOver?: (() => boolean) | undefined;
   /** Mutations that weren't tried alone. One of them might explain everything. */
   readonly untried?: readonly LeftOut[];
@@ -62,9 +62,9 @@ export interface SeveralOptions {
 
 /** The number of failing scenarios in which every set is run and scored. */
 const SAMPLE = 5;
-/** The number of these in which every mutation is added to a set. */
+/** The number of sampled scenarios in which a set is extended by every mutation. */
 const TRIED_IN = 2;
-/** Runs with fewer steps come last. They once led to a set of three changes when the cause was two known bugs. */
+/** Shorter runs rank last, because a wrong set can match them by chance. */
 const TELLING_STEPS = 8;
 
 /** Whether a scenario is long enough to tell sets apart. */
@@ -73,9 +73,8 @@ export function isTelling({ steps }: Scenario): boolean {
 }
 
 /**
- * Searches for changes that together reproduce everything that was seen of a wrong program. It starts with no change, adds
- * every mutation in turn, and accepts the sets with which more states agree. The sets that agree longest are extended
- * first.
+ * Searches for changes that together reproduce all observations of a wrong program. It starts with no change, adds every mutation in
+ * turn, and accepts the sets with which more states agree. The sets that agree longest are extended first.
  *
  * It misses two changes that only help together, unless one of them is in the encoding; three changes that all show in the first
  * state; and two changes of the same place in the source.
@@ -89,15 +88,15 @@ export async function severalGiving(
   return new SetSearch(evidence, singles, runs, options).run();
 }
 
-/** A set of changes and how far it agrees with what was seen. */
+/** A set of changes and how far it agrees with the observations. */
 interface Node {
   readonly members: Candidate;
   readonly parts: readonly ChangedPart[];
-  /** How far it agrees in each case in which it was run. */
+  /** How far the set matches in each case that was run. */
   readonly agreements: Map<Guide, Agreement>;
-  /** The sum over the sample of the states that agree, in thousandths of each case. */
+  /** The share of matching states in thousandths, summed over the sampled cases. */
   score: number;
-  /** A case that it doesn't reproduce, if one is known. */
+  /** A case that the set doesn't reproduce, if one is known. */
   fails: Guide | null;
 }
 
@@ -120,7 +119,7 @@ class SetSearch {
   private readonly queue: Node[] = [];
   private readonly found = new Map<string, Node>();
   private readonly expanded = new Set<string>();
-  /** All cases: first the failing ones, the cheapest to try changes in before the others. */
+  /** One matcher per case: failing cases first, then by cost. */
   private guides: readonly Guide[] = [];
   private sample: Guide[] = [];
   private best: Node | null = null;
@@ -213,8 +212,8 @@ class SetSearch {
   }
 
   /**
-   * A set may reproduce the whole sample but not every failing case. Then this adds the cheapest of the others to the sample. It
-   * happens when one change, such as another encoding of a field, is all that goes wrong in the sample.
+   * Extends the sample with the cheapest failing cases that the set doesn't reproduce. This is needed when the sample shows only one
+   * of the bugs, such as a wrongly encoded field.
    */
   private async sampleBeyond(node: Node): Promise<void> {
     const open: { guide: Guide; cost: number }[] = [];
@@ -323,7 +322,7 @@ class SetSearch {
     return members.length === 0 || this.runs.isPossible([...parts, part]);
   }
 
-  /** The cases in which mutations are added to a set: some that it doesn't reproduce. */
+  /** Picks a few cases that the set doesn't reproduce yet, for testing its extensions. */
   private async open(node: Node): Promise<readonly Guide[]> {
     const open: Guide[] = [];
     for (const guide of this.sample) {
@@ -333,7 +332,7 @@ class SetSearch {
     return open.length > 0 || node.fails === null ? open : [node.fails];
   }
 
-  /** Kept without the fingerprints, because many sets are accepted. */
+  /** Cached without the fingerprints to save memory, because many sets are accepted. */
   private async agreementOf(node: Node, guide: Guide): Promise<Agreement> {
     const kept = node.agreements.get(guide);
     if (kept !== undefined) return kept;
@@ -442,7 +441,7 @@ class SetSearch {
 function costOf(guide: Guide, { step }: Agreement): number {
   const { work, scenario, isGuiding } = guide;
   const until = Math.ceil((work * ((step ?? 0) + 1)) / Math.max(1, scenario.steps));
-  // Cases with states on the way are preferred, because they show where a run differs.
+  // Prefer cases with intermediate states, because they show where a run diverges.
   return until * (isGuiding ? 1 : 8) + (isTelling(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4);
 }
 
@@ -450,7 +449,7 @@ function isSameBug(a: Hypothesis, b: Hypothesis): boolean {
   return a === b || a.bugs.some((bug) => b.bugs.includes(bug));
 }
 
-/** Readings of one bug have the same name, because the fix is the same. */
+/** Variants of one bug share a name, because the fix is the same. */
 function nameOfSet(members: Candidate): string {
   return members
     .map(({ id, bugs: [bug] }) => bug?.id ?? id)

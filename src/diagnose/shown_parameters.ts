@@ -3,13 +3,13 @@ import { scenarioOfSuite } from "../labs/define.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 
-/** A parameter of the run that wrote a dump, as the dump shows it. */
+/** A parameter of a run, inferred from its dump. */
 export interface ShownValue {
   readonly name: string;
   readonly value: number;
-  /** Whether it may be larger. */
+  /** Whether `value` is only a lower bound. */
   readonly is_least: boolean;
-  /** Whether it is the number of different texts. */
+  /** Whether `value` was derived from numbered strings, such as commands or keys. */
   readonly is_counted: boolean;
 }
 
@@ -33,7 +33,7 @@ export function shownIn(
   });
 }
 
-/** One more than the highest number behind the prefix, in texts with their length before them; null if there is none. */
+/** One more than the highest number after `prefix` in any length-prefixed string; null if there is none. */
 function countIn(view: DataView, prefix: string): number | null {
   const isDigit = (at: number): boolean => {
     const digit = view.getUint8(at);
@@ -55,7 +55,7 @@ function countIn(view: DataView, prefix: string): number | null {
   return count;
 }
 
-/** Whether a dump that shows this may be of a scenario: a program that counts from 1 shows one more than there is. */
+/** Whether a scenario fits the inferred parameters. A lower bound may be one too high, because a program may count from 1. */
 export function isPossible({ parameters }: SuiteScenario, shown: readonly ShownValue[]): boolean {
   return shown.every(({ name, value, is_least }) => {
     const own = Number(parameters[name]);
@@ -63,7 +63,7 @@ export function isPossible({ parameters }: SuiteScenario, shown: readonly ShownV
   });
 }
 
-/** Whether a dump shows less than half of the commands or keys that the right one shows: programs seldom lose that many. */
+/** Whether a dump has less than half of the expected commands or keys. Programs seldom lose that many. */
 export function lacksMost(shown: readonly ShownValue[], right: readonly ShownValue[]): boolean {
   return right.some(({ name, value, is_counted }) => {
     const own = shown.find((one) => one.name === name);
@@ -71,7 +71,7 @@ export function lacksMost(shown: readonly ShownValue[], right: readonly ShownVal
   });
 }
 
-/** What the listing of a run with so many steps shows, if it begins like that of `scenario`. */
+/** Infers parameters from digests that cover `steps` steps and begin like those of `scenario`. */
 export function shownByDigests(lab: Lab, scenario: SuiteScenario, steps: number): ShownValue[] {
   const isOfSteps = (name: string): boolean =>
     lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);

@@ -2,10 +2,10 @@ import type { Run } from "../labs/lab.ts";
 import { MutantEnded } from "../labs/mutations/run.ts";
 import { OutOfFuel } from "../labs/mutations/switch.ts";
 
-/** What JavaScript prints for a read beyond the end of a table, and for a division of integers that leaves a rest. */
+/** Matches JavaScript's results for an out-of-bounds read and for a division with a remainder. */
 const MEANINGLESS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
 
-/** A log is read backwards. If the place doesn't go down this many times, the log counts as a loop. */
+/** A log is read backwards. It counts as cyclic if the position fails to decrease more often than this. */
 const REPEATS = 10_000;
 
 /** Replaces values such as `undefined` and `NaN` with `?`: a program with integers and arrays can't have them. */
@@ -27,7 +27,7 @@ function unreadable(error: unknown): unknown {
   return error instanceof MutantEnded ? new Error(message, { cause: error }) : error;
 }
 
-/** A mutant's run for people to read. Its dumps stay as they are. */
+/** Wraps a mutant's run so that its events and state are safe to display. Dumps are unchanged. */
 export function shownRun(run: Run): Run {
   return {
     steps: run.steps,

@@ -6,18 +6,18 @@ import type { Matches } from "./budget.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 import type { Lineup, Mistaken, State, Suspects } from "./suspects.ts";
 
-/** The causes that give a submission alone and take a simulation to find. They are searched for, or read from the cause index. */
+/** Single causes that reproduce a submission. They come from simulations or from the cause index. */
 export interface SingleCauses {
   bugs(): Promise<Matches<Bug>>;
-  /** Related scenarios whose expected dump it is. */
+  /** Related scenarios whose expected dump equals the submission. */
   scenarios(): Promise<Matches<Omit<Mistaken, "bytes">>>;
-  /** The steps next to the expected one whose state it is. */
+  /** The steps next to the requested one whose state equals the submission. */
   nearSteps(): Promise<Matches<number>>;
   allSteps(): Promise<Matches<number>>;
   mutations(): Promise<Matches<Hypothesis>>;
 }
 
-/** Finds them by simulation. `isSubmitted` compares a dump with the submission, whose hash is `sha256`. */
+/** Finds single causes by simulation. `isSubmitted` compares a dump with the submission, whose hash is `sha256`. */
 export function searchedCauses(
   suspects: Suspects,
   sha256: string,

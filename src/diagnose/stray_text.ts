@@ -9,7 +9,7 @@ import type { SuiteScenario } from "../labs/parts/suite.ts";
 const LOG_CONTROLS = [0x09, 0x0a, 0x0d, 0x1b];
 const TAIL_BYTES = 64;
 
-/** The number of bytes before the first one that no text has. */
+/** The number of bytes before the first control character that logs don't use. */
 function leadingTextLength(bytes: Uint8Array): number {
   const end = bytes.findIndex((byte) => byte < 0x20 && !LOG_CONTROLS.includes(byte));
   return end < 0 ? bytes.length : end;

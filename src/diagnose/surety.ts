@@ -8,13 +8,10 @@ import { type Evidence, isDecisive } from "./evidence.ts";
 import type { Certainty } from "./findings.ts";
 import { type Predictions, TO_PREDICT } from "./findings.ts";
 
-/**
- * How a cause that gives every state compares with the messages and other events that a program printed: the same, others, or unknown
- * because the program printed none.
- */
+/** Whether a cause that reproduces every state also reproduces the program's events. `unseen` means that they weren't compared. */
 export type Messages = "same" | "other" | "unseen";
 
-/** Starts a run with the cause; null if it would be right. */
+/** Starts a run with the cause applied; null if the cause has no effect in the scenario. */
 export type StartChanged = (scenario: Scenario) => Run | null;
 
 /** Whether a run with the cause gives the events of a case. True if none are known. */
@@ -29,7 +26,7 @@ export async function givesEvents(
     run = start(scenario) ?? scenario.start();
     return (await eventsSha256(scenario.lab, run, runContext)) === events;
   } catch (error) {
-    // The run fails or never ends, and the program did neither.
+    // The simulated run crashed or hung, but the program did neither.
     if (isEnded(error)) return false;
     throw error;
   } finally {
@@ -37,17 +34,17 @@ export async function givesEvents(
   }
 }
 
-/** What is known about a cause that gives every state of a program. */
+/** The facts that decide the certainty of a cause that reproduces every state. */
 export interface CertaintyInput {
   readonly evidence: Evidence;
   readonly messages: Messages;
-  /** Whether nothing else that was tried gives the same. */
+  /** Whether this is the only cause found. */
   readonly is_alone: boolean;
   readonly left_out: readonly LeftOut[];
   readonly foretold: Predictions | null;
 }
 
-/** Decides how sure a cause is. Exams and explanations both ask it, so they agree. */
+/** Decides how certain a cause is. Exams and explanations share this function, so they agree. */
 export function suretyOf({
   evidence,
   messages,

@@ -11,47 +11,47 @@ import { ChangedDumps } from "./changed_dumps.ts";
 
 /** A dump that a program with a known bug would have written. */
 export interface Suspect {
-  /** The bugs that give it: one, or a protocol bug and an encoding bug. */
+  /** One bug, or a protocol bug followed by an encoding bug. */
   readonly bugs: readonly Bug[];
-  /** The variant of the last of them. */
+  /** The variant of the last bug in `bugs`. */
   readonly variant: number;
-  /** The reading of the encoding bug, if there is one. The dump is decoded by it. */
+  /** The variant of the encoding bug, if there is one. It is needed to decode the dump. */
   readonly encoding: BugVariant | null;
   readonly bytes: Uint8Array;
 }
 
-/** A right dump, but not the one that was asked for. */
+/** The expected dump of a related scenario, which a user may submit by mistake. */
 export interface Mistaken {
-  /** The lab's description of it: "replica 3, of the same run". */
+  /** The lab's description of the scenario: "replica 3, of the same run". */
   readonly what: string;
-  /** The command line that prints it. */
+  /** The command line that prints the dump. */
   readonly command: string;
   readonly scenario: Scenario;
   readonly bytes: Uint8Array;
 }
 
-/** A state of the right run: after a step, or before the first (-1). */
+/** A state of the correct run: after a step, or before the first (-1). */
 export interface State {
   readonly step: number;
   readonly bytes: Uint8Array;
 }
 
-/** All suspects of one kind, without the right dump, and what was left out for lack of budget. */
+/** All suspects of one kind, without the expected dump, and what was left out for lack of budget. */
 export interface Lineup<T> {
   readonly suspects: readonly T[];
   readonly leftOut: readonly LeftOut[];
 }
 
 interface BuggyRun extends Suspect {
-  /** Null if dumps are large: so many runs wouldn't fit into memory. */
+  /** Null for large runs and dumps, because retaining every run would exhaust the memory. */
   readonly run: Run | null;
 }
 
 const known = new WeakMap<Expected, Suspects>();
 
 /**
- * Takes the suspects of an expected dump for one diagnosis. Another diagnosis that begins meanwhile gets its own, because
- * these may be incomplete.
+ * Removes an expected dump's suspects from the cache, or creates them. A concurrent diagnosis gets its own instance, because this
+ * one may be incomplete.
  */
 export function takeSuspects(expected: Expected, work?: number): Suspects {
   const cached = known.get(expected);
@@ -59,7 +59,7 @@ export function takeSuspects(expected: Expected, work?: number): Suspects {
   return cached ?? new Suspects(expected, work);
 }
 
-/** Keeps them for the next submission, as long as the expected dump is kept. */
+/** Caches the suspects for the next submission, for the lifetime of the expected dump. */
 export function giveBackSuspects(expected: Expected, suspects: Suspects): void {
   known.set(expected, suspects);
 }
@@ -71,11 +71,11 @@ export class Suspects {
   private readonly lineups = new Map<string, Lineup<unknown>>();
   /** The dumps that the lab's mutations give. */
   readonly changed: ChangedDumps;
-  /** The known bugs of which at least one reading was run. */
+  /** The known bugs of which at least one variant was tried. */
   readonly ran = new Set<Bug>();
   private rightRun: Run | null = null;
   private readonly counter = new YieldCounter();
-  /** Messages and steps of the kept runs. */
+  /** Messages and steps of the retained runs. */
   private keptWork = 0;
   private isBufferFull = false;
 
@@ -85,7 +85,7 @@ export class Suspects {
     this.budget = new Budget(work);
   }
 
-  /** The right final state, written with each encoding bug. */
+  /** The correct final state, written with each encoding bug. */
   encodings(): Work<Lineup<Suspect>> {
     return this.lineup("encodings", () => this.encodedRight());
   }
@@ -95,25 +95,25 @@ export class Suspects {
     return this.buggyRuns();
   }
 
-  /** The final states of the same runs, written with each encoding bug. */
+  /** The final state of each protocol bug, written with each encoding bug. */
   *pairs(): Work<Lineup<Suspect>> {
     const { suspects } = yield* this.buggyRuns();
     return yield* this.lineup("pairs", () => this.encodedOf(suspects));
   }
 
-  /** The right dumps of scenarios that are easily confused with this one. */
+  /** The expected dumps of scenarios that are easily confused with this one. */
   mistaken(): Work<Lineup<Mistaken>> {
     return this.lineup("mistaken", () => this.dumpsOfRelatives());
   }
 
-  /** The right states one step before and one step after the expected one. */
+  /** The correct states one step before and one step after the expected one. */
   neighbours(): Work<Lineup<State>> {
     const { after, steps } = this.expected.scenario;
     const step = after ?? steps - 1;
     return this.lineup("neighbours", () => this.statesAfter(step - 1, step + 1));
   }
 
-  /** The right states before the first step, after each one, and after one too many. */
+  /** The correct states before the first step, after each one, and after one too many. */
   states(): Work<Lineup<State>> {
     return this.lineup("states", () => this.allStates());
   }
@@ -222,7 +222,7 @@ export class Suspects {
     return listed !== null && after === null && isKnownToPass(lab.suites, listed.id, variant);
   }
 
-  /** Whether a run of so much work can be kept too. If not, that is noted as left out. */
+  /** Reserves capacity to retain a run. If there is none, returns false and records the skipped pairs. */
   private keeps(work: number): boolean {
     if (this.keptWork + work <= LIMITS.kept_work) {
       this.keptWork += work;
@@ -257,7 +257,7 @@ export class Suspects {
     return this.expected.dump.length > LIMITS.weighed_dump_bytes || work > LIMITS.paired_work;
   }
 
-  /** The right run at its end; null if it is too large. */
+  /** The correct run at its end; null if it is too large. */
   *right(): Work<Run | null> {
     this.rightRun ??= yield* this.run("every-bug", this.expected.scenario, {});
     return this.rightRun;
@@ -276,13 +276,13 @@ export class Suspects {
     }
     const spent = run === null ? message_limit : workOf(run);
     this.budget.spendWork(spent);
-    // A long run yields by itself, but many short ones don't.
+    // A long run has its own yield points, but a series of short runs needs this one.
     if (this.counter.shouldYieldAfter(spent)) yield;
     return run;
   }
 
   private hasWorkFor(what: Part): boolean {
-    // A run costs about as much as the right one.
+    // A run costs about as much as the correct one.
     const needed = this.rightRun === null ? 1 : workOf(this.rightRun);
     if (this.budget.work >= needed) return true;
     this.budget.skip(what, "work-spent");

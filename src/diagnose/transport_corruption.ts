@@ -7,7 +7,7 @@ import { FORM, GZIP, POWERSHELL, REENCODED, STRAY_TEXT, TEXT_MODE } from "./corr
 import { printedDumps } from "./printed_dump.ts";
 import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 
-/** Recognises damage in transport by the received bytes, without knowing the right dump. */
+/** Recognises damage in transport by the received bytes, without knowing the expected dump. */
 
 /** Possible damage to a received dump. */
 export interface TransportCorruption {
@@ -64,8 +64,8 @@ export async function waysOf(
 const FORM_CHUNK_BYTES = 255;
 
 /**
- * Whether `arrived` is the dump without the bytes that curl -d removes: each 00, 0A and 0D. Before version 8 (`isOlder`), it also removed
- * the rest of the chunk after one of these.
+ * Whether `received` is the dump without the bytes that curl -d removes: each 00, 0A and 0D. Before version 8 (`isOlder`), curl also
+ * removed the rest of the chunk after such a byte.
  */
 function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): boolean {
   let [length, end, isOver] = [0, 0, false];
@@ -82,7 +82,7 @@ function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): bo
   return length === arrived.length && length < dump.length;
 }
 
-/** Whether `arrived` is the dump with converted line ends, in either direction. */
+/** Whether `received` is the dump with converted line ends, in either direction. */
 function isCopiedAsText(dump: Uint8Array, arrived: Uint8Array): boolean {
   return isWithoutReturns(dump, arrived) || isWithReturns(dump, arrived);
 }

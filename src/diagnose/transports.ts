@@ -5,7 +5,7 @@ import type { Lab } from "../labs/lab.ts";
 import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
 import { CORRUPTION_BUGS, POWERSHELL, recognised } from "./corruption_bugs.ts";
 
-/** Changes a right dump as a transport bug does. Every lab has these bugs. */
+/** Changes a correct dump as a transport bug does. Every lab has these bugs. */
 type Carry = (dump: Uint8Array) => Uint8Array;
 
 function followedBy(dump: Uint8Array, tail: string): Uint8Array {
@@ -26,7 +26,7 @@ function withCarriageReturns(dump: Uint8Array): Uint8Array {
   return result;
 }
 
-/** A dump as hex text with `bytesOfLine` bytes per line. The last line ends with a newline too. */
+/** A dump as hex text. Every line ends with a newline, including the last. */
 function hexLines(dump: Uint8Array, bytesOfLine: number): Uint8Array {
   const lines = Math.ceil(dump.length / bytesOfLine);
   const result = new Uint8Array(2 * dump.length + lines);
@@ -49,7 +49,7 @@ const NEWLINE = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
 const HEX_DIGITS = utf8Bytes("0123456789abcdef");
 
-/** Bugs that change a dump on its way. Each reading is a function that does it. */
+/** Bugs that corrupt a dump in transport. Each variant is a function that applies the corruption. */
 const CARRIED: readonly BugWith<Carry>[] = [
   {
     id: "trailing-newline",
@@ -223,11 +223,11 @@ export interface TransportBug {
   readonly id: string;
   readonly bug: Bug;
   readonly carry: (dump: Uint8Array) => Uint8Array;
-  /** Whether it also changes every state of a listing, and not only the final dump. */
+  /** Whether the bug also affects the digest of every step, and not only the final dump. */
   readonly isOfStates: boolean;
 }
 
-/** All transport bugs that a program may have inside. The id contains the reading. */
+/** All transport bugs that can occur inside a program. The id includes the variant. */
 export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = carried.flatMap(
   ({ bug, readings }) =>
     readings.flatMap((carry, variant) =>
@@ -247,8 +247,8 @@ export interface Carried {
 }
 
 /**
- * What PowerShell 7 writes for a dump if its console has UTF-8, on Windows and elsewhere: text with other line ends, and one at the
- * end. Leaves out files in which only that one is added: they have another bug.
+ * Yields the dump as PowerShell 7 writes it on a UTF-8 console, on Windows and elsewhere: line ends are converted, and one is
+ * appended. Skips results that differ only by the appended line end, because another bug covers them.
  */
 function* printedByPowerShell7(dump: Uint8Array): Generator<Uint8Array> {
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(dump);
@@ -258,10 +258,7 @@ function* printedByPowerShell7(dump: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/**
- * The dump as each transport bug changes it, without those that leave it as it is. `bytes` are valid only until the next
- * iteration.
- */
+/** Applies each transport bug to the dump, and yields the results that differ from it. `bytes` are valid only until the next iteration. */
 export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
   for (const bytes of printedByPowerShell7(dump)) yield { bug: POWERSHELL, bytes };
   for (const { bug, readings } of carried) {
@@ -274,7 +271,7 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
   }
 }
 
-/** What is hashed instead of the dump with each bug that only a submitted hash can show. */
+/** Yields the bytes that each hashing bug would hash instead of the dump. */
 export function* hashedInstead(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
   for (const { bug, readings } of hashed) {
     for (const variant of readings) yield { bug, bytes: variant(dump, sha256) };

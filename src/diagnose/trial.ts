@@ -7,13 +7,13 @@ import type { Support } from "./findings.ts";
 import type { TransportCorruption } from "./transport_corruption.ts";
 import { carriedDumps, hashedInstead } from "./transports.ts";
 
-/** Checks whether a submission, a dump or a hash, is the one that a bug gives. */
+/** Compares candidate dumps with a submitted dump or hash. */
 export interface Trial {
   /** Whether these bytes or their hash were submitted. */
   isOf(dump: Uint8Array): Promise<boolean>;
   /** The transport bugs that turn this dump into the submission. */
   transportBugs(dump: Uint8Array): Promise<Bug[]>;
-  /** What a finding of this trial rests on. */
+  /** The evidence to report for a match. */
   readonly support: Support;
 }
 

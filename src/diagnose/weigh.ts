@@ -35,13 +35,13 @@ function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): Explanation
 }
 
 /**
- * Finds suspected dumps that explain a part of a submission. Such a dump agrees with the submission beyond its first difference
- * from the right dump. Also, either the submission only ends early, or at most half as many fields differ as from the right dump.
+ * Finds suspected dumps that explain a part of a submission. Such a dump agrees with the submission beyond its first difference from
+ * the expected dump. Also, either the submission only ends early, or at most half as many fields differ as from the expected dump.
  */
 export class DumpScorer {
   private readonly submission: Uint8Array;
   private readonly divergence: number;
-  /** The number of fields that differ from the right dump; null if the right layout can't read the submission. */
+  /** The number of fields that differ from the expected dump; null if the correct layout can't read the submission. */
   private readonly unexplained: number | null;
 
   constructor(map: FieldMap, right: Uint8Array, submission: Uint8Array) {
@@ -50,7 +50,7 @@ export class DumpScorer {
     this.unexplained = compareFields(map, right, submission)?.differing ?? null;
   }
 
-  /** `map` must be the suspected dump's own. Returns null if the dump explains too little. */
+  /** `map` is the field map of the suspected dump's encoding. Returns null if the dump explains too little. */
   weigh(map: FieldMap, suspected: Uint8Array): Explanation | null {
     const agreeing = firstDifference(suspected, this.submission);
     if (agreeing <= this.divergence) return null;

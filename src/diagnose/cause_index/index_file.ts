@@ -49,7 +49,7 @@ export function directoryPath(lab: string): string {
   return `/causes/${lab}.txt`;
 }
 
-/** `entries` are by SHA-256. */
+/** The keys of `entries` are SHA-256 hashes. */
 export function formatIndex(header: IndexHeader, entries: ReadonlyMap<string, IndexEntry>): string {
   const lines = [...entries].map(([sha256, entry]) =>
     `${sha256.slice(0, KEY_DIGITS)} ${entry.map(formatNumbers).join(";")}`.replace(/;+$/, ""),
@@ -57,7 +57,7 @@ export function formatIndex(header: IndexHeader, entries: ReadonlyMap<string, In
   return `${[JSON.stringify(header), ...lines.sort()].join("\n")}\n`;
 }
 
-/** Null if the file has another fingerprint, or is no index at all. */
+/** Null if the file has another fingerprint, or isn't an index. */
 export function readHeader(file: string, fingerprint: string): IndexHeader | null {
   if (!file.startsWith(`["${fingerprint}"`)) return null;
   return JSON.parse(file.slice(0, file.indexOf("\n")));

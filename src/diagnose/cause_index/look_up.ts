@@ -26,7 +26,7 @@ export interface IndexedCauses extends SingleCauses {
   readonly hasKnownBug: boolean;
 }
 
-/** The causes of a wrong dump, by its hash. Null if the index lacks it, is missing or is stale: then search. */
+/** Looks up the causes of a wrong dump by its hash. Null if the index is missing, is stale or has no entry; the caller must then search. */
 export async function lookUpCauses(
   scenario: Scenario,
   sha256: string,
@@ -38,7 +38,7 @@ export async function lookUpCauses(
     : causes;
 }
 
-/** Those of `candidates` in which a known bug gives a wrong dump, and those in which only a mutation does. */
+/** Finds the candidates whose index has this hash, split by whether a known bug or only a mutation gives it. */
 export async function lookUpScenarios(
   lab: Lab,
   candidates: readonly SuiteScenario[],
@@ -55,12 +55,12 @@ export async function lookUpScenarios(
   return { byBug, byMutation };
 }
 
-/** Loads and computes what the first lookup in a lab would have to. */
+/** Warms the caches, so that the first lookup in a lab is fast. */
 export async function prepareLookUps(lab: Lab): Promise<void> {
   const { searched } = await numberingOf(lab);
   // The texts of all mutations load together.
   await searched.at(-1)?.describe();
-  // Naming one change of the layout makes the runs that name all others.
+  // Reading `bugs` of one layout mutation simulates the runs that all others reuse.
   searched.find((one) => one.part.of === "layout" && one.bugs.length > 0);
 }
 
@@ -108,7 +108,7 @@ function matches<T>([tried, leftOut]: Extent, found: readonly T[]): Matches<T> {
   return { found, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
 }
 
-/** Finished, and kept as long as the scenario's expected dump. */
+/** Finished runs, cached for the lifetime of the scenario's expected dump. */
 const correctRuns = new WeakMap<Scenario, Run>();
 
 /**

@@ -12,7 +12,7 @@ import { fingerprintOf, numberingOf } from "./numbering.ts";
 export async function makeIndex(scenario: Scenario): Promise<string> {
   const correct = runOf(scenario);
   const suspects = new Suspects(await seal(scenario, correct.dump()));
-  // These share one budget, so make them in the order of the search.
+  // These calls share one budget, so they must be in the same order as in the search.
   const bugs = [finished(suspects.encodings()), finished(suspects.protocols())];
   const related = finished(suspects.mistaken());
   const near = finished(suspects.neighbours());

@@ -3,11 +3,11 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { mutationsOf } from "../../labs/mutations/index.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
 
-/** What the numbers in a lab's index mean. */
+/** Maps the numbers in a lab's cause index to hypotheses. */
 export interface Numbering {
-  /** Sorted by id, so that the index survives another order of the sources. */
+  /** Sorted by id, so that reordering the source code doesn't invalidate the index. */
   readonly hypotheses: readonly Hypothesis[];
-  /** The same in the order of the search. */
+  /** The same hypotheses in search order. */
   readonly searched: readonly Hypothesis[];
   readonly sha256: string;
 }

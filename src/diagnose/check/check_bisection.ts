@@ -20,7 +20,7 @@ export interface BisectionFindings {
   /** In ascending order of their steps. */
   readonly checked: readonly CheckedState[];
   readonly finding: BisectionFinding;
-  /** The first known wrong state, and what the right run does in its step; null if no state is wrong. */
+  /** The first known wrong state, and what the correct run does in its step; null if no state is wrong. */
   readonly divergent: { readonly state: CheckedState; readonly account: StepSummary } | null;
   /** The bugs that explain all known hashes; null if none is wrong, or if more hashes are needed first. */
   readonly diagnosis: Diagnosis | null;

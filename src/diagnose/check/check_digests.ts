@@ -12,15 +12,15 @@ import type { SeenState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
 
-/** The findings about a submitted listing of digests. */
+/** The findings about submitted digests. */
 export interface DigestsFindings {
   readonly scenario: Scenario;
-  /** The steps that the listing must cover. */
+  /** The steps that the digests must cover. */
   readonly part: StepRange;
   readonly comparison: DigestsComparison;
-  /** Whether the step before the first wrong one is known to be right. */
+  /** Whether the step before the first wrong one is known to be correct. */
   readonly is_exact: boolean;
-  /** What the right run does in the first wrong step; null unless `is_exact`. */
+  /** What the correct run does in the first wrong step; null unless `is_exact`. */
   readonly account: StepSummary | null;
   /** The bugs that explain all lines; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
   readonly diagnosis: Diagnosis | null;
@@ -29,15 +29,15 @@ export interface DigestsFindings {
 export interface DigestsOptions {
   readonly limits?: DigestsLimits;
   readonly runContext?: RunContext | undefined;
-  /** Whether the listing comes directly from the program. Then it must have exactly the contract's form. */
+  /** Whether the digests come directly from the program. Then they must follow the contract exactly. */
   readonly isExact?: boolean;
-  /** Whether to diagnose a wrong listing. */
+  /** Whether to search for the bug behind wrong digests. */
   readonly diagnoses?: boolean;
 }
 
 /**
- * Compares a listing with the right run. `feed` passes it on in pieces of any size. Throws a
- * Problem for an invalid line or an exceeded limit.
+ * Compares digests with the correct run. `feed` supplies them in chunks of any size. Throws a Problem for an invalid line or an
+ * exceeded limit.
  */
 export async function checkDigests(
   scenario: Scenario,
@@ -55,7 +55,7 @@ export async function checkDigests(
   const account = isReported
     ? await runInSlices(summariseStep(scenario, divergence.step, "digest"), runContext)
     : null;
-  // A wrong numbering of the lines explains them, so other causes aren't tried then.
+  // If the digests are only shifted by one step, skip the search for other causes.
   const lines = diagnoses && divergence?.shift === null ? comparator.checked : null;
   const states = lines?.map((line) => ({ ...line, of: "digest" as const }));
   const diagnosis =

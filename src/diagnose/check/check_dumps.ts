@@ -23,17 +23,17 @@ export interface GivenFindings extends RunbookRows {
   readonly actual: GivenDump;
   /** Why the second dump is the expected side; null if the first one is. */
   readonly swapped: SwappedBecause | null;
-  /** The listed scenario whose right dump is the expected side; null if none is known. */
+  /** The listed scenario for which `expected` is the correct dump; null if none is known. */
   readonly right_in: string | null;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
   readonly shift: Shift | null;
 }
 
-/** The first dump can't be read with the lab's layout, or only the second one is the right dump of a listed scenario. */
+/** The first dump can't be read with the lab's layout, or only the second one is the expected dump of a listed scenario. */
 export type SwappedBecause = { readonly fault: string } | { readonly right_in: string };
 
-/** Neither of two dumps is a valid dump of the lab. `faults` has the reasons. */
+/** Neither of two dumps parses with the lab's layout. */
 export class UnreadableDumps extends Error {
   readonly faults: readonly [string, string];
 
@@ -50,7 +50,7 @@ export function isDumpOf({ field_map }: Lab, bytes: Uint8Array): boolean {
 }
 
 /**
- * Compares two dumps. The first is the expected side, unless only the second is a valid or a known right dump of the lab. With
+ * Compares two dumps. The first is the expected side, unless only the second is a valid or a known correct dump of the lab. With
  * `isOrdered`, they are swapped only if the first is invalid. Throws {@link UnreadableDumps} if neither is valid.
  */
 export async function checkDumps(
@@ -113,7 +113,7 @@ export function labsApart(
   return one === null || other === null || one === other ? null : [one, other];
 }
 
-/** The lab of two dumps: one begins like its dumps, and one is a valid dump of it. Null for other programs. */
+/** The lab of the dumps, if one has its magic and one parses with its layout. Null for other files. */
 export async function labOfDumps(
   registry: Registry,
   dumps: readonly Uint8Array[],

@@ -26,32 +26,32 @@ import {
 } from "../events/timer_cause.ts";
 import type { Diagnosis } from "../findings.ts";
 
-/** The findings about a submitted listing of events. */
+/** The findings about a submitted event log. */
 export interface EventsFindings {
   readonly scenario: Scenario;
-  /** The steps that the listing must cover. */
+  /** The steps that the event log must cover. */
   readonly range: EventRange;
   readonly comparison: EventComparison;
-  /** The right state before the step of the first difference, with all columns of the scope; null if there is no difference. */
+  /** The correct state before the step of the first difference, with all columns of the scope; null if there is no difference. */
   readonly state: readonly (readonly ScopeValue[])[] | null;
-  /** If a timer expires but shouldn't: where the right run last reset it. Otherwise null. */
+  /** If a timer expires but shouldn't: where the correct run last reset it. Otherwise null. */
   readonly put_off: DeadlineSetting | null;
-  /** Why a timer expires in a wrong tick; null for other differences, or if the listing doesn't show the reason. */
+  /** Why a timer expires in a wrong tick; null for other differences, or if the event log doesn't show the reason. */
   readonly timer: TimerCause | null;
-  /** A mistake below the protocol, which comes first; null if the listing shows none, or begins later than the run. */
+  /** A defect in the random generator or message order, which outranks protocol bugs. Null if none shows, or the log starts late. */
   readonly foundation: FoundationFault | null;
-  /** The bugs that give the listing; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
+  /** The bugs that give the event log; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
   readonly diagnosis: Diagnosis | null;
 }
 
 export interface EventsOptions extends Omit<ComparatorOptions, "onEvent"> {
-  /** Whether to search for the bug behind a wrong listing, which takes seconds. */
+  /** Whether to search for the bug behind a wrong event log, which takes seconds. */
   readonly diagnoses?: boolean;
 }
 
 /**
- * Compares a listing of events with the right run. `feed` passes it on in pieces of any size.
- * Throws a Problem for an invalid line or an exceeded limit.
+ * Compares an event log with the correct run. `feed` passes it on in chunks of any size. Throws a Problem for an invalid line or an
+ * exceeded limit.
  */
 export async function checkEvents(
   scenario: Scenario,
@@ -116,7 +116,7 @@ function wrongTimer(difference: EventDifference): WrongTimer | null {
   const isMissing = kind !== "additional" && timerOf(expected) !== null;
   const event = isMissing ? expected : timerOf(actual);
   if (event === null || kind === "reordered") return null;
-  // If an answer or another act is missing, the listing's timer merely comes next.
+  // If a reply or another action is missing, the log's timer isn't wrong: it is merely the next event.
   const isInstead = kind === "additional" || (kind === "different" && cause.by === "tick");
   if (!isMissing && !isInstead) return null;
   return { event, isMissing, next: late_timer };

@@ -27,7 +27,7 @@ export async function checkProgram(
   return diagnoseEvidence(evidence, options);
 }
 
-/** Adds to a program's diagnosis what its first finding does in the first scenario that the program fails. */
+/** Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the program fails. */
 export async function withEffectsIn<D extends Diagnosis>(
   { cases }: Pick<Evidence, "cases">,
   diagnosis: D,

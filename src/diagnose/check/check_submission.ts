@@ -33,7 +33,7 @@ const WRONG_LAB = "wrong-lab";
 
 const STAGES: readonly Stage[] = ["place", "alignment", "bugs", "diagnosis"];
 
-/** The submission was too large to be kept in memory, so it can't be aligned. */
+/** The submission was too large to buffer, so it can't be aligned. */
 export interface NotBuffered {
   readonly skipped: "not-kept";
 }
@@ -48,7 +48,7 @@ export interface Findings extends RunbookRows {
   readonly shift: Shift | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
-  /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't kept. */
+  /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't buffered. */
   readonly violations: readonly Violation[];
   /** The last completed stage. */
   readonly stage: Stage;
@@ -58,10 +58,7 @@ export interface Findings extends RunbookRows {
   readonly diagnosis: Diagnosis | null;
 }
 
-/**
- * Judges a submission. HTTP, exams, the command line and the page all use this function. `registry` is needed to recognise
- * a dump that was sent to the wrong lab.
- */
+/** Checks a submission, for all front ends and for exams. `registry` is needed to recognise a dump that was sent to the wrong lab. */
 export async function checkSubmission(
   expected: Expected,
   submission: Submission,
@@ -133,7 +130,7 @@ function withShift(findings: Findings, shift: Shift | null): Findings {
   return shift === null ? findings : { ...findings, shift, shape: null, violations: [] };
 }
 
-/** Loads the code for aligning only when it is needed. The page's first view doesn't need it. */
+/** Loads the aligner on demand, because the web UI's first view doesn't need it. */
 async function aligned(findings: Findings, runContext: RunContext | undefined): Promise<Findings> {
   const { expected, submission, verdict } = findings;
   const stage = "alignment";

@@ -62,7 +62,7 @@ export function scoreOf(
   };
 }
 
-/** A program's hashes for a scenario, in lower case: of the dump, and of the whole listing if it is known. */
+/** A program's hashes for a scenario, in lower case: of the dump, and of the output of --digests if it is known. */
 export interface GivenHashes {
   readonly sha256: string;
   readonly digests_sha256: string | null;
@@ -72,25 +72,25 @@ export interface GivenHashes {
 export interface ScoredScenario {
   readonly scenario: SuiteScenario;
   readonly verdict: Exclude<ScenarioVerdict, "not-asked">;
-  /** Null where none was given. */
+  /** The submitted hash of the dump; null if there is none. */
   readonly actual: string | null;
-  /** Null where none was given. */
+  /** The submitted hash of the digests; null if there is none. */
   readonly actual_digests: string | null;
-  /** The findings about a wrong dump; null if it is right, or after LIMITS.diagnosed_cases. */
+  /** The findings about a wrong dump; null if it is correct, or after LIMITS.diagnosed_cases. */
   readonly findings: Findings | null;
 }
 
 export interface CheckedSuite {
   readonly scenarios: readonly ScoredScenario[];
   readonly score: SuiteScore;
-  /** The bugs that explain all hashes, including right ones; null if none is wrong. */
+  /** The bugs that explain all hashes, including correct ones; null if none is wrong. */
   readonly diagnosis: Diagnosis | null;
 }
 
 /** A program's hashes by the scenarios' ids; null where it gave none. */
 export type HashesOfSuite = ReadonlyMap<string, GivenHashes | null>;
 
-/** Judges a program's hashes for a suite. */
+/** Checks a program's hashes for a suite. */
 export async function checkHashes(
   lab: Lab,
   suite: Suite,
@@ -138,7 +138,7 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
   return { lab, cases };
 }
 
-/** If the hash of the listing is known, a program also fails if its run is wrong for a while but ends in the right state. */
+/** If the hash of the digests is known, a program also fails if its run is wrong for a while but ends in the correct state. */
 function verdictOf(
   { sha256, digests_sha256 }: SuiteScenario,
   given: GivenHashes | null,

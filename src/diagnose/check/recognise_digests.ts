@@ -9,12 +9,12 @@ import { observeAll } from "../events/events_of_run.ts";
 import type { Recognised } from "../recognise.ts";
 import { shownByDigests } from "../shown_parameters.ts";
 
-/** A listing is recognised by its first lines. */
+/** Digests and event logs are recognised by this many leading lines. */
 const LINES = 200;
 const MAX_BYTES = 64 * 1024;
 const LONGEST_LINE = 256;
 
-/** A scenario, and how many of its first lines the listing contains. */
+/** A scenario, and how many of its first lines the submission contains. */
 interface Candidate {
   readonly lab: Lab;
   readonly scenario: SuiteScenario;
@@ -22,9 +22,9 @@ interface Candidate {
 }
 
 /**
- * Recognises the scenario of a listing by its first lines; null if nothing fits. Prefers `likely`, the scenario that the user looked at
- * last, even if no line fits: a wrong encoding changes every digest. Scenarios with the same number of nodes begin alike, so a listing of
- * digests must also have the right length or be truncated.
+ * Recognises the scenario of digests or an event log by the first lines; null if nothing fits. Prefers `likely`, the scenario that
+ * the user looked at last, even if no line fits: a wrong encoding changes every digest. Scenarios with the same number of nodes
+ * begin alike, so digests must also have the expected length or be truncated.
  */
 export async function recogniseDigests(
   listing: Uint8Array,
@@ -45,7 +45,7 @@ export async function recogniseDigests(
   if (of === "events") {
     if (best === undefined && guessed) return { ...guessed, is_certain: false };
     if (best === undefined) return likeInOtherTicks(registry, given);
-    // Users often submit the listing after the dump of the same scenario. A wrong listing only agrees in its first lines.
+    // Users often submit the event log after the dump of the same scenario. A wrong log only agrees in its first lines.
     const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, LINES);
     return { ...found, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
   }
@@ -71,7 +71,7 @@ export async function recogniseDigests(
   return { ...found, lab: best.lab, scenario: null, is_guess: true, shown };
 }
 
-/** The scenarios whose listings begin with lines that are given. */
+/** The scenarios whose first expected lines are in `given`. */
 async function candidatesFor(
   registry: Registry,
   given: ReadonlySet<string>,
@@ -97,14 +97,14 @@ async function likeInOtherTicks(
   const found = await candidatesFor(registry, new Set(timeless(given)), (run) =>
     timeless(eventLines(run)),
   );
-  // One line is only a timer, which all clusters have.
+  // One matching line is only a timer event, which every cluster has.
   const [best] = found.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
   if (best === undefined) return null;
   const { lab, scenario } = best;
   return { lab, scenario, is_certain: true, is_right: false, is_guess: true, shown: [] };
 }
 
-/** The last line of a listing of digests; null if it is invalid. */
+/** The last line of the digests; null if it is invalid. */
 function lastDigest(listing: Uint8Array): StepDigest | null {
   const end = new GivenText(listing.subarray(-LONGEST_LINE)).text.trimEnd();
   const [step = "", sha256] = digestIn(end.slice(end.lastIndexOf("\n") + 1).trim()).split(" ");
@@ -118,7 +118,7 @@ async function hasDigest(scenario: Scenario, { step, sha256 }: StepDigest): Prom
   return false;
 }
 
-/** How many lines of a right listing the given one has, up to the first missing line. */
+/** Counts the expected lines that are in `given`, up to the first missing line. */
 async function sharedLines(
   given: ReadonlySet<string>,
   right: AsyncIterable<string> | Iterable<string>,
@@ -138,7 +138,7 @@ async function* digestLines(scenario: Scenario): AsyncGenerator<string> {
   }
 }
 
-/** The right events. A cluster has none until the first timer expires. */
+/** The expected events. A cluster has none until the first timer expires. */
 function* eventLines(scenario: Scenario): Generator<string> {
   const run = scenario.start();
   let lines: string[] = [];
@@ -154,7 +154,7 @@ function* eventLines(scenario: Scenario): Generator<string> {
   }
 }
 
-/** Converts a line of a listing of digests to plain text if it is JSON. */
+/** Normalises a digest line: converts JSON to plain text, in lower case. */
 function digestIn(line: string): string {
   const [, step, sha256] = /^\{\s*"step"\s*:\s*(\d+).*"sha256"\s*:\s*"(\w+)"/.exec(line) ?? [];
   return (step === undefined ? line : `${step} ${sha256}`).toLowerCase();

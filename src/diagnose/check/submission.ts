@@ -16,7 +16,7 @@ export interface DumpSubmission {
   readonly kind: "dump";
   readonly sha256: string;
   readonly comparison: Comparison;
-  /** The dump; null if it was too large to be kept. */
+  /** The dump; null if it was too large to buffer. */
   readonly bytes: Uint8Array | null;
 }
 

@@ -7,7 +7,7 @@ export interface Unseen {
   readonly bugs: readonly string[];
   /** The number of all observable known bugs. */
   readonly of: number;
-  /** How many mutations pass the scenario, of those that have any effect; null if none were tried. */
+  /** How many mutations pass the scenario, out of all that have any effect; null if none were tried. */
   readonly changes: { readonly passed: number; readonly of: number } | null;
   /** The scenario that detects most of these bugs, and their number. */
   readonly next: { readonly scenario: string; readonly sees: number } | null;

@@ -14,8 +14,8 @@ export interface Violation {
 }
 
 /**
- * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't kept, or is larger than
- * LIMITS.weighed_dump_bytes.
+ * The invariants that a dump breaks, in the lab's order. Empty if the dump isn't valid in the lab's layout, wasn't buffered, or is
+ * larger than LIMITS.weighed_dump_bytes.
  */
 export function violationsOf(
   { layout, dump_invariants = [] }: Lab,

@@ -1,19 +1,22 @@
 import { cellsOf } from "../../base/text/line_cells.ts";
 
-/** A line of a listing: a step, and a word that stands for the state after it, such as a hash. */
+/** A line of digests: a step, and a word that identifies the state after it, such as a hash. */
 export interface DigestLine {
   readonly step: number;
   readonly word: string;
 }
 
-/** As programs print it. sha256sum adds the `-`. */
+/** The form that programs print. sha256sum adds the `-`. */
 const PLAIN = /^\s*(\d{1,15})\s+(\S+)(?:\s+-)?\s*$/;
 const MEMBER = String.raw`\s*"(\w+)"\s*:\s*(?:"([^"\\]+)"|([\w.+-]+))\s*`;
 const OBJECT = new RegExp(String.raw`^\s*\{${MEMBER},${MEMBER}\}[\s,]*$`);
 /** The name of the step in JSON, if both values are numbers. */
 const STEP = /^(step|tick|operation|op)$/i;
 
-/** Reads a line of a listing in any usual form; null if it is none. Words stay as they are: they may be longer numbers than JSON's. */
+/**
+ * Parses a digest line in plain text, JSON or spreadsheet form; null if it is invalid. The digest stays a string, because it may be
+ * a number too large for a double.
+ */
 export function digestLine(text: string): DigestLine | null {
   const [, step, word] = PLAIN.exec(text) ?? [];
   if (step !== undefined && word !== undefined) return { step: Number(step), word };
@@ -38,14 +41,14 @@ function ofObject(text: string): DigestLine | null {
   return { step: Number(step.word), word: other.word };
 }
 
-/** The same for a lab of ours, whose digests are SHA-256 in lower case. */
+/** Like {@link parseDigestLine}, for built-in labs: the digest must be a SHA-256, and is returned in lower case. */
 export function hashLine(text: string): { readonly step: number; readonly sha256: string } | null {
   const line = digestLine(text) ?? digestLine(cellsOf(text).toReversed().join(" "));
   const isHash = line !== null && line.step < 1e10 && /^[0-9A-Fa-f]{64}$/.test(line.word);
   return isHash ? { step: line.step, sha256: line.word.toLowerCase() } : null;
 }
 
-/** The heading of a listing from a spreadsheet: `step,sha256`. */
+/** Whether a line is a spreadsheet's header row, such as `step,sha256`. */
 export function isListingHeading(text: string): boolean {
   const names = cellsOf(text);
   return names.length === 2 && names.some((name) => STEP.test(name)) && names.some(isHashName);

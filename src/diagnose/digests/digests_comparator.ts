@@ -11,23 +11,23 @@ import { withArticle } from "../../labs/parts/parameter_types.ts";
 import { hashLine, isListingHeading } from "./digest_line.ts";
 
 /**
- * A listing is what a program prints with --digests: one line per step, `33 <64 hex digits>` or the same as JSON or from a
- * spreadsheet. It may begin at any step and contain only every n-th one; the first two lines show which.
+ * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet rows are accepted too. The lines
+ * may begin at any step and cover only every n-th step; the first two lines determine the start and stride.
  */
 
 /**
- * How a listing compares with the right one. `mismatch` means that a line is wrong. In all other cases every line is right:
- * `truncated` ends too early, and `partial` lacks lines at its beginning or in between. Missing lines prove nothing.
+ * How digests compare with the expected ones. Only `mismatch` means that a line is wrong. `truncated` digests end too early, and
+ * `partial` ones lack lines at the beginning or in between. Missing lines prove nothing.
  */
 export type DigestsVerdict = "match" | "mismatch" | "truncated" | "partial" | "trailing-lines";
 
 /**
- * Why each line matches the step before its own: the program counts from 1, or its run is one step late. This can only be
- * decided if the listing has step 0 or has exactly the steps 1 .. N.
+ * Why each line matches the step before its own: the program counts from 1, or its run is one step late. This can only be decided if
+ * the digests include step 0 or have exactly the steps 1 .. N.
  */
 export type ShiftCause = "numbering" | "run" | "undecided";
 
-/** The first wrong line of a listing. */
+/** The first wrong line of the digests. */
 export interface DigestsDivergence {
   readonly step: number;
   /** The number of the line, from 1. */
@@ -36,7 +36,7 @@ export interface DigestsDivergence {
   readonly actual_sha256: string;
   /** The step of the line before; null if this is the first line. */
   readonly last_agreeing_step: number | null;
-  /** How many lines are wrong, including this one, and the first step that is right again. */
+  /** How many lines are wrong, including this one, and the first step that is correct again. */
   readonly differing_lines: number;
   readonly agrees_again: number | null;
   /**
@@ -59,7 +59,7 @@ export interface DigestsComparison {
   readonly stride: number;
   /** The first step missing at the end; null if none is. */
   readonly missing_from: number | null;
-  /** How many expected lines the listing lacks. */
+  /** How many expected lines are missing. */
   readonly missing_lines: number;
   /** How many lines are for steps after the run's end. */
   readonly extra_lines: number;
@@ -98,9 +98,9 @@ export function wholeRun({ steps }: Scenario): StepRange {
 }
 
 /**
- * Compares a submitted listing with a right run. The listing may be pushed in chunks of any size; the simulation advances only
- * as far as the lines do, and memory is bounded. Throws a Problem that names the first invalid line, or the line that exceeds
- * a limit. The caller must always call {@link end}.
+ * Compares submitted digests with the correct run. They may be pushed in chunks of any size; the simulation advances only as far as
+ * the lines do, and memory is bounded. Throws a Problem that names the first invalid line, or the line that exceeds a limit. The
+ * caller must always call {@link end}.
  */
 export class DigestsComparator {
   private readonly scenario: Scenario;
@@ -125,12 +125,12 @@ export class DigestsComparator {
   private isNumberedFromOne: boolean;
   /** Whether every line so far matches the step before its own. */
   private isAllEarlier = true;
-  /** All lines so far for steps of the run, and whether each is right; null beyond LIMITS.kept_lines. */
+  /** All lines so far for steps of the run, and whether each is correct; null beyond LIMITS.kept_lines. */
   checked: CheckedLine[] | null = [];
   /** A line that is yet to be compared with the step after it. */
   private open: Line | null = null;
 
-  /** `part` has exactly the steps that the listing must contain. */
+  /** `part` has exactly the steps that the digests must contain. */
   constructor(
     scenario: Scenario,
     part: StepRange,
@@ -144,7 +144,7 @@ export class DigestsComparator {
     this.scenario = scenario;
     this.part = part;
     this.stride = part.stride;
-    // A part's numbers can't show whether the program counts from 1.
+    // Only digests of the whole run can show whether the program counts from 1.
     this.isNumberedFromOne = part.from === 0 && part.stride === 1 && part.until === scenario.steps;
     this.limits = limits;
     this.digests = new DigestWindow(scenario.start(), limits.hashed_bytes, runContext);
@@ -181,7 +181,7 @@ export class DigestsComparator {
     };
   }
 
-  /** Releases the right run. */
+  /** Releases the correct run. */
   end(): void {
     this.digests.end();
   }
@@ -222,7 +222,7 @@ export class DigestsComparator {
     await this.compare(line);
   }
 
-  /** The number of the current line among those of steps, from 1. */
+  /** The number of the current line, from 1, counting only digest lines. */
   private get count(): number {
     return this.lines + this.extra + 1;
   }

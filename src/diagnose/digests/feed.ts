@@ -1,7 +1,7 @@
-/** Passes a submitted listing on in chunks of any size. */
+/** Streams a submission to `push`, in chunks of any size. */
 export type Feed = (push: (chunk: Uint8Array) => Promise<void>) => Promise<void>;
 
-/** Compares a submitted listing with a right run. It holds that run until {@link end}. */
+/** Compares submitted digests or an event log with the correct run, which it holds until {@link end}. */
 interface Comparator<T> {
   push(chunk: Uint8Array): Promise<void>;
   finish(): Promise<T>;

@@ -6,7 +6,7 @@ import type { EventRecord } from "./event_lines.ts";
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder();
 
-/** The events of a listing, kept for a diagnosis. They are kept as bytes, because those can be freed at once and strings can't. */
+/** Buffers an event log for a diagnosis. It stores bytes, because they can be freed immediately and strings can't. */
 export class BufferedEvents {
   private bytes = new Uint8Array(1024);
   private size = 0;
@@ -23,7 +23,7 @@ export class BufferedEvents {
   /** Keeps an event, unless that would exceed a limit. */
   add(event: EventRecord): void {
     if (this.count === LIMITS.verified_events) return;
-    // A listing is ASCII, so its lines have a byte for each character.
+    // An event log is ASCII, so its lines have a byte for each character.
     const line = JSON.stringify(event);
     const end = this.size + line.length;
     if (end > LIMITS.kept_event_bytes) return;

@@ -7,8 +7,8 @@ import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
 import { differenceInStep, type StepDifference } from "./step_difference.ts";
 
 /**
- * Where a changed run leaves the right one. A bug may act and leave no trace, or spoil a hidden value that only shows later. So `step`
- * may be after or before `first`.
+ * Where a changed run diverges from the correct run. A bug may have only a temporary effect, or corrupt a hidden value that shows
+ * later. So `step` may be after or before `first`.
  */
 export interface Departure extends StepDifference {
   /** The first step whose events or dump differ. */
@@ -23,7 +23,7 @@ const QUIET_STEPS = 4;
 /** Reading a node's hidden state takes as long as handling this many messages. */
 const UNITS_OF_A_NODE = 10;
 
-/** Null if the events and dumps are the same as far as both runs go, or as far as `max` units of work reach. */
+/** Null if events and dumps are equal until either run ends, or until `max` units of work are spent. */
 export function* findDeparture(
   right: Scenario,
   changed: Scenario,
@@ -43,7 +43,7 @@ export function* findDeparture(
   return { ...difference, first, is_lasting: lasting !== null };
 }
 
-/** The first step that differs visibly, and the step since which the runs differ in anything. */
+/** Finds the first step with a visible difference, and the step from which the runs stay different, hidden state included. */
 function* differingSteps(right: Scenario, changed: Scenario, max: number) {
   const [own, other] = [new Side(right), new Side(changed)];
   try {
@@ -106,7 +106,7 @@ class Side {
     return this.text + JSON.stringify(this.run.scope());
   }
 
-  /** What no dump or event shows, as text. */
+  /** The state that appears in no dump or event, as text. */
   hidden(): string {
     return `${this.sent} ${this.run.hidden?.().join(";")}`;
   }

@@ -4,13 +4,13 @@ import type { EventRecord } from "./event_lines.ts";
 /** The rule of the specification that made an event happen. */
 export interface EventCause {
   /**
-   * What the node was doing: handling a `message`, a `timer` or a `command`, or acting by itself in its `tick`. An `arrival` is
-   * the network's doing.
+   * The trigger: the node handles a `message`, `timer` or `command`, or does the periodic work of its `tick`. `arrival` means that
+   * the network delivers or loses a message.
    */
   readonly by: "message" | "timer" | "command" | "tick" | "arrival";
   /** The section with the rule: `zab.md, "Commit{e, z}"`. */
   readonly section: string;
-  /** The message, timer or command behind it, if there is one. */
+  /** The triggering message, timer or command, if there is one. */
   readonly event: EventRecord | null;
 }
 
@@ -24,7 +24,7 @@ export function isArrival({ kind }: EventRecord): boolean {
   return kind === "delivered" || kind === "lost";
 }
 
-/** Follows the events of a listing and finds the cause of each: an event of the same node shortly before it. */
+/** Follows the events of an event log and finds the cause of each: an event of the same node shortly before it. */
 export class CauseFollower {
   private readonly lab: Lab;
   /** The event that made the current node act, and that node. */
@@ -79,7 +79,7 @@ export class CauseFollower {
     return { by: "command", section: this.sectionOfKind(beginning["kind"]), event: beginning };
   }
 
-  /** The rule that a node follows at the event that was taken last: the one that the event starts, or else the one behind it. */
+  /** The rule in effect at the event last passed to `follow`: the rule that the event triggers, or else the rule that caused it. */
   ruleAt(event: EventRecord): EventCause {
     if (!this.isAction(event)) return this.causeOf(event);
     return this.causeOf({ kind: "sent", tick: event["tick"], from: this.node });
@@ -101,7 +101,7 @@ export class CauseFollower {
     this.isTick = isTick;
   }
 
-  /** Whether the node is already acting in this tick, by itself or because of a timer. */
+  /** Whether the node has already begun its periodic work or handled a timer in this tick. */
   private isGoingOn(event: EventRecord, node: unknown): boolean {
     const { beginning } = this;
     if (beginning === null || beginning["tick"] !== event["tick"] || this.node !== node)

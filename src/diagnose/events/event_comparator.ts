@@ -12,32 +12,32 @@ import { LineParseError, readEvent } from "./read_event.ts";
 import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";
 import { RightEvents } from "./right_events.ts";
 
-/** How a listing of events compares with the right one. Unless it is a `mismatch`, no line is wrong. */
+/** How an event log compares with the expected log. Only `mismatch` means that a line is wrong. */
 export type EventsVerdict = "match" | "mismatch" | "truncated" | "trailing-lines";
 
 /** The first wrong event. */
 export interface EventDifference {
-  /** Whether a right event is missing, a wrong one was added, one differs from the right one, or two are in the wrong order. */
+  /** Whether an expected event is missing, an extra event appears, an event has wrong values, or two events are swapped. */
   readonly kind: "missing" | "additional" | "different" | "reordered";
-  /** The line where the expected event should be, from 1; null if the listing has ended. */
+  /** The line where the expected event should be, from 1; null if the event log has ended. */
   readonly line: number | null;
   readonly tick: number;
-  /** The event at this place in the right run and in the listing; null if that has ended. */
+  /** The event at this position in the correct run and in the event log; null for a side that has ended. */
   readonly expected: EventRecord | null;
   readonly actual: EventRecord | null;
   /** If one event replaces the other: the first members that differ. */
   readonly members: readonly DifferingMember[];
-  /** The rule behind the wrong event: behind the expected one, or behind an additional one. */
+  /** The rule that causes the expected event, or the additional event if there is one. */
   readonly cause: EventCause;
-  /** The last right events before it, in order. */
+  /** The last matching events before the difference, in order. */
   readonly agreeing: readonly EventRecord[];
-  /** If a timer doesn't run out: the tick in which it does so later in the listing; otherwise null. */
+  /** For a missing timer event: the later tick in which the event log has it; otherwise null. */
   readonly late_timer: number | null;
 }
 
 export interface EventComparison {
   readonly verdict: EventsVerdict;
-  /** How many lines the listing has, and how many come before the first wrong one. */
+  /** How many lines the event log has, and how many come before the first wrong one. */
   readonly lines: number;
   readonly agreeing_lines: number;
   readonly difference: (EventDifference & EventsAfter) | null;
@@ -45,12 +45,12 @@ export interface EventComparison {
 
 export interface ComparatorOptions {
   readonly maxLines?: number;
-  /** The most events that one step of the right run may have. */
+  /** The maximum number of events that one step of the correct run may have. */
   readonly maxInStep?: number;
   readonly runContext?: RunContext | undefined;
-  /** Whether the listing comes directly from the program. Then it must follow the contract exactly. */
+  /** Whether the event log comes directly from the program. Then it must follow the contract exactly. */
   readonly isExact?: boolean;
-  /** Is called with every event of the listing. */
+  /** Called with every submitted event. */
   readonly onEvent?: (event: EventRecord) => void;
 }
 
@@ -61,7 +61,7 @@ interface Divergence {
   readonly members: readonly DifferingMember[];
   readonly causes: { readonly expected: EventCause | null; readonly actual: EventCause | null };
   readonly agreeing: readonly EventRecord[];
-  /** Whether the listing's event comes later in the same step of the right run, and the other way round. */
+  /** Whether the submitted event comes later in the same step of the correct run, and the other way round. */
   readonly isActualLater: boolean;
   isExpectedLater: boolean;
   late_timer: number | null;
@@ -72,9 +72,9 @@ const UNITS_OF_A_LINE = 20;
 const LAST_ASCII = 127;
 
 /**
- * Compares a submitted listing of events with a right run. The listing may be pushed in chunks of any size; the simulation
- * advances only as far as the lines do, and memory is bounded by the events of one step. Throws a Problem that names the
- * first invalid line, or the line that exceeds a limit. The caller must always call {@link end}.
+ * Compares a submitted event log with the correct run. The event log may be pushed in chunks of any size; the simulation advances
+ * only as far as the lines do, and memory is bounded by the events of one step. Throws a Problem that names the first invalid line,
+ * or the line that exceeds a limit. The caller must always call {@link end}.
  */
 export class EventComparator {
   private readonly lab: Lab;
@@ -141,7 +141,7 @@ export class EventComparator {
     };
   }
 
-  /** Releases the right run. */
+  /** Releases the correct run. */
   end(): void {
     this.right.end();
   }
@@ -162,7 +162,7 @@ export class EventComparator {
     if (this.rest === null) await this.compare(text);
     else {
       this.lookForTimer(text);
-      // A right line is only parsed if somebody wants its event.
+      // Matching lines are only parsed if there is an `onEvent` callback.
       const event = this.onEvent && this.read(text);
       if (event) this.onEvent?.(event);
       await this.rest.take(submitted.number, () => event ?? this.read(text), text);
@@ -239,7 +239,7 @@ export class EventComparator {
     this.divergence = divergence;
     if (actual !== null) this.lookForTimer(JSON.stringify(actual));
     const wanted = isOneStep ? withoutNumber(record) : null;
-    // A message may be sent twice: a right event that comes later doesn't count as the missing one.
+    // A message may be sent twice: an expected event that comes later doesn't count as the missing one.
     const others = new Set(later.map(({ line }) => line));
     this.rest = new RemainingEvents(this.right, this.at, (line, event) => {
       if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;
@@ -290,7 +290,7 @@ function described(divergence: Divergence): EventDifference {
   };
 }
 
-/** Whether the listing's event is the wrong one: it was added, or a node acts before a message has arrived. */
+/** Whether the submitted event is to blame: it was added, or a node acts before a message has arrived. */
 function isOfActual({ expected, actual }: Divergence, kind: EventDifference["kind"]): boolean {
   if (expected === null || kind === "additional") return true;
   return kind === "reordered" && isArrival(expected) && !isArrival(actual as EventRecord);
@@ -304,7 +304,7 @@ function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
   if (apart !== 0) return apart > 0 ? "missing" : "additional";
   if (withoutNumber(expected) === withoutNumber(actual)) return "different";
   if (isActualLater) return isExpectedLater ? "reordered" : "missing";
-  // A message that is like the right one, but that no right run sends in this step, has a wrong value.
+  // If type, sender and receiver match, and the message isn't expected later in this step, it has a wrong value.
   if (isOneMessage(expected, actual)) return "different";
   if (isExpectedLater || isArrival(expected) === isArrival(actual)) {
     return isExpectedLater ? "additional" : "different";

@@ -8,20 +8,20 @@ import {
 } from "../../labs/parts/events.ts";
 
 /**
- * A listing of events is what a program prints with --events (conformance/README.md): one JSON object per line for each event
- * of a run, including the messages it sends.
+ * An event log is what a program prints with --events (conformance/README.md): one JSON object per line for each event of a run,
+ * including the messages it sends.
  */
 
-/** An event as listed. An arriving message doesn't say when it was sent. */
+/** An event as it is logged. An arriving message doesn't say when it was sent. */
 export type ListedEvent = RunEvent | MessageSending;
 
-/** An event's members in the order of a listing. */
+/** An event's members, in the order in which they are printed. */
 export type EventRecord = Readonly<Record<string, unknown>>;
 
 /** The kinds of events for messages. */
 export const LISTED_MESSAGES: readonly unknown[] = ["sent", "delivered", "lost"];
 
-/** Puts an event's members in the order of a listing. */
+/** Puts an event's members in the order in which they are printed. */
 export function eventRecord({ events }: Pick<Lab, "events">, event: ListedEvent): EventRecord {
   const { kind, tick } = event;
   if (isSending(event) || isMessage(event)) {

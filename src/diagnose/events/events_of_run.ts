@@ -14,14 +14,14 @@ export interface EventRange {
 }
 
 interface EventOptions {
-  /** The most events to list; unlimited by default. */
+  /** The maximum number of events to list; unlimited by default. */
   readonly max?: number;
-  /** The most events to list for one step; unlimited by default. */
+  /** The maximum number of events to list for one step; unlimited by default. */
   readonly maxInStep?: number;
   readonly options?: RunOptions;
 }
 
-/** Listing an event takes as long as simulating this many messages. */
+/** Formatting an event takes as long as simulating this many messages. */
 export const UNITS_OF_AN_EVENT = 4;
 
 /**

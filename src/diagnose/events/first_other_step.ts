@@ -6,10 +6,10 @@ import type { BufferedEvents } from "./buffered_events.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
 
-/** The events that a program has listed. */
+/** A program's event log. */
 export interface SeenEvents {
   readonly events: BufferedEvents;
-  /** The first step that the listing covers, and the step of its first wrong line. */
+  /** The first step that the event log covers, and the step of its first wrong line. */
   readonly from: number;
   readonly wrong: number;
 }
@@ -24,7 +24,7 @@ export function unlessEnded<T>(work: () => T): T | null {
   }
 }
 
-/** The first step from `from` on in which a run has other events than the listing; infinite if it gives all of its lines. */
+/** The first step, starting at `from`, in which a run differs from the event log; infinite if it reproduces every line. */
 export function* firstOtherStep(
   { lab }: Scenario,
   run: Run,

@@ -7,9 +7,9 @@ import { firstOtherStep, type SeenEvents } from "./first_other_step.ts";
 
 /** The wrong timer constants that give most of an event log, its first wrong step included. */
 export interface FittedTimers {
-  /** At least one. The log doesn't tell them apart. */
+  /** One or more fits that match the log equally well. */
   readonly fits: readonly TimerFit[];
-  /** They give the steps before this one; infinite if they give every line. */
+  /** The first step that the fits don't reproduce; infinite if they reproduce every line. */
   readonly reach: number;
 }
 
@@ -19,7 +19,7 @@ export interface FittedTimers {
  */
 export function* fitTimers(scenario: Scenario, seen: SeenEvents): Work<FittedTimers | null> {
   const { timer_constants } = scenario.lab;
-  // Any constants give a log that ends before its first wrong step.
+  // If the log ends before its first wrong step, any constants would fit.
   if (timer_constants === undefined || seen.events.firstFrom(seen.wrong) < 0) return null;
   const counter = new YieldCounter();
   function* reachWith(options: RunOptions): Work<number> {

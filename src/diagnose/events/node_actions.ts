@@ -14,11 +14,11 @@ export interface Watched {
   readonly step: number;
 }
 
-/** Something that a node does in a right run, and the rule behind it. */
+/** Something that a node does in the correct run, and the rule behind it. */
 export interface Action {
   readonly tick: number;
   readonly cause: EventCause;
-  /** The watched value after it, if it changes that value; null otherwise. */
+  /** The watched value after the action; null if it is unchanged. */
   value: string | null;
 }
 
@@ -28,8 +28,8 @@ const UNITS_OF_A_NODE = 40;
 const KEPT_ACTIONS = 20_000;
 
 /**
- * A node's actions from step `from` on. The first stands for all before it, and has the value at that time. None if the run is too
- * large. `onSent` gets each message of the node, and the actions so far.
+ * A node's actions from step `from` on; empty if the run is too large. The first entry is a placeholder with the initial value.
+ * `onSent` gets each message that the node sends, and the actions so far.
  */
 export function* actionsOf(
   scenario: Scenario,
@@ -82,14 +82,14 @@ export function* actionsOf(
   }
 }
 
-/** What a node does after it has sent a message, until it sends the next of that type to the same peer. */
+/** A node's actions between two consecutive messages of the same type to the same peer. */
 export interface Interval {
   /** The tick of the earlier message; null if there is none. */
   readonly since: number | null;
   readonly actions: readonly Action[];
 }
 
-/** The interval that ends with a message of a right run; null if the run is too large. */
+/** The interval that ends with a message of the correct run; null if the run is too large. */
 export function* intervalBefore(
   scenario: Scenario,
   message: EventRecord,

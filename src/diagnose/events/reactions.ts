@@ -8,14 +8,14 @@ import { observeAll } from "./events_of_run.ts";
 /** In a larger cluster, reading all nodes before each message takes too long. */
 export const WATCHED_NODES = 16;
 
-/** What a node does about one message, timer or command, or by itself in its tick. */
+/** A node's handling of one message, timer or command, or the periodic work of its tick. */
 export interface Reaction {
   readonly step: number;
   /** Null for the start of a step, before any node acts. In a lab without messages, that is the whole step. */
   readonly node: number | null;
-  /** Null if the node acts by itself. */
+  /** Null for the periodic work of a tick. */
   readonly trigger: RunEvent | null;
-  /** The messages that it sends, and the lab's own events. */
+  /** The messages that the node sends, and lab-specific events. */
   readonly events: readonly ListedEvent[];
   /** All nodes before and after; empty in a cluster of more than {@link WATCHED_NODES}. */
   readonly before: readonly NodeValues[];
@@ -30,7 +30,7 @@ export interface DifferingValue {
   readonly other: ScopeValue;
 }
 
-/** The nodes of a run as they are now. */
+/** The current values of all nodes in a run. */
 export function valuesIn(run: Run, { scope }: Lab, withHidden = true): NodeValues[] {
   const names = [...scope.columns, ...(scope.hidden ?? [])].map(({ name }) => name);
   const hidden = (withHidden && run.hidden?.()) || [];
@@ -60,7 +60,7 @@ const shown = (value: ScopeValue) => (value === NEVER ? "never" : value);
 interface ReactionOptions {
   /** Whether to read the hidden columns too, which takes longer. */
   readonly withHidden?: boolean;
-  /** Is called with each reaction while the run is as the reaction left it. */
+  /** Called at the end of each reaction, before the run continues. */
   readonly onEnd?: (reaction: Reaction, index: number) => void;
 }
 

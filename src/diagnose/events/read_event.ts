@@ -4,7 +4,7 @@ import type { EventMember } from "../../labs/parts/events.ts";
 import type { ValueForm } from "../../labs/parts/message_shapes.ts";
 import { type EventRecord, LISTED_MESSAGES } from "./event_lines.ts";
 
-/** What is wrong with a line of a listing. The message completes a sentence that begins with the line's number. */
+/** An invalid line in an event log. The message completes a sentence that begins with the line's number. */
 export class LineParseError extends Error {
   readonly found: string;
   readonly expected: string;

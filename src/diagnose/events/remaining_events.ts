@@ -1,23 +1,23 @@
 import type { EventRecord } from "./event_lines.ts";
 import type { RightEvents } from "./right_events.ts";
 
-/** How the listing continues after the first wrong event. */
+/** How the event log continues after the first wrong event. */
 export interface EventsAfter {
-  /** Lines without an equal event in the same step of the right run, and right events without a line. */
+  /** Lines without an equal event in the same step of the correct run, and expected events without a line. */
   readonly differing_lines: number;
   readonly missing_events: number;
-  /** The first line after which everything is right; null if there is none. */
+  /** The first line after which everything is correct; null if there is none. */
   readonly agrees_again: { readonly line: number; readonly tick: number } | null;
 }
 
 /**
- * Compares the rest of a listing after the first wrong event, step by step. Within a step, lines may be in any order; this also
- * finds the line after which even the order is right.
+ * Compares the rest of an event log after the first wrong event, step by step. Within a step, lines may be in any order; this also
+ * finds the line after which even the order is correct.
  */
 export class RemainingEvents {
   private readonly right: RightEvents;
   private readonly onLine: (line: number, event: EventRecord) => void;
-  /** The index of the next expected event in the current step, while its lines are in the right order. */
+  /** The index of the next expected event in the current step, while its lines are in the correct order. */
   private at: number;
   /** Once a line is out of order: the step's remaining events, and how often each occurs. */
   private left: Map<string, number> | null = null;

@@ -5,13 +5,13 @@ import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { type EventRecord, eventRecord, type ListedEvent } from "./event_lines.ts";
 import { type EventRange, observeAll, tooManyInStep, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
 
-/** An event of the right run, and its line without the LF. */
+/** An event of the correct run, and its line without the LF. */
 export interface RightEvent {
   readonly record: EventRecord;
   readonly line: string;
 }
 
-/** The events of a right run, one step at a time. Steps without events are skipped. */
+/** The events of the correct run, one step at a time. Steps without events are skipped. */
 export class RightEvents {
   /** The current step and its events. */
   events: RightEvent[] = [];

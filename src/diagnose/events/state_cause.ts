@@ -3,7 +3,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { EventCause } from "./event_cause.ts";
 import { actionsOf, isChanging, type Watched } from "./node_actions.ts";
 
-/** An action of a node in a step, and whether it changes the watched value in a right run. */
+/** An action of a node in a step, and whether it changes the watched value in the correct run. */
 export interface StateCause {
   readonly cause: EventCause;
   readonly isChanging: boolean;

@@ -19,8 +19,8 @@ interface WrongState {
 }
 
 /**
- * The timer that ran out in a wrong tick, if the wrong state shows one. Either a right run changes the state by a timer and the
- * program doesn't, or the program changes it though its node has nothing to do, and an earlier event explains this tick.
+ * Infers from a wrong state that a timer expired in the wrong tick. Either a timer changes the state in the correct run but not in
+ * the program, or the program changes an idle node in a tick that an earlier event explains as a deadline.
  */
 export function* timerBehind(
   scenario: Scenario,

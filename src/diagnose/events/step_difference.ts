@@ -33,13 +33,13 @@ export interface StepDifference {
   /** The first event that differs; null for a run that has none in its place. */
   readonly right: EventRecord | null;
   readonly wrong: EventRecord | null;
-  /** The first values that differ since then, and didn't before the step. */
+  /** The first values that differ after the reaction, but were equal before the step. */
   readonly fields: readonly DifferingField[];
-  /** How many reactions of the step each run has made by then. */
+  /** How many of the step's reactions each run has completed at the difference. */
   readonly reactions: { readonly right: number; readonly wrong: number };
 }
 
-/** Compares a step of two runs, reaction by reaction. Null if their events and states differ in nothing new. */
+/** Compares a step of two runs, reaction by reaction. Null if the step adds no difference in events or state. */
 export function* differenceInStep(
   right: Scenario,
   changed: Scenario,
@@ -108,7 +108,7 @@ function differingReaction(
       const cause = { ...causeOfReaction(lab, own), event: recordOf(own.trigger) };
       return { step: own.step, cause, right, wrong, fields, reactions };
     }
-    // A run whose reaction comes later in the other run only lacks one. It stops before its own.
+    // If a run's reaction appears later in the other run, the other has an extra reaction here. Report only the extra one.
     const isLater = (one: Reaction | undefined, all: readonly Reaction[]) =>
       one === undefined || all.slice(at).some((later) => startOf(later) === startOf(one));
     const [isOwnLater, isOtherLater] = [isLater(own, actual), isLater(other, expected)];

@@ -7,17 +7,17 @@ import type { EventRecord } from "./event_lines.ts";
 import type { FittedTimers } from "./fit_timers.ts";
 import { type Action, actionsOf, isChanging } from "./node_actions.ts";
 
-/** Why a timer runs out in another tick than in a right run. */
+/** Why a timer expires in another tick than in the correct run. */
 export interface TimerCause {
   /**
-   * `kept`: the program doesn't set the timer when a right run does. `set`: it sets the timer when a right run doesn't.
-   * `reckoned`: it calculates a wrong deadline. `compared`: the timer runs out one tick too early or too late.
+   * `kept`: the program doesn't set the timer when the correct run does. `set`: it sets the timer when the correct run doesn't.
+   * `reckoned`: it calculates a wrong deadline. `compared`: the timer expires one tick too early or too late.
    */
   readonly kind: "kept" | "set" | "reckoned" | "compared";
   /** When the program made the mistake; null if the deadline itself is wrong. */
   readonly tick: number | null;
   readonly cause: EventCause | null;
-  /** False if the listing ends before the timer runs out, or if other constants fit too. */
+  /** False if the event log ends before the timer expires, or if other constants fit too. */
   readonly is_certain: boolean;
   /** The program's wrong constants, if they give every line and the log leaves no doubt about their values. */
   readonly constants?: WrongConstant[] | undefined;
@@ -25,11 +25,11 @@ export interface TimerCause {
   readonly fits?: string[] | undefined;
 }
 
-/** A timer that runs out too early, or doesn't run out when it should. */
+/** A timer that expires too early, or doesn't expire when it should. */
 export interface WrongTimer {
   readonly event: EventRecord;
   readonly isMissing: boolean;
-  /** If it is missing here: when the program's timer runs out next; null if it doesn't. */
+  /** For a missing expiry: the tick in which the program's timer expires next; null if it never does. */
   readonly next: number | null;
 }
 
@@ -37,8 +37,8 @@ export interface WrongTimer {
 const LONGEST_TIMER = 1000;
 
 /**
- * Finds the mistake that made a timer run out in the wrong tick. Until then both runs have the same events, so the deadline
- * tells when the program set the timer. Null if the run is too large or the listing doesn't tell.
+ * Finds the mistake that made a timer expire in the wrong tick. Until then both runs have the same events, so the deadline tells
+ * when the program set the timer. Null if the run is too large or the event log doesn't tell.
  */
 export function* timerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCause | null> {
   const form = formOf(scenario, wrong.event);
@@ -47,7 +47,7 @@ export function* timerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCa
   return found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null };
 }
 
-/** Weighs a cause, which assumes the expected constants, against constants that fit. `isWhole` says that the whole log was kept. */
+/** Chooses between `cause`, which assumes the expected constants, and the fitted constants. `isWhole`: the whole log was buffered. */
 export function withConstants(
   cause: TimerCause | null,
   fitted: FittedTimers,
@@ -61,7 +61,7 @@ export function withConstants(
     return { ...(cause ?? reckoned), is_certain, fits };
   }
   const constants = [...first.misreading.constants];
-  // No run tells a constant that is off by one from a wrong comparison.
+  // A constant that is off by one is indistinguishable from a wrong comparison.
   const isOffByOne = constants.every(({ expected, actual }) => [-1, 1].includes(actual - expected));
   const isShown = isWhole && second === undefined && !Number.isFinite(fitted.reach);
   return {
@@ -82,7 +82,7 @@ function causeAmong(
   if (due === undefined) return null;
   const last = actions.findLastIndex(isChanging);
   const deadline = Number(actions[last]?.value);
-  // The tick in which the program's timer runs out.
+  // The tick in which the program's timer expires.
   const own = isMissing ? next : tick;
   if (own !== null && (deadline === own - 1 || deadline === own + 1)) {
     return { kind: "compared", tick: null, cause: null };
@@ -92,7 +92,7 @@ function causeAmong(
     const settings = actions.filter(isChanging);
     const missed = settings.find((one, i) => {
       const before = settings[i - 1];
-      // A leader doesn't look at its election timer, which then runs out as soon as it steps down.
+      // A leader doesn't look at its election timer, which then expires as soon as it steps down.
       const isOverdue = one.tick === own && Number(before?.value) < own;
       return before !== undefined && (isOwn(before) || isOverdue);
     });
@@ -131,7 +131,7 @@ function formOf({ lab }: Scenario, { timer }: EventRecord): TimerForm | undefine
   return lab.timers?.find(({ name }) => name === timer);
 }
 
-/** A node's actions in a right run before a timer's event, with the deadlines that they set. None if the run is too large. */
+/** A node's actions in the correct run before a timer's event, with the deadlines that they set. None if the run is too large. */
 export function* actionsBefore(scenario: Scenario, event: EventRecord): Work<Action[]> {
   const { node, tick: step } = event;
   const column = formOf(scenario, event)?.deadline;
@@ -141,7 +141,7 @@ export function* actionsBefore(scenario: Scenario, event: EventRecord): Work<Act
   return actions.filter(({ tick, cause: { by } }) => tick < step || by === "message");
 }
 
-/** When and by which rule a right run sets a timer's deadline, and to which tick. */
+/** When and by which rule the correct run sets a timer's deadline, and to which tick. */
 export interface DeadlineSetting {
   readonly tick: number;
   readonly deadline: number;
@@ -149,11 +149,11 @@ export interface DeadlineSetting {
 }
 
 /**
- * For a timer that runs out in a listing but shouldn't: the last time that a right run sets its deadline. The program fails to
+ * For a timer that expires in an event log but shouldn't: the last time that the correct run sets its deadline. The program fails to
  * do that, perhaps hundreds of ticks earlier. Null if the run never sets the deadline after its start, or is too large.
  */
 export function* lastSetting(scenario: Scenario, event: EventRecord): Work<DeadlineSetting | null> {
-  // The first one stands for the start.
+  // Skip the placeholder for the initial value.
   const last = (yield* actionsBefore(scenario, event)).slice(1).findLast(isChanging);
   return last ? { tick: last.tick, cause: last.cause, deadline: Number(last.value) } : null;
 }

@@ -1,7 +1,7 @@
 import type { Lab } from "../../labs/lab.ts";
 import type { EventRecord } from "./event_lines.ts";
 
-/** A fact about a wrong value in a message. It may be chance, but often shows what the program took instead. */
+/** A clue about a wrong value in a message. It may be a coincidence, but often shows which value the program used instead. */
 export type ValueClue =
   | { readonly kind: "off"; readonly by: 1 | -1 }
   /** The handled message has the same value under `name`, or the node's state had it. */
@@ -16,10 +16,10 @@ interface WrongValue {
 
 /** Smaller numbers are equal by chance too often. */
 const SMALLEST = 3;
-/** A value that stands in more places than this points to none of them. */
+/** A value that occurs in more places than this is too ambiguous to be a clue. */
 const MAX_PLACES = 3;
 
-/** The facts about the first wrong value of a sent message. `state` is its sender's in a right run, before it acts. */
+/** Finds clues about the first wrong value of a sent message. `state` is the sender's state in the correct run, before it acts. */
 export function valueClues(
   { timers = [], scope }: Pick<Lab, "timers" | "scope">,
   { expected, actual, members: [first], cause }: WrongValue,
@@ -62,7 +62,7 @@ export function ofPeer(column: string, value: string, peer: unknown): [string, s
   return own === undefined ? [column, value] : [`${column}[${peer}]`, own.split(":")[1] ?? ""];
 }
 
-/** A message's values by their paths. A pair such as a zxid also stands as a whole, as in a trace: `1.5`. */
+/** A message's values by path. A pair such as a zxid also gets a combined entry, as in a trace: `1.5`. */
 function contentsOf(message: EventRecord | null): Map<string, string> {
   const found = new Map<string, string>();
   const visit = (value: object, prefix: string): void => {

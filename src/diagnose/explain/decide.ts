@@ -16,13 +16,13 @@ export interface Deciding {
 export interface Asked {
   /** The flags of scenarios that were already run. */
   readonly seen: ReadonlySet<string>;
-  /** What is known of the program: every state, or only the final dump. */
+  /** Whether the program reveals every state, or only the final dump. */
   readonly of: "states" | "end";
-  /** The most messages and steps of the scenario. */
+  /** The maximum number of messages and steps of the scenario. */
   readonly work?: number;
 }
 
-/** The most candidates to compare, and the most scenarios to try. */
+/** The maximum number of candidates to compare, and the maximum number of scenarios to try. */
 const CANDIDATES = 4;
 const SCENARIOS = 40;
 const WORK = 30_000;
@@ -57,14 +57,15 @@ export async function decidingScenario(
   return best;
 }
 
-/** The most equivalent changes to compare with the cause. */
+/** The maximum number of equivalent changes to compare with the cause. */
 const MAX = 2;
-/** Messages and steps of the scenario. It is low, because such a scenario is run before each proof. */
+/** The limit on messages and steps for distinguishing equivalent mutations. It is low, because that runs before each proof. */
 const ALIKE_WORK = 4000;
 
 /**
  * Some changes give the same dumps in all scenarios of the suites and therefore count as one. If only one cause is left, this looks
- * for a random scenario in which it differs from its equivalents, so that the right one is reported. Returns null if there is none.
+ * for a random scenario in which it differs from its equivalents, so that the correct one is reported. Returns null if there is
+ * none.
  */
 export async function tellingAlikeApart(
   runs: ChangedRuns,

@@ -23,7 +23,7 @@ export interface AskedProgram {
   isOver(): boolean;
 }
 
-/** The most scenarios that run again for their events, unless something is to be proven. */
+/** The maximum number of scenarios to rerun for their events. It doesn't apply if a proof is possible. */
 const LISTED = 40;
 
 /**
@@ -95,8 +95,8 @@ class Confirmation {
   }
 
   /**
-   * Runs scenarios again of which not everything is known: an exam gets no events, and the states of only the first few wrong runs.
-   * The first one tells whether the program prints more at all.
+   * Reruns the scenarios with incomplete evidence: an exam collects no events, and states only for the first few wrong runs. The
+   * first rerun shows whether the program prints more at all.
    */
   private async seeWhole(isAll: boolean): Promise<boolean> {
     const rank = (one: CaseEvidence): number => (isWhole(one) ? 2 : 0) + (isWrong(one) ? 0 : 1);

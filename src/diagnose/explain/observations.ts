@@ -7,7 +7,7 @@ import { advance, workOf } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { CaseEvidence, Evidence } from "../evidence.ts";
 
-/** The hashes that a program printed for one scenario, right or wrong, in lower case. */
+/** The hashes that a program printed for one scenario, correct or wrong, in lower case. */
 export interface Observation {
   readonly scenario: Scenario;
   /** The hash of the final dump; null if there is none. */
@@ -20,19 +20,19 @@ export interface Observation {
   readonly events_sha256?: string | null;
 }
 
-/** An observation compared with the right run. */
+/** An observation compared with the correct run. */
 export interface Observed {
   readonly observation: Observation;
-  /** The observation in the form that a diagnosis needs: with the listing's lines if they are known, or else with its hash. */
+  /** The observation as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
   readonly seen: CaseEvidence;
   readonly isWrong: boolean;
-  /** The first step with a wrong digest; null if all are right or the listing is unknown. */
+  /** The first step with a wrong digest; null if the digests are correct or unknown. */
   readonly first_wrong_step: number | null;
-  /** Messages and steps of the right run. 0 if it wasn't simulated, because nothing is wrong. */
+  /** Messages and steps of the correct run. 0 if it wasn't simulated, because nothing is wrong. */
   readonly work: number;
 }
 
-/** Limits for all right runs together. */
+/** Limits for all correct runs together. */
 export interface ObservingLimits {
   readonly work: number;
   readonly steps: number;
@@ -53,7 +53,7 @@ interface Right {
   readonly work: number;
 }
 
-/** Compares observations with the right hashes: from the suite if possible, or else from a simulation. */
+/** Compares observations with the expected hashes: from the suite if possible, or else from a simulation. */
 export class Observing {
   private readonly runContext: RunContext | undefined;
   private work: number;

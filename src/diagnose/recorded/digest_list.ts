@@ -13,21 +13,21 @@ export interface DigestComparison {
   readonly agrees_again: number | null;
 }
 
-/** A line that isn't of a listing. */
+/** The result for text that doesn't parse as digests. */
 export interface UnreadDigests {
   /** `line 1 is "step hash"; expected a number and a word for each step`. */
   readonly fault: string;
-  /** Whether the text is meant as a listing. If not, the program printed something else. */
+  /** Whether the text looks like an attempt at digests. If not, the program printed something else. */
   readonly isListing: boolean;
 }
 
-/** Counts the lines that have the number of their step, in whatever form, from 0 or 1. */
+/** Counts lines, and how many are numbered consecutively from 0 or 1, in any format. */
 export class StepCount {
   lines = 0;
   private numbered = 0;
 
   take(text: string): void {
-    // Lines that end with CR alone come as one.
+    // Lines that end with a bare CR arrive as one string.
     for (const line of text.trim().split(/\r+/)) {
       const number = Number(/\d+/.exec(line)?.[0] ?? Number.NaN);
       if (number === this.lines || number === this.lines + 1) this.numbered++;
@@ -35,13 +35,13 @@ export class StepCount {
     }
   }
 
-  /** Whether the lines are meant as a listing, though none can be read: they count the steps, or there is one for each of `steps`. */
+  /** Whether unparsable lines look like digests: they are numbered consecutively, or there are exactly `steps` of them. */
   isListing(steps: number | null): boolean {
     return this.lines > 1 && (this.numbered === this.lines || this.lines === steps);
   }
 }
 
-/** Reads a listing, whose steps follow each other. Empty lines don't count. `steps` is how many it should have, if that is known. */
+/** Parses the digests of consecutive steps, ignoring empty lines. `steps` is the expected count, if it is known. */
 export function readDigests(text: string, steps: number | null = null): DigestList | UnreadDigests {
   const words: string[] = [];
   const count = new StepCount();
@@ -111,7 +111,7 @@ export function areComparable(
   return first_step === null || agrees_again !== null || first_step > expected.first;
 }
 
-/** What is wrong with the steps of a list, whatever its digests are; null if they fit. */
+/** Describes a wrong first step or a wrong number of steps; null if both match. */
 export function faultInSteps(expected: DigestList, actual: DigestList): string | null {
   if (actual.first !== expected.first) {
     return `--digests starts with step ${actual.first}; expected ${expected.first}`;

@@ -1,7 +1,7 @@
 /** Any number of folders, or any text within one name. */
 const STARS = /\*\*\/|\*/g;
 
-/** A path with stars, in a lab's folder. A star that is a whole name skips hidden names, such as `.git` and `.gitkeep`. */
+/** A glob pattern within a lab's folder. A star that is a whole name skips hidden names, such as `.git` and `.gitkeep`. */
 export class FilePattern {
   readonly text: string;
   /** Two patterns can be paired if their stars are equal. */
@@ -30,7 +30,7 @@ export class FilePattern {
     return this.folder.test(`${folder}/`);
   }
 
-  /** The path that `other` names if its stars stand for what ours match in `path`. */
+  /** Fills the stars of `other` with the text that this pattern's stars match in `path`. */
   pair(path: string, other: FilePattern): string {
     const matched = this.file.exec(path)?.slice(1) ?? [];
     return other.text.replace(STARS, () => matched.shift() ?? "");

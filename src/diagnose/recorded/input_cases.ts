@@ -10,7 +10,7 @@ import {
 } from "./lab_files.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
-/** Makes a case of each input file. Throws a LabFileError if a case would be lost or unclear. */
+/** Makes a case of each input file. Throws a LabFileError if files are missing or match ambiguously. */
 export async function findInputCases(
   files: LabFiles,
   patterns: CasePatterns,
@@ -61,7 +61,7 @@ function pairedCases(
     one,
     path: input.pair(one.input.path, expected),
   }));
-  // `*.json` also finds `a.out.json`, which is no input. But a file may be its own expected output.
+  // `*.json` also matches the output `a.out.json`, so exclude outputs. But a file may be its own expected output.
   const outputs = new Set(pairs.flatMap(({ one, path }) => (path === one.input.path ? [] : path)));
   return pairs
     .filter(({ one }) => !outputs.has(one.input.path))
@@ -93,7 +93,7 @@ export function fileListText(cases: readonly RecordedCase[]): string {
 async function readFileList(files: LabFiles): Promise<ListedFile[]> {
   try {
     const listed: ListedFile[] | string = JSON.parse((await readLabText(files, FILE_LIST)) ?? "");
-    // A folder may break while it is served. Then the list is the error message.
+    // If the folder becomes invalid while it is served, the file holds the error message instead of a list.
     if (typeof listed === "string") throw new LabFileError(listed);
     return listed.map(({ path, size_bytes, sha256 }) => ({ path: `${path}`, size_bytes, sha256 }));
   } catch (error) {
@@ -107,12 +107,12 @@ export function copyName({ path }: ListedFile): string {
   return `input${/(\.\w{1,16}){1,2}$/.exec(path)?.[0] ?? ""}`;
 }
 
-/** Where an oracle hands out an input. */
+/** The URL from which an oracle serves an input. */
 export function inputHref(lab: string, { path }: ListedFile): string {
   return `/v1/lab-files?lab=${lab}&path=${queryValue(path)}`;
 }
 
-/** Encodes a name for a URL that may stand in single quotes. Slashes stay readable. */
+/** Encodes a query value so that the URL is safe in single quotes. Slashes stay readable. */
 export function queryValue(name: string): string {
   return encodeURIComponent(name).replaceAll("%2F", "/").replaceAll("'", "%27");
 }

@@ -5,7 +5,7 @@ import type { FilePattern } from "./file_pattern.ts";
 export interface LabFiles {
   /** Reads a path in the lab's folder, `golden/opening.bin`; null if there is no such file. */
   read(path: string): Promise<Uint8Array | null>;
-  /** Finds the files that match any pattern. Only a disk can; a served lab has {@link FILE_LIST}. */
+  /** Finds the files that match any pattern. Only available on disk; a served lab has {@link FILE_LIST} instead. */
   list?(patterns: readonly FilePattern[]): ListedFile[];
 }
 
@@ -55,7 +55,7 @@ export const LAB_ID = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
 
 /** Replaces `..`, which URLs can't have. Labs need it for layouts that they share, outside their folders. */
 const UP = "_up";
-/** A folder that really has such a name gets one more underscore. */
+/** Matches real folder names that would clash with `_up`. They are escaped with one more underscore. */
 const LIKE_UP = /^_+up$/;
 
 /** The asset that holds a file of a lab. */

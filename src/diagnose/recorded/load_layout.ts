@@ -71,8 +71,8 @@ function importedFile(path: string, from: string): string {
 }
 
 /**
- * The layout that somebody gave with its imports, all as texts; null if there is none. Throws a LabFileError if two have the same name,
- * or if one is no import of another: nobody knows then which one is meant.
+ * Parses a layout and its imports from texts; null if there are none. Throws a LabFileError if two have the same name, or if the
+ * main layout is ambiguous because a second file isn't imported.
  */
 export function* layoutAmong(texts: readonly LayoutText[]): Work<LayoutFile | null> {
   const byName = new Map(texts.map((one) => [one.file, one]));
@@ -83,7 +83,7 @@ export function* layoutAmong(texts: readonly LayoutText[]): Work<LayoutFile | nu
   }
   const main = mainLayout(texts);
   if (main === undefined) return null;
-  // Finding the main one of several has parsed them all.
+  // Yield, because finding the main layout has parsed every file.
   if (texts.length > 1) yield;
   const unused = new Set(texts.filter((one) => one !== main));
   const read = yield* readLayoutInSlices(main.file, main.text, (path) => {

@@ -21,7 +21,7 @@ export async function loadProto(files: LabFiles, main: string): Promise<OptionFi
   return [...loaded.values()];
 }
 
-/** An import begins at the folder of the importing file, or at one above it. */
+/** Resolves an import against the importing file's folder, then against each parent folder. */
 async function findImport(files: LabFiles, path: string, from: string): Promise<OptionFile | null> {
   if (path.split("/").some((part) => /^\.{0,2}$/.test(part))) return null;
   const folders = from.split("/");

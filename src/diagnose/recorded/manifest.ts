@@ -20,7 +20,7 @@ export interface Manifest {
   /** The program that wrote the latest recorded change, and its revision in git. */
   readonly program: string;
   readonly revision: string | null;
-  /** The hash of the layout behind the text listings; null without a layout. */
+  /** The hash of the layout from which the `.txt` files were generated; null without a layout. */
   readonly layout_sha256: string | null;
   readonly cases: ReadonlyMap<string, ManifestCase>;
 }

@@ -4,9 +4,9 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { OpenQuoteError, shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import { LabFileError, type ListedFile } from "./lab_files.ts";
 
-/** A case of a lab in a folder: the flags of one run, or its input. */
+/** A case of a recorded lab: the flags of one run, or its input. */
 export interface RecordedCase {
-  /** With an input, it is a path, and may have any character. */
+  /** For a case with an input, the name is a path, and may contain any character. */
   readonly name: string;
   /** The end of a shell command, quoted so that the shell expands nothing. See {@link quotedFlags} for the exception. */
   readonly flags: string;
@@ -25,21 +25,21 @@ export interface CaseInput extends ListedFile {
 
 /** Names are parts of file names and URLs. */
 const NAME = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
-/** What editors and spreadsheets may write before a name instead of a tab. */
+/** Matches a name after spaces or a comma, which editors and spreadsheets may write instead of a tab. */
 const OTHER_TAB = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
-/** What word processors and spreadsheets make of `--`. */
+/** Matches the dashes that word processors and spreadsheets substitute for `--`. */
 const LONG_DASH = /(?:^|\s)([\u2013\u2014])\w/;
 
 interface CasesOptions {
   /** The flags of cases that are recorded, by name. */
   readonly recorded?: ReadonlyMap<string, Pick<RecordedCase, "flags">> | undefined;
-  /** Whether the text is valid Unicode. If not, nobody knows its characters beyond ASCII. */
+  /** Whether the text is valid Unicode. If not, its non-ASCII characters are unreliable. */
   readonly isUnicode?: boolean;
 }
 
 /**
  * Reads lines of `FLAGS<TAB>NAME`, one case each, or the same from a spreadsheet. A case without a name is named after its flags.
- * Refuses a line that may be meant in two ways, unless the case is `recorded` like that.
+ * Rejects an ambiguous line, unless the case is already `recorded` with those flags.
  */
 export function readCases(
   file: string,
@@ -106,7 +106,7 @@ function quotedFlags(
   }
 }
 
-/** Why a line may be no case, or have other flags than are meant; null if it is clear. */
+/** Explains why a line may be a heading or have mistyped flags; null if it is unambiguous. */
 function doubtIn(row: FlagRow, rows: readonly FlagRow[]): string | null {
   const [flags = ""] = row.cells;
   const [, sign = "", after = ""] = OTHER_TAB.exec(row.isDivided ? "" : flags) ?? [];

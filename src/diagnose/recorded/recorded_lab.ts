@@ -33,14 +33,14 @@ export function goldenFile(name: string, kind: "bin" | "txt" | "digests" = "bin"
 export interface RecordedLab {
   readonly id: string;
   readonly cases: readonly RecordedCase[];
-  /** Whether its own cases are input files, not lines of flags. */
+  /** Whether the lab's cases are input files, not lines of flags. */
   readonly hasInputs: boolean;
-  /** The options of the comparison in `lab.yaml`, but for the layout. */
+  /** The comparison options in `lab.yaml`, except the layout. */
   readonly options: CompareOptions;
   readonly layout: LayoutFile | null;
   /** SHA-256 of the layout with its imports; null without a layout. */
   readonly layout_sha256: string | null;
-  /** What may differ by the layout or the options, such as `saved_at`. If there are any, a different hash proves nothing. */
+  /** The fields that the layout or options allow to differ, such as `saved_at`. If there are any, a different hash proves nothing. */
   readonly ignored: readonly string[];
   /** null if nothing is recorded. */
   readonly manifest: Manifest | null;
@@ -49,7 +49,7 @@ export interface RecordedLab {
   readonly files: LabFiles;
 }
 
-/** Gives the cases that replace a lab's own, knowing those that are recorded. */
+/** Takes the recorded cases, and returns the cases to use instead of the lab's own. */
 export type OtherCases = (recorded: Manifest["cases"] | undefined) => readonly RecordedCase[];
 
 /** Opens a lab. `cases` replaces the lab's own cases. Throws a LabFileError that names the file, and the line if possible. */
@@ -90,7 +90,7 @@ export async function openRecordedLab(
   };
 }
 
-/** Names what these options let differ. */
+/** Lists the differences that these options ignore. */
 export function ignoredBy({ ignore = [], only = [], tolerance = [] }: CompareOptions): string[] {
   return [
     ...ignore,
@@ -139,7 +139,7 @@ export function needsRecording({ expected, isRejected }: RecordedCase): boolean 
   return expected === undefined && !isRejected;
 }
 
-/** Says that the dump of a case was recorded from another input; null if it wasn't. */
+/** An error message if a case's input changed after recording; otherwise null. */
 export function inputError({ manifest }: RecordedLab, one: RecordedCase): string | null {
   const known = needsRecording(one) ? manifest?.cases.get(one.name) : undefined;
   if (known === undefined || one.input === undefined || known.input_sha256 === one.input.sha256)
@@ -209,7 +209,7 @@ export async function goldenDigestsOf(
   );
 }
 
-/** Lists the fields of a dump by the layout; null without a layout. */
+/** Returns a function that lists a dump's fields; null without a layout. */
 export function annotating(layout: LayoutFile | null): AnyLab<unknown>["annotate"] {
   return layout && ((dump) => annotatedText(layout, dump, { fault: null, end: 0, breaches: [] }));
 }

@@ -18,7 +18,7 @@ export interface WrongEvent
   extends Pick<EventDifference, "kind" | "expected" | "actual" | "members" | "cause"> {
   readonly timer: WrongTimer | null;
   readonly foundation?: Pick<FoundationFault, "kind"> | null;
-  /** All nodes before its step. */
+  /** The state of all nodes before the event's step. */
   readonly state?: readonly EventRecord[];
 }
 
@@ -28,8 +28,8 @@ const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], RuleId>> = {
 };
 
 /**
- * The rule of the first wrong event. `areStatesRight` says that the program's states are right up to the end of its step. `interval` is
- * what the node did before, if the event shows a hidden value.
+ * The rules that may have caused the first wrong event. `areStatesCorrect` covers the program's states through that event's step.
+ * `interval` has the node's earlier actions, if the event reveals a hidden value.
  */
 export function ruleOfEvent(
   lab: Lab,
@@ -39,7 +39,7 @@ export function ruleOfEvent(
 ): Suspect {
   const { kind, expected, actual, timer, foundation } = first;
   if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
-  // The program does something of its own before a message that is due: the rule for the message isn't the broken one.
+  // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
   const isOwnAct = lab.events.some((one) => one.kind === actual?.["kind"]);
   const isInserted = kind === "different" && expected?.["kind"] === "sent" && isOwnAct;
   const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
@@ -58,7 +58,7 @@ export function ruleOfEvent(
   return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesRight, interval);
 }
 
-/** The steps that fix the order of two events, unless that is the rule which causes them. */
+/** The specification steps that order two swapped events. Empty if the rule that causes the events also orders them. */
 function stepsOfOrder(lab: Lab, first: WrongEvent): readonly RuleId[] {
   const { kind, expected, actual, cause } = first;
   if (kind !== "reordered") return [];
@@ -73,7 +73,7 @@ function stepsOfOrder(lab: Lab, first: WrongEvent): readonly RuleId[] {
   return nodeOf(expected) === nodeOf(actual) ? [] : tick;
 }
 
-/** For an event of the lab's own that is missing or not due, or that has a wrong `member`. */
+/** The rule paths for a lab-specific event that is missing, is unexpected or has a wrong `member`. */
 function pathsOfLabEvent(
   lab: Lab,
   { cause }: WrongEvent,
@@ -91,7 +91,7 @@ function pathsOfLabEvent(
   return paths.map((path) => withInputs(lab, isOfEveryCall ? upToCall(path) : path));
 }
 
-/** For a message that is missing, isn't due, or has a wrong type or receiver. */
+/** The rule paths for a message that is missing, is unexpected or has a wrong type or receiver. */
 function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): RulePath[] {
   const { kind, actual, members, cause } = first;
   const { sends = {} } = ruleStepsOf(lab);
@@ -105,7 +105,7 @@ function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): Rule
   });
 }
 
-/** The rule of a message that is due, but has a wrong value of this name. */
+/** The suspected rules for an expected message whose member `name` has a wrong value. */
 function ruleOfContents(
   lab: Lab,
   first: WrongEvent,
@@ -118,7 +118,7 @@ function ruleOfContents(
   const [right = {}, wrong = {}] = [expected, actual].map(
     (one) => one?.["contents"] as EventRecord,
   );
-  // A flag that both messages have rules out the steps that send the other one.
+  // If both messages agree on a boolean, exclude the steps that send the opposite value.
   const flag = Object.keys(right).find(
     (key) => typeof right[key] === "boolean" && right[key] === wrong[key],
   );
@@ -126,7 +126,7 @@ function ruleOfContents(
     sends[`${expected?.["type"]} ${right[flag ?? ""]}`] ?? sends[String(expected?.["type"])] ?? [];
   const sending = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
   const own = contentRuleOf(lab, first);
-  // A program with right states keeps the rules that set them.
+  // If the program's states are correct, the rules that set them aren't to blame.
   if (own === undefined || (own.isDumped && areStatesRight)) {
     // A flag is the result of the rule's conditions.
     if (typeof right[name] === "boolean")
@@ -206,7 +206,7 @@ function timerSetIn(
   if (kind === "compared") return { paths: pathsToEffect(lab, sections, [comparing(column)]) };
   const { sets = {}, loop } = ruleStepsOf(lab);
   const setting = sets[column] ?? [];
-  // The first timer has a procedure of its own. Unless its formula is wrong, a call is missing or not due.
+  // The lab's first timer has a reset procedure. Unless its formula is wrong, the program has a missing or extra call to it.
   const isReset = kind !== "reckoned" && name === lab.timers?.[0]?.name;
   const resetting: Effect = ({ calls = [] }) =>
     setting.some((id) => calls.includes(ruleOfStep(id)));

@@ -6,7 +6,7 @@ import { lastOf, pathOf, upToCondition } from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
 import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
 
-/** A node's role after a step, in a right run and in the program. */
+/** A node's role after a step, in the correct run and in the program. */
 export interface Roles {
   readonly due?: string | undefined;
   readonly taken?: string | undefined;
@@ -24,7 +24,7 @@ export function ruleOfField(
   before: EventRecord = {},
   roles: Roles = {},
 ): Suspect {
-  // `nodes[2].log[3].term` is of its node's `log`.
+  // Reduce `nodes[2].log[3].term` to `log`.
   const name = field.replace(/^(nodes|replicas)\[\d+\]\./, "").replace(/[[.].*$/, "");
   const role = before[lab.scope.state ?? ""] as string | undefined;
   const { fields = {}, sets = {}, sends = {} } = ruleStepsOf(lab);
@@ -48,7 +48,8 @@ export function ruleOfField(
     .map((path) => withInputs(lab, path));
   if (changing.length > 0 || entering !== undefined) return { paths };
 
-  // A right run leaves the field alone, so a procedure that sets it needn't have run. The handler has, and so has one that changes the role.
+  // The correct run doesn't change the field, so a procedure that sets it may not have run. Prefer rules that did run: the handler,
+  // and any procedure that changes the role.
   const likelier = paths.map((path) => {
     if (path.rules.length === 1 && path.steps.length > 0) return path;
     const [named, entered] = [naming, anyOf(due)].map((effect) =>
@@ -67,7 +68,7 @@ export function ruleOfLayout(lab: Lab, field: string): Suspect {
   const inside = leaves.filter(
     (leaf) => leaf.kind === kind || [".", "["].some((next) => leaf.kind.startsWith(kind + next)),
   );
-  // An element stands for its end.
+  // For a list element, use its last field.
   const { index = 0 } = inside.at(kind.endsWith("]") ? -1 : 0) ?? {};
   const steps = leaves.slice(Math.max(0, index - 1), index + 1).flatMap((leaf) => {
     const name = leaf.kind.replace(/^.*\]\./, "").replace(/\..*$/, "");
@@ -76,7 +77,7 @@ export function ruleOfLayout(lab: Lab, field: string): Suspect {
   return { paths: pathOf([...new Set(steps)]) };
 }
 
-/** A field that no event has changed is written wrongly, unless it was right before. Then the node did something by itself. */
+/** The suspected rules for a wrong field that no event changed: the encoding in the first step, later the node's tick. */
 function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): Suspect {
   const deadline = lab.timers?.[0]?.deadline;
   if (isFirst || deadline === undefined) {
@@ -88,7 +89,7 @@ function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string)
   return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparing(deadline)]) };
 }
 
-/** The rule of a procedure that changes a node without an event. It hides the rule that the events point to. */
+/** Suspects a procedure that changes a node without logging an event. The rules that the events point to become rivals. */
 export function ruleOfUntold(lab: Lab, name: string, { paths }: Suspect): Suspect {
   return { paths: pathOf(ruleStepsOf(lab).events?.[name] ?? []), rivals: paths };
 }

@@ -3,10 +3,10 @@ import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { Step } from "../../labs/parts/rule_steps.ts";
 import { ruleOf, ruleStepsOf, stepOf, withParents } from "./rule_table.ts";
 
-/** From a running rule, over the procedures that it calls, to the rule with an effect. */
+/** A call chain in the specification, from a running rule to the rule that has an effect. */
 export interface RulePath {
   readonly rules: readonly RuleId[];
-  /** The steps to read: the calls on the way, those with the effect, and perhaps some of other rules. None means the whole rule. */
+  /** The steps to show: the calls, the steps with the effect, and perhaps steps of other rules. Empty means the whole rule. */
   readonly steps: readonly RuleId[];
   /** The steps that other roles take in their ticks. */
   readonly skipped?: readonly RuleId[];
@@ -14,10 +14,13 @@ export interface RulePath {
   readonly inputs?: readonly string[];
 }
 
-/** Procedures call each other: so many calls away from where it began, a rule explains nothing. */
+/** The maximum call depth. A rule further from the running rule is too remote to explain anything. */
 const MAX_CALLS = 4;
 
-/** The path that consists of some steps, if there are any. It begins in the first one's rule, and follows a call to the second one's. */
+/**
+ * Builds one path from steps, or none if there are no steps. It starts at the first step's rule, and includes the second step's rule
+ * if the first step calls it.
+ */
 export function pathOf(steps: readonly RuleId[]): RulePath[] {
   const [first, second] = steps.map(ruleOfStep);
   if (first === undefined) return [];
@@ -43,7 +46,7 @@ export function pathsFrom(lab: Lab, running: RuleId, role?: string): RulePath[] 
   return paths;
 }
 
-/** Those of the paths that end in a rule with some of the steps, with these steps. */
+/** Keeps the paths whose last rule has `wanted` steps, and adds those steps to each path. */
 export function pathsTo(paths: readonly RulePath[], wanted: (step: Step) => boolean): RulePath[] {
   return paths.flatMap((path) => {
     const found = stepsAtEnd(path).filter(wanted);
@@ -65,7 +68,7 @@ export function stepsAtEnd(path: RulePath): Step[] {
   return steps.filter(({ id }) => !withParents(id).some((one) => path.skipped?.includes(one)));
 }
 
-/** If a procedure has its effect whenever it is called, its caller decides whether that is due: the path to that call. */
+/** If the last procedure's effect is unconditional, its caller makes the decision, so this shortens the path to that call. */
 export function upToCondition(path: RulePath): RulePath {
   const steps = stepsAtEnd(path);
   const hit = steps.findLastIndex(({ id }) => path.steps.includes(id));

@@ -18,12 +18,12 @@ export function stepOf(id: RuleId): Step | undefined {
   return STEPS_BY_ID.get(id);
 }
 
-/** The rules in a section as reports name it: its own, then its procedures. */
+/** The rules in a section, which is named as in reports: the section's own rule, then its procedures. */
 export function rulesInSection(section: string): Rule[] {
   return RULES.filter((rule) => rule.section === section);
 }
 
-/** What a lab says about the steps of its specification. */
+/** A lab's mapping from fields, messages and events to the steps of its specification. */
 export function ruleStepsOf({ id }: Pick<Lab, "id">): RuleSteps {
   return RULE_STEPS[id] ?? {};
 }
@@ -37,7 +37,7 @@ export function stepsOfBug(lab: string, bug: string): RuleId[] {
 export function stepsOfChange(lab: string, section: string, word: string): RuleId[] {
   const rule = ruleOfSection(section);
   if (rule === null) return [];
-  // The word for a parameter is its flag, and that for a label has its full stop.
+  // Strip the dashes from a parameter's flag, and the full stop from a label.
   const name = word.replace(/^`--|\.$/g, "").replaceAll("-", "_");
   const own = rulesInSection(section);
   const steps = own.flatMap((one) => one.steps);
@@ -52,7 +52,7 @@ export function stepsOfChange(lab: string, section: string, word: string): RuleI
   return found?.map(({ id }) => id) ?? [];
 }
 
-/** A step and those that it is listed under, from the inside out. */
+/** A step and its ancestors, the innermost first. */
 export function withParents(id: RuleId): RuleId[] {
   const parent = stepOf(id)?.parent;
   return parent === undefined ? [id] : [id, ...withParents(parent)];

@@ -6,7 +6,7 @@ import { ruleOf, ruleStepsOf, stepOf } from "./rule_table.ts";
 
 /** The rules that may have caused a wrong event or field. */
 export interface Suspect {
-  /** One for each rule that was running, the likeliest first. */
+  /** One path for each rule that was running, the likeliest first. */
   readonly paths: readonly RulePath[];
   /** Other rules that may have had the same effect. Other scenarios may show that one of them is the broken one. */
   readonly rivals?: readonly RulePath[];
@@ -14,7 +14,7 @@ export interface Suspect {
   readonly changed?: string;
 }
 
-/** Tells the steps that have an effect. */
+/** Selects the specification steps that have a given effect. */
 export type Effect = (step: Step) => boolean;
 
 /** How many steps of other procedures with the same effect are worth reading. */
@@ -25,8 +25,8 @@ export function anyOf(steps: readonly RuleId[] = []): Effect {
 }
 
 /**
- * The path from each running section to the nearest step with an effect, the shortest first. An effect only counts if the earlier ones
- * are out of reach. A section that reaches none is a suspect as a whole.
+ * The path from each running section to the nearest step with an effect, the shortest first. `effects` are tried in order until one
+ * is reachable. If none is, the whole section is suspected.
  */
 export function pathsToEffect(
   lab: Lab,
@@ -52,8 +52,8 @@ export function pathsToEffect(
 }
 
 /**
- * A rule may be kept and still give a wrong result, because a value that it reads is wrong. If no dump has that value, the mistake shows
- * only here. Adds the hidden values that the steps up to the effect read.
+ * Adds the hidden values that the path's steps read up to the effect. A correctly implemented rule still gives a wrong result from a
+ * wrong input, and no dump shows hidden values.
  */
 export function withInputs(lab: Lab, path: RulePath): RulePath {
   const { hidden = [], sets = {} } = ruleStepsOf(lab);
@@ -66,18 +66,18 @@ export function withInputs(lab: Lab, path: RulePath): RulePath {
   return { ...path, inputs: hidden.filter((name) => steps.some((step) => isReadBy(name, step))) };
 }
 
-/** The path to quote for a fault, chosen among the rules that may have caused it. */
+/** The path to quote for a divergence, chosen among the rules that may have caused it. */
 export interface LikeliestRule {
   readonly path: RulePath | null;
-  /** In how many scenarios that rule may have caused the first fault. */
+  /** The number of scenarios in which that rule may have caused the first divergence. */
   readonly support: number;
-  /** How many rules may have caused this fault. */
+  /** How many rules may have caused this divergence. */
   readonly suspects: number;
 }
 
 /**
- * Several rules may have caused a fault, as when several messages arrive in its tick. Assumes that one mistake causes the first
- * fault of every scenario, and picks the rule that is a suspect most often.
+ * Several rules may have caused a divergence, as when several messages arrive in its tick. Assumes that one mistake causes the first
+ * divergence of every scenario, and picks the rule that is suspected most often.
  */
 export function likeliestRules(
   faults: readonly { readonly rule: Suspect; readonly scenarios: ReadonlySet<string> }[],
