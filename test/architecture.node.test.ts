@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-/** docs/architecture.md names no file that is gone. */
+/** Checks that every file named in docs/architecture.md exists. */
 
 const ROOT = join(import.meta.dirname, "..");
 const text = readFileSync(join(ROOT, "docs/architecture.md"), "utf8");

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SHORT_RUNS } from "../scripts/support/short_run_table.ts";
 
-/** The stages of CI, and what they run themselves. */
+/** The CI stages, and the scripts that they call. */
 const RUN_WHOLE = [
   "bash .ci/run",
   "bash scripts/verify.sh",

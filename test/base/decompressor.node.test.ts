@@ -5,7 +5,7 @@ import { type Compression, Decompressor } from "../../src/base/decompressor.ts";
 
 const COMPRESS = { gzip: gzipSync, deflate: deflateSync, "deflate-raw": deflateRawSync };
 
-/** The text in bytes that arrive `size` at a time; null if they are refused. */
+/** Decompresses the bytes in chunks of `size`. Returns the text, or null if they are rejected. */
 function unpack(method: Compression, bytes: Uint8Array, size: number): string | null {
   const decompressor = new Decompressor(method);
   let text = "";

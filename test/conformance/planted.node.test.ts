@@ -75,7 +75,7 @@ describe("the planted bugs", () => {
     expect(strange).toEqual([]);
   });
 
-  // A process of git for each would take longer than all tests of the core.
+  // Starting git once per patch would take longer than all the core tests.
   test("still apply to the current ports", () => {
     const stale = PLANTS.flatMap((plant) =>
       hunksOf(plant).flatMap(({ file, sizes, lines }) => {
@@ -104,7 +104,7 @@ function inPort({ port }: Plant, file: string): string {
 
 interface Hunk {
   readonly file: string;
-  /** Lines before and after, as its head says. */
+  /** The old and new line counts from the hunk's header. */
   readonly sizes: readonly [number, number];
   readonly lines: readonly string[];
 }

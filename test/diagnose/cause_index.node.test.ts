@@ -21,7 +21,7 @@ import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts
 
 const REMEDY = "run node scripts/causes.ts";
 
-/** Empty for a lab's directory, which only the build makes. */
+/** Reads a stored index file. Returns "" for a lab's directory file, which only the build generates. */
 function stored(path: string): string {
   return existsSync(join(DATA, path)) ? readFileSync(join(DATA, path), "utf8") : "";
 }

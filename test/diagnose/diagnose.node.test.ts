@@ -28,7 +28,7 @@ describe("a dump that was damaged in transport", () => {
   // The dump has 0a bytes, and bytes from 0x80 on, so that every conversion has an effect.
   const LONG = "--seed 7 --nodes 3 --rounds 9000 --proposals 300";
 
-  /** What PowerShell 7 makes of a dump: text, with its own line ends and one more. */
+  /** Corrupts a dump as PowerShell 7 does: decodes it as text, converts the line ends and appends one. */
   const printed = (dump: Uint8Array, end: string): Uint8Array =>
     text(new TextDecoder().decode(dump).replace(/\r\n|\n|\r/g, end) + end);
 

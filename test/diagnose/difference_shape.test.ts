@@ -42,7 +42,7 @@ test("a wrong role may come from a wrong rule, but an invalid role is damage", (
   expect(shapeWith(role, 0x82)).toMatchObject({ kind: "damaged-byte" });
 });
 
-/** The right dump with the first two elements swapped: of its last list, or of the last list in the first element of that. */
+/** Swaps the first two elements of the expected dump's last list. With `isInner`, uses the last list inside that list's first element. */
 async function withSwap(id: string, scenario: string, isInner: boolean) {
   const lab = findLab(id);
   const expected = await expectedOf(published(lab, scenario));

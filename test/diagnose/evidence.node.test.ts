@@ -62,7 +62,7 @@ describe("an exam of the thorough suite", () => {
     expect(diagnosis.tried.changes).toBeGreaterThan(1000);
   });
 
-  // Below, a quick test has a single line that contradicts the bug.
+  // A faster test below covers a single line that contradicts the bug.
   test("finds nothing if a bug explains all failures but contradicts a pass", {
     tags: "deep",
   }, async () => {
@@ -93,7 +93,7 @@ test("a change is found even if the wrong run has much more work than the right 
 }, async () => {
   const id = "parameters:partition.src:both-ways-with-dst";
   const program = await programOf(zab, id);
-  // In the right run, hardly any messages arrive. With every link cut both ways, one election follows the other.
+  // In the correct run, hardly any messages arrive. With every link cut both ways, elections never stop.
   const quiet = new Map([
     ["seed", "18446744073709551615"],
     ["nodes", "7"],

@@ -27,7 +27,7 @@ const rightOf = (lab: Lab, id: string): Uint8Array => simulate(published(lab, id
 describe("a dump is recognised", () => {
   testRows(1, [
     ["K02", "vote-ignores-log", 300, false],
-    // Less than half of it is no evidence for a bug.
+    // Less than half of the dump is too little evidence for a bug.
     ["K03", "commit-any-term", 2200, true],
   ])("if it has a bug and is cut off too: %s, %s", async (id, bug, length, is_guess) => {
     const dump = dumpWith(scenarioById(raft, id), { bug, variant: 0 }).subarray(0, length);

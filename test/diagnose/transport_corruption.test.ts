@@ -118,7 +118,7 @@ describe("damage in transport is recognised by the received bytes", () => {
       fc.asyncProperty(dumps, fc.nat(), async (dump, place) => {
         const arrived = await carry(dump);
         expect(await foundIn(arrived, dump)).toEqual([id]);
-        // It must not be recognised if a single byte doesn't fit.
+        // The corruption must not be recognised if even one byte doesn't fit.
         const other = dump.with(place % dump.length, 0x7a);
         const isSame = areEqual(await carry(other), arrived);
         expect(await foundIn(arrived, other)).toEqual(isSame ? [id] : []);

@@ -7,7 +7,7 @@ import {
 } from "../../src/labs/cluster/cluster_parameters.ts";
 import { readParameters, u32 } from "../../src/labs/parts/parameter_types.ts";
 
-/** The parameters of a cluster, and one of the lab's own. */
+/** The cluster parameters, plus one lab-specific parameter. */
 const declaration = {
   ...clusterDeclaration,
   lease: {

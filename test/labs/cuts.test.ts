@@ -57,7 +57,7 @@ describe.each(LABS)("the cuts of $id", (lab) => {
 });
 
 describe("the cut switch", () => {
-  /** A scenario, and what the address keeps beside its parameters. */
+  /** A scenario, and the `unplugged` value that the URL stores next to its parameters. */
   type Cut = readonly [Scenario, unplugged: string | null];
   const switched = ([scenario, unplugged]: Cut, change: CutSwitch): Cut => {
     const recut = planOf(scenario).switched({ ...scenario, unplugged }, change);
@@ -85,7 +85,7 @@ describe("the cut switch", () => {
       "0 to 900: the link 0 -> 1 is cut",
       "300 to 500: node 1 is cut off from all others",
     ]);
-    // What goes on in the same way is one cut.
+    // Reconnecting and unplugging a node in the same tick leaves one continuous cut.
     expect(reported(all(off, plugIn(1, 500), unplug(1, 500)))).toEqual(reported(off));
     expect(reported(switched(raft(3), unplug(1, 300)))).toEqual(reported(off).slice(1));
     expect(
@@ -139,7 +139,7 @@ describe("the cut switch", () => {
     expect(reported(split)).toEqual([`400 to 900: ${words}`]);
     expect(reported(switched(split, { place: 0, at: 600 }))).toEqual([`400 to 600: ${words}`]);
     expect(reported(switched(split, { place: 0, at: 400 }))).toEqual([]);
-    // One of the nodes can be unplugged meanwhile.
+    // A node can be unplugged during the split.
     const also = all(split, unplug(0, 500), plugIn(0, 700));
     expect(reported(also)).toEqual([
       `400 to 900: ${words}`,

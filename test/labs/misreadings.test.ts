@@ -65,7 +65,7 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
     (misreading) => {
       const found = scenarios.findIndex((one) => differ(one.start(), one.start({ misreading })));
       expect(found).toBeGreaterThanOrEqual(0);
-      // It likely shows the next one too.
+      // Try this scenario first next time: it likely reveals the next misreading too.
       scenarios.unshift(...scenarios.splice(found, 1));
     },
   );
@@ -81,7 +81,7 @@ describe.each(LABS)("the misreadings of $id", (lab) => {
   });
 });
 
-/** By lab: the final dump of the simulation that misreadings change, when nothing is changed. */
+/** By lab: runs the simulation that supports misreadings with none enabled, and returns the final dump. */
 const RIGHT: Readonly<Record<string, (values: never) => Uint8Array>> = {
   zab(values) {
     const parameters = resolveCluster(values);
@@ -132,7 +132,7 @@ test.each(Object.keys(RIGHT))("the simulation for misreadings of %s is right wit
   }
 });
 
-/** The other bugs are applied around a cluster, whichever kind it is. */
+/** Whether the bug changes the cluster itself. The others change the run around it, so they work with any cluster. */
 function isBugOfCluster({ id }) {
   const rules = rulesWith(KV, protocolBugs, [{ bug: id, variant: 0 }]);
   return Object.keys(RULES_OF_RUN).every((name) => rules[name] === KV[name]);

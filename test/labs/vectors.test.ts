@@ -9,7 +9,7 @@ import { digestsSha256 } from "../support/digests_hash.ts";
 import { FIXTURES } from "../support/files.ts";
 import { published, runToEnd, scenarioOfArguments } from "../support/scenarios.ts";
 
-/** The results of independent programs by file: sizes and hashes of final dumps, or hashes of whole listings. */
+/** The results of independent programs by file: sizes and hashes of final dumps, or hashes of the whole --digests output. */
 const fixturesOf = ({ id }: Lab, name: string): [file: string, text: string][] =>
   Object.entries(FIXTURES).filter(([file]) => file.startsWith(`fixtures/${id}/${name}`));
 

@@ -16,7 +16,7 @@ import { asVersion02 } from "../../../src/report/upgrade_response.ts";
 import { expectedOf, joined, text } from "../../support/diagnoses.ts";
 import { published } from "../../support/scenarios.ts";
 
-/** By lab: a kind of field, what is added to its first byte, the id of `culprit`, and that of `published_row`. */
+/** Cases by lab: the field kind, the amount added to its first byte, and the expected ids of `culprit` and `published_row`. */
 const CHANGES = {
   zab: [
     ["magic", 1, "magic", "magic"],

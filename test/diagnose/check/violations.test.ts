@@ -26,7 +26,7 @@ import { published, runToEnd } from "../../support/scenarios.ts";
 
 const ALL: readonly Lab[] = [zab, kv, raft, paxos, ring];
 
-/** Changes some fields of a right dump. Texts must keep their length. */
+/** Changes some fields of a correct dump. Texts must keep their length. */
 function damaged(
   lab: Lab,
   right: Uint8Array,

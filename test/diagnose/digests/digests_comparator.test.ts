@@ -23,7 +23,7 @@ async function digests(scenario: Scenario): Promise<string[]> {
 const OF_A = await digests(A);
 const OF_D = await digests(D);
 
-/** A listing with every `stride`-th line of `from` .. `until` - 1. */
+/** Joins every `stride`-th digest line of `from` .. `until` - 1. */
 const listing = (all: readonly string[], from = 0, until = all.length, stride = 1): string =>
   all
     .map((sha256, step) => `${step} ${sha256}\n`)
@@ -92,7 +92,7 @@ describe("a listing without wrong lines", () => {
   });
 
   test.each([
-    // from, until and stride of the listing; the expected part; the verdict; the first missing step; the number of missing lines
+    // from, until and stride of the digests; the expected part; the verdict; the first missing step; the number of missing lines
     [[120, 200, 1], {}, "partial", null, 120],
     [[199, 200, 1], {}, "partial", null, 199],
     [[3, 200, 10], {}, "partial", null, 180],

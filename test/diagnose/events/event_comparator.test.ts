@@ -47,7 +47,7 @@ async function compare(
   }
 }
 const text = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("");
-/** The right lines with `count` of them, from `at` on, replaced. */
+/** The expected lines, with `count` lines replaced from index `at`. */
 const spliced = (at: number, count: number, ...others: string[]): string[] =>
   RIGHT.toSpliced(at, count, ...others);
 
@@ -350,7 +350,7 @@ test("counts as many wrong lines as are allowed, and rejects one more", {
   for (let i = 0; i < LIMITS.verified_events; i += 10_000) await comparator.push(bytes);
   const { lines, difference } = await comparator.finish();
   comparator.end();
-  // One of them is a right event, but in the wrong place.
+  // One line is an expected event, but in the wrong place.
   expect(difference).toMatchObject({
     differing_lines: lines - 1,
     missing_events: RIGHT.length - 1,

@@ -3,7 +3,7 @@ import { type Drawing, generatorFault, randomOf } from "../../../src/labs/parts/
 
 const cut = (random: bigint): bigint => BigInt.asUintN(32, random);
 
-/** Three numbers below 10 000 that a program takes from its random numbers. */
+/** Three random draws below 10 000 by a program that converts each generator output with `take`. */
 function drawings(use: string, first: bigint, take: (random: bigint) => bigint): Drawing[] {
   return [first, first + 1n, first + 2n].map((x) => ({
     use,

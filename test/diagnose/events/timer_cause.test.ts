@@ -60,7 +60,7 @@ describe("a timer that runs out in a wrong tick", () => {
       `${JSON.stringify({ kind: event.kind, tick: tick + later, node: 0, timer: "election" })}\n`;
     expect(await causeIn(scenario, at(1))).toMatchObject({ kind: "compared", cause: null });
     expect(await causeIn(scenario, at(7))).toMatchObject({ kind: "reckoned", cause: null });
-    // The listing ends before the timer runs out.
+    // The event log ends before the timer expires.
     expect(await causeIn(scenario, "")).toMatchObject({ kind: "reckoned", is_certain: false });
   });
 });

@@ -63,7 +63,7 @@ describe("a bug that explains all suites", LONG, () => {
 
   test("is dropped if it predicts a fresh run wrongly", { tags: "deep" }, async () => {
     const late = having(await hypothesis(kv, "bug:commit-late/0"));
-    // A program that only rarely does something else.
+    // A program that only rarely behaves differently from the bug.
     const isOdd = ({ listed, steps }: Scenario): boolean => listed === null && steps % 16 === 5;
     const program: Program = (scenario) => (isOdd(scenario) ? scenario.start() : late(scenario));
     expect(sayings((await said(program)).diagnosis)).toEqual([]);
@@ -104,7 +104,7 @@ describe("a bug that explains all suites", LONG, () => {
 });
 
 test("a program with a bug's states and other messages doesn't have that bug", async () => {
-  // Its events tell another key, which no state shows.
+  // Models a program whose events report a different key, while its states match the bug's.
   const late = having(await hypothesis(kv, "bug:commit-late/0"));
   const evidence = await examEvidence(kv, late, "published");
   const [first, ...others] = evidence.cases;

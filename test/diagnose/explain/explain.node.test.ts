@@ -25,7 +25,7 @@ interface Output {
   readonly listings: boolean;
 }
 
-/** The observation of a program in a scenario, with the whole listing only if asked for. */
+/** Observes a program in a scenario. Includes the full digests only on request. */
 async function observe(
   scenario: Scenario,
   options: RunOptions,
@@ -95,7 +95,7 @@ describe("what explains a program", () => {
     expect(diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["gap-refused"]);
     // One change explains everything.
     expect(several).toBeNull();
-    // It is a hypothesis until its predictions are tested.
+    // The cause remains a hypothesis until its predictions are tested.
     expect(next?.why.kind).toBe("foretell");
     expect(next?.scenarios.filter(({ listed }) => listed !== null)).toEqual([]);
     expect(next?.scenarios.length).toBeGreaterThanOrEqual(200);
@@ -213,7 +213,7 @@ test("the report starts with the first mismatch, its rule and how often it was s
     ].join("\n"),
   );
   expect(text.split("| A quorum is three.")).toHaveLength(2);
-  // Only the first one has the surrounding events.
+  // Only the first divergence shows the surrounding events.
   expect(second).toContain("Put k1 = 2.");
   expect(second).not.toContain("before ");
 

@@ -71,7 +71,7 @@ test("each rule and step has one anchor in its page, beside those of the heading
   }
 });
 
-// A step's id has its position, so these tests notice a step that was inserted or moved.
+// A step's id contains its position, so these tests notice a step that was inserted or moved.
 describe.each(LABS)("$id", (lab) => {
   const { sends = {}, sets = {}, hidden = [] } = ruleStepsOf(lab);
   const steps = RULES.filter(

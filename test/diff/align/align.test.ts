@@ -32,7 +32,7 @@ const SUBJECTS = LABS.flatMap((lab) =>
   lab.scenarios.map(({ id }) => ({ lab, id, dump: simulate(published(lab, id)) })),
 ).filter(({ dump }) => weight(dump) >= 20);
 
-/** The first of them for each lab. */
+/** Each lab's first published dump with enough non-zero bytes. */
 const FIRSTS = LABS.flatMap((lab) => SUBJECTS.find((one) => one.lab === lab) ?? []);
 
 test("between readable dumps, only whole elements are missing or too many", () => {

@@ -65,7 +65,7 @@ function apply(
   );
 }
 
-/** Checks that the stretches cover both dumps without gaps, and that each is of its kind. */
+/** Checks that the ranges cover both dumps without gaps, and that each range's bytes fit its kind. */
 function expectTiling(
   stretches: readonly Stretch[],
   expected: Uint8Array,
@@ -208,7 +208,7 @@ describe("the limit on steps bounds the work for", () => {
     ]) {
       meter.steps = 0;
       const script = alignBytes(expected, actual, of, limits, meter);
-      // The last step may still compare one stretch of equal bytes.
+      // The last step may still compare one range of equal bytes.
       expect(meter.steps).toBeLessThanOrEqual(limits.steps + SIZE);
       if (script !== null) expect(costOf(script, of)).toBeLessThanOrEqual(limits.cost);
     }

@@ -9,7 +9,7 @@ import { reportOfGiven } from "../../../src/report/build.ts";
 const zab = findLab("zab");
 const right = simulate(scenarioById(zab, "D"));
 const VERSIONS = { engine: "", specification: "", suite_sha256: "" };
-/** Where the first entry has the length of its payload and its end, and the last one its counter. */
+/** Offsets of the first entry's payload length, the first entry's end, and the last entry's counter. */
 const [LENGTH, END, COUNTER] = [0x35, 0x3e, 0x75];
 const wrong = right.with(COUNTER, 9);
 

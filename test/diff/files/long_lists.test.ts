@@ -27,7 +27,7 @@ test.each([
   );
 });
 
-/** More than a function can take as arguments. */
+/** More elements than can be spread into a function call. */
 const MANY = 150_000;
 
 async function reportOn(fields: string, expected: Uint8Array, actual: Uint8Array) {

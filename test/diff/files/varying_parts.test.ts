@@ -56,7 +56,7 @@ test.each([
 test("logs match exactly if only ignored parts differ, and the report names each of those", async () => {
   const NAMES = ["timestamps", "pid=", "id="];
   const SAID = ["the time in timestamps", "the value after pid=", "the value after id="];
-  // A digit stands for a value of that name.
+  // Each digit is a placeholder for a value of NAMES[digit].
   const shape = fc.constantFrom(
     ...["0 pid=1 id=2 a\n", "0 pid=1,id=2 a\n", "0 pid=1 id=2 b\n", "0 pid=1 id=2 a\r\n"],
     ...["0 pid= id=2 a\n", "0 ppid=x id=2\n", "0 ppid=y id=2\n", "pid=1:x\n", "pid=1:y\n", "\n"],

@@ -15,7 +15,7 @@ import { fromHex } from "../../support/hex.ts";
 
 const NAMES = { expected: "a", actual: "b", layout: null };
 
-/** Both dumps are hex digits. `fields` is the layout without its head. */
+/** Both dumps are hex digits. `fields` is the layout without its header. */
 async function checked(fields: string, expected: string, actual: string, ignored: string[] = []) {
   const text = `meta: {id: t, endian: le, encoding: UTF-8}\n${fields}`;
   const layout = readLayout("t.ksy", text, () => null);
@@ -175,7 +175,7 @@ types: {mark: {seq: [{id: bits, type: b3}]}}`;
   });
 });
 
-/** A list of tagged values: both cases call theirs `value`. */
+/** A list of tagged values. Both switch cases name their field `value`. */
 function tagged(one: string, other: string): string {
   return `seq: [{id: items, type: item, repeat: eos}]
 types:
@@ -207,7 +207,7 @@ describe("a finding is only told if it gives the actual dump", () => {
 
   test("a cause doesn't overlook bytes that only seem to be behind the end of a text", async () => {
     const fields = `seq: [{id: n, type: u1}, {id: hp, type: u2}, {id: name, type: strz, size: 4}, {id: rest, size-eos: true, -assay-ignore: x}]`;
-    // One more byte moves a zero of hp into the name as the layout reads it.
+    // The extra byte makes the layout read a zero byte of hp as part of the name.
     const causeOf = async (actual: string) =>
       (await checked(fields, "01070000000000", actual)).layout?.cause;
     expect(await causeOf("0100070000000000")).not.toBeNull();

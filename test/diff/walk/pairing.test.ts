@@ -41,7 +41,7 @@ test("no item has two partners, and only moved items change their order", () => 
       // Sorted, without repeats, and within b.
       const sorted = [...b.keys()].filter((j) => paired.includes(j));
       expect(pairing.isMoved ? paired.toSorted((i, j) => i - j) : paired).toEqual(sorted);
-      // With nothing but moved items, each has its equal.
+      // If items were only moved, each is paired with an equal item.
       const isSame = a.toSorted().join() === b.toSorted().join();
       if (pairing.isMoved && isSame) expect(partners.map((j) => b[j])).toEqual(a);
     }),

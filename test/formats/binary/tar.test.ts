@@ -6,7 +6,7 @@ import { readFile } from "../../../src/formats/binary/binary_tree.ts";
 import { TAR } from "../../../src/formats/binary/tar.ts";
 import { differencesOf, readAs, reportOn, sentencesOn, verdictOn } from "../../support/binary.ts";
 
-/** Where POSIX puts the fields of a header, and a usual value of each. */
+/** The POSIX position of each header field, and a typical value. */
 const FIELDS = {
   name: [0, "a"],
   mode: [100, "0000644"],

@@ -23,7 +23,7 @@ function zip(files = FILES, { mode = 0o644, ...options } = {}) {
   return zipSync(Object.fromEntries(entries), all);
 }
 
-/** As a program writes it that can't seek: with data descriptors. */
+/** Writes an archive with data descriptors, like a program that can't seek. */
 function streamed(entries) {
   const chunks = [];
   const archive = new Zip((_, chunk) => chunks.push(chunk));

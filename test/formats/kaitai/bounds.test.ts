@@ -9,12 +9,12 @@ const META = "meta: {id: t, encoding: ASCII}\n";
 const DUMP = new Uint8Array(20_000);
 DUMP.fill(1, -1);
 
-/** An empty element that needs `value` each. */
+/** A layout of a million empty elements, each of which evaluates the expression `value`. */
 const each = (value: string, instances = "") =>
   `seq: [{id: a, type: part, repeat: expr, repeat-expr: 1000000}]
 types: {part: {seq: [{id: b, size: 0, if: '${value}'}], instances: {${instances}}}}`;
 
-/** Layouts that would take minutes or years if their work weren't counted, and how reading ends. */
+/** Layouts that would take minutes or years without a work budget, and the expected outcome of parsing. */
 const COSTLY: readonly [string, string, RegExp | null][] = [
   [
     "types that double their size 40 times",

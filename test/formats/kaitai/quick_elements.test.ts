@@ -18,7 +18,7 @@ const ELEMENTS = {
     "{id: a, type: u1}, {id: f, type: flags}, {id: c, type: u1}, {id: b, type: b3}",
   lists: "{id: n, type: u1}, {id: l, type: pair, repeat: expr, repeat-expr: n}",
 };
-/** Only the walk can read these. */
+/** Elements that the fast path can't read. */
 const OTHERS = {
   "bits that go on": "{id: f, type: flags}, {id: b, type: b2}",
   "a position": "{id: a, type: u1}, {id: b, type: u1, if: _io.pos % 3 == 0}",
@@ -54,7 +54,7 @@ test.each(Object.entries({ ...ELEMENTS, ...OTHERS }))(
   "elements with %s are read in batches as by the walk",
   (_, element) => {
     const layout = layoutOf(element);
-    // A server only walks.
+    // A step limit, as on a server, disables the fast path.
     const walked = { ...layout, max_steps: 1e6 };
     fc.assert(
       fc.property(fc.uint8Array({ max: 4, minLength: 60, maxLength: 120 }), (dump) => {

@@ -36,7 +36,7 @@ test("aliases of aliases count as copies", () => {
   expect(read(lines(70, (one) => one))).toThrow("more than 64 levels");
 });
 
-// Stored layouts were written for the parser `yaml`, which is slower, and less strict than ours.
+// Stored layouts were written for the `yaml` package, which is slower and less strict than Assay's parser.
 test.each(globSync("conformance/**/*.ksy"))(
   "%s reads as with the parser yaml, however it is spaced",
   (file) => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
 import { formsOf, inOneLine, readPasted } from "../../../src/formats/pasted/read_pasted.ts";
 
-/** The form of each text, and its bytes in hex or its fault. */
+/** The notation of each text, and its bytes in hex or its parse error. */
 function read(texts: string[], named?) {
   return formsOf(texts, named).map((form, i) => {
     const bytes = form && readPasted(texts[i], form, 1000);

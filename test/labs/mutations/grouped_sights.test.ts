@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { GroupedSights } from "../../../scripts/support/grouped_sights.ts";
 
 const MUTANTS = Array.from({ length: 40 }, (_, i) => i + 1);
-/** Numbers 2n and 2n + 1 change the same place. */
+/** Mutations 2n and 2n + 1 change the same source location. */
 const PLACES = {
   areApart: (numbers: readonly number[]) =>
     new Set(numbers.map((number) => number >> 1)).size === numbers.length,
 };
 
-/** A scenario that reveals each mutant of `alone`, and those of `pair` only together. */
+/** A scenario that reveals each mutation in `alone`, and the mutations in `pair` only together. */
 function scene(alone: readonly number[], pair: readonly number[]) {
   return {
     isSeen(numbers: readonly number[]): boolean {

@@ -79,7 +79,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
       if (ended(() => mutations.start(scenario, number, options)) !== right) different++;
     }
     expect(different).toBeGreaterThan(5);
-    // None of them may affect a later run.
+    // No mutation may affect a later run.
     expect(ended(() => mutations.start(scenario, 0))).toBe(right);
   });
 

@@ -31,7 +31,7 @@ test.each([
 const KEYWORDS = new Set(["constructor", "from", "any", "type", "of"]);
 const sourceOf = (path: string): string => readFileSync(`src/${path}`, "utf8");
 
-/** A source in which some names are others. Comments and strings stay. */
+/** Renames the identifiers in `names`. Leaves comments and strings unchanged. */
 function renamed(source: string, names: ReadonlySet<string>): string {
   const tokens = /\/\*[\s\S]*?\*\/|\/\/.*|"[^"\n]*"|`[^`]*`|Math\.\w+|\w+/g;
   return source.replace(tokens, (word) => (names.has(word) ? `${word}_Renamed` : word));

@@ -11,7 +11,7 @@ const action = fc.record({
   ticks: fc.nat(3),
 });
 
-/** A Promise arrives at most this many ticks after its Prepare. After that, nobody needs what was remembered. */
+/** A Promise arrives at most this many ticks after its Prepare, so older remembered accepts aren't needed. */
 const ASKED_WITHIN = 6;
 
 test("remembered accepts equal a copy for as long as a Promise may be under way", () => {

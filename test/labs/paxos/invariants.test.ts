@@ -151,7 +151,7 @@ describe("the checker finds a violation of", () => {
 });
 
 describe("an unsafe bug breaks an invariant:", () => {
-  /** A scenario for each, found by random search and then simplified. */
+  /** A scenario for each unsafe bug, found by random search and then simplified. */
   const SCENARIOS: Readonly<Record<string, string>> = {
     "quorum-minus-one": "--seed 61 --nodes 2 --rounds 1143 --proposals 5 --outage 715,1020,1,0",
     "recovery-own-accepts": "--seed 0 --nodes 3 --rounds 371 --proposals 3 --partition 0,2",

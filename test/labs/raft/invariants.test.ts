@@ -76,7 +76,7 @@ describe("under faults", () => {
 });
 
 describe("an unsafe bug breaks an invariant:", () => {
-  /** A scenario for each, found by random search and then simplified. */
+  /** A scenario for each unsafe bug, found by random search and then simplified. */
   const SCENARIOS: Readonly<Record<string, string>> = {
     "quorum-minus-one": "--seed 0 --nodes 2 --rounds 289 --proposals 0 --partition 0,1",
     "vote-ignores-log":

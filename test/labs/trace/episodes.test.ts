@@ -19,7 +19,7 @@ const CLUSTERS = {
 } as const;
 type Cluster = keyof typeof CLUSTERS;
 
-/** Looks up in a run's trace what its episodes claim. */
+/** Checks the claims of a run's episodes against its trace. */
 class Witness {
   readonly lines: readonly TraceLine[];
   readonly nodes: readonly number[];
