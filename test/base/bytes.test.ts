@@ -4,7 +4,7 @@ import { equalAfter, equalBefore, viewOf } from "../../src/base/bytes.ts";
 const SIZE = 200_000;
 
 test.each([0, 3, 4, 65_535, 65_536, 131_073, SIZE - 1])(
-  "equal runs end at a wrong byte %i",
+  "a run of equal bytes ends at wrong byte %i",
   (at) => {
     const expected = new Uint8Array(SIZE + 2).map((_, i) => i % 251).subarray(2);
     const actual = new Uint8Array(SIZE + 1);

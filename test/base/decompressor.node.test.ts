@@ -16,24 +16,27 @@ function unpack(method: Compression, bytes: Uint8Array, size: number): string | 
   return decompressor.isComplete ? text : null;
 }
 
-test.each(Object.entries(COMPRESS))("%s is unpacked wherever chunks end", (method, compress) => {
-  const length = fc.constantFrom(0, 1, 65_535, 65_536, 65_537, 131_072);
-  const size = fc.constantFrom(7, 1_000, 1_000_000);
-  fc.assert(
-    fc.property(
-      fc.string({ minLength: 1 }),
-      length,
-      size,
-      fc.nat(2),
-      (word, length, size, level) => {
-        const text = "".padEnd(length, word);
-        const bytes = compress(text, { level });
-        expect(unpack(method, bytes, size)).toBe(text);
-        expect(unpack(method, bytes.subarray(0, -1), size)).toBeNull();
-      },
-    ),
-  );
-});
+test.each(Object.entries(COMPRESS))(
+  "%s is decompressed wherever the chunk boundaries fall",
+  (method, compress) => {
+    const length = fc.constantFrom(0, 1, 65_535, 65_536, 65_537, 131_072);
+    const size = fc.constantFrom(7, 1_000, 1_000_000);
+    fc.assert(
+      fc.property(
+        fc.string({ minLength: 1 }),
+        length,
+        size,
+        fc.nat(2),
+        (word, length, size, level) => {
+          const text = "".padEnd(length, word);
+          const bytes = compress(text, { level });
+          expect(unpack(method, bytes, size)).toBe(text);
+          expect(unpack(method, bytes.subarray(0, -1), size)).toBeNull();
+        },
+      ),
+    );
+  },
+);
 
 test.each([
   ["gzip", "zeros", "a", [0, 0, 0]],

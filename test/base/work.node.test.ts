@@ -111,14 +111,14 @@ describe("long work gives the same result with pauses, and stops if a pause thro
   );
 });
 
-test("it is time to pause whenever PIECE units have been spent", () => {
+test("a YieldCounter yields after every SLICE_UNITS units", () => {
   const counter = new YieldCounter();
   expect(
     [SLICE_UNITS - 1, 1, SLICE_UNITS - 1, 5].map((units) => counter.shouldYieldAfter(units)),
   ).toEqual([false, true, false, true]);
 });
 
-test("`finished` and `paced` return the result of the work", async () => {
+test("`finished` and `runInSlices` return the result of the work", async () => {
   function* work(): Work<number> {
     yield;
     return 7;

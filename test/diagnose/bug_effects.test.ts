@@ -16,7 +16,7 @@ import { renderText } from "../../src/report/text.ts";
 
 const raft = (id: string) => scenarioById(findLab("raft"), id);
 
-test("a wrong commit is a field that differs after a message that both runs handle", async () => {
+test("a wrong commit shows as a differing field after a message that both runs handle", async () => {
   const { departure, harm } = await effectsOfBug(raft("K03"), "commit-any-term");
   expect(departure).toMatchObject({
     step: 715,
@@ -28,13 +28,13 @@ test("a wrong commit is a field that differs after a message that both runs hand
   expect(harm).toMatchObject({ isHere: false, invariant: "leader-complete" });
 });
 
-test("a timer that isn't reset differs from its message on, long before it runs out", async () => {
+test("a missed timer reset diverges at the message, long before the timer expires", async () => {
   const { departure } = await effectsOfBug(raft("E"), "append-no-reset");
   expect(departure).toMatchObject({ step: 244, first: 491, right: null, wrong: null });
   expect(departure?.fields).toMatchObject([{ actual: 491 }]);
 });
 
-test("a difference that leaves no trace isn't the departure", async () => {
+test("a difference without lasting effect isn't reported as the divergence", async () => {
   const { departure } = await effectsOfBug(raft("K02"), "vote-ignores-log");
   expect(departure).toMatchObject({
     step: 1275,
@@ -44,12 +44,12 @@ test("a difference that leaves no trace isn't the departure", async () => {
   expect(departure?.first).toBeLessThan(1275);
 });
 
-test("an event that only one run has stands beside none", async () => {
+test("an event that only one run has is paired with null", async () => {
   const { departure } = await effectsOfBug(raft("K02"), "delay-by-seq");
   expect(departure).toMatchObject({ right: null, wrong: { kind: "delivered" } });
 });
 
-test("a broken invariant has its tick, and an encoding bug has no effect on the run", async () => {
+test("an invariant violation names its tick, and an encoding bug doesn't affect the run", async () => {
   const paxos = scenarioById(findLab("paxos"), "K05");
   expect((await effectsOfBug(paxos, "recovery-first-promise")).harm).toMatchObject({
     scenario: "K05",
@@ -60,22 +60,25 @@ test("a broken invariant has its tick, and an encoding bug has no effect on the 
   expect(written).toMatchObject({ departure: null, harm: null });
 });
 
-test("the comparison pauses, and stops when its work is spent", async () => {
+test("the comparison pauses, and stops when its budget is spent", async () => {
   const [{ simulated }] = await changedScenarios(raft("K03"), "commit-any-term");
   expect([...findDeparture(raft("K03"), simulated)].length).toBeGreaterThan(1);
   expect(finished(findDeparture(raft("K03"), simulated, 100))).toBeNull();
 });
 
-test.each([0, 200])("an event log from tick %i on gets its cause, with pauses", async (from) => {
-  const [{ scenario }] = await changedScenarios(raft("A"), "noop-always");
-  const range = { from, until: 400 };
-  const log = utf8Bytes([...listedEvents(scenario, range)].join(""));
-  let pauses = 0;
-  const runContext = { counter: new YieldCounter(), pause: async () => void pauses++ };
-  const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { runContext });
-  expect(diagnosis?.findings[0]).toMatchObject({ bug: "noop-always", certainty: "reproduces" });
-  expect(pauses).toBeGreaterThan(5);
-});
+test.each([0, 200])(
+  "an event log that starts at tick %i is diagnosed, with pauses",
+  async (from) => {
+    const [{ scenario }] = await changedScenarios(raft("A"), "noop-always");
+    const range = { from, until: 400 };
+    const log = utf8Bytes([...listedEvents(scenario, range)].join(""));
+    let pauses = 0;
+    const runContext = { counter: new YieldCounter(), pause: async () => void pauses++ };
+    const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { runContext });
+    expect(diagnosis?.findings[0]).toMatchObject({ bug: "noop-always", certainty: "reproduces" });
+    expect(pauses).toBeGreaterThan(5);
+  },
+);
 
 test("a report has the effects of its first cause, unless the oracle's budget is small", async () => {
   const dump = runOf(raft("K03"), { bugs: [{ bug: "commit-any-term", variant: 0 }] }).dump();

@@ -69,14 +69,14 @@ async function expectSameAsSearch(lab: Lab, id: string, max: number): Promise<vo
 }
 
 describe.each(LABS)("the cause index of $id", (lab) => {
-  test("was made for today's mutations and scenarios", async () => {
+  test("was built for the current mutations and scenarios", async () => {
     for (const { id } of listedScenarios(lab)) {
       const fingerprint = await fingerprintOf(scenarioById(lab, id));
       expect(readHeader(stored(indexPath(lab.id, id)), fingerprint), REMEDY).not.toBeNull();
     }
   });
 
-  test("gives the diagnosis of the search", () => expectSameAsSearch(lab, "T04", 8));
+  test("gives the same diagnosis as the search", () => expectSameAsSearch(lab, "T04", 8));
 
   test.each(["A", "T05"])("is what the search finds in %s", { tags: "deep" }, async (id) => {
     expect(await makeIndex(scenarioById(lab, id)), REMEDY).toBe(stored(indexPath(lab.id, id)));

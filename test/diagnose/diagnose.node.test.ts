@@ -110,7 +110,7 @@ describe("invalid UTF-8 is replaced", () => {
   });
 });
 
-describe("a right dump of another scenario or step", () => {
+describe("a correct dump of another scenario or step", () => {
   testRows(4, [
     [published(kv, "A"), published(kv, "B"), "wrong-scenario", "scenario B"],
     [published(zab, "A"), published(kv, "A"), "wrong-lab", "scenario A of kv"],

@@ -29,7 +29,7 @@ test("a wrong letter in one of several texts is a damaged byte", () => {
   expect(shapeWith(offset, "q".charCodeAt(0))).toEqual({ kind: "damaged-byte", offset, bits: 1 });
 });
 
-test("a wrong digit in a text may be another number, so it isn't called damage", () => {
+test("a wrong digit in a text may be a wrong number, so it isn't reported as damage", () => {
   expect(shapeWith(PAYLOAD + 4, "1".charCodeAt(0))).toBeNull();
 });
 
@@ -61,18 +61,21 @@ test.each([
   ["paxos", "B", "nodes[0].learned", "slot"],
   ["zab", "B", "nodes[0].history", null],
   ["raft", "B", "nodes[0].log", null],
-])("swapped elements are another order: %s %s, %s", async (lab, scenario, list, name) => {
-  const [expected, wrong] = await withSwap(lab, scenario, list.includes("."));
-  const { shape } = await checkSubmission(
-    expected,
-    await submissionOf(expected, wrong),
-    "alignment",
-    REGISTRY,
-  );
-  expect(shape).toMatchObject({ kind: "other-order", list, key: name && { name }, isAll: true });
-});
+])(
+  "swapped elements are reported as a wrong order: %s %s, %s",
+  async (lab, scenario, list, name) => {
+    const [expected, wrong] = await withSwap(lab, scenario, list.includes("."));
+    const { shape } = await checkSubmission(
+      expected,
+      await submissionOf(expected, wrong),
+      "alignment",
+      REGISTRY,
+    );
+    expect(shape).toMatchObject({ kind: "other-order", list, key: name && { name }, isAll: true });
+  },
+);
 
-test("another order that no known bug gives is the only cause, and says what to sort", async () => {
+test("a wrong order that no known bug gives is the only cause, and the report says what to sort", async () => {
   const { findings } = await ofDump(...(await withSwap("kv", "A", false)));
   expect(findings).toMatchObject([
     {
@@ -82,7 +85,7 @@ test("another order that no known bug gives is the only cause, and says what to 
   ]);
 });
 
-test("keys in another order are found beside another bug, and moved entries aren't called missing", async () => {
+test("reordered keys are found alongside another bug, and moved entries aren't reported as missing", async () => {
   const lab = findLab("kv");
   const expected = await expectedOf(published(lab, "A"));
   const parts = partsOf(lab, expected.dump);

@@ -88,7 +88,7 @@ describe("an exam of the thorough suite", () => {
   });
 });
 
-test("a change is found even if the wrong run has much more work than the right one", {
+test("a change is found even if the wrong run has much more work than the correct one", {
   tags: "deep",
 }, async () => {
   const id = "parameters:partition.src:both-ways-with-dst";
@@ -112,7 +112,7 @@ test("a change is found even if the wrong run has much more work than the right 
 describe("with less evidence", () => {
   const E = scenarioById(zab, "E");
 
-  test("a listing leads to a bug that explains all lines, but doesn't prove it", {
+  test("digests lead to a bug that explains all lines, but don't prove it", {
     tags: "deep",
   }, async () => {
     const evidence = await digestsEvidence(await programOf(zab, "bug:heartbeat-no-reset/0"), E);
@@ -127,7 +127,7 @@ describe("with less evidence", () => {
     expect(named(diagnosis)).toEqual(["reproduces: heartbeat-no-reset"]);
   });
 
-  test("the next step after final dumps is a listing", async () => {
+  test("the next step after final dumps is to print digests", async () => {
     const program = await programOf(zab, "bug:heartbeat-no-reset/0");
     const seen = await examEvidence(zab, program, "published", { listings: false });
     expect((await diagnoseEvidence(seen)).next).toEqual({ kind: "listing" });

@@ -39,7 +39,7 @@ describe("a dump is recognised", () => {
     [kv, "A"],
     [raft, "F"],
     [paxos, "E"],
-  ])("%# by its hash if it is right", async (lab, id) => {
+  ])("%# by its hash if it is correct", async (lab, id) => {
     expect(await reported(rightOf(lab, id))).toEqual([lab.id, id, true, true]);
   });
 

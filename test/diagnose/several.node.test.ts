@@ -167,7 +167,7 @@ describe("several changes in one run", () => {
     expect(new Set(isApart)).toEqual(new Set([true, false]));
   });
 
-  test("don't affect later right runs", async () => {
+  test("don't affect later correct runs", async () => {
     const mutations = await mutationsOf(lab);
     if (mutations === null) throw new Error("the lab has no sources");
     const before = mutations.startAll(scenario, []).digestInput();

@@ -133,7 +133,7 @@ describe("damage in transport is recognised by the received bytes", () => {
   });
 
   test.each(["\n", "\r\n", "x", "abc\0", "\xff\xff\xff\xff"])(
-    "%j after a dump is no debug text",
+    "%j after a dump isn't debug text",
     async (tail) => {
       expect(await foundIn(bytes(`DSEZAB01\0${tail}`), bytes("DSEZAB01\0"))).toEqual([]);
     },
@@ -149,7 +149,7 @@ describe("damage in transport is recognised by the received bytes", () => {
   });
 });
 
-test("the prediction of PowerShell's output without a code page is right", () => {
+test("the prediction of PowerShell's output without a code page is correct", () => {
   const dump = bytes("DSE\0\n\r\n\rx\r");
   expect(printedByPowerShell(dump)).toEqual(utf16("\ufeffDSE\0\r\n\r\n\r\nx\r\n"));
   expect(printedByPowerShell(Uint8Array.of(0x80))).toBeNull();

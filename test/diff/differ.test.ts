@@ -17,13 +17,16 @@ test("a difference has both values and both offsets", () => {
   ]);
 });
 
-test.each([6, 10, 5000])("a lost element doesn't hide a change in the next, among %i", (count) => {
-  const actual = units(count).toSpliced(4, 2, { id: 105, hp: 1 });
-  expect(found(json(units(count)), json(actual))).toEqual([
-    "missing [id=104]",
-    "changed [id=105].hp",
-  ]);
-});
+test.each([6, 10, 5000])(
+  "a missing element doesn't hide a change in the next one, in a list of %i",
+  (count) => {
+    const actual = units(count).toSpliced(4, 2, { id: 105, hp: 1 });
+    expect(found(json(units(count)), json(actual))).toEqual([
+      "missing [id=104]",
+      "changed [id=105].hp",
+    ]);
+  },
+);
 
 test("indexes and counts include the equal ends that were skipped", () => {
   const actual = units(5000).map((one, i) => (i === 2000 || i === 2500 ? { ...one, hp: i } : one));
@@ -41,9 +44,12 @@ test.each([
   ["[1,2,3]", "[1,2,34]", "changed [2]"],
   ["[1,2,3]", "[41,2,3]", "changed [0]"],
   ["[1,1,1]", "[1,1]", "missing [2]"],
-])("equal bytes at the ends of %s and %s cut no element in two", (expected, actual, difference) => {
-  expect(found(expected, actual)).toEqual([difference]);
-});
+])(
+  "skipping the equal ends of %s and %s never splits an element",
+  (expected, actual, difference) => {
+    expect(found(expected, actual)).toEqual([difference]);
+  },
+);
 
 test("the end of a long last element isn't sought again for each added one", () => {
   const long = "x".repeat(1000);
@@ -76,13 +82,13 @@ test("wrong values come first, then added members, spellings and the order of me
   ]);
 });
 
-test("white space means nothing, however deep it is", () => {
+test("white space is insignificant at any depth", () => {
   const nested = (inner: string) => "[".repeat(5000) + inner + "]".repeat(5000);
   expect(jsonDiff(nested("1,2"), nested("1, 2")).isSame).toBe(true);
   expect(jsonDiff(nested('"a b"'), nested('"ab"')).isSame).toBe(false);
 });
 
-describe("a printed path can be given back", () => {
+describe("a printed path is accepted as input", () => {
   test.each([
     ['{"a,b":1,"c":1}', '{"a,b":2,"c":1}'],
     [String.raw`{"a\"\\":1}`, String.raw`{"a\"\\":2}`],
@@ -110,12 +116,12 @@ test.each([
   expect(finished(selection.uncompared(trees)).map((rule) => rule.text)).toEqual(idle);
 });
 
-test("an index chooses the element at that place, even if an earlier one is lost", () => {
+test("an index selects by position, even if an earlier element is missing", () => {
   const all = [...Array(500).keys()];
   expect(found(json(all), json(all.slice(1)), { only: ["[300]"] })).toEqual(["changed [300]"]);
 });
 
-test("all elements may differ, but not their number", () => {
+test("ignoring all elements doesn't hide a different element count", () => {
   expect(found("[1,2]", "[3,4]", { fields: ["[]"] })).toEqual([]);
   expect(found("[1,2]", "[3]", { fields: ["[]"] })).toEqual(["missing [1]"]);
 });
@@ -124,7 +130,7 @@ test.each([
   ["t", '{"t":1}\n{"t":1}\n', "line[].t"],
   ["http.ms", '{"http.ms":1}', '["http.ms"]'],
   ["x", '{"t":1}', null],
-])("for the name %s, which %j lacks, the near path is %s", (name, text, near) => {
+])("for the name %s, which %j lacks, the suggested path is %s", (name, text, near) => {
   expect(nearPath(jsonTrees(text, text).trees, ruleOf(name))).toBe(near);
 });
 

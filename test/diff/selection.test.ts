@@ -16,7 +16,7 @@ function zip(entries) {
 }
 
 describe("a selection", () => {
-  test("an ignored line doesn't hide the line in whose place it stands", async () => {
+  test("an ignored line doesn't hide the line that it replaces", async () => {
     const files = texts(log("info", "error", "info"), log("info", "debug", "info"));
     expect(await differencesOf(...files, { ignore: ["line[level=debug]"] })).toEqual([
       ["missing", "line[2]", '{"level":"error"}', null],
@@ -75,14 +75,14 @@ describe("a selection", () => {
     expect(await verdictOn("ff0001", "ff0001", { ignore: ["t"] })).toBe("match");
   });
 
-  test("a version is no number", async () => {
+  test("a version isn't treated as a number", async () => {
     const ignore = ["value spelling"];
     const files = ["1.10", "1.1"].map((VERSION) => zip({ VERSION }));
     expect(await verdictOn(...files, { ignore })).toBe("mismatch");
     expect(await verdictOn(...texts("1.10", "1.1"), { ignore, ending: ".json" })).toBe("match");
   });
 
-  test("--as csv means the content of gzip", async () => {
+  test("--as csv applies to the content of a gzip file", async () => {
     expect(await differencesOf(...texts("1,2\n", "1,3\n").map(gzip), { as: "csv" })).toEqual([
       ["changed", "line[1].column2", "2", "3"],
     ]);
@@ -101,7 +101,7 @@ describe("a selection", () => {
     ]);
   });
 
-  test("a member named line isn't the lines of the file", async () => {
+  test("a member named line isn't confused with the file's lines", async () => {
     const report = await reportOn(...texts('{"line":[1,2,3]}', '{"line":[2,1,3]}'));
     expect([report.files.order.of, report.first_divergence.field]).toEqual(["line", "line"]);
   });
@@ -116,7 +116,7 @@ describe("a limit", () => {
     });
   const LONG_LIST = `999c40${"01".repeat(40_000)}`;
 
-  test("leaves the first difference before it, and gets a note", async () => {
+  test("doesn't hide an earlier first difference, and gets a note", async () => {
     const files = ["01", "02"].map((t) => `a26174${t}616c${LONG_LIST}`);
     const { finding, notes } = (await reportOn(...files, { as: "cbor", runContext })).files;
     expect(finding).toBe("t is 2, expected 1");
@@ -127,7 +127,7 @@ describe("a limit", () => {
     );
   });
 
-  test("doesn't make a member after it missing", async () => {
+  test("doesn't make a later member look missing", async () => {
     const files = [`a2617401616c${LONG_LIST}`, `a2616c${LONG_LIST}617401`];
     const options = { as: "cbor", runContext, ignore: ["member order"] };
     await expectNoVerdict(reportOn(...files, options), "32000 values");
@@ -139,7 +139,7 @@ describe("a limit", () => {
     await expectNoVerdict(reportOn(...files, options), "32000 values");
   });
 
-  test("of depth gives a verdict only if no option applies below it", async () => {
+  test("on depth gives a verdict only if no option applies below it", async () => {
     const nested = (depth, ...both) =>
       texts(...both.map((text) => "[".repeat(depth) + text + "]".repeat(depth)));
     const ignore = ["value spelling"];
@@ -149,12 +149,12 @@ describe("a limit", () => {
     await expectNoVerdict(reportOn(...nested(10_001, "1", "1.0"), { ignore }), "nested");
   });
 
-  test("of columns is named", async () => {
+  test("on columns is named", async () => {
     const files = texts(...[1, 2].map((t) => `${t}${",0".repeat(5000)}\n`));
     await expectNoVerdict(reportOn(...files, { ending: ".csv", ignore: ["column1"] }), "columns");
   });
 
-  test("of a layout's steps doesn't hide that a later field is ignored", async () => {
+  test("on a layout's steps doesn't hide that a later field is ignored", async () => {
     const text = `meta: {id: x}
 seq: [{id: v, type: u1, repeat: expr, repeat-expr: 500}, {id: t, type: u1}]`;
     const options = { layout: [{ name: "x.ksy", text }], ignore: ["t"] };
@@ -171,7 +171,7 @@ seq: [{id: v, type: u1, repeat: expr, repeat-expr: 500}, {id: t, type: u1}]`;
   test.each([
     ["a.csv", "t", "n,t\n1,2\n", "n,t\n1,3\n"],
     ["a.jsonl", "line[level=debug]", log("a", "b", "c"), log("a", "debug", "b", "c")],
-  ])("of memory keeps a long %s from ignoring %s", async (name, field, ...both) => {
+  ])("on memory prevents a verdict on a long %s that ignores %s", async (name, field, ...both) => {
     const open = (text) => {
       const lines = texts(...text.split(/(?<=\n)/));
       return { name, next: () => lines.shift() ?? null, close() {} };

@@ -67,7 +67,7 @@ test("a timestamp ends with its cell", async () => {
   ]);
 });
 
-test("a title and an empty line are no rows, and columns without a header have numbers", async () => {
+test("a title and an empty line aren't rows, and columns without a header are numbered", async () => {
   const titled = `Prices,,\n\n${TABLE}`;
   expect(await differences(titled, titled.replace("dog", "fox"), {}, ".csv")).toEqual([
     ["changed", "line[7].name", '"dog"', '"fox"'],

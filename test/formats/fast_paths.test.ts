@@ -5,7 +5,7 @@ import { writeDecimal } from "../../src/formats/decimal.ts";
 import { LineMask, type Parts } from "../../src/formats/lines/line_mask.ts";
 import { MaskedLines } from "../../src/formats/lines/masked_lines.ts";
 
-test("a search of many lines finds the same masked parts as one of each line", () => {
+test("searching many lines at once masks the same parts as searching each line", () => {
   const mask = LineMask.of(["timestamps", "pid="]) as LineMask;
   const kinds = ["12:00:01", "é pid=7 Jan  2 10:00:00\r", "pid=", "7", "ab:", "", "2026-01-01"];
   const lines = Array.from({ length: 6000 }, (_, i) => `${kinds[i % 11] ?? kinds[i % 7]}\n`);

@@ -11,27 +11,30 @@ const units = Array.from({ length: 200 }, (_, id) => ({ id, tags: ["a", [id]] })
 test.each([
   ["one text", JSON.stringify({ a: { units, more: units }, units }, null, 1)],
   ["lines", [units, ...units, { units }].map((one) => JSON.stringify(one)).join("\n")],
-])("going on from the scan of a similar file finds what a whole scan finds: %s", (_, text) => {
-  const twin = scanOf(text);
-  const put = fc.constantFrom("", "1", ",", " ", '"', "]", "[", "\n", "1,");
-  fc.assert(
-    fc.property(
-      fc.nat(text.length),
-      put,
-      fc.constantFrom(0, 1, 30, Infinity),
-      (at, added, lost) => {
-        const other = text.slice(0, at) + added + text.slice(at + lost);
-        const [quick, whole] = [scanOf(other, twin), scanOf(other)].map(
-          ({ texts, cache, others, unfit }) => ({
-            texts: `${texts}`,
-            cache: [...cache].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
-            others,
-            unfit,
-          }),
-        );
-        expect(quick).toEqual(whole);
-      },
-    ),
-    { numRuns: 300 },
-  );
-});
+])(
+  "resuming from the scan of a similar file gives the same result as a full scan: %s",
+  (_, text) => {
+    const twin = scanOf(text);
+    const put = fc.constantFrom("", "1", ",", " ", '"', "]", "[", "\n", "1,");
+    fc.assert(
+      fc.property(
+        fc.nat(text.length),
+        put,
+        fc.constantFrom(0, 1, 30, Infinity),
+        (at, added, lost) => {
+          const other = text.slice(0, at) + added + text.slice(at + lost);
+          const [quick, whole] = [scanOf(other, twin), scanOf(other)].map(
+            ({ texts, cache, others, unfit }) => ({
+              texts: `${texts}`,
+              cache: [...cache].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
+              others,
+              unfit,
+            }),
+          );
+          expect(quick).toEqual(whole);
+        },
+      ),
+      { numRuns: 300 },
+    );
+  },
+);

@@ -61,7 +61,7 @@ test.each([
   }
 });
 
-test("another encoding has the files' own bytes, and is told after wrong values", async () => {
+test("a different encoding is shown with the original bytes, and reported after wrong values", async () => {
   const { first_divergence, files } = await reportOn("é\nn=1\n", utf16("é\nn=7\n"));
   expect(first_divergence).toMatchObject({
     field: "encoding",

@@ -73,7 +73,7 @@ test.each([
   ["x=1.1 y=2.5e3ms\n", false],
   ["z=1.0001 y=2.5e3ms\n", false],
   ["x=1.0001 y=2.5e3ms\r\n", false],
-])("a tolerance is for the floats in a line: %j", async (actual, isSame) => {
+])("a tolerance applies to the floats in a line: %j", async (actual, isSame) => {
   const { verdict } = await reportOn("x=1.0 y=2.5e3ms\n", actual, { tolerance: ["abs=0.01"] });
   expect(verdict === "match").toBe(isSame);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { distanceOf, isWithinTolerance, readTolerance } from "../../src/formats/tolerance.ts";
 
-test("bounds are read by their measure", () => {
+test("each bound is parsed by its kind", () => {
   expect(readTolerance(["rel=1e-9", "abs=.5", "ulp=4"])).toEqual({
     relative: 1e-9,
     absolute: 0.5,
@@ -27,7 +27,7 @@ test.each([
   expect(distanceOf(one, other, type).ulp).toBe(ulp);
 });
 
-test("no bound lets a number stand for NaN or an infinity", () => {
+test("no tolerance makes a number match NaN or an infinity", () => {
   const wide = { relative: 9, absolute: 1e308, ulp: 1e308 };
   for (const odd of [Number.NaN, Infinity]) {
     expect(isWithinTolerance(distanceOf(Number.MAX_VALUE, odd, "f8"), wide)).toBe(false);

@@ -103,7 +103,7 @@ describe("the cut switch", () => {
     [3, 400, 500],
     [2, 400, 400],
   ])(
-    "of %i nodes, unplugged in ticks %i and %i, plugging one in leaves the other alone",
+    "with %i nodes, after unplugging in ticks %i and %i, reconnecting one leaves the other cut off",
     (nodes, first, second) => {
       const [a, b] = [nodes - 2, nodes - 1];
       const both = all(raft(nodes), unplug(a, first), unplug(b, second));
@@ -133,7 +133,7 @@ describe("the cut switch", () => {
     },
   );
 
-  test("splits a cluster, and ends any cut by its place", () => {
+  test("splits a cluster, and ends any cut by its index", () => {
     const split = switched(raft(5), { side: [4, 3], at: 400 });
     const words = "nodes 0, 1 and 2 are cut off from nodes 3 and 4";
     expect(reported(split)).toEqual([`400 to 900: ${words}`]);

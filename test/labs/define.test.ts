@@ -28,11 +28,11 @@ const parameter = {
 const ofDump = { id: "at-all", statement: "Something.", breaches: () => [] };
 if (row === undefined || bug === undefined || event === undefined) throw new Error("no lab");
 
-test.each(LABS)("the definition of $id has no faults", (one) => {
+test.each(LABS)("the definition of $id has no issues", (one) => {
   expect(faultsOfLab(one)).toEqual([]);
 });
 
-test.each(REGISTRY)("the registry has the right names for $id", async (entry) => {
+test.each(REGISTRY)("the registry has the correct names for $id", async (entry) => {
   const { id, name, layout } = await entry.load();
   const { load: _, step_name: __, ...reported } = entry;
   expect({ id, name, magic: magicOf(layout) }).toEqual(reported);
@@ -137,7 +137,7 @@ describe("a lab is rejected", () => {
   });
 });
 
-test("the names of all parameters of endpoints and of the page are reserved", () => {
+test("the parameter names of the endpoints and the web UI are reserved", () => {
   const own = ENDPOINTS.flatMap(({ query }) =>
     Object.entries(query).flatMap(([name, { older_name }]) => [name, older_name ?? name]),
   );

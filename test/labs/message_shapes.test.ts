@@ -52,7 +52,7 @@ test.each([
   });
 });
 
-test("messages have room for the longest contents", () => {
+test("messages have capacity for the longest contents", () => {
   expect(contentWordsOf(SHAPES)).toBe(4);
   expect(contentWordsOf([])).toBe(0);
 });

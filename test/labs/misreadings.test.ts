@@ -125,12 +125,15 @@ function run(steps: { step(): void }, { rounds }: Pick<ClusterParameters, "round
   for (let i = 0; i < rounds; i++) steps.step();
 }
 
-test.each(Object.keys(RIGHT))("the simulation for misreadings of %s is right without one", (id) => {
-  for (const scenario of shortScenarios(findLab(id))) {
-    const dump = RIGHT[id]?.(scenario.values as never) as Uint8Array;
-    expect(hex(dump), scenario.flags).toBe(hex(runOf(scenario).dump()));
-  }
-});
+test.each(Object.keys(RIGHT))(
+  "the simulation for misreadings of %s is correct when none is enabled",
+  (id) => {
+    for (const scenario of shortScenarios(findLab(id))) {
+      const dump = RIGHT[id]?.(scenario.values as never) as Uint8Array;
+      expect(hex(dump), scenario.flags).toBe(hex(runOf(scenario).dump()));
+    }
+  },
+);
 
 /** Whether the bug changes the cluster itself. The others change the run around it, so they work with any cluster. */
 function isBugOfCluster({ id }) {

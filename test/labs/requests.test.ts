@@ -77,7 +77,7 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     expect(dumpAfter(mutations.start(of(flags), idle as number))).toEqual(dumpAfter(alone.start()));
   });
 
-  test("goes to the node that the run has named, or waits if it has named none", () => {
+  test("goes to the recipient that the run reports, or waits if there is none", () => {
     const others = (id: number) => [0, 1, 2].filter((other) => other !== id);
     const [{ node: first }] = injectedIn(of(BASE)) as [LocalEvent];
     const outage = others(first).map((id) => `350,900,${first},${id},350,900,${id},${first}`);
@@ -92,7 +92,7 @@ describe.each([zab, raft, paxos])("a request in $id", (lab) => {
     }
   });
 
-  test("weighs as much as a proposal, and has a limit", () => {
+  test("costs as much as a proposal, and has a limit", () => {
     const three = of(BASE.replace("--proposals 2", "--proposals 3"));
     expect(of(`${BASE} --request 7`).weight).toBe(three.weight);
     const many = Array(LIMITS.request_ticks + 1).fill(7);

@@ -3,7 +3,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { published, runToEnd } from "../support/scenarios.ts";
 
 describe.each(LABS.map((lab) => [lab.id, lab] as const))("the scope of %s", (_, lab) => {
-  test("has a value of the right type in every column", () => {
+  test("has a value of the correct type in every column", () => {
     for (const scenario of lab.scenarios) {
       const run = runToEnd(published(lab, scenario.id));
       expect(run.scope().length).toBeGreaterThan(0);

@@ -33,7 +33,7 @@ function suiteNamed({ suites }: Lab, id: string): Suite {
 }
 
 test.each(LABS)(
-  "$id lists the scenarios whose dump a known bug gives in a published one",
+  "$id lists the scenarios whose dump equals a known bug's dump in a published scenario",
   async (lab) => {
     const { scenarios, ambiguous } = suiteNamed(lab, "thorough");
     expect(ambiguous).toEqual(await ambiguousScenarios(lab, scenarios));
@@ -52,7 +52,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
     }
   });
 
-  test("has the listing hashes that a simulation gives (a sample)", async () => {
+  test("has the hashes of the digests that a simulation gives (a sample)", async () => {
     const sample = suite.scenarios.filter((_, i) => i % 5 === 0);
     for (const { id, digests_sha256 } of sample) {
       expect([id, await digestsSha256(scenarioById(lab, id))]).toEqual([id, digests_sha256]);
@@ -179,7 +179,7 @@ test("an invisible bug changes neither dumps nor digests", () => {
   }
 });
 
-test("the first suite is the published one, and its hash is in every answer", async () => {
+test("the first suite is the published one, and its hash is in every response", async () => {
   for (const lab of LABS) {
     expect(lab.suites[0].is_published).toBe(true);
     expect(lab.scenarios).toEqual(lab.suites[0].scenarios);
@@ -222,7 +222,7 @@ describe("a lab can't have", () => {
     expect(() => define(scenarios)).toThrow(words);
   });
 
-  test("its own scenarios have no such fault", () => {
+  test("but its own scenarios are accepted", () => {
     expect(define(catalogue.scenarios).suites[1]?.scenarios).toEqual(catalogue.scenarios);
   });
 });

@@ -48,14 +48,14 @@ test.each(
   LABS.flatMap((lab) =>
     fixturesOf(lab, "listings.tsv").map(([file, listings]) => ({ lab, file, listings })),
   ),
-)("simulates the same listings as in $file", async ({ lab, listings }) => {
+)("simulates the same digests as in $file", async ({ lab, listings }) => {
   for (const line of listings.trimEnd().split("\n")) {
     const [args, sha256] = line.split("\t") as [string, string];
     expect([args, await digestsSha256(scenarioOfArguments(lab, args))]).toEqual([args, sha256]);
   }
 });
 
-test.each(LABS)("$id has vectors for dumps and listings", (lab) => {
+test.each(LABS)("$id has vectors for dumps and digests", (lab) => {
   expect(fixturesOf(lab, "vectors.tsv")).toHaveLength(1);
   expect(fixturesOf(lab, "listings.tsv")).toHaveLength(1);
 });

@@ -83,7 +83,7 @@ test("the documented example of the library works", async () => {
   await expect(expected({ lab: "zab", scenario: "Z" })).rejects.toThrow(Problem);
 });
 
-describe("an old link to the page still works", () => {
+describe("an old link to the web UI still works", () => {
   const subject = { lab: "zab", scenario: "D" };
   test.each([
     ["#verify?lab=zab&scenario=D&dump=eA", { tab: "verify", subject, dump: Uint8Array.of(0x78) }],

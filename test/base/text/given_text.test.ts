@@ -48,7 +48,7 @@ describe.each(SAVED)("a text saved as %s", (_, save) => {
   });
 
   test.each([1, 2, 3, 1000])(
-    "has the same lines if it arrives in pieces of %i bytes",
+    "has the same lines if it arrives in chunks of %i bytes",
     async (size) => {
       const found: object[] = [];
       const lines = new SubmittedLines(100, "a line", async (line) => {

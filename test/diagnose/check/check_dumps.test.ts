@@ -8,7 +8,7 @@ const raft = findLab("raft");
 const right = simulate(scenarioById(raft, "A"));
 const wrong = right.with(-1, (right.at(-1) as number) ^ 1);
 
-test("the right dump of a listed scenario is the expected side", async () => {
+test("the expected dump of a listed scenario is the expected side", async () => {
   for (const pair of [
     [right, wrong],
     [wrong, right],
@@ -25,7 +25,7 @@ test("the order stays if the first dump was called the expected one", async () =
   expect([expected.bytes, right_in]).toEqual([wrong, null]);
 });
 
-test("an unknown pair stays in its order", async () => {
+test("an unrecognised pair keeps its order", async () => {
   const other = wrong.with(-2, (wrong.at(-2) as number) ^ 1);
   const { expected, right_in, swapped } = await checkDumps(raft, [wrong, other]);
   expect([expected.bytes, right_in, swapped]).toEqual([wrong, null, null]);

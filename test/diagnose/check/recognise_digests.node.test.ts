@@ -20,7 +20,7 @@ test.each<[Lab, string]>([
   [kv, "A"],
   [zab, "F"],
 ])(
-  "%# a listing is recognised by its first lines even if later ones are wrong",
+  "%# digests are recognised by their first lines even if later ones are wrong",
   async (lab, id) => {
     const scenario = published(lab, id);
     const range = { from: 0, until: scenario.steps, stride: 1 };
@@ -34,7 +34,7 @@ test.each<[Lab, string]>([
   },
 );
 
-test("the listing of an unlisted scenario shows its lab, nodes and rounds", async () => {
+test("the digests of an unlisted scenario show its lab, nodes and rounds", async () => {
   const own = { seed: "11", nodes: "3", rounds: "600", proposals: "4" };
   const scenario = raft.scenario(new Map(Object.entries(own)));
   const found = await recogniseDigests(await digestsTo(scenario, 600), "digests", REGISTRY);
@@ -45,7 +45,7 @@ test("the listing of an unlisted scenario shows its lab, nodes and rounds", asyn
   ]);
 });
 
-test("a truncated listing is recognised", async () => {
+test("truncated digests are recognised", async () => {
   const found = await recogniseDigests(
     await digestsTo(published(raft, "B"), 700),
     "digests",
@@ -54,7 +54,7 @@ test("a truncated listing is recognised", async () => {
   expect([found?.scenario?.id, found?.is_guess]).toEqual(["B", false]);
 });
 
-test("a listing without a right line is of the scenario before it, if it has that length", async () => {
+test("digests without a correct line are assigned to the previous scenario if the length fits", async () => {
   const before = published(zab, "B");
   const only = [REGISTRY[0]] as const;
   const of = (length: number) => {

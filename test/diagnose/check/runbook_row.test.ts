@@ -153,11 +153,14 @@ test.each([
   ["zab", "nodes[].history[].payload", 1, /^A payload /, /zxid|payload_len/],
   ["paxos", "nodes[].learned_len", 1, /too high/, /too low/],
   ["paxos", "nodes[].learned_len", -1, /too low/, /too high/],
-])("the hint for %s's %s changed by %i is about that alone", async (id, kind, by, about, other) => {
-  const { culprit } = (await reportOnChange(id, kind, by)).first_divergence;
-  expect(culprit.text).toMatch(about);
-  expect(culprit.text).not.toMatch(other);
-});
+])(
+  "the hint for %s's %s changed by %i mentions only that field",
+  async (id, kind, by, about, other) => {
+    const { culprit } = (await reportOnChange(id, kind, by)).first_divergence;
+    expect(culprit.text).toMatch(about);
+    expect(culprit.text).not.toMatch(other);
+  },
+);
 
 test("a commit_index of 0 has only the published row", async () => {
   const scenario = await scenarioOf("kv");
@@ -165,7 +168,7 @@ test("a commit_index of 0 has only the published row", async () => {
   expect(idsOf(report)).toEqual(["commit_index", "commit_index"]);
 });
 
-test("history entries in another order have only the published row", async () => {
+test("history entries in a different order have only the published row", async () => {
   const scenario = await scenarioOf("zab");
   const [a, b] = scenario.fields.filter(({ leaf }) => leaf.kind.endsWith("].zxid.counter"));
   const wrong = scenario.dump.slice();

@@ -4,7 +4,7 @@ import { scenarioById } from "../../../src/labs/define.ts";
 import { LABS } from "../../../src/labs/index.ts";
 
 test.each(LABS)(
-  "the next scenario of $id catches as many of the passing bugs as it says",
+  "the suggested next scenario of $id catches as many undetected bugs as claimed",
   (lab) => {
     const unseenIn = (id = "") => unseenBy(scenarioById(lab, id));
     const first = unseenIn("A");

@@ -445,7 +445,7 @@ describe("an invariant detects a dump that breaks it", () => {
   });
 });
 
-describe("a right dump breaks no invariant", () => {
+describe("a correct dump breaks no invariant", () => {
   test.each(ALL)("at the end of each listed scenario of $id", (lab) => {
     for (const scenario of listedScenarios(lab).map((one) => scenarioOfSuite(lab, one))) {
       expect([scenario.command, violationsOf(lab, simulate(scenario))]).toEqual([

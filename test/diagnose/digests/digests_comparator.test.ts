@@ -47,7 +47,7 @@ async function compare(
   return comparator.finish();
 }
 
-describe("a listing without wrong lines", () => {
+describe("a digest list without wrong lines", () => {
   test.each([
     ["zab A", A],
     ["kv B", published(kv, "B")],
@@ -162,7 +162,7 @@ describe("a listing without wrong lines", () => {
   });
 });
 
-describe("a listing with a wrong line", () => {
+describe("a digest list with a wrong line", () => {
   test.each([0, 1, 33, 199])("is wrong from step %i on", async (wrong) => {
     const lines = OF_D.with(wrong, NOBODY);
     const { verdict, divergence } = await compare(D, listing(lines));
@@ -192,7 +192,7 @@ describe("a listing with a wrong line", () => {
   });
 });
 
-describe("a listing that is shifted by one step", () => {
+describe("a digest list that is shifted by one step", () => {
   const initial = async (): Promise<string> => {
     const bytes = A.start().digestInput() as Uint8Array<ArrayBuffer>;
     const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
@@ -279,7 +279,7 @@ test("empty lines, comments and trailing white space only change the line number
   expect(await compare(D, saved)).toEqual({ ...rest, divergence: { ...divergence, line } });
 });
 
-test("a listing may arrive in any pieces", async () => {
+test("a digest list may arrive in any chunks", async () => {
   const wrong = listing(OF_D.with(77, NOBODY));
   const whole = await compare(D, wrong);
   await fc.assert(
@@ -290,7 +290,7 @@ test("a listing may arrive in any pieces", async () => {
   );
 });
 
-describe("an invalid listing is rejected with the line's number", () => {
+describe("an invalid digest list is rejected with the line's number", () => {
   const [zero, one] = listing(OF_D, 0, 2).split("\n") as [string, string];
   test.each([
     ["hello", 1, "hello"],
@@ -350,7 +350,7 @@ describe("the text report", () => {
     );
   });
 
-  test("says where the mismatch is and what a right run does there", async () => {
+  test("says where the mismatch is and what a correct run does there", async () => {
     const text = await rendered(D, listing(OF_D.with(33, NOBODY)));
     expect(text).toContain(
       "MISMATCH  zab scenario D: the first wrong line is line 34, of tick 33\n",
@@ -366,7 +366,7 @@ describe("the text report", () => {
     expect(text).toContain("'http://x/v1/labs/zab/digests/verify?scenario=D&format=text'");
   });
 
-  test("names the possible ticks if the listing has every tenth line", async () => {
+  test("names the possible ticks if the digest list has every tenth line", async () => {
     const text = await rendered(D, listing(OF_D.with(40, NOBODY), 0, 200, 10));
     expect(text).toContain("20 lines, ticks 0 .. 190 of 0 .. 199, 10 apart");
     expect(text).toContain("one of 31 .. 40: send all their lines to see which");

@@ -9,7 +9,7 @@ import { published } from "../../support/scenarios.ts";
 
 const D = published(findLab("zab"), "D");
 
-test("checking a listing releases the run, even if the listing is invalid or too long", async () => {
+test("checking a digest list releases the run, even if the list is invalid or too long", async () => {
   const { scenario, held } = counted(D);
   const lines: string[] = [];
   for await (const { step, sha256 } of digestsOf(D, wholeRun(D))) lines.push(`${step} ${sha256}\n`);

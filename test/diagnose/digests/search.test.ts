@@ -32,7 +32,7 @@ describe("a bisection", () => {
     );
   });
 
-  test("always finds a wrong step that follows a right one", () => {
+  test("always finds a wrong step that follows a correct one", () => {
     fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 300 }), (answers) => {
         const { finding } = play(answers.length, (step) => answers[step] as boolean);
@@ -114,7 +114,7 @@ describe("a bisection", () => {
     expect(nextFinding(10, checked)).toEqual(finding);
   });
 
-  test("is complete when it knows that every state is right", () => {
+  test("is complete when it knows that every state is correct", () => {
     const all = Array.from({ length: 10 }, (_, step) => ({ step, agrees: true }));
     expect(nextFinding(10, all)).toEqual({ kind: "agreement", is_complete: true });
   });

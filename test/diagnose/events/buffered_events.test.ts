@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { BufferedEvents } from "../../../src/diagnose/events/buffered_events.ts";
 
-test("keeps each event and its step while the buffer grows", () => {
+test("stores each event and its step while the buffer grows", () => {
   const events = Array.from({ length: 5_000 }, (_, i) => ({ kind: "put", tick: i >> 1, value: i }));
   const kept = new BufferedEvents();
   for (const event of events) kept.add(event);
@@ -20,7 +20,7 @@ test("keeps each event and its step while the buffer grows", () => {
   ]);
 });
 
-test("keeps no event beyond the limit on bytes", () => {
+test("stores no event beyond the byte limit", () => {
   const kept = new BufferedEvents();
   const key = "k".repeat(LIMITS.kept_event_bytes / 8);
   for (let tick = 0; tick < 8; tick++) kept.add({ tick, key });

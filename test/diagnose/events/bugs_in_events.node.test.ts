@@ -213,7 +213,7 @@ describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
   });
 });
 
-test("docs/diagnosis.md has the right total", () => {
+test("docs/diagnosis.md has the correct total", () => {
   const of = LABS.reduce((sum, lab) => sum + protocolBugs(lab).length, 0);
   const others = Object.values(ELSEWHERE).flatMap((one) => Object.keys(one)).length;
   expect(document).toContain(`${of - others} of the ${of} known protocol`);

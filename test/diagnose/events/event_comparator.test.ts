@@ -54,8 +54,8 @@ const spliced = (at: number, count: number, ...others: string[]): string[] =>
 const SENT = RIGHT.findIndex((line) => line.includes('"kind":"sent","tick":3'));
 const last = JSON.parse(RIGHT.at(-1) as string);
 
-describe("a right listing of events", () => {
-  test.each([...LABS, ring])("is a match in $id, in pieces of any size", async (lab) => {
+describe("a correct event log", () => {
+  test.each([...LABS, ring])("is a match in $id, in chunks of any size", async (lab) => {
     const scenario = firstOf(lab);
     const lines = linesOf(scenario);
     for (const chunkBytes of [7, 100_000]) {
@@ -76,7 +76,7 @@ describe("a right listing of events", () => {
     expect(await compare(turned.join("\n"))).toMatchObject({ verdict: "match" });
   });
 
-  test("may have a part of the run", async () => {
+  test("may cover only part of the run", async () => {
     const range = { from: 100, until: 300 };
     const part = RIGHT.filter((line) => {
       const { tick } = JSON.parse(line);
@@ -94,7 +94,7 @@ describe("a right listing of events", () => {
 });
 
 describe("the first wrong event", () => {
-  test("may be missing, and the lines after it are right again", async () => {
+  test("may be missing, and the lines after it are correct again", async () => {
     const { verdict, agreeing_lines, difference } = await compare(text(spliced(SENT, 1)));
     expect([verdict, agreeing_lines]).toEqual(["mismatch", SENT]);
     expect(difference).toMatchObject({
@@ -153,7 +153,7 @@ describe("the first wrong event", () => {
     });
   });
 
-  test("may be missing because the listing ends too early, which isn't an error", async () => {
+  test("may be missing because the event log ends too early, which isn't an error", async () => {
     const half = Math.floor(RIGHT.length / 2);
     expect(await compare(text(RIGHT.slice(0, half)))).toMatchObject({
       verdict: "truncated",
@@ -358,7 +358,7 @@ test("counts as many wrong lines as are allowed, and rejects one more", {
   await expect(comparator.push(bytes)).rejects.toThrow(`more than ${LIMITS.verified_events} lines`);
 });
 
-test("a step with too many events is an error for listing and for comparing", async () => {
+test("a step with too many events is an error, both when printing and when comparing", async () => {
   const allowed = { max: 1000, maxInStep: 13 };
   const listed = () => [...listedEvents(A, whole(A), { ...allowed, maxInStep: 12 })].join("");
   expect([...listedEvents(A, whole(A), allowed)].join("")).toBe(text(RIGHT));
@@ -401,7 +401,7 @@ test("a comparison always releases its runs", async () => {
   expect(other.held()).toBe(0);
 });
 
-test("a diagnosis never simulates the whole run in one piece", async () => {
+test("a diagnosis never simulates the whole run without pausing", async () => {
   const inOneChunk = vi.spyOn(Mutations.prototype, "reach");
   const scenario = zab.scenario(
     new Map(new URLSearchParams("seed=5&nodes=3&rounds=300&proposals=2")),

@@ -46,7 +46,7 @@ test.each([
   }
 });
 
-test("the constant is the cause, also of a log that begins late", async () => {
+test("the wrong constant is named as the cause, even if the log starts late", async () => {
   const scenario = scenarioOf("zab", 200);
   const log = logOf(scenario, { misreading: "timers-40-150-150" }, 20);
   const { diagnosis } = await check(scenario, log, { from: 20, diagnoses: true });
@@ -72,7 +72,7 @@ test("no value is claimed from one timer, or if a later line is wrong", async ()
   }
 });
 
-test.each(LABS)("%s: a wrong formula isn't taken for a constant", async (lab) => {
+test.each(LABS)("%s: a wrong formula isn't mistaken for a constant", async (lab) => {
   const scenario = scenarioOf(lab);
   const { timer } = await check(scenario, logOf(scenario, { misreading: "timer-of-upper-half" }));
   expect(timer).not.toBeNull();

@@ -17,27 +17,30 @@ function faultOf(scenario: Scenario, options: RunOptions = {}): FoundationFault 
 
 const bug = (id: string): RunOptions => ({ bugs: [{ bug: id, variant: 0 }] });
 
-test.each(LABS)("a right run of $id has a right foundation", (lab) => {
+test.each(LABS)("a correct run of $id has no foundation defect", (lab) => {
   for (const id of lab.id === "kv" ? ["A", "B"] : ["A", "B", "C", "F"]) {
     expect([id, faultOf(published(lab, id))]).toEqual([id, null]);
   }
 });
 
-test.each(LABS)("bugs of the protocol of $id don't show in its foundation", (lab) => {
+test.each(LABS)("protocol bugs of $id aren't reported as foundation defects", (lab) => {
   const ids = lab.bugs.filter(({ kind, is_observable }) => kind === "protocol" && is_observable);
   const faults = ids.filter(({ id }) => faultOf(published(lab, "A"), bug(id)) !== null);
   const below = ["vigna-constant", "generator-mix-first"];
   expect(faults.map(({ id }) => id).filter((id) => !below.includes(id))).toEqual([]);
 });
 
-test.each(LABS)("another constant of splitmix64 in $id is recognised by the numbers", (lab) => {
-  expect(faultOf(published(lab, "B"), bug("vigna-constant"))).toMatchObject({
-    kind: "generator",
-    does: expect.stringContaining("E5B9"),
-  });
-});
+test.each(LABS)(
+  "a wrong splitmix64 constant in $id is recognised from the random numbers",
+  (lab) => {
+    expect(faultOf(published(lab, "B"), bug("vigna-constant"))).toMatchObject({
+      kind: "generator",
+      does: expect.stringContaining("E5B9"),
+    });
+  },
+);
 
-test("messages of one tick that arrive in the order of sending are in the wrong order", () => {
+test("delivering a tick's messages in sending order is reported as a wrong order", () => {
   const fault = faultOf(published(findLab("paxos"), "B"), { misreading: "arrivals-by-seq" });
   expect(fault).toMatchObject({ kind: "order" });
 });

@@ -36,7 +36,7 @@ async function causeOf(lab: Lab, bug: string): Promise<TimerCause | null> {
   return null;
 }
 
-describe("a timer that runs out in a wrong tick", () => {
+describe("a timer that expires in the wrong tick", () => {
   testRows<[string, string, string, string]>(2, [
     ["raft", "append-no-reset", "kept", "AppendEntries"],
     ["raft", "denied-vote-resets", "set", "RequestVote"],
@@ -44,13 +44,13 @@ describe("a timer that runs out in a wrong tick", () => {
     ["paxos", "decided-resets-timer", "set", "Decided"],
     ["paxos", "heartbeat-lower-resets", "set", "Heartbeat"],
   ])(
-    "leads to the event that should have set it, or should not: %s %s",
+    "is traced to the event that wrongly set it or failed to: %s %s",
     async (lab, bug, kind, type) => {
       expect(await causeOf(findLab(lab), bug)).toMatchObject({ kind, cause: { event: { type } } });
     },
   );
 
-  test("is compared wrongly if it is one tick late; otherwise its deadline is wrong", async () => {
+  test("is blamed on the comparison if it is one tick late, otherwise on the deadline", async () => {
     const scenario = raft.scenario(
       new Map(Object.entries({ seed: "0", nodes: "1", rounds: "400", proposals: "0" })),
     );
@@ -65,7 +65,7 @@ describe("a timer that runs out in a wrong tick", () => {
   });
 });
 
-test.each(LABS.filter(({ timers }) => timers))("$id knows when its timers run out", (lab) => {
+test.each(LABS.filter(({ timers }) => timers))("$id knows when its timers expire", (lab) => {
   const scenario = scenarioOfSuite(lab, listedScenarios(lab)[0] as never);
   const election = lab.timers?.find(({ name }) => name === "election");
   const column = lab.scope.hidden?.findIndex(({ name }) => name === election?.deadline) ?? -1;
@@ -75,7 +75,7 @@ test.each(LABS.filter(({ timers }) => timers))("$id knows when its timers run ou
   }
 });
 
-test("a wrong state can also lead to a timer", () => {
+test("a wrong state can also be traced to a timer", () => {
   const scenario = raft.scenario(
     new Map(Object.entries({ seed: "0", nodes: "1", rounds: "400", proposals: "0" })),
   );

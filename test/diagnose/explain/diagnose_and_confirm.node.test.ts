@@ -69,7 +69,7 @@ describe("a bug that explains all suites", LONG, () => {
     expect(sayings((await said(program)).diagnosis)).toEqual([]);
   });
 
-  test("isn't proven by final hashes, even if all predictions are right", {
+  test("isn't proven by final hashes, even if all predictions are correct", {
     tags: "deep",
   }, async () => {
     const program = having(await hypothesis(kv, "bug:commit-late/0"));
@@ -78,7 +78,7 @@ describe("a bug that explains all suites", LONG, () => {
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
   });
 
-  test("is kept if there is too little work left for all fresh scenarios", {
+  test("remains a finding if the budget doesn't cover all fresh scenarios", {
     tags: "deep",
   }, async () => {
     // Changes that are equivalent in all suites are run separately in fresh scenarios.
@@ -95,7 +95,7 @@ describe("a bug that explains all suites", LONG, () => {
     );
   });
 
-  test("isn't proven if the time is over before", { tags: "deep" }, async () => {
+  test("isn't proven if time runs out first", { tags: "deep" }, async () => {
     const program = having(await hypothesis(kv, "bug:commit-late/0"));
     const { diagnosis } = await said(program, { isOver: () => true });
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
@@ -103,7 +103,7 @@ describe("a bug that explains all suites", LONG, () => {
   });
 });
 
-test("a program with a bug's states and other messages doesn't have that bug", async () => {
+test("a bug is ruled out if the program's states match it but its messages don't", async () => {
   // Models a program whose events report a different key, while its states match the bug's.
   const late = having(await hypothesis(kv, "bug:commit-late/0"));
   const evidence = await examEvidence(kv, late, "published");

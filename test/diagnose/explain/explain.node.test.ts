@@ -85,8 +85,8 @@ async function converse(
 const last = (answers: ProgramExplanation[]): ProgramExplanation =>
   answers.at(-1) as ProgramExplanation;
 
-describe("what explains a program", () => {
-  test("is found by running all suites, then listing a few wrong scenarios", async () => {
+describe("the explanation of a program", () => {
+  test("is found by running all suites, then getting the digests of a few failing scenarios", async () => {
     const answers = await conversation(kv, having("gap-refused"));
     expect(answers.slice(0, 2).map(({ next }) => next?.kind)).toEqual(["hashes", "listings"]);
     expect(answers[0]?.next?.scenarios).toHaveLength(listedScenarios(kv).length);
@@ -126,7 +126,7 @@ describe("what explains a program", () => {
     expect(sets).toEqual([["draws-on-demand", "no-commit-count"]]);
   });
 
-  test("is nothing for a right program", async () => {
+  test("is empty for a correct program", async () => {
     const { first_wrong, diagnosis, next, extent } = last(await conversation(kv, {}));
     expect({ first_wrong, diagnosis, next }).toEqual({
       first_wrong: null,

@@ -143,11 +143,11 @@ test.each([
 test.each([
   ['" --name ""a b"" "', '--name "a b"'],
   ['"run ""a b"""', 'run "a b"'],
-])("a spreadsheet's quotes around %s are no part of the flags", (cell, flags) => {
+])("a spreadsheet's quotes around %s aren't part of the flags", (cell, flags) => {
   expect(readCases("c", `${cell}\tone`)).toEqual([{ name: "one", flags }]);
 });
 
-test("a case that is recorded stays, though its line may be meant in two ways", async () => {
+test("an already recorded case is accepted even if its line is ambiguous", async () => {
   const flags = "--fruit apple,pear";
   const recorded = new Map([["fruit-apple-pear", { flags }]]);
   expect(readCases("c", flags, { recorded })).toEqual([{ name: "fruit-apple-pear", flags }]);

@@ -86,7 +86,7 @@ describe.each(LABS)("$id", (lab) => {
     }
   });
 
-  test("names steps that have the fields which they set, and each step with an assignment", () => {
+  test("names steps that mention the fields they set, and every step with an assignment", () => {
     for (const [key, ids] of Object.entries(sets)) {
       const name = key.replace("last_zxid", "history").replace(" ", " = ");
       for (const id of ids) expect(stepOf(id)?.text, id).toMatch(name === "log" ? /entry/ : name);

@@ -35,7 +35,7 @@ const SUBJECTS = LABS.flatMap((lab) =>
 /** Each lab's first published dump with enough non-zero bytes. */
 const FIRSTS = LABS.flatMap((lab) => SUBJECTS.find((one) => one.lab === lab) ?? []);
 
-test("between readable dumps, only whole elements are missing or too many", () => {
+test("if both dumps parse, only whole elements are reported as missing or extra", () => {
   for (const { id, field_map } of LABS) {
     const [expected, ...others] = SUBJECTS.filter(({ lab }) => lab.id === id).map(
       ({ dump }) => dump,
@@ -273,7 +273,7 @@ describe("describes in terms of fields:", () => {
   });
 });
 
-describe("recognises another order:", () => {
+describe("recognises a different order:", () => {
   test("nodes in descending order", () => {
     const dump = simulate(published(zab, "B"));
     const fields = writtenFields(zab.field_map, dump);

@@ -42,7 +42,7 @@ describe("a table of fields agrees with a walk over the dump", () => {
     );
   });
 
-  test("on elements, the fields whose paths have the same beginning", () => {
+  test("on elements, which are fields with a common path prefix", () => {
     fc.assert(
       fc.property(subject, ({ map, dump }) => {
         const table = finished(FieldTable.of(map, dump));

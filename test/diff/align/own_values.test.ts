@@ -29,7 +29,7 @@ test.each([
     spliced(wrong, END - 2, 1),
     { "history[0].payload": null, "history[4].zxid.counter": 9 },
   ],
-])("after %s, listed fields have the dump's own values", async (_, actual, others) => {
+])("after %s, listed fields show the actual dump's values", async (_, actual, others) => {
   const { differences } = reportOfGiven(await checkDumps(zab, [right, actual], true), VERSIONS, "");
   const listed = differences?.groups.flatMap(({ fields }) => fields) ?? [];
   const unequal = listed

@@ -30,7 +30,7 @@ test("recognition leaves the verdict and the first divergence as they are", asyn
   });
 });
 
-test("a format that may be chance is only suggested, and has no names", async () => {
+test("a format that may match by chance is only suggested, and gives no field names", async () => {
   const files = [1, 2].map((hp) => cbor({ name: hp }));
   const report = await reportOn(...files);
   expect(report.files.format).toBeUndefined();
@@ -40,19 +40,19 @@ test("a format that may be chance is only suggested, and has no names", async ()
   await expect(reportOn(...files, { ignore: ["name"] })).rejects.toThrow("its format is unknown");
 });
 
-test("a range counts the bytes of the file", async () => {
+test("an ignored range refers to byte offsets in the file", async () => {
   expect(await verdictOn("82 01 02", "82 01 03", { as: "cbor", ignore: ["2..2"] })).toBe("match");
   expect(await verdictOn("82 01 02", "82 00 03", { as: "cbor", ignore: ["2..2"] })).toBe(
     "mismatch",
   );
 });
 
-test("a mistyped name beside a right one is no match", async () => {
+test("a mistyped name is rejected, even next to a valid one", async () => {
   const only = ["name", "ph"];
   await expect(reportOn(...unitsBy(cbor), { only })).rejects.toThrow("no file has it");
 });
 
-test("later sentences have their offsets", async () => {
+test("further differences are reported with their offsets", async () => {
   const { files } = await reportOn("a2 616101 616202", "a2 616102 616203", { as: "cbor" });
   expect([files.finding, ...files.besides]).toEqual([
     "a is 2, expected 1",

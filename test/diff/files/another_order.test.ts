@@ -161,7 +161,7 @@ async function reportBy(text: string, expected: readonly number[], actual: reado
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 
-test("elements that differ only in the length of an ignored list have no order", async () => {
+test("elements that differ only in an ignored list's length aren't reported as reordered", async () => {
   const text = `
 seq: [{id: bags, type: bag, repeat: expr, repeat-expr: 2}, {id: hp, type: u1}]
 types:

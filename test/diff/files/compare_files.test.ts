@@ -43,7 +43,7 @@ test.each([
   },
 );
 
-test("the same change at several places without a name isn't summed up", async () => {
+test("the same change at several unnamed places isn't summarised", async () => {
   const right = Uint8Array.from({ length: 200 }, (_, i) => (i % 40 === 20 ? 4 : i));
   const wrong = Uint8Array.from([...right.map((byte) => (byte === 4 ? 0 : byte)), 1, 2]);
   const { alignment } = await compareFiles([right, wrong], null, { fields: [], spans: [] });
@@ -64,19 +64,22 @@ test("each wrong place in a large block of bytes is a difference of its own", as
 test.each([
   ['{"a": 1, "b": [2]}', '{"x": 0, "a": 1, "b": [3]}', "b[0] is 3, expected 2", 2],
   ["one\ntwo\n", "one\n2\nthree\n", 'line[2] is "2", expected "two"', 4],
-])("what is wrong in a text is told, in UTF-8 and UTF-16: %s", async (one, other, finding, at) => {
-  const texts = [one, other].map((text) => Buffer.from(text));
-  const wide = [one, other].map((text) => Buffer.from(`\ufeff${text}`, "utf16le"));
-  for (const [files, offset] of [
-    [texts, at],
-    [wide, 2 + 2 * at],
-  ] as const) {
-    const findings = await compareFiles(files as never, null, { fields: [], spans: [] });
-    const report = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
-    expect(report.files?.finding).toBe(finding);
-    expect(report.first_divergence?.offset).toBe(offset);
-  }
-});
+])(
+  "a difference in a text is described, in UTF-8 and UTF-16: %s",
+  async (one, other, finding, at) => {
+    const texts = [one, other].map((text) => Buffer.from(text));
+    const wide = [one, other].map((text) => Buffer.from(`\ufeff${text}`, "utf16le"));
+    for (const [files, offset] of [
+      [texts, at],
+      [wide, 2 + 2 * at],
+    ] as const) {
+      const findings = await compareFiles(files as never, null, { fields: [], spans: [] });
+      const report = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
+      expect(report.files?.finding).toBe(finding);
+      expect(report.first_divergence?.offset).toBe(offset);
+    }
+  },
+);
 
 describe("names of lines in plain text", () => {
   const texts = [Buffer.from("a\nb\nc\n"), Buffer.from("a\nB\nc\n")] as const;
@@ -87,7 +90,7 @@ describe("names of lines in plain text", () => {
     expect(found.text?.notes).toEqual([{ why: "all-lines", name: "line[2]" }]);
   });
 
-  test("an ignored line is said to differ only if it does", async () => {
+  test("an ignored line is reported as differing only if it differs", async () => {
     const fields = ["line[1]", "line[2]", "line[3]", "line[999999999999]"];
     const found = await compareFiles(texts, null, { fields, spans: [] });
     expect(found.comparison.verdict).toBe("match");
@@ -134,7 +137,7 @@ describe("ignored bytes don't make JSON look invalid", () => {
     expect((await reported('{"t":"1234","x":2}', ["t"]))?.finding).toBe("x is 2, expected 1");
   });
 
-  test("invalid JSON is told with its own fault", async () => {
+  test("invalid JSON is reported with its original parse error", async () => {
     expect((await reported('{"t":"1234","x":}'))?.finding).toMatch(/unexpected "}" .* column 17$/);
   });
 });

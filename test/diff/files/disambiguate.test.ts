@@ -29,7 +29,7 @@ test.each([
   expect(renderText(await reportOn(right, wrong))).toContain(sentence);
 });
 
-test("a report has the bytes that aren't UTF-8, and takes them for no numbers", async () => {
+test("a report shows invalid UTF-8 bytes, and doesn't interpret them as numbers", async () => {
   const report = await reportOn("hello \x80\n", "hello \x81\n");
   expect(report.first_divergence).toMatchObject({
     expected_bytes: "68656c6c6f2080",
@@ -38,15 +38,18 @@ test("a report has the bytes that aren't UTF-8, and takes them for no numbers", 
   expect(renderText(report)).not.toContain("off by 1");
 });
 
-test.each([1000, 4094, 9000])("a difference after %i such bytes is shown", async (count) => {
-  const start = "a\xe9".repeat(count / 2);
-  const { files, first_divergence } = await reportOn(`["${start}"]`, `["${start}yz"]`);
-  expect(files?.finding).toMatch(/›yz", expected \.\.\..*›"$/);
-  expect(first_divergence?.actual_value?.toString().length).toBeLessThan(8192);
-});
+test.each([1000, 4094, 9000])(
+  "a difference after %i invalid UTF-8 bytes is shown",
+  async (count) => {
+    const start = "a\xe9".repeat(count / 2);
+    const { files, first_divergence } = await reportOn(`["${start}"]`, `["${start}yz"]`);
+    expect(files?.finding).toMatch(/›yz", expected \.\.\..*›"$/);
+    expect(first_divergence?.actual_value?.toString().length).toBeLessThan(8192);
+  },
+);
 
 test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\t"'])(
-  "%s is read as a value of JSON",
+  "%s is read as a JSON value",
   async (value) => {
     const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { fields: ["b"] });
     expect(lines[0]).toBe("everything that is compared agrees");
@@ -54,7 +57,7 @@ test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\
 );
 
 test.each(["tru", "nan", "inf", "None", "0x1f", "'a'", "[1,]", "{a:1}", "2/**/"])(
-  "%s isn't, even in an ignored member",
+  "%s isn't read as a JSON value, even in an ignored member",
   async (value) => {
     const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { fields: ["b"] });
     expect(lines[0]).toContain("not valid JSON");

@@ -19,7 +19,7 @@ const STATE = {
 };
 const text = JSON.stringify(STATE);
 
-test("a key whose name is no plain word has quotes", async () => {
+test("a key is quoted unless its name is a plain word", async () => {
   const units = [1, 2, 3].map((id) => ({ "unit id": id, hp: 9 }));
   const texts = [units, units.slice(1)].map((all) => JSON.stringify({ units: all }));
   expect(await reported(texts[0] as string, texts[1] as string)).toEqual([
@@ -99,7 +99,7 @@ test.each([
     "$1",
     'line[1].gas is 1, expected "0x1"; gas differs in all 3 lines',
   ],
-])("a difference that recurs is told once: %s", async (_, part, other, sentence) => {
+])("a difference that recurs is reported once: %s", async (_, part, other, sentence) => {
   expect(await reported(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
 });
 
@@ -124,7 +124,7 @@ test("an added member comes before the order of members", async () => {
   );
 });
 
-test("members in another order in many places don't crowd out a wrong value", async () => {
+test("members in a different order in many places don't crowd out a wrong value", async () => {
   const textOf = (inner: string, v: number) =>
     `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${inner}`)},"v":${v}}`;
   const [first] = await reported(textOf('{"a":1,"b":2}', 1), textOf('{"b":2,"a":1}', 5));
@@ -174,7 +174,7 @@ describe("names choose what is compared", () => {
     expect(await reported(STEPS, actual, names)).toEqual(lines);
   });
 
-  test("but never nothing", async () => {
+  test("but can't exclude everything", async () => {
     await expect(reported(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(
       NothingCompared,
     );
@@ -194,22 +194,22 @@ describe("names choose what is compared", () => {
     [{ only: ["line[].x"] }, LISTED, "1", ["changed line[0].x"]],
     [{ fields: ["line[].x"] }, LISTED, "3", ["changed x"]],
     [{ fields: ['[""]'] }, '{"":2,"g":1}', "1", ["changed g"]],
-  ])("%j means no other part of %j, if %s is wrong", (names, text, value, differences) => {
+  ])("%j selects no other part of %j, if %s is wrong", (names, text, value, differences) => {
     expect(found(text, text.replace(value, "9"), names)).toEqual(differences);
   });
 
-  test("a file with a single line is no exception", async () => {
+  test("also in a file with a single line", async () => {
     const [first = ""] = STEPS.split("\n");
     const names = { fields: ["line[].refund"] };
     expect(await reported(first, first.replace("0}", "1}"), names)).toContain(SAME);
   });
 });
 
-test("of a name that an object has twice, each value is compared", async () => {
+test("each value of a duplicate member name is compared", async () => {
   expect(await reported('{"a":1,"a":2}', '{"a":1,"a":3}')).toEqual(["a (2nd) is 3, expected 2"]);
 });
 
-test("a name that is escaped isn't another name", async () => {
+test("an escaped name equals its unescaped form", async () => {
   expect(await reported('{"Zoë": 1, "b": 2}', '{"Zo\\u00eb": 1, "b": 3}')).toEqual([
     "b is 3, expected 2",
     'besides   ["Zoë"] has the same name, but its spelling is "Zo\\u00eb", expected "Zoë"',
@@ -242,7 +242,7 @@ describe("another spelling of the same value", () => {
     });
   });
 
-  test("is told with what to do", async () => {
+  test("is reported with advice", async () => {
     expect(await reported('{"v":1}', '{"v":1.0}')).toEqual([
       "the values are the same, but the spelling of v is 1.0, expected 1",
       "note      write values the same way in both programs, or ignore their spelling: --ignore 'value spelling'",
@@ -266,11 +266,11 @@ describe("another spelling of the same value", () => {
     [String.raw`"\t"`, '"\t"'],
     [String.raw`"\\x"`, String.raw`"\x"`],
     ['"x"', String.raw`"\x"`],
-  ])("is never another value: %s and %s", (right, wrong) => {
+  ])("is never confused with a different value: %s and %s", (right, wrong) => {
     expect(found(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED)).toEqual(["changed v"]);
   });
 
-  test("of any string is found to be the same", () => {
+  test("is recognised for any string", () => {
     const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
     const code = fc.oneof(...[0x7f, 0x7ff, 0xffff, 0x10ffff].map((max) => fc.nat(max)));
     fc.assert(
@@ -300,7 +300,7 @@ describe("another spelling of the same value", () => {
     expect((await reported("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
   });
 
-  test("is ignored in names too, and apart from the order of members", async () => {
+  test("is ignored in names too, independently of member order", async () => {
     expect(await reported('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
       'the values are the same, but the members of the file are in another order: "<" should come before "b"',
       "ignored   value spelling differs (--ignore)",
@@ -319,7 +319,7 @@ test("a name that no file has gets a suggestion", async () => {
   );
 });
 
-test("floats are summed up in bounds that the tolerance takes", async () => {
+test("float differences are summarised as bounds that work as a tolerance", async () => {
   const texts = ["[0.3,1,9.5]", "[0.30000000000000004,1.0000001,9.5]"] as const;
   const bounds = "by at most abs=1.1e-7, rel=1e-7; furthest at [1]";
   expect(await reported(...texts)).toContain(`note      2 floats differ, ${bounds}`);
@@ -352,7 +352,7 @@ test.each([
   ['\ufeff{"a":1,"b":3}', [], ["b is 3, expected 2", `besides   ${MARK}`]],
   ['\ufeff{"a":1,"b":2}', [], [MARK]],
   ['\ufeff{"a":7,"b":2}', ["a"], expect.arrayContaining([MARK])],
-])("JSON is read behind a byte order mark: %j", async (actual, fields, lines) => {
+])("JSON is read after a byte order mark: %j", async (actual, fields, lines) => {
   expect(await reported('{"a":1,"b":2}', actual, { fields })).toEqual(lines);
 });
 
@@ -366,7 +366,7 @@ test.each([
   ['{"a":1}', '{"a":2', "it ends too early"],
   ['{"a":"x"}', '{"a":"y', "it ends too early"],
   ["[1]\n[2]\n", "[1]\n[2;]\n", 'unexpected "2;" after "[" in line 2, column 2'],
-])("invalid JSON is the finding, with its place: %j and %j", async (right, wrong, fault) => {
+])("invalid JSON is the finding, with its position: %j and %j", async (right, wrong, fault) => {
   expect((await reported(right, wrong))[0]).toBe(`${INVALID} ${fault}`);
   expect((await reported(wrong, right))[0]).toBe(`the expected file is not valid JSON: ${fault}`);
 });
@@ -374,11 +374,14 @@ test.each([
 test.each([
   ["[\n1\n]\n", "[\nstarting\n1\n]\n", 'line[2] is there, but not expected: "starting"'],
   ["[1]", "no input", 'line[1] is "no input", expected "[1]"'],
-])("invalid JSON is only a note if a line says more: %j and %j", async (right, wrong, first) => {
-  const lines = await reported(right, wrong);
-  expect(lines[0]).toBe(first);
-  expect(lines.at(-1)).toContain(`compared as text, because ${INVALID} unexpected`);
-});
+])(
+  "invalid JSON is only a note if the line difference is more useful: %j and %j",
+  async (right, wrong, first) => {
+    const lines = await reported(right, wrong);
+    expect(lines[0]).toBe(first);
+    expect(lines.at(-1)).toContain(`compared as text, because ${INVALID} unexpected`);
+  },
+);
 
 test("a long line is cut around its difference, and quotes in it need no backslash", async () => {
   const line = (word: string) => `${"x".repeat(80)} say "${word}"${"z".repeat(80)}`;
@@ -403,27 +406,27 @@ describe("elements that only one file has", () => {
     [12, 15],
     [14, 15],
     [12, 19],
-  ])("with %i lost, another key in the place of %i is a changed value", async (lost, id) => {
+  ])("with %i missing, a different key in place of %i is a changed value", async (lost, id) => {
     expect(await reportedFor(changed(without(lost), id, { id: 40 }))).toEqual([
       `orders[id=${lost}] is missing`,
       `besides   orders[id=40].id is 40, expected ${id}`,
     ]);
   });
 
-  test("a key that another element has too is a changed value", async () => {
+  test("a duplicated key is a changed value", async () => {
     expect(await reportedFor(changed(without(12), 16, { id: 15 }))).toContain(
       "besides   orders[sum=6].id is 15, expected 16",
     );
   });
 
-  test("an ignored member doesn't make it another element", async () => {
+  test("a difference in an ignored member doesn't prevent pairing", async () => {
     const actual = changed(without(12), 15, { id: 40, at: 1 });
     expect(await reportedFor(actual, { fields: ["orders[].at"] })).toContain(
       "besides   orders[id=40].id is 40, expected 15",
     );
   });
 
-  test("another key with other values is another element, and each one is named", async () => {
+  test("elements that differ in key and values aren't paired, and each is named", async () => {
     expect(await reportedFor(changed(without(12, 18), 15, { id: 40, sum: 0 }))).toEqual([
       "3 elements of orders are missing; the first is orders[id=12]",
       "besides   also missing: orders[id=15], orders[id=18]",
@@ -431,13 +434,13 @@ describe("elements that only one file has", () => {
     ]);
   });
 
-  test("a row names the others, and doesn't count them among those that both files have", () => {
+  test("a row names the other missing elements, and doesn't count them as shared", () => {
     expect(rowsOf(without(12, 18)).map(({ path, remark }) => [path, remark])).toEqual([
       ["[id=12]", "also missing: [id=18]"],
     ]);
   });
 
-  test("beyond the limit they are counted", async () => {
+  test("are only counted beyond the limit", async () => {
     const [, others] = await reported(JSON.stringify([...Array(30).keys()]), "[0]");
     expect(others).toMatch(/also missing: \[2\], \[3\], .*, \[21\] and 8 more$/);
   });
@@ -450,12 +453,15 @@ describe("elements that only one file has", () => {
   });
 });
 
-test.each(["\n  ", "\r\n\t", "\t"])("a value indented by %j is told on one line", async (gap) => {
-  const list = `[${gap}"a  b",${gap}{${gap}"c": 1${gap}}${gap}]`;
-  expect(await reported(`{"tags":${list}}`, '{"tags":null}')).toEqual([
-    'tags is null, expected ["a  b", {"c": 1}]',
-  ]);
-  expect(await reported("[1, 2]", `[1, ${list}, 2]`)).toEqual([
-    '[1] is there, but not expected: ["a  b", {"c": 1}]',
-  ]);
-});
+test.each(["\n  ", "\r\n\t", "\t"])(
+  "a value indented by %j is reported on one line",
+  async (gap) => {
+    const list = `[${gap}"a  b",${gap}{${gap}"c": 1${gap}}${gap}]`;
+    expect(await reported(`{"tags":${list}}`, '{"tags":null}')).toEqual([
+      'tags is null, expected ["a  b", {"c": 1}]',
+    ]);
+    expect(await reported("[1, 2]", `[1, ${list}, 2]`)).toEqual([
+      '[1] is there, but not expected: ["a  b", {"c": 1}]',
+    ]);
+  },
+);

@@ -4,7 +4,7 @@ import { falsehoods, judgeSamples, smallestOf } from "../../support/judge/run_sa
 import { SUBJECTS, type Subject } from "../../support/judge/subjects.ts";
 
 test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
-  "what a report says about random %s is true",
+  "reports about random %s are true",
   async (_, subject) => {
     const { groups } = await judgeSamples(subject, 1, 0, Math.ceil(700 * subject.share));
     const [first] = groups.values();
@@ -30,7 +30,7 @@ const RARE = [
   ["json", 57721, [13193]],
 ] as const;
 
-test.each(RARE)("and about rare %s of the seed %i", async (name, seed, samples) => {
+test.each(RARE)("reports about rare %s with seed %i are true", async (name, seed, samples) => {
   const [subject] = SUBJECTS.filter((one) => one.name === name) as [Subject<unknown>];
   for (const sample of samples) {
     expect(await falsehoods(subject, Choices.random(seed, sample))).toEqual([]);

@@ -41,7 +41,7 @@ const log = (hour: number, texts: readonly string[]) =>
   texts.map((text, i) => `${hour}:00:${10 + i} ${text}\n`).join("");
 const TICKS = Array.from({ length: 40 }, (_, i) => `tick ${i}`);
 
-test("lines with other timestamps are told once, and hide no other difference", async () => {
+test("lines with other timestamps are reported once, and hide no other difference", async () => {
   const [a, b] = [log(9, TICKS), log(11, TICKS.with(30, "tick 3").toSpliced(35, 0, "retry"))];
   const others = [
     ["changed", "line[31]", '"<time> tick 30"', '"<time> tick 3"'],
@@ -67,12 +67,12 @@ test("logs match only if their timestamps are ignored, and the report says so", 
   ]);
 });
 
-test("another order is told from the first line that has moved", async () => {
+test("a different order is reported from the first line that has moved", async () => {
   const [first] = await reported(log(9, [..."abcde"]), log(11, [..."abedc"]), IGNORED);
   expect(first).toMatch(/^the file has the same 5 lines in another order, from line 3 on/);
 });
 
-test("a lost line among lines that are all alike isn't taken for other timestamps", async () => {
+test("a missing line among similar lines isn't mistaken for changed timestamps", async () => {
   const beats = log(10, Array(30).fill("beat"));
   expect(await reported(beats, beats.replace("10:00:12 beat\n", "").replace(":39", ":59"))).toEqual(
     [
@@ -82,7 +82,7 @@ test("a lost line among lines that are all alike isn't taken for other timestamp
   );
 });
 
-test("in JSON, the name stands for a member", async () => {
+test("in JSON, ignoring timestamps refers to a member of that name", async () => {
   const json = (hour: number) => `{"timestamps":${hour},"at":"${hour}:00:00"}`;
   expect(await reported(json(10), json(11), IGNORED)).toEqual([
     'at is "11:00:00", expected "10:00:00"',

@@ -17,12 +17,12 @@ test.each([
   ["pid=1 é [pid=0x1f,fee=2] pid=-1.5:ok", "pid=@ é [pid=@,fee=2] pid=@:ok"],
   ["pid=2026-01-31T10:00:00Z 10:00:00 a.b=1", "pid=@ 10:00:00 a.b=@"],
   ['ppid=1 my.pid=1 my-pid=1 épid=1 PID=1 pid= 1 pid="1" pid =1 axb=1', null],
-])("the values of a word are found, and nothing else: %s", (line, rest) => {
+])("only the values after a prefix are masked: %s", (line, rest) => {
   const masked = LineMask.of(["pid=", "a.b="])?.over(utf8Bytes(line));
   expect(new TextDecoder().decode(masked).replaceAll("\n", "@")).toBe(rest ?? line);
 });
 
-test("a word that differs in every line is told once, and hides no other difference", async () => {
+test("a word that differs in every line is reported once, and hides no other difference", async () => {
   const a = log((i) => `9:00:00 pid=7 fee=${i}`);
   const b = log((i) => `10:00:00 pid=33 fee=${i === 30 ? 0 : i}`);
   const other = 'line[31] is "<time> pid=<any> fee=0", expected "<time> pid=<any> fee=30"';

@@ -13,13 +13,13 @@ const MAGIC = "seq: [{id: magic, contents: A}, {id: hp, type: u1}, {id: x, type:
 test.each([
   ["420102", "420103", "the layout doesn't fit the expected file: magic at byte 0"],
   ["410102", "420103", "the layout doesn't fit the actual file: magic at byte 0"],
-])("a wrong constant gives no match: %s, %s", async (expected, actual, why) => {
+])("a wrong constant prevents a match: %s, %s", async (expected, actual, why) => {
   await expect(checked(MAGIC, expected, actual, ["hp"])).rejects.toThrow(why);
   const { comparison } = await checked(MAGIC, expected, actual, ["hp"], ["magic"]);
   expect(comparison.verdict).toBe("match");
 });
 
-test("a field that neither file has gives no match", async () => {
+test("selecting a field that neither file has doesn't give a match", async () => {
   const text = "seq: [{id: has, type: u1}, {id: hp, type: u1, if: has == 1}, {id: x, type: u1}]";
   await expect(checked(text, "0001", "0002", ["hp"])).rejects.toThrow("neither file has hp");
 });
@@ -32,7 +32,7 @@ types: {e: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
   expect(keyed?.differences[0]).toMatchObject({ path: "u[id=1].hp", expected: "5", actual: "6" });
 });
 
-test("equal bytes in another byte order are another value", async () => {
+test("equal bytes in a different byte order are a different value", async () => {
   const text = `
 seq: [{id: order, type: u1}, {id: body, type: body}]
 types:
@@ -76,11 +76,11 @@ test("an ignored element that is missing is listed", async () => {
   expect(ignored).toEqual([{ path: "u[1]", reason: "--ignore" }]);
 });
 
-test("a key that no element has gives no match", async () => {
+test("selecting a key that no element has doesn't give a match", async () => {
   await expect(checked(listOf(""), "0105", "0106", ["u[id=2].hp"])).rejects.toThrow("neither file");
 });
 
-test("a key with a bracket and a quote can be given back", async () => {
+test("a printed key with a bracket and a quote is accepted as input", async () => {
   const text = `
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: strz, encoding: ASCII}, {id: hp, type: u1}]}}`;

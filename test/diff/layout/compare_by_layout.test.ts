@@ -52,7 +52,7 @@ const BITS = "seq: [{id: a, type: b3, -assay-ignore: x}, {id: b, type: b4}, {id:
 const SIZED = `seq: [{id: len, type: u1, -assay-ignore: x}, {id: part, type: part, size: len, -assay-ignore: x}, {id: hp, type: u1}]
 types: {part: {seq: [{id: first, type: u1}]}}`;
 
-describe("the first line has values as each file has them", () => {
+describe("the first line shows each file's own values", () => {
   test.each([
     ["a list that may differ in length", IGNORED_LIST, "02010207", "0301020307", "match"],
     ["after such a list", IGNORED_LIST, "02010207", "0301020308", "byte 4: hp is 8, expected 7"],
@@ -131,7 +131,7 @@ describe("the first line has values as each file has them", () => {
   });
 });
 
-describe("unused bits are no part of the bit field before them", () => {
+describe("unused bits aren't part of the preceding bit field", () => {
   const LEVEL = "seq: [{id: level, type: b3}, {id: hp, type: u1}]";
   const LOW = "seq: [{id: level, type: b3le}, {id: rank, type: b2be}]";
   const INNER = `seq: [{id: units, type: unit, size: 1, repeat: eos}]
@@ -184,7 +184,7 @@ types:
   other: {seq: [${other}]}`;
 }
 
-describe("a finding is only told if it gives the actual dump", () => {
+describe("a finding is only reported if it reproduces the actual dump", () => {
   const widthsOf = async (...given: Parameters<typeof checked>) =>
     (await checked(...given)).layout?.widths?.actual ?? null;
 
@@ -205,7 +205,7 @@ describe("a finding is only told if it gives the actual dump", () => {
     expect(JSON.stringify(report.files)).toContain("x is 0.10000000149011612, expected 0");
   });
 
-  test("a cause doesn't overlook bytes that only seem to be behind the end of a text", async () => {
+  test("a cause doesn't overlook bytes that only seem to be past the end of a text", async () => {
     const fields = `seq: [{id: n, type: u1}, {id: hp, type: u2}, {id: name, type: strz, size: 4}, {id: rest, size-eos: true, -assay-ignore: x}]`;
     // The extra byte makes the layout read a zero byte of hp as part of the name.
     const causeOf = async (actual: string) =>
@@ -260,17 +260,20 @@ types: {unit: {seq: [{id: id, type: u1}, {id: name, type: strz}]}}`;
 test.each([
   ["in the other byte order", "0100 02c3a4 0700", "0001 02c3a4 0007", 2],
   ["that counts characters", "0100 02c3a4 0700", "0100 01c3a4 0700", 1],
-])("right fields behind a count %s aren't counted as wrong", async (_, expected, actual, wrong) => {
-  const layout = `seq: [{id: n, type: u2}, {id: items, type: item, repeat: expr, repeat-expr: n}]
+])(
+  "correct fields after a count %s aren't counted as wrong",
+  async (_, expected, actual, wrong) => {
+    const layout = `seq: [{id: n, type: u2}, {id: items, type: item, repeat: expr, repeat-expr: n}]
 types: {item: {seq: [{id: len, type: u1}, {id: name, type: str, size: len}, {id: hp, type: u2}]}}`;
-  const dumps = [expected, actual].map((one) => one.replaceAll(" ", "")) as [string, string];
-  const { comparison, layout: found } = await checked(layout, ...dumps);
-  const { cause } = found ?? {};
-  expect(cause).not.toBeNull();
-  expect(comparison.differing_fields).toBe(wrong);
-});
+    const dumps = [expected, actual].map((one) => one.replaceAll(" ", "")) as [string, string];
+    const { comparison, layout: found } = await checked(layout, ...dumps);
+    const { cause } = found ?? {};
+    expect(cause).not.toBeNull();
+    expect(comparison.differing_fields).toBe(wrong);
+  },
+);
 
-test("a missing field has its place in front of the ignored fields that follow it", async () => {
+test("a missing field is placed before the ignored fields that follow it", async () => {
   const layout = `seq:
   - {id: has, type: u1, -assay-ignore: x}
   - {id: hp, type: u1, if: has == 1}
@@ -279,7 +282,7 @@ test("a missing field has its place in front of the ignored fields that follow i
   expect(await reported(layout, "0107aaaa09", "00aaaa09")).toBe("byte 1: hp (1 byte) is missing");
 });
 
-test("fields of one name are a pair, wherever the cases of a switch have them", async () => {
+test("fields with the same name are paired, wherever the switch cases put them", async () => {
   const layout = `seq: [{id: kind, type: u1}, {id: body, type: {switch-on: kind, cases: {1: long, 2: short}}}]
 types: {long: {seq: [{id: rank, type: u1}, {id: time, type: u1}]}, short: {seq: [{id: time, type: u1}]}}`;
   const ignored = async (actual: string) =>
@@ -288,7 +291,7 @@ types: {long: {seq: [{id: rank, type: u1}, {id: time, type: u1}]}, short: {seq: 
   expect(await ignored("0208")).toEqual(["body.time"]);
 });
 
-describe("a field that is longer than a report lists", () => {
+describe("a field that is too long to show in full", () => {
   const TEXT = "seq: [{id: name, type: str, size-eos: true}]";
   const textOf = (middle: string) =>
     Buffer.from(`${"😀".repeat(20_000)}a${middle}${"😀".repeat(20_000)}`).toString("hex");

@@ -31,14 +31,14 @@ test.each([
     "0304",
     ["changed hp", "changed crc8"],
   ],
-])("%s is told after the difference that it follows from", async (_, fields, a, b, described) => {
+])("%s is reported after the difference that causes it", async (_, fields, a, b, described) => {
   const { files, first_divergence } = await reported(fields, a, b);
   expect(files.differences.map(({ what, path }) => `${what} ${path}`)).toEqual(described);
   expect(files.besides).toHaveLength(described.length - 1);
   expect(first_divergence.offset).toBe(0);
 });
 
-test("the first line has the byte and the sizes of that difference", async () => {
+test("the first line has the offset and sizes of the underlying difference", async () => {
   expect(renderVerdict(await reported(SIZED, "8118", "820018"))).toBe(
     "MISMATCH  b, byte 1: body is 0x0018, expected 0x18 (2 bytes instead of 1)\n",
   );
@@ -52,7 +52,7 @@ test.each([
     "010107",
     "02010707",
   ],
-])("%s is told first", async (_, fields, a, b) => {
+])("%s is reported first", async (_, fields, a, b) => {
   expect((await reported(fields, a, b)).files.finding).toBeUndefined();
 });
 
@@ -71,7 +71,7 @@ test("fields that only moved aren't wrong", async () => {
   expect(differences.groups.map(({ kind }) => kind)).toEqual(["key"]);
 });
 
-test("a missing element is told first, also among more than are aligned", async () => {
+test("a missing element is reported first, even in a list too long to align", async () => {
   const text = `
 seq: [{id: u, type: e, repeat: eos, -assay-key: id}]
 types: {e: {seq: [{id: id, type: u2le}]}}`;

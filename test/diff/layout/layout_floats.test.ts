@@ -30,11 +30,11 @@ test.each([
   ["", { ulp: 3 }, "match"],
   [", -assay-tolerance: 'abs=0, ulp=3'", undefined, "match"],
   [", -assay-tolerance: ulp=1", { ulp: 3 }, "mismatch"],
-])("a mark replaces the option: %j, %j", async (mark, tolerance, verdict) => {
+])("-assay-tolerance overrides the option: %j, %j", async (mark, tolerance, verdict) => {
   expect((await checked(mark, tolerance)).comparison.verdict).toBe(verdict);
 });
 
-test("a wrong mark is refused", () => {
+test("an invalid -assay-tolerance is rejected", () => {
   expect(() => layoutWith(", -assay-tolerance: 0.1")).toThrow("is 0.1; expected rel=1e-9");
   const text = "seq: [{id: n, type: u1, -assay-tolerance: ulp=1}]";
   expect(() => readLayout("t.ksy", text, () => null)).toThrow("only on f4 or f8");

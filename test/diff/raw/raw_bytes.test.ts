@@ -35,7 +35,7 @@ describe("edits of bytes without names", () => {
     ]);
   });
 
-  test("are one place if they follow each other", async () => {
+  test("are merged if they are adjacent", async () => {
     const report = await compareEdited(DISTINCT.slice().fill(255, 10, 40));
     expect(renderText(report)).toContain("30 bytes in 1 place\n");
   });
@@ -76,7 +76,7 @@ describe("an observation", () => {
     },
   );
 
-  test("doesn't take any lost number for a length", async () => {
+  test("doesn't mistake every missing number for a length", async () => {
     const { files } = await compareHex("01 03000000 f1f2f3f4f5", "01 f1f2f3f4f5");
     expect(files?.observation).toBeUndefined();
   });

@@ -24,7 +24,7 @@ test.each([
   ],
   [[20, 34, 48], []],
   [[20, 34, 48, 62, 69], []],
-])("a note tells of differences at a fixed distance: %j", async (offsets, notes) => {
+])("a note reports differences at a fixed distance: %j", async (offsets, notes) => {
   const report = await diff(...differingAt(offsets));
   expect(report.files?.notes).toEqual(notes);
 });

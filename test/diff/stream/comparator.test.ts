@@ -240,6 +240,6 @@ test("lists are limited, counts are not", () => {
   expect(result.differing_bytes).toBe(dump.length);
 });
 
-test("no field has the kind that stands for the end of the dump", () => {
+test("no field uses the kind reserved for the end of the dump", () => {
   expect(zab.field_map.leaves.map(({ kind }) => kind)).not.toContain(END_OF_DUMP);
 });

@@ -12,6 +12,6 @@ test("times have the dates that Date gives them", () => {
   fc.assert(property, { examples, numRuns: 300 });
 });
 
-test("a time that no calendar has stays a number", () => {
+test("a time outside the calendar's range stays a number", () => {
   expect(timeText(2n ** 70n, "50")).toBe("1180591620717411303424.5 s");
 });

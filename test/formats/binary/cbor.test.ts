@@ -62,7 +62,7 @@ test.each([
   ["5f 61 61 ff", 1, "a piece of a string has another type"],
   ["f8 14", 0, "a simple value below 32 has two bytes"],
   ["81".repeat(1000), LIMITS.nested_values, "values are nested more than 200 deep"],
-])("the fault of %.20s", (digits, offset, message) => {
+])("the parse error for %.20s", (digits, offset, message) => {
   expect(readAs(CBOR, digits).fault).toMatchObject({ offset, message });
 });
 
@@ -89,12 +89,12 @@ test.each([
   ["minus zero", "81 00", "81 f98000"],
   ["the next integer", "81 1b0020000000000001", "81 fb4340000000000000"],
   ["another order of elements", "82 01 02", "82 02 01"],
-])("%s is no spelling", async (_, one, other) => {
+])("%s is more than a spelling difference", async (_, one, other) => {
   const ignore = ["value spelling", "member order"];
   expect(await verdictOn(one, other, { as, ignore })).toBe("mismatch");
 });
 
-test("an ignored order hides no style", async () => {
+test("ignoring member order doesn't hide a spelling difference", async () => {
   const files = ["a2 616101 616202", "bf 616202 616101 ff"];
   expect(await verdictOn(...files, { as, ignore: ["member order"] })).toBe("mismatch");
   expect(await verdictOn(...files, { as, ignore: ["member order", "value spelling"] })).toBe(
@@ -102,7 +102,7 @@ test("an ignored order hides no style", async () => {
   );
 });
 
-test("a length that follows from an ignored value isn't told", async () => {
+test("a length derived from an ignored value isn't reported", async () => {
   const files = [encode({ a: [1], b: 2 }), encode({ a: new Array(30).fill(1), b: 2 })];
   expect(await verdictOn(...files, { as, ignore: ["a"] })).toBe("match");
 });
@@ -113,7 +113,7 @@ test("floats take a tolerance", async () => {
   expect(await verdictOn(...files, { as, tolerance: ["rel=1e-9"] })).toBe("mismatch");
 });
 
-test("sentences", async () => {
+test("differences are described in sentences", async () => {
   const reported = async (...files) => (await reportOn(...files, { as })).files.finding;
   expect(await reported("a1 6174 82 01 1a3b9aca00", "a1 6174 82 01 fb41cdcd6500000000")).toBe(
     "the values are the same, but t[1] is written as float64, expected uint32",
@@ -133,7 +133,7 @@ test("every byte counts", () =>
 test.each([
   ["a1616101", "d9d9f7 a1616101"],
   ["81 f5", "81 d9d9f7 d9d9f7 f5"],
-])("the tag 55799 is a spelling: %s, %s", async (one, other) => {
+])("the tag 55799 is only a spelling difference: %s, %s", async (one, other) => {
   expect(await verdictOn(one, other, { as: "cbor", ignore: ["member order"] })).toBe("mismatch");
   expect(await verdictOn(one, other, { as: "cbor", ignore: ["value spelling"] })).toBe("match");
 });

@@ -104,7 +104,7 @@ test.each([
   expect(tree.show(tree.root)).toBe(shown);
 });
 
-test("an added NULL is told, and no length", async () => {
+test("an added NULL is reported, but the changed length isn't", async () => {
   const [one, other] = [
     "3012 0410 300e 3009 0607 2a8648ce3d0201 020101",
     "3014 0412 3010 300b 0607 2a8648ce3d0201 0500 020101",
@@ -166,7 +166,7 @@ test.each([
   ],
   ["another kind of string", "0401 ff", "0302 00ff"],
   ["the order in a SEQUENCE", "3006 020101 020102", "3006 020102 020101"],
-])("%s is no form", async (_, one, other) => {
+])("%s is more than a difference in spelling or order", async (_, one, other) => {
   const ignore = ["value spelling", "member order"];
   expect(await verdictOn(one, other, { as, ignore })).not.toBe("match");
 });
@@ -175,7 +175,7 @@ test.each([
   ["3106 020101 020102", "3106 020102 020101"],
   ["310a 3003020101 3003020102", "310a 3003020102 3003020101"],
   ["3106 800101 810101", "3106 810101 800101"],
-])("the order in the SET %s is a form", async (one, other) => {
+])("reordering the SET %s doesn't change its value", async (one, other) => {
   expect(await verdictOn(one, other, { as, ignore: ["value spelling"] })).toBe("mismatch");
   expect(await verdictOn(one, other, { as, ignore: ["member order"] })).toBe("match");
 });
@@ -193,7 +193,7 @@ test("an ECDSA signature is recognised", async () => {
   expect([files.format, files.recognised_by]).toEqual(["der", "parsing"]);
 });
 
-test("a cut file is read up to its end", async () => {
+test("a truncated file is read up to its end", async () => {
   const { files } = await reportOn("3009 020101 020102 020103", "3009 020107 020102", {
     ending: ".der",
   });

@@ -28,7 +28,7 @@ test("another header around the same content", async () => {
   expect([files.format, files.read_as, first_divergence.field]).toEqual(["gzip", "bytes", "@0x09"]);
 });
 
-test("another compression is a spelling", async () => {
+test("different compression is only a spelling difference", async () => {
   expect(await differencesOf(STORED, DEFLATED)).toEqual([
     ["respelled", "", "deflate in 16 bytes", "deflate in 13 bytes", "value spelling"],
   ]);
@@ -45,7 +45,7 @@ test("every byte counts", async () => {
 describe.each(["gzip", "deflate"])("inside %s", (method) => {
   const both = (one, other) => Promise.all([packed(one, method), packed(other, method)]);
 
-  test("names mean what they do in the unpacked file", async () => {
+  test("names refer to the decompressed file", async () => {
     const files = await both('{"hp":85,"at":1}', '{"hp":1,"at":2}');
     const { differences, inner_formats } = (await reportOn(...files, { ignore: ["at"] })).files;
     expect(differences).toMatchObject([{ path: "hp", actual: "1", actual_inner_offset: 6 }]);
@@ -60,7 +60,7 @@ describe.each(["gzip", "deflate"])("inside %s", (method) => {
     expect(await verdictOn(...files, { ignore: ["timestamps"] })).toBe("match");
   });
 
-  test("bytes without a format are told from the first that differs", async () => {
+  test("content of unknown format is reported from its first differing byte", async () => {
     const { files } = await reportOn(...(await both(fromHex("000102"), fromHex("00ff"))));
     expect(files.finding).toBe("from its byte 1 on, the content has 0xff, expected 0x0102");
   });
@@ -70,18 +70,18 @@ describe.each(["gzip", "deflate"])("inside %s", (method) => {
   });
 });
 
-test("--as with a binary format means the content", async () => {
+test("--as with a binary format applies to the content", async () => {
   const files = await Promise.all(["8101", "8102"].map((one) => packed(fromHex(one))));
   expect(await differencesOf(...files, { as: "cbor" })).toEqual([["changed", "[0]", "1", "2"]]);
 });
 
-test("members follow each other", async () => {
+test("concatenated members are read in order", async () => {
   const parts = concatenated([await packed("one\n"), await packed("two\n")]);
   const whole = await packed("one\ntwo\n");
   expect(await verdictOn(whole, parts, { ignore: ["value spelling"] })).toBe("match");
 });
 
-test("zeros after the end are a spelling", async () => {
+test("trailing zeros are only a spelling difference", async () => {
   const padded = `${DEFLATED} 000000`;
   expect(await verdictOn(DEFLATED, padded, { ignore: ["gzip_header"] })).not.toBe("match");
   expect(await verdictOn(DEFLATED, padded, { ignore: ["value spelling"] })).toBe("match");
@@ -92,13 +92,13 @@ test.each([
   ["a cut", STORED.slice(0, -11)],
   ["other bytes after the end", `${STORED} 1234`],
   ["other bytes after zeros", `${STORED} 0000 1234`],
-])("%s is a fault, whatever is ignored", async (_, broken) => {
+])("%s is a parse error, whatever is ignored", async (_, broken) => {
   const { verdict, files } = await reportOn(DEFLATED, broken, { ignore: ["value spelling"] });
   expect(verdict).not.toBe("match");
   expect(files.faults).toMatchObject([{ file: "actual", offset: 12, is_limit: false }]);
 });
 
-test("files that only begin like zlib are bytes", async () => {
+test("files that only begin like zlib are compared as bytes", async () => {
   const { files } = await reportOn("789c ffff 00", "789c ffff 01");
   expect(files.format).toBeUndefined();
   expect(files.notes.join()).toContain("neither file can be read as zlib");
@@ -112,7 +112,7 @@ test("a content above the limit isn't unpacked", async () => {
   );
 });
 
-test("packing has a limit of depth", async () => {
+test("nested compression has a depth limit", async () => {
   let files = ["one", "two"];
   for (let i = 0; i <= LIMITS.nested_files; i++)
     files = await Promise.all(files.map((one) => packed(one)));

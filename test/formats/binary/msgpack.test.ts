@@ -42,7 +42,7 @@ test.each([
   ]);
 });
 
-test("the order of keys is a form", async () => {
+test("reordering keys doesn't change the value", async () => {
   const files = [encode({ a: 1, b: 2 }), encode({ b: 2, a: 1 })];
   expect(await differencesOf(...files, { as })).toEqual([
     ["moved", "", '"a"', '"b"', "member order"],
@@ -50,7 +50,7 @@ test("the order of keys is a form", async () => {
   expect(await verdictOn(...files, { as, ignore: ["member order"] })).toBe("match");
 });
 
-test("a longer list is no other spelling", async () => {
+test("a longer list isn't a spelling difference", async () => {
   const files = [15, 16].map((length) => encode(new Array(length).fill(1)));
   expect(await differencesOf(...files, { as })).toEqual([["added", "[15]", null, "1"]]);
 });
@@ -61,7 +61,7 @@ test("a stream is a list", async () => {
   ]);
 });
 
-test("the one unused byte is a fault", () => {
+test("the one unused type byte is a parse error", () => {
   expect(readAs(MSGPACK, "92 01 c1").fault).toMatchObject({ offset: 2 });
 });
 

@@ -18,7 +18,7 @@ const files = (...texts) => texts.map((text) => new TextEncoder().encode(text));
 /** The number lands in the second line of base64. */
 const key = (number, options) => block(`3037 0432 ${"ff".repeat(50)} 0201 ${number}`, options);
 
-test("the difference is told in DER, and the first divergence stays a line", async () => {
+test("the difference is reported in DER, and the first divergence stays a line", async () => {
   const report = await reportOn(...files(key("01"), key("02")));
   expect(report.files).toMatchObject({
     finding: "[1] is 2, expected 1",
@@ -85,7 +85,7 @@ test.each([
 test.each([
   (number) => key(number, { label: "PGP MESSAGE" }),
   (number) => JSON.stringify({ key: key(number) }),
-])("other texts with such a line are no PEM: %#", async (write) => {
+])("other texts with a PEM-like line aren't PEM: %#", async (write) => {
   expect((await reportOn(...files(write("01"), write("02")))).files.recognised_by).toBeUndefined();
 });
 

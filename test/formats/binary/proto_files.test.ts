@@ -50,7 +50,7 @@ test("a oneof may have a group", async () => {
 test.each([
   ["08 ffffffffffffffffff01", "08 ffffffff0f"],
   ["2801 2802", "2a02 0102"],
-])("the schema tells that %s and %s are the same", async (one, other) => {
+])("the schema shows that %s and %s are the same", async (one, other) => {
   expect(await verdictOn(one, other, { ...ORDER, ignore: ["value spelling"] })).toBe("match");
 });
 
@@ -117,7 +117,7 @@ test.each([
   ["true as 2", "4801", "4802", "value spelling"],
   ["a short negative int32", "08ffffffffffffffffff01", "08ffffffff0f", "value spelling"],
   ["the order of entries", "22030a0161 22030a0162", "22030a0162 22030a0161", "member order"],
-])("%s is a form", async (_, one, other, form) => {
+])("%s changes only the encoding", async (_, one, other, form) => {
   const forms = (await differencesOf(one, other, ORDER)).map((difference) => difference[4]);
   expect(new Set(forms)).toEqual(new Set([form]));
   expect(await verdictOn(one, other, { ...ORDER, ignore: [form] })).toBe("match");
@@ -136,7 +136,7 @@ test.each([
     "22050a01611001 22050a01611002",
     "22050a01611002 22050a01611001",
   ],
-])("%s is no form", async (_, one, other) => {
+])("%s changes more than the encoding", async (_, one, other) => {
   expect(await verdictOn(one, other, { ...ORDER, ignore: FORMS })).not.toBe("match");
 });
 
@@ -192,7 +192,7 @@ test.each([
   });
 });
 
-test("the well-known types are of proto3", async () => {
+test("the well-known types use proto3", async () => {
   const proto = proto3(
     'import "google/protobuf/timestamp.proto"; message M { google.protobuf.Timestamp at = 1; }',
   );
@@ -201,7 +201,7 @@ test("the well-known types are of proto3", async () => {
   ]);
 });
 
-test("a declared message or list that is broken is a fault", async () => {
+test("a malformed declared message or list is a parse error", async () => {
   expect((await read(ORDER.proto, "0801 4202 0a05")).fault).toMatchObject({
     offset: 4,
     message: "field 1 has a length of 5, but the file has 0 bytes left",
@@ -212,7 +212,7 @@ test("a declared message or list that is broken is a fault", async () => {
   });
 });
 
-test("names and floats take the other options", async () => {
+test("the other options apply to names and floats", async () => {
   const files = ["0801 51000000000000f83f", "0802 51010000000000f83f"];
   expect(await verdictOn(...files, { ...ORDER, ignore: ["id"] })).toBe("mismatch");
   expect(await verdictOn(...files, { ...ORDER, ignore: ["id"], tolerance: ["ulp=1"] })).toBe(

@@ -82,7 +82,7 @@ test.each([
   ["0801 13 0801", 2, "group 2 has no end"],
   ["13 1c", 0, "a group ends that hasn't begun"],
   ["0b".repeat(1000), 0, "values are nested more than 200 deep"],
-])("the fault of %.24s", (digits, offset, message) => {
+])("the parse error for %.24s", (digits, offset, message) => {
   expect(readAs(PROTOBUF, digits).fault).toMatchObject({ offset, message });
 });
 
@@ -98,7 +98,7 @@ test("messages too deep to guess stay bytes", () => {
   expect(readAs(PROTOBUF, encode(message)).fault).toBe(null);
 });
 
-test("written defaults are told, and not the lengths that follow", async () => {
+test("explicit defaults are reported, but the lengths they change aren't", async () => {
   const lean = { 1: "shelf", 2: { 1: "north" }, 3: [{ 1: "plank", 2: 4 }, { 1: "nail" }] };
   const full = { ...lean, 2: { 1: "north", 2: "" }, 3: [lean[3][0], { 1: "nail", 2: 0 }] };
   const { files } = await reportOn(encode(lean), encode(full));
@@ -171,7 +171,7 @@ test.each([
   ["an integer that is NaN as a float", "0d0000803f 0dffffffff", "0d0000803f 0dfeffffff"],
   ["minus zero", "0d0000803f 1500000080", "0d0000803f"],
   ["a large number beside a negative one", "08ffffffffffffffffff01", "08ffffffff1f"],
-])("%s is no form", async (_, one, other) => {
+])("%s changes more than the encoding", async (_, one, other) => {
   expect(await verdictOn(one, other, { as, ignore: FORMS })).not.toBe("match");
 });
 
@@ -243,7 +243,7 @@ describe("recognition", () => {
       },
       { 1: [{ 1: 3, 2: 25 }] },
     ],
-  ])("takes %j", async (one, other) => {
+  ])("accepts %j", async (one, other) => {
     expect(await formatOf(encode(one), encode(other))).toBe("protobuf");
   });
 
@@ -252,11 +252,11 @@ describe("recognition", () => {
     ["a struct", "08000000 10000000 18000000", "08000000 10000000 19000000"],
     ["equal bytes", "15".repeat(200), `${"15".repeat(199)}16`],
     ["equal pairs", "0801".repeat(200), `${"0801".repeat(199)}0802`],
-  ])("leaves %s", async (_, one, other) => {
+  ])("doesn't accept %s", async (_, one, other) => {
     expect(await formatOf(one, other)).not.toBe("protobuf");
   });
 
-  test("takes a file name", async () => {
+  test("uses the file name", async () => {
     expect(await formatOf("0801", "0802", { ending: ".binpb" })).toBe("protobuf");
   });
 });

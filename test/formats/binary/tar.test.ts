@@ -157,7 +157,7 @@ describe.each([
   });
 });
 
-test("the zeros that fill the last record only follow from the entries", async () => {
+test("the padding of the last record isn't a separate difference", async () => {
   const filled = (...entries) => Buffer.concat(entries, 10240);
   expect(await differencesOf(filled(A, B), filled(A))).toHaveLength(1);
 });
@@ -187,7 +187,7 @@ test("tar.gz", async () => {
   expect(await verdictOn(...files, { ignore: ["mode"] })).toBe("match");
 });
 
-test("an empty archive is known by its name", async () => {
+test("an empty archive is recognised by its file name", async () => {
   expect(await sentencesOn(tar(A), tar(), { ending: ".tar" })).toEqual(['[name="a"] is missing']);
 });
 
@@ -204,7 +204,7 @@ test.each([
   ["the header's checksum is wrong", A.with(0, 0x62)],
   ["the header's mode is not a number", entry({ mode: "rw" })],
   ["no PAX record is there", Buffer.concat([entry({ type: "x" }, "9 a=b\n"), A])],
-])("a fault: %s", (message, broken) => {
+])("a parse error: %s", (message, broken) => {
   expect(readAs(TAR, tar(broken)).fault.message).toBe(message);
 });
 

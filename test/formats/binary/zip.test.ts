@@ -140,7 +140,7 @@ describe.each([
   });
 });
 
-test("metadata that one file lacks, and another order", async () => {
+test("metadata that one file lacks, and a different order", async () => {
   const other = zip({ b: "", a: "" }, { extra: { 51966: new Uint8Array(0) } });
   expect(await sentencesOn(zip({ a: "", b: "" }), other)).toEqual([
     "the contents are the same; a has extra field 0xcafe, expected none; extra differs in all 2 entries",
@@ -167,7 +167,7 @@ test("contents come first, in their own format, and nothing claims that they are
   }
 });
 
-test("a name of metadata reaches into a jar, but not into JSON", async () => {
+test("ignoring a metadata name applies inside a jar, but not inside JSON", async () => {
   const outer = (...inner) => zip({ "a.jar": zip(...inner) });
   const ignore = ["time"];
   expect(await verdictOn(outer(), outer(FILES, { mtime: new Date(2021, 1, 1) }), { ignore })).toBe(
@@ -179,7 +179,7 @@ test("a name of metadata reaches into a jar, but not into JSON", async () => {
   ]);
 });
 
-test("entries of one name keep their order", async () => {
+test("entries with the same name keep their order", async () => {
   const entries = [
     ["a", "1\n"],
     ["a", "2\n"],
@@ -215,7 +215,7 @@ test.each([
   ["its checksum is wrong", WIDE, WIDE.replace("68690a", "686a0a")],
   ["the data descriptor has another", PLAIN, PLAIN.replace("0708 7a7a", "0708 7a7b")],
   ["the end record counts 2 entries", PLAIN, PLAIN.replace("0100 0100 48", "0200 0200 48")],
-])("a fault: %s", async (message, one, other) => {
+])("a parse error: %s", async (message, one, other) => {
   const { verdict, files } = await reportOn(one, other, { ignore: ["value spelling"] });
   expect(verdict).not.toBe("match");
   expect(files.faults).toMatchObject([
@@ -232,7 +232,7 @@ test("entries that share their bytes aren't read", () => {
 test.each([
   ["plain", zip],
   ["streamed", (files) => streamed(Object.entries(files))],
-])("a %s archive is read up to its cut, wherever that is", { tags: ["deep"] }, async (_, write) => {
+])("a %s archive is read up to wherever it is truncated", { tags: ["deep"] }, async (_, write) => {
   const whole = write({ a: "1\n", "b.jar": zip({}, { level: 0 }), c: "3\n" });
   for (let size = 4; size < whole.length; size += 3) {
     const { files } = await reportOn(whole, whole.subarray(0, size));
@@ -244,7 +244,7 @@ test.each([
   );
 });
 
-test("the end of a stored archive isn't taken for that of a cut one", () => {
+test("the end of a nested archive isn't mistaken for the end of the truncated outer one", () => {
   const file = Buffer.from(zip({ "a.jar": zip() }, { level: 0 }));
   const { values, fault } = readAs(ZIP, file.subarray(0, file.lastIndexOf("PK\x01\x02")));
   expect(values[0].get("content").map((entry) => entry.get("name"))).toEqual(["a.jar"]);

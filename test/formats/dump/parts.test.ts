@@ -76,7 +76,7 @@ describe("an optional part", () => {
     ]);
   });
 
-  test("is known to its leaves", () => {
+  test("is recorded in each of its leaf fields", () => {
     expect(map.leaves.map(({ kind, optional: part }) => [kind, part])).toEqual([
       ["count", null],
       ["nodes[].vote", null],

@@ -42,7 +42,7 @@ test("elements with and without ids are written the same", () => {
   );
 });
 
-test("a dump is complete even if it outgrows the reserved room", () => {
+test("a dump is complete even if it outgrows the reserved capacity", () => {
   const entries = Array.from({ length: 255 }, (_, i) => i * 4_000_000);
   const logs = Array.from({ length: 200 }, (_, i) => ({
     entries: entries.slice(0, i === 0 ? 1 : i),

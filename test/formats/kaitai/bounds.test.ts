@@ -79,7 +79,7 @@ test("reading pauses, also within a list of empty structures", () => {
   expect(reached.length).toBeGreaterThan(20);
 });
 
-test("an expression isn't blamed if the stack is full while it is parsed", () => {
+test("a stack overflow during parsing isn't blamed on the expression", () => {
   const source = `${"(".repeat(50)}1${")".repeat(50)}`;
   const deeper = (): never => {
     parseExpression(source, { file: "t.ksy", line: 1 });

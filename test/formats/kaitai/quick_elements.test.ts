@@ -51,7 +51,7 @@ function rowsOf(layout, dump) {
 }
 
 test.each(Object.entries({ ...ELEMENTS, ...OTHERS }))(
-  "elements with %s are read in batches as by the walk",
+  "the fast path reads elements with %s like the general parser",
   (_, element) => {
     const layout = layoutOf(element);
     // A step limit, as on a server, disables the fast path.
@@ -65,16 +65,19 @@ test.each(Object.entries({ ...ELEMENTS, ...OTHERS }))(
   },
 );
 
-test.each(Object.entries(ELEMENTS))("the walk reads few elements with %s", (_, element) => {
-  const read = vi.spyOn(PlainReader.prototype, "read");
-  const { size } = readDump(
-    layoutOf(element),
-    new Uint8Array(3000).map((_, i) => +(i % 12 < 11)),
-  );
-  expect(size).toBeGreaterThan(500);
-  expect(read.mock.calls.length).toBeLessThan(size / 10);
-  read.mockRestore();
-});
+test.each(Object.entries(ELEMENTS))(
+  "few elements with %s fall back to the general parser",
+  (_, element) => {
+    const read = vi.spyOn(PlainReader.prototype, "read");
+    const { size } = readDump(
+      layoutOf(element),
+      new Uint8Array(3000).map((_, i) => +(i % 12 < 11)),
+    );
+    expect(size).toBeGreaterThan(500);
+    expect(read.mock.calls.length).toBeLessThan(size / 10);
+    read.mockRestore();
+  },
+);
 
 test("rows keep large indexes, places and sizes", () => {
   const text = "seq: [{id: a, size: 9000}, {id: l, type: u1, repeat: eos}]";

@@ -38,7 +38,7 @@ test("aliases of aliases count as copies", () => {
 
 // Stored layouts were written for the `yaml` package, which is slower and less strict than Assay's parser.
 test.each(globSync("conformance/**/*.ksy"))(
-  "%s reads as with the parser yaml, however it is spaced",
+  "%s parses as with the yaml package, however it is spaced",
   (file) => {
     const text = readFileSync(file, "utf8");
     const tabbed = text.replaceAll(", ", ",\t");

@@ -60,7 +60,7 @@ test.each([
   expect(read([text])).toEqual([[form, "0a04ff"]]);
 });
 
-test("the characters of a listing aren't taken for its digits", () => {
+test("the text column of a hex dump isn't read as digits", () => {
   const xxd = "00000000: 6162 2063 64                             ab cd";
   const narrow = "00000000: 31 32 33 34 35 36 37 38  12345678";
   expect(read([xxd, narrow]).map(([, bytes]) => bytes)).toEqual(["6162206364", "3132333435363738"]);
@@ -120,11 +120,11 @@ test.each([
   "-----BEGIN CERTIFICATE-----\nCgQI\n-----END CERTIFICATE-----\n",
   "a.bin",
   " \n",
-])("%j has no form", (text) => {
+])("%j fits no notation", (text) => {
   expect(read([text])).toEqual([null]);
 });
 
-describe("where a text fits two forms", () => {
+describe("where a text fits two notations", () => {
   test.each([
     [undefined, ["deadbeef", "3q2+7w=="], ["deadbeef", "deadbeef"]],
     [undefined, ["10 20", "10 4"], ["0a14", "0a04"]],
@@ -146,7 +146,7 @@ describe("where a text fits two forms", () => {
     expect(read(texts, named).map((one) => one[1])).toEqual(bytes);
   });
 
-  test("a named encoding is that of at least one text", () => {
+  test("an explicit encoding must apply to at least one text", () => {
     expect(read(["CgQI", "CgQJ"], "hex").map(([form]) => form)).toEqual(["hex", "hex"]);
     expect(read(["0a 04", "10 20 3"], "hex")[1][1]).toContain("odd");
   });
@@ -167,7 +167,7 @@ test.each([
   ["base64", (bytes) => base64(bytes).replaceAll("+", "-").replaceAll("/", "_").replace(/=+/, "")],
   ["numbers", (bytes) => new Int8Array(bytes).join(", ")],
   ["numbers", (bytes) => `b'${[...bytes].map(python).join("")}'`],
-])("any bytes come back from %s, and from the line for a rerun (%#)", (named, print) => {
+])("any bytes round-trip through %s, and through the rerun command (%#)", (named, print) => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 70, size: "max" }), (bytes) => {
       const text = print(bytes);

@@ -84,7 +84,7 @@ describe.each([
       ["the labs'", FIRST_MULTIPLIER_LOW],
       ["Vigna's", VIGNA_MULTIPLIER_LOW],
     ])(
-      "delivers every message once, complete and in the right order, with %s multiplier",
+      "delivers every message once, complete and in the correct order, with %s multiplier",
       (_, firstMultiplierLow) => {
         const rules = { ...changes, firstMultiplierLow };
         fc.assert(

@@ -58,7 +58,7 @@ describe("a network", () => {
   test.each([
     ["a partition", { partition: [{ src: 0, dst: 1 }] }, /^0>1 /],
     ["an outage", { outage: [{ src: 2, dst: 0, from: 4, until: 6 }] }, /^2>0 type \d at [45]:/],
-  ])("loses the messages of a link during %s, and tells the watcher", (_, faults, pattern) => {
+  ])("loses the messages of a link during %s, and notifies the watcher", (_, faults, pattern) => {
     const { received, watched } = exchange(faults, true);
     const lost = watched.filter(({ isLost }) => isLost).map(({ text }) => text);
     expect(lost.length).toBeGreaterThan(0);

@@ -19,7 +19,7 @@ function scene(alone: readonly number[], pair: readonly number[]) {
   };
 }
 
-test("running mutants in groups finds exactly those that a scenario reveals", () => {
+test("running mutations in groups finds exactly those that a scenario reveals", () => {
   const groups = new GroupedSights(MUTANTS, PLACES);
   expect(groups.shownBy(scene([], [3, 30]))).toEqual([]);
   expect(groups.shownBy(scene([7, 8, 21], [3, 30])).toSorted((a, b) => a - b)).toEqual([7, 8, 21]);

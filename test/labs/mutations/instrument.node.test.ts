@@ -73,7 +73,7 @@ test.each([
     "class A { last_epoch = 0; new_epoch = 0; f() { return this.new_epoch; } }",
     "f: `last_epoch` instead of `new_epoch`.",
   ],
-])("%s has the mutant %s", (text, sentence) => {
+])("%s has the mutation %s", (text, sentence) => {
   expect(sentences(text)).toContain(sentence);
 });
 
@@ -128,7 +128,7 @@ test("sentences show code without types and extra parentheses", () => {
   expect(clean("f(this.a as number, b)")).toBe("f(a, b)");
 });
 
-test.each(LABS)("the mutants of $id have unique ids", async (lab) => {
+test.each(LABS)("the mutations of $id have unique ids", async (lab) => {
   const mutations = (await mutationsOf(lab)) as Mutations;
   const ids = Array.from({ length: mutations.count }, (_, i) => mutations.idOf(i + 1));
   expect(ids.length).toBeGreaterThan(300);

@@ -13,7 +13,7 @@ test("a load that never ends doesn't hold up the next caller", async () => {
   expect(await mutations.classes()).toBe(await mutations.classes());
 });
 
-test("a switch that was cut short leaves no mutation on", async () => {
+test("an interrupted selection leaves no mutation enabled", async () => {
   const { $ } = await zab.simulation();
   $.select([1]);
   const slotOf = vi.spyOn($, "slotOf").mockImplementationOnce(() => {

@@ -59,7 +59,7 @@ function small(lab: Lab): Scenario {
   return scenarioOfFlags(lab, SMALL[lab.id] as string);
 }
 
-describe.each(LABS)("the mutants of $id", (lab) => {
+describe.each(LABS)("the mutations of $id", (lab) => {
   test("change nothing when all are off", async () => {
     const mutations = await ofLab(lab);
     for (const listed of lab.scenarios) {
@@ -83,7 +83,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
     expect(ended(() => mutations.start(scenario, 0))).toBe(right);
   });
 
-  test("give the right dump if the run never executes their code", async () => {
+  test("give the expected dump if the run never executes their code", async () => {
     const mutations = await ofLab(lab);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
     const reach = mutations.reach(scenario);
@@ -114,7 +114,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
     expect(made.value).toEqual(reach);
   });
 
-  test("can run in turns", async () => {
+  test("can run interleaved", async () => {
     const mutations = await ofLab(lab);
     const scenario = small(lab);
     const options = { fuel: 1_000_000, message_limit: 20_000 };
@@ -128,7 +128,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
     expect(runs.map((run) => hex(run.dump()))).toEqual(chosen.map(({ alone }) => alone));
   });
 
-  test("each have a place and a sentence", async () => {
+  test("each have a location and a sentence", async () => {
     const words = await (await ofLab(lab)).describe();
     for (const { file, line, where, sentence } of words) {
       expect(file).toMatch(/^(base|labs)\/.*\.ts$/);
@@ -179,7 +179,7 @@ describe.each(LABS)("the mutants of $id", (lab) => {
     }
   });
 
-  test("give the right dump if the table says so (a sample)", async () => {
+  test("give the expected dump if the table says so (a sample)", async () => {
     const mutations = await ofLab(lab);
     const table = readTable(lab.id);
     const scenario = scenarioById(lab, lab.scenarios[0]?.id as string);
@@ -213,7 +213,7 @@ test.each([
   }
 });
 
-test("a modulus that is one too high is a mutant, and listings reveal it", async () => {
+test("a modulus that is one too high is a mutation, and digests reveal it", async () => {
   const lab = findLab("zab");
   const mutations = await ofLab(lab);
   const number = await numberBy(mutations, "`ELECTION_SPREAD` is `151` in place of `150`.");

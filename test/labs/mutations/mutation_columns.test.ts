@@ -7,7 +7,7 @@ import {
   sumsOf,
 } from "../../../src/labs/mutations/mutation_columns.ts";
 
-test("numbers come back from their differences", () => {
+test("numbers round-trip through delta encoding", () => {
   fc.assert(
     fc.property(fc.array(fc.nat(9999)), (numbers) => {
       expect(sumsOf(differencesOf(numbers))).toEqual(numbers);
@@ -21,7 +21,7 @@ test.each([
   "The rule `f` is off.",
   "f: `$.x` and `$&` change places.",
   "f: nothing is done.",
-])("a sentence comes back from its columns: %s", (sentence) => {
+])("a sentence round-trips through its columns: %s", (sentence) => {
   const { words, code } = splitSentence(sentence, "f");
   expect(joinSentence(words, code, "f")).toBe(sentence);
 });

@@ -23,7 +23,7 @@ test.each([
   ["a new declaration and a renamed one", "a b c d", "x a b y d", { y: "c" }],
   ["a declaration that is gone", "a b c", "a c", {}],
   ["declarations in another order", "a b c", "c a b", {}],
-])("renamings are told from other edits: %s", (_, listed, declared, renamings) => {
+])("renames are distinguished from other edits: %s", (_, listed, declared, renamings) => {
   const found = renamingsOf(listed.split(" "), declared.split(" "));
   expect(Object.fromEntries(found)).toEqual(renamings);
 });

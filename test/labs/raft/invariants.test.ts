@@ -110,7 +110,7 @@ describe("an unsafe bug breaks an invariant:", () => {
 
   const unsafe = raft.bugs.filter(({ effect }) => effect.startsWith("Unsafe"));
 
-  test.each(unsafe.flatMap(variantsOf))("$bug, reading $variant", (reading) => {
+  test.each(unsafe.flatMap(variantsOf))("$bug, variant $variant", (reading) => {
     const scenario = scenarioOfArguments(raft, SCENARIOS[reading.bug] as string);
     const right = scenario.start();
     const wrong = scenario.start({ bugs: [reading] });

@@ -44,7 +44,7 @@ describe("the final state of a published scenario", () => {
   test.each([
     ["A", ["Follower (0)", "Leader (2)", "Follower (0)"], ["1", "1", "1"], ["cmd-0", "cmd-4"]],
     ["E", ["Candidate (1)", "Leader (2)", "Follower (0)"], ["4", "1", "1"], ["cmd-0", "cmd-2"]],
-  ])("has the right roles, terms and commands in %s", (id, roles, terms, [first, last]) => {
+  ])("has the correct roles, terms and commands in %s", (id, roles, terms, [first, last]) => {
     const fields = fieldsOf(raft.field_map, simulate(published(raft, id)));
     const named = (name: string) =>
       fields.filter(([, , path]) => path.endsWith(`.${name}`)).map(([, , , value]) => value);

@@ -100,7 +100,7 @@ test("only the first changes are listed, but all are counted", () => {
   expect(few).toEqual({ listed: all.listed.slice(0, 7), total: all.total });
 });
 
-test("the account of a step has its events and the fields that it changes", () => {
+test("the summary of a step has its events and the fields that it changes", () => {
   const { events, events_total, changes } = finished(
     summariseStep(published(zab, "A"), 169, "dump"),
   );
@@ -128,7 +128,7 @@ test("in kv, a dump covers one replica, and a digest all five", () => {
   expect(finished(summariseStep(B, 40, "dump")).changes.length).toBeLessThan(7);
 });
 
-test("the account of the first step compares with the state before it", () => {
+test("the summary of the first step compares with the initial state", () => {
   const { changes, events } = finished(summariseStep(published(kv, "A"), 0, "dump"));
   expect(changes[0]).toEqual({ field: "commit_index", before: "0", after: "1" });
   expect(events).toHaveLength(1);

@@ -40,7 +40,7 @@ describe("the final state of a published scenario", () => {
   test.each([
     ["A", ["Following (1)", "Following (1)", "Leading (2)"]],
     ["E", ["Looking (0)", "Following (1)", "Leading (2)"]],
-  ])("has the right roles in %s", (id, roles) => {
+  ])("has the correct roles in %s", (id, roles) => {
     const fields = fieldsOf(zab.field_map, simulate(published(zab, id)));
     const found = fields
       .filter(([, , path]) => path.endsWith(".role"))
