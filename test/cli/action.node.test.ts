@@ -81,7 +81,7 @@ describe("action.yml", () => {
   });
 });
 
-/** What a release writes into action.yml: its own version and the hash of its tarball, or neither. */
+/** A release writes both its version and its tarball's hash into action.yml. Otherwise both are absent. */
 test("the action installs the package of its own version by its hash, or runs the checkout", () => {
   const { package: spec, integrity } = action.inputs;
   const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
@@ -147,7 +147,7 @@ describe.concurrent("scripts/action.sh", () => {
     const root = temporaryFolder();
     for (const name of ["bin", "scripts", "temp", "work"]) mkdirSync(join(root, name));
     copyFileSync(join(ROOT, "scripts/action.sh"), join(root, "scripts/action.sh"));
-    // The script asks for the version first, which needs no process of Node.
+    // The script asks for the version first; skip starting Node for that.
     const assay = `#!/bin/sh\n[ "$*" = --version ] || exec ${BIN_COMMAND} "$@"\n`;
     chmodSync(write(root, "bin/assay", assay), 0o755);
     const output = write(root, "output", "");
@@ -234,7 +234,7 @@ describe.concurrent("scripts/action.sh", () => {
     const acted = await act({ program: counting, scenario: "D", "known-failing": list });
     expect(acted).toMatchObject({ code: 0, outputs: { outcome: "match" } });
     expect(acted.log).toContain("1 known failing");
-    // For the hash, the dump, --digests and --events; none for each format.
+    // One run each for the hash, the dump, --digests and --events, however many formats are written.
     expect(readFileSync(join(acted.root, "work/runs"), "utf8")).toBe("\n".repeat(4));
   });
 

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { fromHex } from "../support/hex.ts";
 import { script, temporaryFolder, within, write } from "./support.ts";
 
-/** Tests binary formats in the commands beside `diff`. */
+/** Tests binary formats in commands other than `diff`. */
 
 const folder = temporaryFolder();
 const proto = write(folder, "unit.proto", 'syntax = "proto3"; message Unit { uint32 hp = 1; }');

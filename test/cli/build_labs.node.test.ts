@@ -16,7 +16,7 @@ import { orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
 import { temporaryFolder } from "./support.ts";
 
-/** Tests how a fork's own labs are deployed with the page. */
+/** Tests how a fork's own labs are deployed with the web UI. */
 
 test("only files that the oracle reads are deployed, including shared layouts", async () => {
   const [labs, page] = [temporaryFolder(), temporaryFolder()];

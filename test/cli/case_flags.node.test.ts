@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run, script, temporaryFolder, within, write } from "./support.ts";
 
-/** Its dump is its arguments. */
+/** A program that prints its arguments as its dump. */
 const ECHO = script(
   temporaryFolder(),
   "echo.sh",

@@ -45,7 +45,7 @@ const HALF_WRONG = program(folder, "half", PUBLISHED, (dump, one) =>
 const FIELD = "nodes[0].last_zxid.counter";
 const DUMP = write(folder, "a.bin", simulate(A));
 const WRONG_DUMP = write(folder, "wrong.bin", flip(0x1d)(simulate(A), A));
-/** No suite has a run with so many nodes. */
+/** No suite has a scenario with 8 nodes. */
 const OWN_RUN = "--seed 1 --nodes 8 --rounds 700 --proposals 9";
 const OWN_DUMP = write(folder, "own.bin", simulate(scenarioOfFlags(findLab("raft"), OWN_RUN)));
 const NO_DUMP = write(folder, "notes.txt", Buffer.from("no dump of any lab"));
@@ -319,7 +319,7 @@ describe("assay diff", () => {
     const { code, stdout } = await within(words(`diff ${rubbish} ${DUMP}`));
     expect(code).toBe(1);
     expect(stdout).toContain("zab (two given dumps)");
-    // raft's layout is so like zab's that its dumps read as dumps of zab.
+    // raft's layout is so similar to zab's that its dumps also parse as zab dumps.
     const raft = findLab("raft");
     const [x, y] = raft.scenarios.map((one) =>
       write(folder, `raft-${one.id}.bin`, simulate(scenarioOfSuite(raft, one))),
@@ -363,7 +363,7 @@ describe("assay diff", () => {
     });
   });
 
-  // The quick test of assay verify reads a dump from there too.
+  // A quick test of `assay verify` also covers standard input.
   test("compares a dump with standard input", { tags: "deep" }, async () => {
     const ended = await spawned(words(`diff --lab zab ${DUMP} -`));
     expect(ended).toEqual({ code: 1, stdout: expect.stringMatching(/^TRUNCATED /), stderr: "" });
@@ -669,7 +669,7 @@ describe("formats", () => {
       ...pairs,
     ]);
     expect(all).toEqual({ code: 1, stdout: "", stderr: "" });
-    // For the hash, the dump and --digests, which it may lack; then as often at most to see what goes wrong first.
+    // One run each for the hash, the dump and --digests (which may be unsupported). The rest find the first divergence.
     expect(readFileSync(runs, "utf8").length).toBeLessThanOrEqual(7);
     for (const [format, start] of Object.entries(STARTS)) {
       const { code, stdout, stderr } = await exam(counting, `--scenario D --format ${format}`);
@@ -850,7 +850,7 @@ test("a signal to the command line ends the programs that it runs", async () => 
   await expectEnded(await pidIn(marker));
 });
 
-// A process of its own: its standard output and exit code are real.
+// Uses a separate process to get a real standard output and exit code.
 test("an exam on a terminal has colour and progress, and the exit code of its outcome", async () => {
   const line = ["exam", "--lab", "zab", "--program", HALF_WRONG];
   const { code, stdout, stderr } = await spawned(line, { isTerminal: true });

@@ -9,14 +9,14 @@ const FLAGS = ["--seed", "1", "--nodes", "1", "--rounds", "4", "--proposals", "1
 
 const RIGHT = `${mutantProgram("zab none")} "$@"`;
 
-/** A right program, with shell code that runs before it. */
+/** A correct program that first runs the shell code `before`. */
 const programOf = (name: string, before: string) =>
   script(folder, `${name}.sh`, `${before}\nexec ${RIGHT}`);
 
 const contract = (program: string, ...more: string[]) =>
   within(["contract", "--lab", "zab", "--program", program, ...FLAGS, ...more]);
 
-/** The checks that don't have the outcome `kept`. */
+/** Runs `assay contract`. Returns its exit code and the checks that didn't pass. */
 async function faultsOf(before: string) {
   const program = programOf(`p${Math.random()}`, before);
   const { code, stdout } = await contract(program, "--format", "json");
@@ -168,7 +168,7 @@ test("a program that prints random hashes breaks the contract", async () => {
 
 test("a program with random states but a fixed end breaks the contract, which is the first check", async () => {
   const file = `${folder}/listings`;
-  // Every second listing has another digest of tick 2.
+  // Every second --digests run prints a different digest for tick 2.
   const other = `${RIGHT} | if [ $(($(wc -l <${file}) % 2)) = 0 ]; then sed '3s/....$/beef/'; else cat; fi`;
   const program = programOf("heals", on("*--digests", `echo >>${file}; ${other}`));
   const { code, stdout } = await contract(program);

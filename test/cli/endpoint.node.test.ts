@@ -39,7 +39,7 @@ const NOBODY = "0".repeat(64);
 
 type Handler = (request: IncomingMessage, body: Buffer, response: ServerResponse) => unknown;
 
-/** A server on 127.0.0.1 for the length of a test; its origin, and what was asked of it. */
+/** Starts a server on 127.0.0.1 for one test. Returns its origin and a log of its requests. */
 async function serve(handler: Handler): Promise<{ url: string; asked: string[] }> {
   const asked: string[] = [];
   const server = createServer(async (request, response) => {
@@ -62,7 +62,7 @@ const oracle: Handler = async (request, body, response) => {
   response.write(JSON.stringify(await answered(request, body)));
 };
 
-/** An oracle of another version, whose reports are changed copies of ours. */
+/** Imitates an oracle of another version by applying `change` to our reports. */
 const changed =
   (change: (report: Report) => object): Handler =>
   async (request, body, response) => {
@@ -370,7 +370,7 @@ describe("--endpoint", () => {
       versions: { engine: "9.9.9" },
       cases: [{ report: { first_divergence: { offset: 0x1d } } }],
     });
-    // For the hash, for the dump, and for the diagnosis.
+    // One request each for the hash, the dump and the diagnosis.
     expect(asked).toHaveLength(3);
   });
 

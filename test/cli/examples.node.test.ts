@@ -71,7 +71,7 @@ describe.each(["rust.yml", "go.yml", "cpp.yml"])("%s", (name) => {
   });
 
   test("gives the action the inputs that it needs and no others, even with the commented lines", () => {
-    // The action's test runs it with the same path of a package.
+    // The action's own test uses the same package path.
     const whole = load(textOf(name).replace(/^( +)# (?=[a-z-]+: )/gm, "$1"));
     for (const { steps: some } of [workflow.jobs.zab, whole.jobs.zab]) {
       const [{ with: given }, ...others] = some.filter(

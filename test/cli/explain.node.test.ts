@@ -26,7 +26,7 @@ const mutant = (bugs: string): string => mutantProgram(`kv ${bugs}`);
 /** A scenario that no suite has. */
 const OWN = "--seed 77 --ops 12 --keys 4 --workload default";
 
-/** With little time to make a scenario smaller, which takes the most runs of the program. */
+/** Runs `assay explain`, by default with a small budget, because shrinking takes most of the program's runs. */
 const explaining = (program: string, ...more: string[]) => {
   const budget = more.includes("--budget") ? [] : ["--budget", "1", "--jobs", "1"];
   return within(["explain", "--lab", "kv", "--program", program, ...budget, ...more]);
@@ -42,7 +42,7 @@ describe("assay explain", () => {
     const outputs = `--format text --format json --output ${json} --format markdown --output ${markdown}`;
     // The search must not be cut short, however slow the machine is.
     const line = `${BIN_COMMAND} explain --lab kv --program "${command}" --budget 900 --details ${outputs}`;
-    // What comes then would take the rest of the time: two hundred fresh runs, and what they leave.
+    // Interrupt at the 200 new scenarios, which would use up the rest of the budget.
     const wait = `until grep -q "new scenarios" err; do kill -0 $pid || break; sleep 0.05; done`;
     const bash = `set -m; ${line} 2>err & pid=$!; ${wait}; kill -INT $pid; wait $pid; code=$?; cat err >&2; exit $code`;
     const { code, stdout, stderr } = await run("bash", ["-c", bash], {
@@ -75,7 +75,7 @@ describe("assay explain", () => {
       }),
     );
     expect(report.first_event).toMatchObject({ sentence: events[0]?.sentence });
-    // What goes wrong first is told of the smallest scenario, and not of one that came later.
+    // The first divergence is reported for the smallest scenario, not for a later one.
     const flags = report.answer?.first_wrong?.command.replace("kvctl ", "");
     expect(report.smallest?.command).toBe(`${command} ${flags}`);
     expect(readFileSync(markdown, "utf8")).toMatch(/^## EXPLAINED /);
@@ -110,7 +110,7 @@ describe("assay explain", () => {
     expect(stderr).toContain("the program is right in that scenario\n");
     expect(stdout).toMatch(/^MATCH {2}nothing is wrong in \d+ scenarios of kv/);
     expect(stdout).not.toContain("wrong state");
-    // Where else to look is a command line to be pasted, whatever words the program has.
+    // The suggested command must be safe to paste, whatever the program's arguments are.
     expect(stdout).toMatch(/\n {12}assay random --lab kv --program '.+' --count 1000\n$/);
   });
 
@@ -197,7 +197,7 @@ describe("assay explain", () => {
   ])("reports a program that is random, and looks for no cause: %s", async (_, where) => {
     const folder = temporaryFolder();
     const right = `${mutant("none")} "$@"`;
-    // The time of day stands in for a hash map's order. Only the listing shows it.
+    // The clock imitates a hash map's random order. Only the digests show it.
     const random = `${right} | sed "2s/.........$/$(date +%N)/"`;
     const body = `case " $*" in ${where}) ${random} ;; *) exec ${right} ;; esac`;
     const { code, stdout, stderr } = await explaining(script(folder, "random.sh", body));
@@ -273,7 +273,7 @@ describe("assay explain", () => {
       const { code, stdout } = await ask({ ...answer, more: "than this version knows" });
       expect(asked.at(-1)).toEqual(["POST", "/v1/labs/kv/explain", { observations: [] }]);
       expect({ code, stdout }).toMatchObject({ code: 1 });
-      // The oracle finds nothing wrong, but the program knows no scenario but one.
+      // The oracle finds nothing wrong, but the program supports only one scenario.
       expect(stdout).toMatch(/^TROUBLE {2}the program crashes in 8 of 8 scenarios: cat: /);
       expect(stdout).toContain("\n  seen      0 scenarios, 0 of them failing\n");
     });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run, temporaryFolder, within, write } from "./support.ts";
 
-/** Each function is filled in to return the file beside the input that ends with .actual, or to fail without one. */
+/** Each language's stub is filled in to return the .actual file next to the input, or to fail if that is missing. */
 const LANGUAGES = [
   {
     name: "go",

@@ -94,10 +94,10 @@ test.each([10, 11, 12])(
       expect(answered).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
     }
 
-    // scripts/pack_try.ts tries the package with it.
+    // scripts/pack_try.ts tests the package with this Node version.
     const node = installNode(22, base, { ...process.env, PATH });
     expect((await run(node, ["--version"])).stdout).toMatch(/^v22\./);
-    // It is too large for the hook that removes the other folders in time.
+    // This folder is so large that the usual cleanup hook would time out.
     rmSync(base, { recursive: true });
   },
 );

@@ -30,7 +30,7 @@ export const FILES: Files = {
 /** A script that copies its file, or else standard input, but rejects "no". */
 export const COPY = `copy=$0.$$; cat "$@" >"$copy" && ! grep -q no "$copy" && cat "$copy"`;
 
-/** How a program ends, and whether that is a rejection. */
+/** Ways for a program to exit, and whether each counts as rejecting the input. */
 export const ENDINGS = [
   ...[1, 2, 128, 255].map((code) => [`exit ${code}`, true] as const),
   ...[124, 126, 127, 139].map((code) => [`exit ${code}`, false] as const),

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 
 /**
- * Kills requests in workerd, as the CPU limit does, and compares later answers with those of an oracle that nobody has disturbed.
+ * Kills requests in workerd, as the CPU limit does, and compares later responses with those of an undisturbed oracle.
  *
  * @module-tag deep
  */
@@ -42,7 +42,7 @@ test.each([
   ["two files", "/v1/diff?format=json", twoFiles()],
 ])("a request with %s can be killed in each of its turns", async (_, path, body) => {
   const ask = async ({ url }: Oracle, turn: number, headers = {}) => {
-    // Each turn gets another run. An oracle that remembers a run would skip its pauses.
+    // Use a new seed for each turn, because a cached run would skip its pauses.
     const address = url + path.replace(`seed=${seed}`, `seed=${seed + turn}`);
     const response = await fetch(address, {
       method: body === null ? "GET" : "POST",

@@ -5,7 +5,7 @@ import { temporaryFolder, within, write } from "./support.ts";
 
 const folder = temporaryFolder();
 
-/** The fields and enums of a layout that was written from the answers of gdb. */
+/** The fields and enums of the layout generated from gdb's output. */
 function lines(root: string, text: string): string[] {
   const { struct, needed } = structFromText(text, root);
   expect(needed).toEqual([]);

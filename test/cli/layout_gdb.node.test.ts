@@ -73,12 +73,12 @@ describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", NEEDS_TOOLS, () => {
       .map(([, path, offset, width]) => [path, { offset: Number(offset), width: Number(width) }]);
     expect(data.length).toBeGreaterThan(200);
 
-    // The Python API gives exactly the data.
+    // With gdb's Python API, the layout covers exactly the data bytes.
     const exact = await layoutOf(program, "All");
     const places = compared(exact).map(([path, { offset, width }]) => [path, { offset, width }]);
     expect(Object.fromEntries(places)).toEqual(Object.fromEntries(data));
 
-    // gdb's text may compare more, but never less, and no name is at a wrong place.
+    // A layout from gdb's text output may compare more bytes, but never fewer, and misplaces no field.
     const cautious = await layoutOf(program, "All", withoutPython());
     const bits = new Set(compared(cautious).flatMap(([, field]) => bitsOf(field)));
     expect(data.filter(([, place]) => bitsOf(place).some((bit) => !bits.has(bit)))).toEqual([]);

@@ -21,7 +21,7 @@ const A = published("A");
 const folder = temporaryFolder();
 const ZERO = "0".repeat(64);
 
-/** The right listing of a scenario, but with wrong digests for some steps. */
+/** A scenario's expected digests, corrupted at the steps in `wrong`. */
 async function listing(scenario: Scenario, wrong: readonly number[] = []): Promise<string> {
   let text = "";
   for await (const { step, sha256 } of digestsOf(scenario, wholeRun(scenario))) {
@@ -30,7 +30,7 @@ async function listing(scenario: Scenario, wrong: readonly number[] = []): Promi
   return text;
 }
 
-/** A program that prints the right hash of A. With --digests it runs the shell code `answer`. */
+/** A program that prints the correct hash of A. With --digests it runs the shell code `answer`. */
 function programOf(name: string, answer: string): Examination {
   const body = `case "$*" in *--digests) ${answer} ;; *) printf ${HASH_OF_A} ;; esac`;
   const program = script(folder, name, body);

@@ -204,7 +204,7 @@ describe("the scenario of a command line", () => {
 });
 
 test("no parameter of a lab can be taken for an option", () => {
-  // --seed is an option of `random` alone, which takes no parameters of a lab.
+  // Only `random` has a --seed option, and it takes no lab parameters.
   const taken = OPTION_NAMES.filter((name) => name !== "seed");
   const names = taken.map((name) => name.replaceAll("-", "_"));
   expect(names.filter((name) => !RESERVED_PARAMETERS.has(name))).toEqual([]);

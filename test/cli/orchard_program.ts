@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { ORCHARD_LAYOUT } from "../support/orchard.ts";
 import { script, write } from "./support.ts";
 
-/** The lab of an orchard, of which nothing is recorded yet. Returns its folder. */
+/** Writes the orchard lab, without recorded dumps. Returns its folder. */
 export function orchardFolder(folder: string, name = "orchard"): string {
   const lab = join(folder, name);
   mkdirSync(lab);

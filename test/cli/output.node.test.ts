@@ -20,7 +20,7 @@ test("a command ends when its reader has gone", async () => {
   const folder = temporaryFolder();
   const layout = write(folder, "x.ksy", "meta: {id: x}\nseq: [{id: b, type: b9, repeat: eos}]\n");
   const command = `${BIN_COMMAND} annotate ${write(folder, "dump", new Uint8Array(99_999))} --layout ${layout}`;
-  // The last field isn't whole, but the work never comes that far.
+  // The last field is truncated, but the command stops before it gets there.
   const early = await run("bash", ["-o", "pipefail", "-c", `${command} | head -n 1`]);
   expect(early).toEqual({ code: 0, stdout: expect.stringMatching(/^0x00 .*\n$/), stderr: "" });
 });

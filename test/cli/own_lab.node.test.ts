@@ -5,7 +5,7 @@ import { examSchema } from "../../src/report/exam/exam.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
 import { script, temporaryFolder, within, write } from "./support.ts";
 
-/** Tests commands with a lab in a folder. */
+/** Tests commands with a recorded lab. */
 
 const folder = temporaryFolder();
 const reference = orchardProgram(folder, "reference");
@@ -94,7 +94,7 @@ test.each([
 /** Too high from day 20 on. */
 const late = orchardProgram(folder, "late", '[ "$day" -gt 19 ] && height=$((height + 1))');
 
-/** Right in the end, and wrong after step 11. */
+/** Wrong after step 11, but its final state is correct. */
 const detour = orchardProgram(folder, "detour", '[ "$day" = 12 ] && height=0');
 
 describe("exam", () => {

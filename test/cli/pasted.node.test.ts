@@ -6,7 +6,7 @@ import { BIN_COMMAND, COMPILED, ROOT, run, temporaryFolder, write } from "./supp
 
 /** Runs the commands in the documents, and compares their output with the shown one. */
 
-/** Pages whose commands need no server, because these tests must not reach anybody's. */
+/** Only pages whose commands need no server, because these tests must not use the network. */
 const PAGES = ["docs/cli.md", "docs/own_programs.md", "docs/formats.md", "docs/own_labs.md"];
 
 interface Command {

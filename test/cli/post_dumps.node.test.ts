@@ -57,13 +57,13 @@ beforeAll(async () => {
 });
 afterAll(() => oracle.stop());
 
-/** With -e, as a CI runs a pasted script: the job must still reach every scenario. Pauses are printed instead of taken. */
+/** Runs the job with -e, as CI runs a pasted script; it must still reach every scenario. Sleeps are printed and skipped. */
 function job(change: Record<string, string> = {}) {
   const env = { ORACLE: oracle.url, LAB: "zab", SUITE: "", PROGRAM: RIGHT, ...change };
   return run("bash", ["-ec", 'sleep() { echo "sleep $1" >&2; }; . "$0"', JOB], { env });
 }
 
-/** Starts a server that is no oracle. Returns its URL. */
+/** Starts a mock server. Returns its URL. */
 async function standIn(answer: RequestListener): Promise<string> {
   const server = createServer(answer);
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -73,7 +73,7 @@ async function standIn(answer: RequestListener): Promise<string> {
 
 type Fault = (response: ServerResponse) => unknown;
 
-/** Starts a server in front of the oracle. It passes on the requests for which `faultOf` has no fault. */
+/** Starts a proxy in front of the oracle. It forwards each request unless `faultOf` returns a fault to inject. */
 function gateway(faultOf: (path: string) => Fault | undefined): Promise<string> {
   return standIn((incoming, response) => {
     const { url = "", method, headers } = incoming;

@@ -113,7 +113,7 @@ test("Ctrl-C ends all programs and reports the cases that didn't run", async () 
   const quick = script(folder, "quick.sh", `echo "$*" >> ${folder}/runs; exec ${RIGHT} "$@"`);
   const ended = exam([quick, slow], "--jobs", "2", "--names", "right,slow");
   const pid = await pidIn(`${folder}/pid`);
-  // The first case is judged when the second begins.
+  // The first case has been checked by the time the second begins.
   const { flags } = published("B");
   await eventually(() => expect(readFileSync(`${folder}/runs`, "utf8")).toContain(flags));
   process.emit("SIGINT");

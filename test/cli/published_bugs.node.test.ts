@@ -10,7 +10,7 @@ import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
 import { type Ended, ROOT, run, temporaryFolder, within, write } from "./support.ts";
 
-/** The same bug gets the same answer: every published bug is named on every route. */
+/** Checks that every way of using Assay names every published bug. */
 
 let oracle: Promise<Oracle> | undefined;
 afterAll(async () => (await oracle)?.stop());
@@ -40,7 +40,7 @@ async function outputOfFailure(command: Promise<Ended>): Promise<string> {
   return stdout;
 }
 
-/** Each route returns what its user reads. */
+/** The ways of using Assay. Each returns the text that the user sees. */
 const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<string>> = {
   async "a posted dump"(bug, program) {
     const url = `${await oracleUrl()}/v1/labs/${bug.lab}/verify?scenario=${bug.scenario}&format=text`;

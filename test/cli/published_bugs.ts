@@ -14,7 +14,7 @@ export interface PublishedBug {
   readonly build: () => Promise<string>;
   /** The line of a report that names the bug. */
   readonly expected: RegExp;
-  /** Seconds for `explain`, if no simulated bug fits, so that its search would take all of them. */
+  /** Time limit for `explain`, in seconds. Set it if no simulated bug matches, because the search then uses its whole budget. */
   readonly budget?: number;
 }
 
@@ -49,7 +49,7 @@ function wrapper(body: string) {
   return async () => script(temporaryFolder(), "wrapper.sh", body);
 }
 
-/** The culprits of ZAB's table of offsets, and kv's five common bugs. */
+/** The bugs in ZAB's offset table, and kv's five common bugs. */
 export const PUBLISHED_BUGS: readonly PublishedBug[] = [
   knownBug("zab", "magic-short", "D"),
   knownBug("zab", "magic-digit", "D"),
@@ -73,7 +73,7 @@ export const PUBLISHED_BUGS: readonly PublishedBug[] = [
   knownBug("zab", "propose-no-try-commit", "D"),
   knownBug("zab", "propose-filter-off", "K03"),
   knownBug("zab", "newleader-keeps-history", "K03"),
-  // Many bugs of timing give the same dump. In K04, only the details list this one.
+  // Many timing bugs give the same dump. In K04, this one is listed only in the details.
   knownBug("zab", "peers-descending", "K03"),
   knownBug("kv", "heal-aliased-log", "T06"),
   {

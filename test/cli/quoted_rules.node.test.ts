@@ -37,7 +37,7 @@ const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
 
 const ruleWith = ({ paths }: Suspect) => quoteOf(paths[0]);
 
-/** The suspects if one of the sections was running, and the steps have the wrong effect. */
+/** The suspected rules: the paths from one of the running `sections` to the `steps` that have the wrong effect. */
 function leading(sections: string | string[], ...steps: RuleId[]): Suspect {
   const all = [sections].flat();
   const lab = findLab(all[0]?.split(".")[0] ?? "");

@@ -12,7 +12,7 @@ const reference = orchardProgram(folder, "reference");
 const record = (lab: string, program: string, ...options: string[]) =>
   within(["record", "--lab", lab, "--program", program, ...options]);
 
-/** Each file of a folder with what it holds. */
+/** The contents of each file in the lab's golden folder, by name. */
 function contents(lab: string): Record<string, string> {
   const files = readdirSync(join(lab, "golden"));
   return Object.fromEntries(

@@ -30,7 +30,7 @@ write(folder, "zabctl", `#!/bin/sh\nexec ${mutantProgram("zab propose-no-try-com
 write(folder, "mute", `#!/bin/sh\nexec ${mutantProgram("zab no-vote-reply")} "$@"\n`);
 for (const name of ["zabctl", "mute"]) chmodSync(at(name), 0o755);
 
-/** A program that is wrong in scenario D alone. FOLDER is that of the files above. */
+/** A program that is wrong only in scenario D. FOLDER stands for the folder of the files above. */
 const ZAB = "--lab zab --program FOLDER/zabctl";
 
 /** The command line, its exit code, and the output that scripts read. */

@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { ring } from "../support/ring/index.ts";
 import { temporaryFolder, within, write } from "./support.ts";
 
-/** Adds another lab to the registry, which the command line and the page's engine then know. */
+/** Adds a lab to the registry, for both the command line and the web UI's engine. */
 vi.mock("../../src/labs/registry.ts", async () => {
   const { registryOf } = await import("../../src/labs/lab_entry.ts");
   const { zab } = await import("../../src/labs/zab/index.ts");

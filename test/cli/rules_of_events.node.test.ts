@@ -11,7 +11,7 @@ import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { eventDivergence } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
-/** The quote for a program that prints the right events, edited. */
+/** The rule that is quoted for a program that prints the expected event log, changed by `edit`. */
 async function quoteFor(id: string, edit: (listing: string) => string, areStatesRight: boolean) {
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");

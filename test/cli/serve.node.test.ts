@@ -35,14 +35,14 @@ testRows(1, ["SIGTERM", "SIGKILL"])(
     expect(url, printed).toBeDefined();
     const response = await fetch(`${url}/healthz`);
     expect(response.status).toBe(200);
-    // The page too, which is a file of the checkout.
+    // The web UI is served too, although its files are in the checkout.
     const page = await fetch(`${url}/`, { headers: { Accept: "text/html" } });
     expect(await page.text()).toContain("<!doctype html>");
     const right = `${url}/v1/labs/orchard/expected?scenario=spring&format=dump`;
     expect(Buffer.from(await (await fetch(right)).arrayBuffer())).toEqual(orchardDump(7, 40, 12));
     serving.kill(signal);
     await ended;
-    // Of a process that was killed, another one ends the rest.
+    // After a kill, another process stops the server, so this may take a moment.
     await eventually(() => expect(fetch(`${url}/healthz`)).rejects.toThrow());
   },
 );

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT, run, temporaryFolder, write } from "./support.ts";
 
-/** Installs as npm does: deletes what is there, takes a while, and writes its list last. */
+/** A fake npm. Like the real one, it deletes the old packages, takes a while, and writes its package list last. */
 const NPM = `#!/bin/bash
 echo "$*" >> runs
 rm -rf node_modules
@@ -20,7 +20,7 @@ const lockOf = (version: string): string => {
   return JSON.stringify({ packages: { "": {}, ...there, ...elsewhere } });
 };
 
-/** A folder with the scripts and this npm. */
+/** A folder with the scripts and the fake npm. */
 function checkout(): string {
   const folder = temporaryFolder();
   symlinkSync(join(ROOT, "scripts"), join(folder, "scripts"));

@@ -19,7 +19,7 @@ import { testRows } from "../support/deep.ts";
 import { program, published, temporaryFolder } from "./support.ts";
 
 /**
- * HTTP, the command line with and without an oracle, an exam and the page must give the same report. Only the commands that
+ * HTTP, the command line (with and without an oracle), an exam and the web UI must give the same report. Only the commands that
  * reproduce it may differ.
  */
 
@@ -103,7 +103,7 @@ test("every report says that a byte was inserted", async () => {
   expect(report.diagnosis?.findings.filter(({ certainty }) => certainty === "likely")).toEqual([]);
 });
 
-/** Scenarios whose dumps are larger than all limits of the diagnosis, except that of kept submissions. */
+/** Scenarios whose dumps exceed every diagnosis limit except the one for buffered submissions. */
 const LARGE = [
   scenarioOfFlags(zab, "--seed 7 --nodes 3 --rounds 40000 --proposals 18000"),
   scenarioOfFlags(LABS[1] ?? zab, "--seed 7 --ops 120000 --keys 90000 --scenario default"),

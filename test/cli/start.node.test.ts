@@ -19,7 +19,6 @@ async function freePort(port = 0): Promise<number> {
   return typeof address === "object" && address !== null ? address.port : 0;
 }
 
-/** All child processes of a process, and theirs. */
 function descendants(pid: number): number[] {
   const rows = execFileSync("ps", ["-eo", "pid=,ppid="], { encoding: "utf8" })
     .trim()
@@ -39,7 +38,7 @@ async function until(holds: () => Promise<boolean> | boolean, seconds: number): 
   return false;
 }
 
-// serve.node.test.ts ends the oracle itself.
+// serve.node.test.ts covers killing the oracle directly.
 test("npm start leaves no process behind when it is killed", {
   tags: "deep",
 }, async () => {
@@ -84,7 +83,7 @@ test("a program under exam gets the caller's PATH", { tags: "deep" }, async () =
     "--program",
     script(folder, "path.sh", 'printf %s "$PATH"'),
   ];
-  // Without a Node in it, ours would be added.
+  // If PATH had no Node, ours would be added to it.
   chmodSync(write(folder, "node", ""), 0o755);
   const PATH = `${folder}:/usr/bin:/bin`;
   expect(await run(join(ROOT, "bin/assay"), words, { env: { PATH } })).toMatchObject({ code: 0 });

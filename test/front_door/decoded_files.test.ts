@@ -6,7 +6,7 @@ import { fromHex } from "../support/hex.ts";
 const base64 = (digits: string) => btoa(String.fromCharCode(...fromHex(digits)));
 const lineBelow = (report) => asText(report).split("\n")[1].trim().replace(/ +/, " ");
 
-/** "hi", packed on Unix and on macOS. */
+/** "hi", gzipped on Unix and on macOS. */
 const [UNIX, MAC] = ["03", "13"].map((os) => `1f8b08000000000000${os}cbc80400ac2a93d802000000`);
 
 describe("--as with an encoding", () => {

@@ -5,7 +5,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { describeChange, ruleBrokenAt } from "../../src/report/diagnosis/change_words.ts";
 
 const page = (name: string) => readFileSync(`docs/specification/${name}.md`, "utf8");
-/** Names of code in a sentence: called functions, snake_case and camelCase. */
+/** Matches identifiers in a sentence: function calls, snake_case and camelCase. */
 const NAMES = /\w+(?=\()|\b[a-z]+(?:_[a-z]+)+\b|\b[a-z]+[A-Z]\w*/g;
 /** General names that readers know without the specification. */
 const PLAIN = new Set(["add", "has", "clear", "fill", "remove", "max", "min", "of", "Set"]);

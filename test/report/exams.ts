@@ -177,7 +177,7 @@ export async function hostile(): Promise<Exam> {
   );
 }
 
-/** An exam with `number` failures and as many cases in trouble. */
+/** An exam with `number` mismatches and as many run failures. */
 export function many(number: number): Exam {
   return examOf(
     Array.from({ length: number }, (_, i) => [

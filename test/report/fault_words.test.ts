@@ -27,7 +27,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   });
 });
 
-/** The fault of a program that prints the right events, edited. `edit` gets their lines. */
+/** The divergence of a program that prints the expected events after `edit` has changed their lines. */
 async function faultOf(id: string, flags: string, edit: (lines: string[]) => void) {
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, flags);

@@ -45,7 +45,7 @@ test.each([
   ["s8", -5n, 4294967291n, "ticks is 4294967291, expected -5 (not sign-extended from 32 bits)"],
   ["s2", -128n, 128n, "ticks is 128, expected -128 (not sign-extended from 8 bits)"],
   ["u4", -2n, 65534n, "ticks is 65534, expected 4294967294 (not sign-extended from 16 bits)"],
-  // 32 bits can't hold the right number.
+  // 32 bits can't hold the expected number.
   ["s8", -3000000000n, 1294967296n, "ticks is 1294967296, expected -3000000000 (2^32 more)"],
   ["u2", 300n, 44n, "ticks is 44, expected 300"],
   [

@@ -31,7 +31,10 @@ test.each(CASES)("the report on $lab $name is the golden one", async ({ lab, fol
   if (golden !== null) expect(report).toEqual(golden);
 });
 
-/** Members that reports on a single dump don't have. They need an exam, an exhausted budget, a missing oracle, two files (also `notes`) or the page. shift.test.ts pins `shift`. */
+/**
+ * Members that reports on a single dump don't have. They need an exam, an exhausted budget, a missing oracle, two files (also
+ * `notes`) or the web UI. shift.test.ts covers `shift`.
+ */
 const ELSEWHERE =
   /^diagnosis\.(foretold|left_out)\b|^first_divergence\.shift\b|^reproduce\.assay$|^(files|guess|notes)\b/;
 

@@ -26,7 +26,7 @@ test.each(Object.entries(PROGRAMS_FORMATS))(
         format === "sarif" || format === "junit" ? /^\s*::/m : /^\s*::|##\[/m,
       );
     }
-    // Links may only lead to our own page.
+    // Links may only lead to our own web UI.
     const acting = /<script|<a (?!href="https?:\/\/[\w.:-]+\/(#verify|specification\/))|<img/;
     if (format === "html") expect(rendered).not.toMatch(acting);
     if (format === "junit") new SaxesParser().write(rendered).close();

@@ -57,7 +57,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
       })();
       if (isMap(path)) continue;
       for (const name of names) {
-        // Answers of older oracles don't have it.
+        // Responses from older oracles have no schema_version.
         if (name === "schema_version") continue;
         const older = structuredClone(answer);
         delete objectsIn(older)[i]?.[1][name];

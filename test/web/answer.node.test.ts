@@ -16,7 +16,7 @@ import { copiedBy, recorded } from "./page_clock.ts";
 import { open } from "./pages.ts";
 import { dropFile, dropFiles } from "./support.ts";
 
-/** What the page says about a dump is no surer than its evidence, and the same in every form. */
+/** Checks that the web UI claims no more about a dump than the evidence supports, and says the same in every format. */
 
 const dumpOf = (id: string, bug: string) => dumpWith(scenarioById(raft, id), { bug, variant: 0 });
 
@@ -120,7 +120,7 @@ test("the page, its text and its report agree", {
   const parts = ".finding h3 b:visible, .next-step p:not(.hint)";
   const said = await page.locator(".result").locator(parts).allTextContents();
   expect(await page.locator("#replay").textContent()).toBe("What this cause does to the run");
-  // Without unfolding anything: one cause, its way to the wrong value, one step, and the bytes.
+  // Visible without expanding anything: one cause, how it leads to the wrong value, one step, and the bytes.
   expect(await page.locator(".finding h3:visible").allTextContents()).toEqual([
     "likely Entries of earlier terms wrongly commit by counting",
   ]);

@@ -3,7 +3,7 @@ import type { TestProject } from "vitest/node";
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { launchOptions } from "./support.ts";
 
-/** One oracle and one Chromium for all tests of the page. */
+/** Starts one oracle and one Chromium for all web UI tests. */
 export default async function setup({ provide }: TestProject): Promise<() => Promise<void>> {
   const [oracle, browser] = await Promise.all([
     startOracle(),

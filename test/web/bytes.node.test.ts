@@ -104,7 +104,7 @@ describe("inserted or lost bytes", () => {
 describe("a link", () => {
   const large = "seed=7&nodes=5&rounds=6000&proposals=3600";
 
-  /** The link to the page from a report of the API. */
+  /** The web UI link in the API's report on a dump. */
   async function linkFor(query: string, dump: Uint8Array): Promise<string> {
     const response = await fetch(`${ORACLE}/v1/labs/zab/verify?${query}&diagnosis=0`, {
       method: "POST",
@@ -206,7 +206,7 @@ describe("the bytes", () => {
         expect(await left(`.heads ${column}`)).toBe(await left(`.stretch ${column}`));
       }
       const shifts = await page.evaluate(() => (globalThis as { shifts?: number[] }).shifts ?? []);
-      // Nobody sees smaller shifts, which are less than a line in a narrow part.
+      // Smaller shifts aren't noticeable: less than one line in a narrow element.
       expect(shifts.reduce((sum, shift) => sum + shift, 0)).toBeLessThan(0.001);
     },
   );

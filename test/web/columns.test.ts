@@ -9,7 +9,7 @@ import {
   type Piece,
 } from "../../src/web/model/columns.ts";
 
-/** Consecutive pieces of two dumps. */
+/** Consecutive segments of two dumps. */
 const pieces: fc.Arbitrary<Piece[]> = fc
   .array(
     fc.oneof(

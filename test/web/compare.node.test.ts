@@ -120,7 +120,7 @@ describe("two files", () => {
     await expect.poll(() => textOf(page.locator(".tree"))).toContain("trees[2]");
     await dropFile(page, "b.bin", RIGHT);
     await said(page, "MATCH b.bin: all 11 bytes agree");
-    // Of two layouts that have nothing to do with each other, none is chosen in silence.
+    // Given two unrelated layouts, the web UI doesn't silently pick one.
     await dropFile(page, "road.ksy", bytes(LAYOUT.replace("id: orchard", "id: road")));
     await page.getByText("road.ksy isn't imported; expected one layout and").waitFor();
   });
@@ -142,14 +142,14 @@ describe("two files", () => {
     const [left, right] = [await editor.boundingBox(), await page.locator(".panes").boundingBox()];
     expect((left?.x ?? 0) + (left?.width ?? 0)).toBeLessThan(right?.x ?? 0);
     expect(await violations(page)).toEqual([]);
-    // Half a line is no layout, but the names stay.
+    // An unfinished line makes the layout invalid, but the field names stay.
     await editor.fill(text.replace("id: rest, size", "id: rest, siz"));
     await page.locator(".layouts [role=alert]").waitFor();
     await said(
       page,
       'MISMATCH b.bin, byte 7: trees is "2c0200fb010114", expected "2c0200fa010114"',
     );
-    // The example of records works as it stands.
+    // The commented-out example for records works unchanged.
     await editor.fill(text.replace(/.*id: rest.*\n/, "").replace("# - {", "- {"));
     await verdict(page).getByText("items[0].id").waitFor();
     await editor.fill("typedef struct {\n  uint32_t id;\n} Tree;");
@@ -336,7 +336,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
 
   test("of two folders are compared in pairs; a click opens a pair", { tags: "deep" }, async () => {
     const page = await openCompare();
-    // Chosen files have the path of their folder, as dropped ones.
+    // Files from the file picker include their folder's path, like dropped files.
     await dropFiles(page, {
       "right/1.bin": RIGHT,
       "right/2.bin": RIGHT,
@@ -360,7 +360,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const dump = new Uint8Array(await response.arrayBuffer());
     const page = await open("#compare?lab=zab&scenario=D");
     await page.getByText("Choose file A").waitFor();
-    // The right one is known, whatever its name is.
+    // The expected dump is recognised, whatever its file name.
     const wrong = dumpWith(published(raft, "A"), { bug: "append-no-reset", variant: 0 });
     await dropFiles(page, { "a.bin": wrong, "b.bin": dump });
     await page.getByText("b.bin is the right dump of Raft, scenario A").waitFor();
@@ -381,14 +381,14 @@ enums: { mode: { 1: steady, 2: blinking } }`;
   }, async () => {
     const page = await openCompare();
     const large = new Uint8Array(5 << 20);
-    // With a rule, equal elements are read too.
+    // The `valid` rule forces equal elements to be parsed too.
     const layout =
       "meta: { id: large }\nseq: [{ id: heat, type: u8le, repeat: eos, valid: { min: 0 } }]";
     const files = { "a.bin": large, "b.bin": large.with(4 << 20, 7) };
     const shown = await recorded(page, ".compare");
     await dropFiles(page, { ...files, "large.ksy": bytes(layout) });
     await verdict(page).getByText("byte 4194304: heat[524288]").waitFor();
-    // The difference is there while the layout is read.
+    // The difference is shown while the files are still being parsed.
     const percents = (await shown()).flatMap((text) => {
       const [, percent] = /about (\d+) %.*byte 4194304 \(0x400000\) is 0x07/s.exec(text) ?? [];
       return percent === undefined ? [] : [Number(percent)];
@@ -399,7 +399,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     );
     await expect.poll(() => page.locator(".panes .differs").allInnerTexts()).toEqual(["00", "07"]);
     await page.getByText("Difference 1 of 1 in this part").waitFor();
-    // The bytes are there before any verdict.
+    // The bytes are shown before the verdict.
     const isEarly = (text: string) => !text.includes("MISMATCH") && text.includes("in this part");
     expect((await shown()).some(isEarly)).toBe(true);
   });

@@ -14,7 +14,7 @@ import { settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 import { dropFile } from "./support.ts";
 
-/** The way from a verdict to the run with the suspected bug, in a real browser. */
+/** Tests navigating from a verdict to the run with the suspected bug, in a real browser. */
 
 const side = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
 /** The tick that both pictures show. */
@@ -78,7 +78,7 @@ describe("from the verdict to the run", () => {
   test("one screen shows the event, two pictures that differ in it, the rule and the harm", {
     tags: "deep",
   }, async () => {
-    // Links from before the pictures have a window.
+    // Older links have a tick range (`from` and `until`).
     const page = await open(
       "#explore?lab=raft&scenario=K03&tick=715&from=707&until=723&bug=commit-any-term",
     );
@@ -196,7 +196,7 @@ describe("from the verdict to the run", () => {
     const way = page.getByRole("link", { name: /^See both runs in tick \d+$/ });
     await way.waitFor();
     const tick = Number((await way.textContent())?.match(/\d+/)?.[0]);
-    // The verdict says what happens there.
+    // The verdict describes what happens in that tick.
     expect(await page.locator(".replay", { has: way }).textContent()).toMatch(
       new RegExp(`cause does to the run.*Tick ${tick}.*[Nn]ode 0`),
     );
@@ -205,12 +205,12 @@ describe("from the verdict to the run", () => {
     await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("departure");
     const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
     await settled(page);
-    // Each says what it does there.
+    // Each run has its own description of that tick.
     const said = [right, wrong].map((one) => one.locator(".does p").textContent());
     expect(new Set(await Promise.all(said)).size).toBe(2);
     expect(await tickIn(page)).toBe(String(tick));
     for (const one of [right, wrong]) expect(await isInView(one.locator(".halo"))).toBe(true);
-    // Both runs show the same step, which the address holds.
+    // Both runs show the same step, which is stored in the URL.
     await page.getByRole("textbox", { name: "Number of the tick" }).fill("99");
     await page.keyboard.press("Enter");
     await expect.poll(() => tickIn(page)).toBe("99");

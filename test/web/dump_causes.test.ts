@@ -173,7 +173,7 @@ test("of equally good scenarios, a dump and its listing name the one that shows 
 test("the state of a distant step comes after every other cause, and none is sure", {
   tags: "deep",
 }, async () => {
-  // An election timer that runs out one tick late gives this too.
+  // An election timer that expires one tick late gives the same dump.
   const of = { ...subject, scenario: "E" };
   const dump = simulate({ ...scenarioById(scenario.lab, "E"), after: 800 });
   const given = { subject: of, submission: { dump, sha256: null }, origin: null };

@@ -283,7 +283,7 @@ describe("a run", () => {
   const node = (page: Page, id: number) =>
     page.locator(".stage").getByRole("button", { name: new RegExp(`^node ${id}, `) });
   const act = async (page: Page, id: number, action: string) => {
-    // The picture takes no change while the last one is simulated.
+    // The picture ignores edits while the previous edit is being simulated.
     await settled(page);
     await node(page, id).press("Enter");
     await page
@@ -322,7 +322,7 @@ describe("a run", () => {
         expect((await places()).slice(0, before.length)).toEqual(before);
       }
     }
-    // What people see first has few controls besides the picture.
+    // The initial view has few controls besides the picture.
     await page.setViewportSize({ width: 1280, height: 800 });
     await settled(page);
     const controls = page.locator(".explore :is(button, a, select, input, summary):visible");
@@ -454,12 +454,12 @@ describe("a run", () => {
     await other.waitForFunction(() => /335,1000,0,2,335,1000,2,0/.test(location.hash));
     await other.getByRole("button", { name: "Link 0–2", pressed: true }).waitFor();
 
-    // A scenario with fewer nodes can take the place of one that shows a message of node 4.
+    // Switching to a scenario with fewer nodes must work while a message of node 4 is shown.
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=B&tick=180`);
     await expect.poll(() => page.locator(".stage .node").count()).toBe(5);
     await page.getByRole("combobox", { name: "Scenario" }).selectOption("A");
     await caption(page).getByText(TIMEOUT).waitFor();
-    // A run that plays goes on after a change.
+    // Playback continues after an edit.
     await page.getByRole("button", { name: "Play" }).click();
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await act(page, 1, "Unplug it");
@@ -495,7 +495,7 @@ describe("a run", () => {
     await expect.poll(() => textOf(caption(page))).toMatch(/^Node 1 proposes cmd-2/);
     expect(page.url()).toContain(`outage=${outage}&`);
 
-    // Node 2 has replaced node 1, which still leads. The last tick has no next one.
+    // Node 2 has replaced node 1, which still acts as leader. The last tick offers no request, because no tick follows.
     for (const [tick, leader, isOffered] of [
       [700, 1, false],
       [700, 2, true],
@@ -549,7 +549,7 @@ test("a link opens on its own event, whatever was selected before", { tags: "dee
   await says("Node 1 proposes cmd-0");
   await page.goto(`${ORACLE}/${run}&tick=240.1`);
   await says(HEARTBEAT);
-  // The place of the event doesn't go along to another tick.
+  // The selected event's index isn't carried over to another tick.
   await page.getByRole("slider").fill("241");
   await page.waitForFunction(() => location.hash.endsWith("tick=241"));
   await says("Node 2 gets AppendEntries");

@@ -225,7 +225,7 @@ describe("a dropped file", () => {
     await page.getByText("An empty AppendEntries does not commit").first().waitFor();
     // The id is what `assay bugs` and `assay mutant` take.
     await page.locator(".finding").getByText("heartbeat-no-commit").waitFor();
-    // The first difference is told before the search for a cause ends.
+    // The first difference is reported before the search for a cause ends.
     expect(await results()).toContainEqual(
       expect.stringMatching(/commit_index is.*Still searching for the exact/s),
     );
@@ -302,7 +302,7 @@ describe("a dropped file", () => {
     // Verify must not lead back here.
     await page.getByRole("link", { name: "Verify" }).click();
     await page.locator(".dropzone").waitFor();
-    // As on a machine that is slow to draw: the dump is recognised as A before the next frame is over.
+    // Imitate slow rendering: the dump is recognised as A before the next frame ends.
     await page.evaluate(() => {
       const start = setTimeout;
       Object.assign(window, { setTimeout: (run: () => void, time = 900) => start(run, time) });
@@ -464,7 +464,7 @@ test("the page says that it is still searching for the cause, and a saved report
   await (await saved).saveAs(file);
   const report = JSON.parse(readFileSync(file, "utf8"));
   expect(report.diagnosis).not.toBeNull();
-  // Other people could not open it.
+  // Other people couldn't open a link to this computer.
   expect(report.reproduce.page).toBeNull();
   rmSync(dirname(file), { recursive: true });
   await search.waitFor({ state: "detached" });

@@ -34,7 +34,7 @@ test.each(LABS)("a click on an episode of $id opens an event in it, and marks it
       expect(tick, name).toBeGreaterThanOrEqual(episode.from);
       expect(tick, name).toBeLessThan(episode.until);
       expect(markedIn([...listed], tick, first, episode), name).toBe(episode);
-      // The page tells the beginning of a cut by itself.
+      // The web UI describes the start of a cut without needing an event.
       const hasEvent = episode.kind === "cut" || events.some(({ step }) => step === tick);
       expect(hasEvent || tick >= reported, name).toBe(true);
     }

@@ -22,7 +22,7 @@ function valuesOf(sides: Sides): Map<string, string> {
   return new Map(all.map((i) => [pathOf(sides.fields, i), describeValue(sides, "expected", i)]));
 }
 
-/** Checks every value of the second dump against that dump `alone`: those in the table, and those shown as unchanged. */
+/** Checks the values shown for the second dump, both changed and unchanged, against `alone`: that dump parsed on its own. */
 function expectOwnValues(sides: Sides, alone: Sides): void {
   const [own, same] = [valuesOf(alone), valuesOf(sides)];
   for (const [path = "", right, actual = ""] of tableOf(sides)) {

@@ -6,7 +6,7 @@ import { settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
 import { dropFile, openPage } from "./support.ts";
 
-/** The page in a real browser, served by the Worker as it would be deployed. */
+/** The web UI in a real browser, served by the Worker as it would be deployed. */
 
 async function dumpOf(query: string, lab = "zab"): Promise<Uint8Array> {
   const response = await fetch(`${ORACLE}/v1/labs/${lab}/expected?${query}&format=dump`);
@@ -218,7 +218,7 @@ describe("a file that a newer deployment no longer has", () => {
     ["timeline", "dynamically imported module"],
   ])("makes the page reload once, then say what is missing: %s", async (file, said) => {
     const page = await context.newPage();
-    // The platform's answer for a missing file.
+    // The platform's response for a missing file.
     await page.route(`**/assets/${file}-*.js`, (route) => route.fulfill({ status: 404, body: "" }));
     let loads = 0;
     // The page may be reloaded before it has loaded, so requests are counted.

@@ -2,13 +2,13 @@ import type { Locator, Page } from "playwright-core";
 
 /** Keeps tests independent of the machine's speed: nothing on a page plays or fades until a test lets it. */
 
-/** What {@link holdTime} adds to a page. */
+/** The state that {@link holdTime} adds to a page. */
 interface Held {
-  /** Short timers and jobs of the engine that aren't over. */
+  /** Unfinished short timers and engine jobs. */
   readonly pending: Set<unknown>;
   /** The long timers, by their ids. */
   readonly long: Map<number, { run(): void; readonly time: number }>;
-  /** What was copied last. The real clipboard belongs to all tests at once. */
+  /** The last copied text. The real clipboard is shared by all tests. */
   copied: string | null;
 }
 
@@ -65,7 +65,7 @@ export async function settled(page: Page): Promise<void> {
   });
 }
 
-/** Lets whatever plays go on to its next picture. Returns how long the page wanted to wait, in milliseconds. */
+/** Advances playback by one picture. Returns the delay that the page asked for, in milliseconds. */
 export async function playOn(page: Page): Promise<number> {
   await page.waitForFunction(() => held.long.size > 0);
   return page.evaluate(() => {
@@ -76,7 +76,7 @@ export async function playOn(page: Page): Promise<number> {
   });
 }
 
-/** How many long timers wait for {@link playOn}. */
+/** The number of long timers waiting for {@link advancePlayback}. */
 export const timersOf = (page: Page): Promise<number> => page.evaluate(() => held.long.size);
 
 /** Presses a button, and returns what it copies. */
@@ -89,7 +89,7 @@ export async function copiedBy(button: Locator): Promise<string> {
   return String(await (await page.waitForFunction(() => held.copied)).jsonValue());
 }
 
-/** Records each text that a part shows from now on, however briefly. Returns a function that reads the record. */
+/** Records every text that an element shows from now on, however briefly. Returns a function that reads those texts. */
 export async function recorded(page: Page, selector: string): Promise<() => Promise<string[]>> {
   const texts = await page.evaluateHandle((part) => {
     const seen = new Set<string>();

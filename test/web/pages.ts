@@ -21,7 +21,7 @@ export async function openContext(): Promise<void> {
 export async function closePages(): Promise<void> {
   const pages = opened;
   opened = [];
-  // Also those of a test that has failed, which would slow down the next ones.
+  // Close a failed test's pages too, or they would slow down later tests.
   await Promise.all(context.pages().map((page) => page.close()));
   for (const { complaints, elsewhere } of pages) {
     expect({ complaints, elsewhere }).toEqual({ complaints: [], elsewhere: [] });
@@ -34,5 +34,5 @@ export async function openUrl(url: string): Promise<Page> {
   return watched.page;
 }
 
-/** Opens the page with a fragment, such as `#verify?lab=zab`. */
+/** Opens the web UI with a URL fragment, such as `#verify?lab=zab`. */
 export const open = (fragment = ""): Promise<Page> => openUrl(`${ORACLE}/${fragment}`);

@@ -4,7 +4,7 @@ import { raft } from "../../src/labs/raft/index.ts";
 import { recognisedRun } from "../../src/web/engine/recognised_run.ts";
 import { dumpWith } from "../support/bugs.ts";
 
-/** No known bug gives this. */
+/** A wrong dump that no known bug explains. */
 const wrongIn = (id: string) => dumpWith(scenarioById(raft, id)).with(16, 7).with(24, 9);
 
 test("a dump of an unknown run may be from every listed scenario with its number of nodes", async () => {

@@ -16,7 +16,7 @@ const right = await scenarioOfSubject(subject);
 const withBug = async (bug: string) => (await changedScenarios(right, bug))[0].scenario;
 
 describe("a listing of digests", () => {
-  /** Damages all lines of a run's listing from a step on, and returns what Assay says about it. */
+  /** Corrupts a run's digests from step `damaged` on, and returns the report on them. */
   async function reported(run: typeof right, damaged: number, of: object = subject) {
     let text = "";
     for await (const { step, sha256 } of digestsOf(run, { ...wholeRun(run), until: 300 })) {

@@ -60,7 +60,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
 ])(
   "the link and the saved report show others the same result: %s",
   async (of, holds, files, said) => {
-    // A wrong listing alone doesn't tell its scenario.
+    // Wrong digests alone don't identify their scenario.
     const page = await open(of === "a listing" ? "#verify?lab=zab&scenario=A" : undefined);
     const content = await files();
     await dropFiles(page, content);
@@ -72,7 +72,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
       /^MISMATCH /,
     );
 
-    // The server of the link isn't asked, so it may be on another computer.
+    // The link's server is never contacted, so it may be on another computer.
     const pasted = await open("#suites?lab=kv");
     await pasted.locator(".scenarios").first().waitFor();
     await paste(pasted, link.replace(ORACLE, "https://assay.example"));

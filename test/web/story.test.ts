@@ -97,7 +97,7 @@ test("an event has its sentence, its changed fields and its rule", () => {
     section: expect.stringContaining("RequestVoteReply"),
   });
   expect(describeChanges(won, "node")).toEqual(["Node 1: role Candidate → Leader, votes 1 → 2"]);
-  // Of some 15 heartbeats, the first is told.
+  // Only the first of about 15 heartbeats is reported.
   expect(events.filter(({ sentence }) => sentence.includes("heartbeat timer"))).toHaveLength(1);
 });
 

@@ -17,7 +17,7 @@ function departure(lab: string, scenario: string, bug: string) {
   return departureOfBug({ subject: subjectOf(lab, scenario), bug, sha256: null });
 }
 
-/** Both runs where they part, and the sentence of each. */
+/** Both runs at their divergence, each with its description. */
 async function parting(lab: string, scenario: string, bug: string) {
   const { parting } = await departure(lab, scenario, bug);
   if (parting === null) throw new Error(`${bug} doesn't show`);
@@ -106,7 +106,7 @@ describe("where two runs part", () => {
 });
 
 describe("the harm of a bug", () => {
-  /** Follows the link of the harm, and checks that an invariant breaks there. */
+  /** Follows the link to the run where the bug does harm, and checks that it violates an invariant. */
   async function harmfulRun(lab: string, scenario: string, id: string) {
     const { harm, bug } = await departure(lab, scenario, id);
     if (harm === null) return null;

@@ -30,7 +30,7 @@ export async function post(
   return call(path, { method: "POST", body, headers });
 }
 
-/** The right dump for a lab and a query, for example `zab` and `scenario=A`. */
+/** The expected dump for a lab and a query, for example `zab` and `scenario=A`. */
 export async function dumpOf(lab: string, query: string): Promise<Uint8Array<ArrayBuffer>> {
   const response = await call(`/v1/labs/${lab}/expected?${query}&format=dump`);
   return new Uint8Array(await response.arrayBuffer());

@@ -6,7 +6,7 @@ import { testRows } from "../support/deep.ts";
 import { publishedListing } from "../support/listings.ts";
 import { call, type ProblemBody, post } from "./client.ts";
 
-/** Finds the first wrong tick over HTTP: with a listing of digests, and with a bisection. */
+/** Finds the first wrong tick over HTTP, from digests and by bisection. */
 
 const OF_A = await publishedListing("zab", "A");
 const OF_KV_B = await publishedListing("kv", "B");

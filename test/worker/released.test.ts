@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { call } from "./client.ts";
 
 /**
- * Requests that worked in a release, as they are used in scripts and CI jobs, with the part of the answer that these read. Only
- * add rows: if one fails, the change breaks somebody's script.
+ * Requests that worked in a release, as scripts and CI jobs send them, with the part of the response that those read.
+ * Only add rows: if one fails, the change breaks somebody's script.
  */
 
 const ZAB = "/v1/labs/zab";
@@ -43,8 +43,8 @@ const BODIES: Readonly<Record<string, () => Promise<BodyInit>>> = {
 const OCTETS = "application/octet-stream";
 
 /**
- * The method and path, and for a body its type and its name or text; the status; what is read from the answer: its beginning, a
- * pattern, or some of its members.
+ * Each row has the request (method, path and, for a body, its type and its name or text), the status, and the expected response (a
+ * prefix, a pattern, or some members).
  */
 // biome-ignore format: a row is a line
 const REQUESTS: readonly [string, number, string | RegExp | object][] = [

@@ -6,7 +6,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
 import { ring } from "../support/ring/index.ts";
 
-/** Another lab with every endpoint that needs one. */
+/** Tests every per-lab endpoint with a lab that isn't built in. */
 
 const app = createApp(registryOf([ring]));
 const [one] = ring.suites[0].scenarios;

@@ -7,14 +7,14 @@ import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
 import { call, getJson, type ProblemBody, post } from "./client.ts";
 
-/** Under /0.2, answers have the form of version 0.2.0, whose command lines reject any other members. */
+/** Under /0.2, responses have the shape of version 0.2.0, whose command line rejects unknown members. */
 
 const wrongDump = dumpWith(published(findLab("zab"), "D"), {
   bug: "propose-no-try-commit",
   variant: 0,
 });
 
-/** The right listing with the same wrong line as in the stored answers. */
+/** The expected digests, with the same wrong line as in the stored responses. */
 async function wrongListing(): Promise<string[]> {
   const { step, actual_sha256 } = olderListing.first_divergence;
   const right = await (await call("/v1/labs/zab/digests?scenario=D")).text();

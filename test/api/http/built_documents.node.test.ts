@@ -4,7 +4,7 @@ import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { ring } from "../../support/ring/index.ts";
 
-/** The documents that are built together with the page, for other labs than the built-in ones. */
+/** Tests the documents that are built with the web UI, using labs other than the built-in ones. */
 
 test("the OpenAPI document only has the labs that it is built for", () => {
   const only = LABS.at(-1) as Lab;
@@ -52,7 +52,7 @@ test("a generated client can post a dump to a user's own lab, and read the repor
     { name: "lab", in: "path" },
     { name: "scenario", in: "query" },
   ]);
-  // Generators take the first media type.
+  // Client generators use the first media type.
   expect(Object.entries(requestBody.content)[0]).toEqual([
     "application/octet-stream",
     { schema: { type: "string", format: "binary" } },

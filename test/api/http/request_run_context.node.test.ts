@@ -6,7 +6,7 @@ const paces: RequestRunContext[] = [];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
-  // The last first, so that nobody who waits gets a turn.
+  // End them in reverse order, so that no waiting request gets a turn.
   for (const runContext of paces.splice(0).reverse()) runContext.end(true);
   vi.useRealTimers();
 });
@@ -23,7 +23,7 @@ function heavy(signal?: AbortSignal): RequestRunContext {
   return runContext;
 }
 
-/** Tells at any time what has become of a promise: "waits", "done", or the code or name of its error. */
+/** Tracks a promise's state: "waits", "done", or the code or name of its error. */
 function watched(promise: Promise<unknown>): { state: string } {
   const seen = { state: "waits" };
   promise.then(

@@ -10,15 +10,15 @@ const PATIENCE_MS = 60_000;
 const CAPACITY = 4;
 
 interface Request {
-  /** When it arrives, in slices. */
+  /** Arrival time, in time slices. */
   readonly at: number;
   readonly slices: number;
   readonly memory?: number;
 }
 
 /**
- * Runs requests on a simulated clock. A time slice moves the clock and lets no timer fire, as computing does. Returns which request
- * began a slice at which time, and the most memory in use.
+ * Runs requests on a simulated clock. Like real computation, a time slice advances the clock without firing timers.
+ * Returns the request and start time of each slice, and the peak memory use.
  */
 async function simulate(requests: readonly Request[]) {
   const scheduler = new Scheduler();
@@ -56,7 +56,7 @@ async function simulate(requests: readonly Request[]) {
   while (slices.length < total) {
     const done = slices.length;
     admit();
-    // One round of the event loop. Only if no work gets done in it does time pass otherwise.
+    // One round of the event loop. The clock skips ahead only if the round did no work.
     for (let i = 0; i < 10; i++) await null;
     if (slices.length === done) vi.advanceTimersToNextTimer();
     for (let i = 0; i < 10; i++) await null;
@@ -142,7 +142,7 @@ test.each(["goes on", "leaves"])(
 
 const ALL_MEMORY = { pool: { capacity: 1 }, amount: 1 };
 
-/** How long a new request waits for a turn with all memory. */
+/** How long a new request that needs all the memory waits for its turn. */
 async function waitOfNext(scheduler: Scheduler): Promise<number> {
   const start = Date.now();
   const waited = scheduler.turn(new Task(), ALL_MEMORY, PATIENCE_MS).then(() => Date.now() - start);
@@ -159,7 +159,7 @@ test.each([
   const ask = () => scheduler.turn(task, ALL_MEMORY, PATIENCE_MS);
   await ask();
   await goOn(ask);
-  // Its timers end with it.
+  // A killed request's timers never fire.
   vi.clearAllTimers();
   expect(await waitOfNext(scheduler)).toBeLessThanOrEqual(maxMs);
 });

@@ -9,7 +9,7 @@ import { toolsOf } from "../../../src/api/mcp/tools.ts";
 import { LEGACY, META, MODERN } from "../../../src/api/mcp/transport.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 
-/** Compares our server with one made of the protocol's SDK, and our check of arguments with Ajv. */
+/** Compares our server with one built on the MCP SDK, and our argument validation with Ajv. */
 
 const LABS = ["zab", "kv"];
 const TOOLS = toolsOf(LABS);
@@ -34,7 +34,7 @@ const sdk = createMcpHandler(
   { keepAliveMs: 0, maxSubscriptions: 0 },
 );
 
-/** What a client acts on: everything but the words of errors and instructions. */
+/** The parts of a response that a client acts on: everything except the text of errors and instructions. */
 async function gistOf(response: Response) {
   const text = await response.text();
   const { result, error, id } = JSON.parse(text.replace(/^event: message\ndata: /, "") || "{}");
