@@ -66,7 +66,7 @@ testRows(1, [["exam"], ["random", "--count", "3"], ["explain"]])(
 );
 
 testRows(0, ["exam", "explain"])(
-  "assay %s names the bug of a dump whose printed hash is of something else",
+  "assay %s names the bug in a dump even if the printed hash doesn't match that dump",
   async (command: string) => {
     const wrong = mutantProgram("kv commit-late");
     const body = `case "$*" in *--dump) exec ${wrong} "$@" ;; *--d*|*--events*) exit 2 ;; esac; printf %064d 1`;

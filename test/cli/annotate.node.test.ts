@@ -42,7 +42,7 @@ test("every field of a dump is listed, with the layout's imports", async () => {
   expect(JSON.parse(json)).toMatchObject({ fields: { length: 4 }, fault: null, breaches: [] });
 });
 
-test("a dump that can't be read keeps its names up to the fault", async () => {
+test("an unparsable dump has field names up to the parse error", async () => {
   const { code, stdout, stderr } = await annotate(DUMP.subarray(0, 8));
   expect(code).toBe(1);
   expect(stdout).toContain("units[0].kind = archer (1)\n0x06  ff ff                    @0x06\n");
@@ -50,7 +50,7 @@ test("a dump that can't be read keeps its names up to the fault", async () => {
   expect(stderr).toContain(`${join(folder, "unit.ksy")}:3`);
 });
 
-test("a broken constant and bytes without a name are said", async () => {
+test("a wrong constant and unnamed bytes are reported", async () => {
   const { code, stderr } = await annotate(Buffer.from("47414d460000", "hex"));
   expect(code).toBe(1);
   expect(stderr).toBe(
@@ -59,7 +59,7 @@ test("a broken constant and bytes without a name are said", async () => {
   );
 });
 
-test("a layout that can't be used is a wrong command line", async () => {
+test("an invalid layout is a usage error", async () => {
   const wrong = write(folder, "wrong.ksy", "seq:\n  - {id: a, type: u2}\n");
   const { code, stderr } = await within(["annotate", layout, "--layout", wrong]);
   expect(code).toBe(2);

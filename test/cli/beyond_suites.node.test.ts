@@ -30,7 +30,7 @@ class Observer {
   }
 }
 
-test("a right program is run in random scenarios until the time is up", {
+test("a correct program is run in random scenarios until the time is up", {
   tags: "deep",
 }, async () => {
   let asked = 0;

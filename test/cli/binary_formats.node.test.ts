@@ -41,13 +41,13 @@ describe("annotate", () => {
     expect(stdout).toContain('\n[name="b.cbor"].content[0] = 5 (');
   });
 
-  test("gives git other lines for other bytes, also where no value shows it", async () => {
+  test("gives git different lines for different bytes, even if the values are equal", async () => {
     const listed = async (digits) =>
       (await annotate("n.cbor", fromHex(digits), "--format", "names")).stdout;
     expect(await listed("f97e00")).not.toBe(await listed("f97e01"));
   });
 
-  test("lists a broken file up to its fault, and only fails for people", async () => {
+  test("lists a broken file up to its parse error, and fails except when run for git", async () => {
     const { code, stdout, stderr } = await annotate(
       "cut.cbor",
       fromHex("82 01 1c"),
@@ -61,7 +61,7 @@ describe("annotate", () => {
   });
 });
 
-describe("a lab in a folder", () => {
+describe("a recorded lab", () => {
   const lab = join(folder, "units");
   mkdirSync(lab);
   write(lab, "cases.tsv", "--n 1\tone\n");
@@ -77,7 +77,7 @@ describe("a lab in a folder", () => {
     expect(stdout).toContain(`--proto ${proto}`);
   });
 
-  test("random takes a format, and what may differ", async () => {
+  test("random accepts a format and ignore options", async () => {
     const random = (...options) =>
       run("random", padded, "--count", "2", "--as", "protobuf", ...options, "--", "--n", "1..9");
     expect((await random()).code).toBe(1);

@@ -21,7 +21,7 @@ function labOf(flags: string) {
   };
 }
 
-test("a program gets the words of a case unexpanded, also from the command in a report", async () => {
+test("a program gets a case's arguments unexpanded, also from the command in a report", async () => {
   const { lab, assay, dump } = labOf(`--color #fff $5 * >5 "it's $HOME" a;b`);
   expect(await assay("record")).toMatchObject({ code: 0, stderr: "" });
   expect(dump()).toBe("<--color><#fff><$5><*><>5><it's $HOME><a;b><--dump>");
@@ -39,7 +39,7 @@ test("an open quote is refused with its line", async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining("cases.tsv:1: a quote has no end")]);
 });
 
-test("a case that an earlier version recorded through the shell runs so until it is quoted", async () => {
+test("a case that an earlier version recorded through the shell keeps using the shell until it is quoted", async () => {
   const { lab, assay, dump } = labOf("--days 3");
   await assay("record");
   for (const file of ["cases.tsv", "golden/manifest.json"]) {

@@ -163,7 +163,7 @@ describe("a suite in a file", () => {
     (cells) => expect(names(`${OTHER}\t${cells}`)).toEqual(["zab/seven"]),
   );
 
-  test("keeps the name that earlier versions gave to a line with remarks as an alias", () => {
+  test("keeps the name that earlier versions gave a line with remarks, as an alias", () => {
     const cases = parseSuite(zab, `${OTHER}\tseven\tchecked`, "x");
     expect(select(cases, { scenario: "zab/x-95e03cb7" })).toEqual(cases);
   });
@@ -368,7 +368,7 @@ describe("random numbers", () => {
   });
 });
 
-test("a line of a suite without flags in their column isn't lost in silence", () => {
+test("a suite line with an empty flags column is an error", () => {
   const flags = "--seed 1 --nodes 3 --rounds 50 --proposals 1";
   expect(() => parseSuite(findLab("zab"), `${flags}\ta\n\t${flags}\n`, "s.tsv")).toThrow(
     "s.tsv, line 2: the first column is empty",

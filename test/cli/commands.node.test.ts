@@ -177,7 +177,7 @@ describe("assay verify", () => {
       1,
       /^MISMATCH {2}zab scenario A: the hash is wrong\n/,
     ],
-  ])("judges %s", async (_, line, code, stdout) => {
+  ])("checks %s", async (_, line, code, stdout) => {
     const ended = await within(words(`verify --lab zab --scenario A ${line}`));
     expect(ended).toEqual({ code, stdout: expect.stringMatching(stdout), stderr: "" });
   });
@@ -240,7 +240,7 @@ describe("assay verify", () => {
     ],
     ["the right dump", simulate(A), 0, "MATCH"],
     ["an empty dump", "", 1, "TRUNCATED"],
-  ])("judges %s from standard input", async (_, stdin, code, verdict) => {
+  ])("checks %s from standard input", async (_, stdin, code, verdict) => {
     const line = "verify - --lab zab --seed 42 --nodes 3 --rounds 1000 --proposals 5";
     const ended = await spawned(words(line), { stdin });
     expect(ended).toEqual({ code, stdout: expect.stringMatching(`^${verdict}  `), stderr: "" });
@@ -380,7 +380,7 @@ describe("assay diff", () => {
 });
 
 describe("assay exam", () => {
-  test("prints a table and the totals for a right program", async () => {
+  test("prints a table and the totals for a correct program", async () => {
     const { code, stdout, stderr } = await exam(RIGHT, "--jobs 3");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout.split("\n")[0]).toMatch(/^case +outcome +offset +field$/);
@@ -450,7 +450,7 @@ describe("assay exam", () => {
     expect(stdout).toContain("not-started: the shell could not start the program (exit code 127)");
   });
 
-  test("exits with 2 if some cases are in trouble and others fail", async () => {
+  test("exits with 2 if some cases have errors and others fail", async () => {
     const command = script(
       folder,
       "mixed.sh",
@@ -779,7 +779,7 @@ describe("assay random", () => {
     expect((await random(crashing, "--count 3 --seed 8")).stdout).not.toBe(one.stdout);
   });
 
-  test("prints the totals for a right program, and says that it has no --digests", async () => {
+  test("prints the totals for a correct program, and says that it has no --digests", async () => {
     const scenarios = randomCases(A.lab, new Draws({ hi: 0, lo: 5 }), 4);
     const command = program(
       folder,

@@ -28,7 +28,7 @@ async function faultsOf(before: string) {
 testRows(
   1,
   LABS.map(({ id }) => id),
-)("a right program of %s keeps the contract, and each check has a line", async (lab) => {
+)("a correct %s program satisfies the contract, and each check has a line", async (lab) => {
   const program = mutantProgram(`${lab} none`);
   const { code, stdout } = await within(["contract", "--lab", lab, "--program", program]);
   const lines = stdout.trimEnd().split("\n");
@@ -166,7 +166,7 @@ test("a program that prints random hashes breaks the contract", async () => {
   expect(faults[0]).toEqual(["broken", "deterministic", message]);
 });
 
-test("a program with random states but a fixed end breaks the contract, which is the first check", async () => {
+test("random states fail the first check even if the final state is always the same", async () => {
   const file = `${folder}/listings`;
   // Every second --digests run prints a different digest for tick 2.
   const other = `${RIGHT} | if [ $(($(wc -l <${file}) % 2)) = 0 ]; then sed '3s/....$/beef/'; else cat; fi`;
@@ -178,7 +178,7 @@ test("a program with random states but a fixed end breaks the contract, which is
   );
 });
 
-test("a program that can't start is in trouble, and only the first check runs", async () => {
+test("a program that can't start is an error, and only the first check runs", async () => {
   const { code, stdout } = await contract(`${NOWHERE}/zabctl`);
   expect(code).toBe(2);
   expect(stdout).toMatch(

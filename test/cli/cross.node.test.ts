@@ -75,7 +75,7 @@ describe("in a built-in lab", () => {
     expect((await exam(OLD, OLD)).stdout).not.toContain("differs");
   });
 
-  test("each value is given to its program, in either order", async () => {
+  test("each value is attributed to its program, in either order", async () => {
     const flipped = zab("flipped", flip(0x1d));
     expect((await exam(OLD, flipped)).stdout).toContain("counter is 4 in go, 5 in rust");
     expect((await exam(flipped, OLD)).stdout).toContain("counter is 5 in go, 4 in rust");
@@ -147,7 +147,7 @@ describe("in a folder", () => {
   const STEPS = "printf '0 a\\n1 b\\n2 c\\n'";
   const PLAIN = own("plain", "echo $2", STEPS);
 
-  test("digests part programs whose final dumps agree", async () => {
+  test("digests distinguish programs whose final dumps agree", async () => {
     const detour = own("detour", "echo $2", STEPS.replace("b", "x"));
     const { code, stdout } = await reported(
       "exam",
@@ -183,7 +183,7 @@ describe("in a folder", () => {
     });
   });
 
-  test("random flags are shrunk, and refused ones make no pass", async () => {
+  test("random flags are shrunk, and refused flags don't count as a pass", async () => {
     const random = (...commands: readonly string[]) =>
       reported("random", `--lab=${lab}`, ...crossing(...commands), "--", "--n", "1..5");
     const { code, exam } = await random(PLAIN, own("capped", "echo $(($2 > 3 ? 3 : $2))"));

@@ -7,7 +7,7 @@ const right = `${mutantProgram("kv none")} "$@"`;
 const shuffled = `${right} | sed "2s/.........$/$(date +%N)/"`;
 
 testRows(1, [["exam"], ["random", "--count", "3"]])(
-  "assay %s looks for no cause of a random program's failures",
+  "assay %s doesn't diagnose a nondeterministic program",
   async (...words) => {
     const body = `case "$*" in *" --digests") ${shuffled} ;; *) exec ${right} ;; esac`;
     const program = script(temporaryFolder(), "random.sh", body);

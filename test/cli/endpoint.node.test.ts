@@ -281,7 +281,7 @@ describe("an oracle over HTTP", () => {
     ["http:", { HTTP_PROXY: "a:1", https_proxy: "b:2" }, null],
     ["https:", { http_proxy: "a:1", HTTPS_PROXY: "https://b:2" }, "https://b:2"],
     ["https:", { https_proxy: "", ALL_PROXY: "b:2" }, "http://b:2"],
-  ])("by %s with %j has the proxy %s, as for curl", (protocol, env, proxy) => {
+  ])("at %s with %j uses the proxy %s, as curl does", (protocol, env, proxy) => {
     expect(proxyFor(protocol, env)).toBe(proxy);
   });
 
@@ -359,7 +359,7 @@ describe("an oracle over HTTP", () => {
 describe("--endpoint", () => {
   const words = (line: string): string[] => line.split(" ");
 
-  test("lets the oracle judge an exam, which has the oracle's version", async () => {
+  test("lets the oracle check an exam, which has the oracle's version", async () => {
     const { url, asked } = await serve(oracle);
     const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
     const line = ["exam", "--lab", "zab", "--scenario", "A", "--program", command];
@@ -399,7 +399,7 @@ describe("--endpoint", () => {
     });
   });
 
-  test("doesn't pass a case whose digests got no answer", async () => {
+  test("doesn't pass a case whose digests got no response", async () => {
     const { url } = await serve((request, ...rest) =>
       (request.url?.includes("/digests/") ? answer(503, "killed") : oracle)(request, ...rest),
     );
@@ -434,7 +434,7 @@ describe("--endpoint", () => {
     ]);
   });
 
-  test("puts every case in trouble if the oracle fails", async () => {
+  test("reports an error for every case if the oracle fails", async () => {
     const { url } = await serve(answer(500, "oops"));
     const line = ["exam", "--lab", "zab", "--program", `printf ${HASH_OF_A} #`, "--endpoint", url];
     const { code, stdout } = await within(line);

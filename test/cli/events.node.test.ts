@@ -12,7 +12,7 @@ describe("assay events", () => {
     expect(stdout.split("\n")[0]).toBe('{"kind":"injected","tick":166,"node":2,"payload":"zab-0"}');
   });
 
-  test("reports a match for a right program", async () => {
+  test("reports a match for a correct program", async () => {
     const { code, stdout } = await events("--program", `${MUTANT} none`);
     expect([code, stdout]).toEqual([0, "MATCH  zab scenario A: all 306 lines are right\n"]);
   });

@@ -21,7 +21,7 @@ async function outcomeOf(command: string, scenario: Scenario = A) {
 }
 
 describe("a program that prints", () => {
-  test("the right hash passes and isn't asked for its dump", async () => {
+  test("the correct hash passes and isn't asked for its dump", async () => {
     const one = await outcomeOf(`printf ${HASH_OF_A} #`);
     expect(one).toMatchObject({ outcome: "passed", trouble: null, note: null });
     expect(one.report).toMatchObject({ verdict: "match", actual: { size_bytes: null } });
@@ -95,14 +95,14 @@ describe("a program that prints", () => {
       'printed debug text beside its hash ("x")',
     ],
     ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
-  ])("%s is in trouble", async (_, body, message) => {
+  ])("%s is an error", async (_, body, message) => {
     const one = await outcomeOf(script(temporaryFolder(), "p.sh", `${body}; echo log >&2`));
     expect(one).toMatchObject({ outcome: "trouble", report: null });
     expect(one.trouble).toMatchObject({ kind: "bad-output", stderr: "log\n" });
     expect(one.trouble?.message).toContain(message);
   });
 
-  test("the right dump and a wrong hash is in trouble, because only its hash function is wrong", async () => {
+  test("the expected dump and a wrong hash is an error, because only its hash function is wrong", async () => {
     const folder = temporaryFolder();
     const right = program(folder, "right", [A]);
     const command = script(
@@ -113,7 +113,7 @@ describe("a program that prints", () => {
     expect((await outcomeOf(command)).trouble?.message).toContain(`its --dump has ${HASH_OF_A}`);
   });
 
-  test("another hash each time fails by its dump", async () => {
+  test("a different hash each time fails based on its dump", async () => {
     const folder = temporaryFolder();
     const command = script(
       folder,
@@ -130,7 +130,7 @@ describe("a program that prints", () => {
     });
   });
 
-  test("a wrong hash that changes fails, even if the dump happens to be right", async () => {
+  test("a wrong hash that changes fails, even if the dump happens to be correct", async () => {
     const folder = temporaryFolder();
     const body = `case "$*" in *--dump*) exec ${program(folder, "right", [A])} "$@" ;; esac; printf %064d $$`;
     const one = await outcomeOf(script(folder, "p.sh", body));
@@ -145,7 +145,7 @@ describe("a program that prints", () => {
       "kill -SEGV $$",
       "with --dump, the program was killed by SIGSEGV; expected exit code 0",
     ],
-  ])("a wrong hash and %s fails without a place", async (_, onDump, note) => {
+  ])("a wrong hash and %s fails without a location", async (_, onDump, note) => {
     const body = `case "$*" in *--dump*) ${onDump} ;; *) printf ${OTHER} ;; esac`;
     const one = await outcomeOf(script(temporaryFolder(), "p.sh", body));
     expect(one).toMatchObject({ outcome: "failed", note: `the wrong field is unknown: ${note}` });
@@ -172,7 +172,7 @@ test.each([
     "the scenario needs more than 5 messages",
   ],
   ["an OracleError", new OracleError("http://x answered 500"), "http://x answered 500"],
-])("%s from the judge is reported as the oracle's trouble", async (_, error, message) => {
+])("%s from the checker is reported as an oracle error", async (_, error, message) => {
   const refuse = async () => {
     throw error;
   };

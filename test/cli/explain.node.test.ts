@@ -101,7 +101,7 @@ describe("assay explain", () => {
     expect(stdout).toContain("so the first wrong operation is unknown.");
   });
 
-  test("exits with 0 for a right program, which it also runs in the given scenario", {
+  test("exits with 0 for a correct program, which it also runs in the given scenario", {
     tags: "deep",
   }, async () => {
     const { code, stdout, stderr } = await explaining(mutant("none"), ...OWN.split(" "));
@@ -164,7 +164,7 @@ describe("assay explain", () => {
     expect(stdout).toContain(why);
   });
 
-  test("reports a crash with the last words of the program and the smallest command", {
+  test("reports a crash with the program's error message and the smallest command", {
     tags: "deep",
   }, async () => {
     const crash = 'echo "starting" >&2; echo "assertion failed: a gap" >&2; exit 134';
@@ -194,7 +194,7 @@ describe("assay explain", () => {
   testRows(1, [
     ["in the scenario of the contract", '*" --digests"*'],
     ["only elsewhere", '*" --keys 128 "*" --digests"*'],
-  ])("reports a program that is random, and looks for no cause: %s", async (_, where) => {
+  ])("reports a nondeterministic program, and looks for no cause: %s", async (_, where) => {
     const folder = temporaryFolder();
     const right = `${mutant("none")} "$@"`;
     // The clock imitates a hash map's random order. Only the digests show it.
@@ -209,7 +209,7 @@ describe("assay explain", () => {
     expect(stderr).not.toContain("goes wrong first");
   });
 
-  test("explains a program that crashes in one scenario by the others", {
+  test("uses the other scenarios to explain a program that crashes in one", {
     tags: "deep",
   }, async () => {
     const command = script(
@@ -278,7 +278,7 @@ describe("assay explain", () => {
       expect(stdout).toContain("\n  seen      0 scenarios, 0 of them failing\n");
     });
 
-    test("exits with 2 for an unreadable answer", async () => {
+    test("exits with 2 for an unreadable response", async () => {
       const { code, stderr } = await ask({ schema_version: 1 });
       expect(code).toBe(2);
       expect(stderr).toContain("gave an answer that this version can't read");

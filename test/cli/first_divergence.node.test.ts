@@ -67,7 +67,7 @@ test.each([
   ["--digests", { digests: true }, 7],
   ["--dump-after", { digests: false }, 12],
 ] as const)(
-  "finds the first wrong tick by %s, and says what a right run does in it",
+  "finds the first wrong tick by %s, and says what a correct run does in it",
   async (_, powers, maxRuns) => {
     for (const [wrong, done] of [
       [0, "no message arrives and no timer runs out; the nodes act by themselves"],
@@ -89,13 +89,13 @@ test.each([
   30_000,
 );
 
-test("says if the right run does nothing in that tick", async () => {
+test("says if the correct run does nothing in that tick", async () => {
   const { stdout } = await bisect(programOf(states(34)));
   expect(stdout).toContain("  no message arrives and no timer runs out\n");
   expect(stdout).toContain("No field changes.");
 });
 
-test("exits with 0 for a right program", async () => {
+test("exits with 0 for a correct program", async () => {
   const whole = await bisect(programOf(states(1000)));
   expect(whole.stdout).toBe(
     "MATCH  the states after all 200 ticks are right (3 runs of the program)\n",
@@ -108,7 +108,7 @@ test("exits with 0 for a right program", async () => {
   expect(last.code).toBe(0);
 });
 
-test("reports a wrong final hash after right states", async () => {
+test("reports a wrong final hash after correct states", async () => {
   const before = `[ $# -gt 8 ] || { printf ${"0".repeat(64)}; exit 0; }`;
   const { code, stdout } = await bisect(programOf(states(1000), { before }));
   expect(code).toBe(1);
@@ -187,7 +187,7 @@ test("says if a program is one tick behind", async () => {
   );
 });
 
-test("says if the states become right again", async () => {
+test("says if the states become correct again", async () => {
   const once = states(1000).map((dump, tick) => (tick === 20 ? dump.with(0x10, 7) : dump));
   const { code, stdout } = await bisect(programOf(once));
   expect(code).toBe(1);
@@ -196,7 +196,7 @@ test("says if the states become right again", async () => {
   );
 });
 
-test("compares a short run tick by tick, and so finds a state that becomes right again", async () => {
+test("compares a short run tick by tick, and so finds a state that becomes correct again", async () => {
   const flags = "--seed 1 --nodes 1 --rounds 12 --proposals 1";
   const run = scenarioOfFlags(zab, flags).start();
   const all = Array.from({ length: run.steps }, (_, tick) => {
@@ -216,7 +216,7 @@ test("compares a short run tick by tick, and so finds a state that becomes right
 const withDigestsBy = (mutant: string, expression: string) =>
   `case "$*" in *--digests) ${mutantProgram(mutant)} "$@" | sed '${expression}'; exit 0;; esac`;
 
-test("exits with 2 if --digests is wrong but --dump-after is right", async () => {
+test("exits with 2 if --digests is wrong but --dump-after is correct", async () => {
   const before = withDigestsBy("zab none", "21s/....$/beef/");
   const { code, stdout } = await bisect(programOf(states(1000), { before }));
   expect(code).toBe(2);
@@ -242,7 +242,7 @@ describe("if a digest covers several dumps", () => {
   const kvProgram = (before: string) =>
     script(temporaryFolder(), "kv.sh", `${before}\nexec ${mutantProgram("kv none")} "$@"`);
 
-  test("exits with 2 if a digest is wrong but all its dumps are right", async () => {
+  test("exits with 2 if a digest is wrong but all its dumps are correct", async () => {
     const { code, stdout } = await ofKv(kvProgram(withDigestsBy("kv none", "21s/....$/beef/")));
     expect(code).toBe(2);
     expect(stdout).toMatch(

@@ -47,7 +47,7 @@ test.each(["known bug", "mutation"] as const)(
   },
 );
 
-test("each dump of a scenario gets its own answer again", async () => {
+test("each dump of a scenario gets its own response again", async () => {
   const scenario = scenarioById(zab, "C");
   const dumps = [simulate(scenario), ...(await wrongDumps(scenario, "known bug", 12))];
   for (const dump of [...dumps, ...dumps]) {
@@ -56,7 +56,7 @@ test("each dump of a scenario gets its own answer again", async () => {
   }
 });
 
-describe("a spent budget is no difference, and no second bug", () => {
+describe("an exhausted budget isn't reported as a difference or a second bug", () => {
   async function reportOnDigests(lines: number): Promise<string> {
     const run = (await withBug(scenarioById(zab, "A"), "counter-from-zero")).start();
     let digests = "";
@@ -74,7 +74,7 @@ describe("a spent budget is no difference, and no second bug", () => {
     expect(report).not.toMatch(/not the rest|Another bug/);
   });
 
-  test("digests that were", async () => {
+  test("digests that were all compared", async () => {
     expect(await reportOnDigests(170)).toMatch(/counter-from-zero.*\n.*gives every line/);
   });
 

@@ -9,7 +9,7 @@ test.each([
   [`running\n${sha256}`, { sha256, as: "digits" }],
   [`${sha256}\r\ndone\r\n`, { sha256, as: "digits" }],
   [`${sha256}\n${"cd".repeat(32)}`, null],
-])("the output %j is bad, and means %j", async (output, meant) => {
+])("the output %j is invalid, and its intended hash is %j", async (output, meant) => {
   const read = await readPrintedHash(published(kv, "A"), Buffer.from(output));
   expect(read).toMatchObject({ kind: "bad-output", meant });
 });

@@ -47,7 +47,7 @@ test.each([...ENDINGS, ["if", false]])("%s is a rejection: %s", async (program, 
   expect(outcomes).toEqual([isRejection ? "passed" : "trouble"]);
 });
 
-test("a timeout is no rejection", { tags: "deep" }, async () => {
+test("a timeout isn't a rejection", { tags: "deep" }, async () => {
   const { cases } = await exam(suite, "sleep 9", "--scenario", "bad/*", "--timeout", "1");
   expect(cases).toMatchObject([{ outcome: "trouble", trouble: { kind: "timed-out" } }]);
 });
@@ -69,7 +69,7 @@ test.each(["text", "junit", "tap", "sarif", "markdown", "html", "github"])(
   },
 );
 
-test("they can be known failures, and a corrected list can be read again", async () => {
+test("wrong rejections and acceptances can be known failures, and the corrected list is valid", async () => {
   const known = (text: string) => ["--known-failing", write(folder, "known.txt", text)];
   expect((await exam(suite, "cat", ...known("bad/no"))).code).toBe(0);
   const { outcomes, stderr } = await exam(suite, "false", ...known("*"));
@@ -230,7 +230,7 @@ test.each([
   },
 );
 
-test("--cross says who accepted an invalid input, which can be a known failure", async () => {
+test("--cross names the program that accepted an invalid input, which can be a known failure", async () => {
   const cross = (first: string, ...more: string[]) =>
     assay("exam", suite, first, "--cross", "--program=cat", "--names=a,b", ...more);
   const known = (text: string) => `--known-failing=${write(folder, "cross.txt", text)}`;

@@ -225,7 +225,7 @@ describe("a known-failing list", () => {
     ["lists a pass", `${A}\n`, [passed(A)], true],
     ["is stale", "zab/Z\n", [passed(A)], true],
     ["names another field", `${B} ${ELSEWHERE}\n`, [failed(B)], true],
-  ])("that %s: wrong is %j", (_, list, cases, isWrong) => {
+  ])("that %s: isWrong is %j", (_, list, cases, isWrong) => {
     expect(check(list, cases).isWrong).toBe(isWrong);
   });
 

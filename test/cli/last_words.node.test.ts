@@ -14,6 +14,6 @@ test.each([
     'Exception in thread "main" java.lang.IllegalStateException: gap',
   ],
   ['Traceback (most recent call last):\n  File "kv.py"\nKeyError: 3\n', "KeyError: 3"],
-])("the last words of %j are %j", (stderr, words) => {
+])("the error summary of %j is %j", (stderr, words) => {
   expect(lastWords(stderr)).toBe(words);
 });

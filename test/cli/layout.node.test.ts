@@ -74,7 +74,7 @@ test("a struct of C becomes a layout with its arrays, bits, enums and padding", 
   ]);
 });
 
-test("classes of C++ keep what they extend, and templates their types", () => {
+test("C++ classes keep their base classes, and templates their types", () => {
   const text = `## game::Unit
 /* offset      |    size */  type = class game::Unit : public game::Thing {
                              public:
@@ -255,7 +255,7 @@ test("an array of unnamed structs keeps its first members, wherever gdb puts the
   ]);
 });
 
-test("a struct without a name that lies deeper is asked for by the way to it", () => {
+test("a nested unnamed struct is requested by its access path", () => {
   const team = `## struct Team
 /* offset      |    size */  type = struct Team {
 /*      0      |      36 */    struct {

@@ -41,8 +41,8 @@ function programOf(name: string, answer: string): Examination {
 const printing = async (name: string, wrong: readonly number[]): Promise<string> =>
   `cat ${write(folder, `${name}.txt`, await listing(A, wrong))}`;
 
-describe("a program with the right hash", () => {
-  test("and the right listing passes", async () => {
+describe("a program with the correct hash", () => {
+  test("and correct digests passes", async () => {
     const one = await examine(programOf("right.sh", await printing("right", [])), {
       name: "x",
       scenario: A,
@@ -68,7 +68,7 @@ describe("a program with the right hash", () => {
       (text: string) => text.replace(/^\d+/gm, (step) => `${+step + 1}`),
       "trouble",
     ],
-  ])("and a listing %s: %s", async (name, change, outcome) => {
+  ])("and --digests output %s: %s", async (name, change, outcome) => {
     const file = write(folder, `${name.length}.txt`, change(await listing(A)));
     const exam = programOf(`${name.length}.sh`, `cat ${file}`);
     const one = await examine(exam, { name: "x", scenario: A });
@@ -93,7 +93,7 @@ describe("a program with the right hash", () => {
   test.each([
     ["a line after the end", 1, "1 line too many after the last tick"],
     ["a line missing at the end", -1, "1 line missing at the end"],
-  ])("fails with %s of its listing", async (name, extra_lines, words) => {
+  ])("fails with %s of its digests", async (name, extra_lines, words) => {
     const right = await listing(A);
     const lines = extra_lines > 0 ? `${right}${A.steps} ${ZERO}\n` : right.replace(/[^\n]*\n$/, "");
     const file = write(folder, `${extra_lines}.txt`, lines);
@@ -121,7 +121,7 @@ describe("a program with the right hash", () => {
   });
 });
 
-describe("a run with more steps than fit into one answer", () => {
+describe("a run with more steps than fit into one response", () => {
   const LONG = zab.scenario(
     new Map([
       ["seed", "1"],

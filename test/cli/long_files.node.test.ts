@@ -89,12 +89,12 @@ test("ignored bytes count from the beginning of the files", async () => {
 test.each([
   [100, 200, "byte 790: line 101: the dump ends here, 900 of 1690 bytes are missing"],
   [200, 100, "byte 790: 900 bytes too many"],
-])("%d lines instead of %d are told with places and sizes of the files", async (has, of, words) => {
+])("%d lines instead of %d are reported with positions and file sizes", async (has, of, words) => {
   const { lines } = await compared(TEXT.slice(0, has), [], TEXT.slice(0, of));
   expect(lines[0]).toContain(words);
 });
 
-test("a line that only agrees isn't said to be in both files", async () => {
+test("a line that is equivalent but not identical isn't reported as being in both files", async () => {
   const actual = ['{"pc":0,"gas":0,"refund":1}\n', '{"pc":9,"gas":3,"refund":0}\n'];
   const { report } = await compared(actual, ["line[].refund"], STEPS.slice(0, 2));
   expect(report.files?.notes[0]).toMatch(/^line 1 still agrees: /);

@@ -33,7 +33,7 @@ test("short requests are answered while long ones work and wait", async () => {
   expect(meanwhile).toBeGreaterThan(5);
 });
 
-test("requests get the same answers together as alone, also behind a client that is lost", async () => {
+test("concurrent requests get the same responses as single ones, even behind a disconnected client", async () => {
   const paths = [1, 2, 3].map((seed) => longRun(seed, 100_000));
   const alone: string[] = [];
   for (const path of paths) alone.push(await get(path));

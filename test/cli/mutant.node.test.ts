@@ -19,7 +19,7 @@ const flags = A.flags.split(" ");
 const bug = { bug: "epoch-plus-two", variant: 0 };
 
 describe("assay mutant", () => {
-  test("is a right program with the bug `none`", async () => {
+  test("is a correct program with the bug `none`", async () => {
     expect(await within(["mutant", "zab", "none", ...flags])).toEqual({
       code: 0,
       stdout: HASH_OF_A,
@@ -27,7 +27,7 @@ describe("assay mutant", () => {
     });
   });
 
-  test("prints the hash or listing of a program with the bug", async () => {
+  test("prints the hash or digests of a program with the bug", async () => {
     const right = await sha256Hex(dumpWith(A, bug));
     expect((await within(["mutant", "zab", bug.bug, ...flags])).stdout).toBe(right);
     const { stdout } = await within(["mutant", "zab", bug.bug, "--digests", ...flags]);

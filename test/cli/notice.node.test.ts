@@ -41,7 +41,7 @@ test("control characters are escaped in the names of compared dumps", async () =
   );
 });
 
-test("control characters are escaped in an endpoint's answer", async () => {
+test("control characters are escaped in an endpoint's response", async () => {
   const server = createServer((_, response) => response.writeHead(403).end(HOSTILE));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   onTestFinished(() => void server.close());

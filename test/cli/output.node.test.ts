@@ -16,7 +16,7 @@ import {
 const expected = (...more: string[]) =>
   within(["expected", "--lab", "zab", "--scenario", "A", ...more]);
 
-test("a command ends when its reader has gone", async () => {
+test("a command exits when its output pipe is closed", async () => {
   const folder = temporaryFolder();
   const layout = write(folder, "x.ksy", "meta: {id: x}\nseq: [{id: b, type: b9, repeat: eos}]\n");
   const command = `${BIN_COMMAND} annotate ${write(folder, "dump", new Uint8Array(99_999))} --layout ${layout}`;
@@ -25,7 +25,7 @@ test("a command ends when its reader has gone", async () => {
   expect(early).toEqual({ code: 0, stdout: expect.stringMatching(/^0x00 .*\n$/), stderr: "" });
 });
 
-test("a wrong dump ends with 1 even if nobody reads the report", async () => {
+test("a wrong dump exits with 1 even if nobody reads the report", async () => {
   const folder = temporaryFolder();
   const verify = `${BIN_COMMAND} verify --lab zab --scenario A ${write(folder, "dump", "wrong")}`;
   // The pipe has lost its reader before the command starts.

@@ -47,7 +47,7 @@ describe("verify", () => {
     );
   });
 
-  test("says of a wrong hash that only the dump tells", async () => {
+  test("asks for the dump if the hash differs and a field is ignored", async () => {
     const hash = ["--sha256", "0".repeat(64)];
     const ended = await within(["verify", "--lab", lab, "--scenario", "spring", ...hash]);
     expect(ended.code).toBe(2);
@@ -113,7 +113,7 @@ describe("exam", () => {
     expect(right).toMatchObject({ code: 0, stderr: "" });
   });
 
-  test("compares the states on the way, by --digests", async () => {
+  test("compares intermediate states with --digests", async () => {
     const { code, stdout } = await exam("--program", detour);
     expect(code).toBe(1);
     expect(stdout).toContain("orchard/spring  failed           (step 11)\n");
@@ -124,7 +124,7 @@ describe("exam", () => {
     expect(stdout).toContain(`assay bisect --lab ${lab} --scenario spring`);
   });
 
-  test("gives no verdict on digests that are counted otherwise", async () => {
+  test("gives no verdict on digests whose steps are numbered differently", async () => {
     const count = "while read -r step word; do echo $((step + 1)) $word; done";
     const from1 = script(
       folder,
@@ -139,14 +139,14 @@ describe("exam", () => {
   test.each([
     ["with another separator", "s/ /=/"],
     ["without numbers", "s/^[0-9]* //"],
-  ])("gives no verdict on digests of which no line can be read: %s", async (name, change) => {
+  ])("gives no verdict on digests with no readable line: %s", async (name, change) => {
     const body = `case $* in *--digests) ${detour} "$@" | sed '${change}' ;; *) ${detour} "$@" ;; esac`;
     const { code, stdout } = await exam("--program", script(folder, `${name.length}.sh`, body));
     expect(code).toBe(2);
     expect(stdout).toContain("--digests can't be read: line 1 is ");
   });
 
-  test("gives no verdict on digests of which a line can't be read", async () => {
+  test("gives no verdict on digests with one unreadable line", async () => {
     const with1 = (name: string, first: string, last: string) =>
       script(
         folder,
@@ -257,7 +257,7 @@ describe("exam", () => {
     for (const file of files) expect(readFileSync(file, "utf8")).toContain("orchard/spring");
   });
 
-  test("tells a mistake once that explains several cases, and looks no further", async () => {
+  test("reports a mistake that explains several cases only once, and stops searching", async () => {
     const little = readFileSync(reference.replace("sh ", ""), "utf8");
     const big = little.replace(
       /byte "\$height"; byte 0; byte 1; byte 7; byte 0/,
@@ -268,7 +268,7 @@ describe("exam", () => {
     expect(stdout).toMatch(/\n {2}the same in 1 more case\n\nmachine .*\n\n0 passed, 2 failed/);
   });
 
-  test("says that a random program has no first wrong field", async () => {
+  test("says that a nondeterministic program has no first wrong field", async () => {
     const random = orchardProgram(folder, "random", "height=$((100 + $$ % 99))");
     const { stdout } = await exam("--program", random, "--scenario", "spring");
     expect(stdout).toContain("the program is random: trees[0].height changed between two runs");
@@ -375,7 +375,7 @@ describe("bisect", () => {
     expect(crashed.stderr).toContain("with --digests, the program ended with exit code 3");
   });
 
-  test("says that all steps are right, or what is missing", async () => {
+  test("says that all steps are correct, or what is missing", async () => {
     const right = await bisect(reference, reference, "--", "--days", "5");
     expect(right).toMatchObject({
       code: 0,
@@ -406,7 +406,7 @@ describe("bisect without a layout", () => {
   const right = writing("json", `printf '{"id":%s,"pos":{"x":%s,"y":2}}' "$$" "$t"`);
   const value = "$((t > 4 ? t + 1 : t))";
 
-  test("looks past members in another order, and leaves out what may differ", async () => {
+  test("skips reordered and ignored members", async () => {
     const other = writing("turned", `printf '{"pos":{"y":2,"x":%s},"id":%s}' "${value}" "$$"`);
     const { code, stdout } = await bisect(other, right, "--ignore", "id");
     expect(code).toBe(1);
@@ -423,7 +423,7 @@ describe("bisect without a layout", () => {
   test.each([
     ["has brackets", '"hp (1)":', '["hp (1)"] is 2, expected 1'],
     ["is repeated", '"hp":0,"hp":', "hp (2nd) is 2, expected 1"],
-  ])("names a wrong member that %s, beside others in another order", async (name, hp, words) => {
+  ])("names a wrong member that %s, among reordered members", async (name, hp, words) => {
     const one = writing(`a${name.length}`, `echo '{"u":{"x":0,"t":'$t'},${hp}1}'`);
     const other = writing(`b${name.length}`, `echo '{"u":{"t":'$t',"x":0},${hp}2}'`);
     const { stdout } = await bisect(other, one);
@@ -431,7 +431,7 @@ describe("bisect without a layout", () => {
     expect(stdout.includes("the rest differs")).toBe(true);
   });
 
-  test("names a missing element beside members in another order", async () => {
+  test("names a missing element among reordered members", async () => {
     const units = '{"id":2,"hp":1},{"id":3,"hp":\'$t\'}';
     const all = writing("all", `echo '{"u":[{"id":1,"hp":1},${units}],"t":0}'`);
     const fewer = writing("fewer", `echo '{"t":0,"u":[${units}]}'`);
@@ -439,20 +439,20 @@ describe("bisect without a layout", () => {
     expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining("u[id=1] is") });
   });
 
-  test("doesn't take what may differ for a sign that --dump-after works", async () => {
+  test("doesn't take a change in an ignored member as proof that --dump-after works", async () => {
     const still = writing("still", `printf '{"id":%s,"x":1}' "$$"`);
     const { code, stdout } = await bisect(still, still, "--ignore", "id");
     expect(code).toBe(2);
     expect(stdout).toContain("it ignores --dump-after, or its state never changes");
   });
 
-  test("verify doesn't call a hash wrong if something may differ", async () => {
+  test("verify doesn't call a hash wrong if a member is ignored", async () => {
     const options = ["--lab", texts, "--reference", right, "--ignore", "id"];
     const { code, stderr } = await within(["verify", ...options, "--sha256", "0".repeat(64)]);
     expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining("id may differ") });
   });
 
-  test("exam leaves out what may differ, too", async () => {
+  test("exam skips ignored members too", async () => {
     const exam = (program: string, ...options: string[]) =>
       within(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);
     expect((await exam(right)).stdout).toContain("the program is random: id changed");

@@ -199,13 +199,13 @@ test.each([
   ],
   ["[1]", ["--tolerance", "1e-9"], "is not a tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
   [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
-])("a refused name is told with its cause and what to write: %#", async (file, options, fault) => {
+])("the error for a refused name gives the reason and a fix: %#", async (file, options, fault) => {
   const { code, stderr } = await diff(file, file.slice(0, -1), ...options);
   expect(code).toBe(2);
   expect(stderr).toContain(`${options[0]} ${options[1]} ${fault}`);
 });
 
-describe("what follows the expected end is named, without a lab's advice", () => {
+describe("trailing data is named, without lab-specific advice", () => {
   const fields = (name: string, seq: string) => [
     "--layout",
     write(
@@ -288,7 +288,7 @@ describe("assay diff without a layout", () => {
     expect((await diff(a, b)).first).toBe(first);
   });
 
-  test("gives the right offset in a large file", async () => {
+  test("gives the correct offset in a large file", async () => {
     const large = new Uint8Array(300_000).map((_, i) => (i * i) >> 3);
     const other = large.slice();
     other[200_001] = 7;
@@ -338,7 +338,7 @@ test("assay diff compares members of JSON by their names", async () => {
   });
 });
 
-test("a mistyped --only among right ones is no match", async () => {
+test("a mistyped --only among valid ones doesn't give a match", async () => {
   const step = (pc: number, gas: number) => `{"pc":${pc},"gas":${gas}}`;
   const only = ["--only", "pc", "--only", "gsa"];
   expect(await diff(step(1, 7), step(1, 8), ...only)).toMatchObject({
@@ -487,7 +487,7 @@ describe("assay diff of two folders", () => {
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
   });
 
-  test("tells what a match leaves out", async () => {
+  test("reports what a match leaves out", async () => {
     const steps = (b: number) => {
       const step = Buffer.from(`{"a":1,"b":${b}}`);
       return { "0": Buffer.from('{"B":0}'), "1": step, "2": step };
@@ -500,7 +500,7 @@ describe("assay diff of two folders", () => {
     expect(mistyped).toMatchObject({ code: 2, stderr: expect.stringContaining("--only c comp") });
   });
 
-  test("doesn't overlook a link to nothing", async () => {
+  test("doesn't overlook a dangling symlink", async () => {
     const files = folders({ "1": GAME }, { "1": GAME }, "link");
     for (const path of files) symlinkSync("nothing", join(path, "2"));
     const { code, stdout } = await within(["diff", ...files]);
@@ -547,7 +547,7 @@ test("neighbouring floats are 1 ulp apart", async () => {
   expect(await first(2, 0)).toBe("MISMATCH  b.bin, byte 0: x is 2, expected 0.1");
 });
 
-describe("assay diff names damage on the way", () => {
+describe("assay diff names transport corruption", () => {
   const dump = Buffer.from("\x01\x0a\x00\x07");
   test.each([
     ["Newlines were translated", Buffer.from("\x01\r\n\x00\x07")],

@@ -29,8 +29,8 @@ function commandsOf(page: string, folder: string): Command[] {
   return commands;
 }
 
-describe.concurrent("pasted examples", { tags: "deep" }, () => {
-  test.each(PAGES)("of %s print what it shows", async (path) => {
+describe.concurrent("the examples", { tags: "deep" }, () => {
+  test.each(PAGES)("in %s print the documented output", async (path) => {
     const folder = temporaryFolder();
     mkdirSync(join(folder, "bin"));
     chmodSync(write(folder, "bin/assay", `#!/bin/sh\nexec ${BIN_COMMAND} "$@"\n`), 0o755);

@@ -32,18 +32,23 @@ test.each([
   [null, "a1", "cbor", "a1: no such file; for bytes in hex, write 0xa1"],
   [null, "dump (1)", "hex", "dump (1): no such file"],
   [null, "", "numbers", ": no such file"],
-])("of %s and %s with --as %s, one is a name", (one, other, as, message) => {
-  expect(() => pastedArguments([one, other], as)).toThrow(expect.objectContaining({ message }));
-});
+])(
+  "%s and %s with --as %s are refused, because one looks like a file name",
+  (one, other, as, message) => {
+    expect(() => pastedArguments([one, other], as)).toThrow(expect.objectContaining({ message }));
+  },
+);
 
-test("the report names long arguments briefly, and a mistyped name ends with 2", async () => {
+test("the report abbreviates long arguments, and a mistyped name exits with 2", async () => {
   const long = "0a04".repeat(100);
   const { code, stdout } = await within(["diff", `${long}08`, `${long}09`]);
   expect([code, stdout.split(":")[0]]).toEqual([1, "MISMATCH  argument 2, byte 200"]);
   expect((await within(["diff", "cafe", "cafe"])).code).toBe(2);
 });
 
-test("a file wins, and the rerun command finds the same", { tags: "deep" }, async () => {
+test("an existing file takes precedence over hex, and the rerun command gives the same result", {
+  tags: "deep",
+}, async () => {
   const cwd = temporaryFolder();
   write(cwd, "0a0408", Uint8Array.of(10, 4, 7));
   const env = { ASSAY_COMMAND: "assay" };

@@ -139,7 +139,7 @@ test.each([
   expect([code, stdout + stderr]).toEqual([1, expect.stringContaining(word)]);
 });
 
-test("the program gets the words that it got when it was recorded", async () => {
+test("the program gets the same arguments as when it was recorded", async () => {
   const stdout = "ok  quotes\n1 of 1 passed, 0 failed, 0 not checked\n";
   expect(await job({ LAB: "odd", PROGRAM: ECHO })).toMatchObject({ code: 0, stdout });
 });
@@ -267,7 +267,7 @@ test("exam fetches inputs from an oracle, which keeps other files private", asyn
   }
 });
 
-test("the job is told what changed in a served folder", async () => {
+test("the job reports what changed in a served folder", async () => {
   await within(["record", "--lab", changing, "--program", "cat"]);
   const again = () => job({ LAB: "changing", PROGRAM: "cat" });
   expect((await again()).code).toBe(0);

@@ -174,7 +174,7 @@ describe.concurrent("runProgram reports", () => {
     });
   });
 
-  test("a syntax error in the command, in the shell's words", async () => {
+  test("a syntax error in the command, with the shell's message", async () => {
     const { trouble } = (await runProgram(timed("./it's.x"), "--seed 1")) as Troubled;
     expect(trouble).toMatchObject({ kind: "not-started", stderr: expect.stringMatching(/\w/) });
     expect(trouble.message).toMatch(/^the shell cannot read the command: .*(quote|matching)/);
@@ -310,7 +310,7 @@ describe("a program that times out", () => {
     });
   });
 
-  test("is not one that ended in time while this process was busy", async () => {
+  test("isn't confused with one that finished in time while this process was busy", async () => {
     const folder = temporaryFolder();
     const running = runProgram(timed(`printf x; echo $$ > ${folder}/pid;`, IMPATIENCE), "");
     const end = performance.now() + 2 * IMPATIENCE;

@@ -201,7 +201,7 @@ test("a wrong heartbeat timer doesn't lead to the rule of the election timer", (
   );
 });
 
-test("a mutation leaves the quote to the fault if both are in one rule", () => {
+test("the divergence's quote is used if the mutation is in the same rule", () => {
   const zab = LABS.find(({ id }) => id === "zab") as Lab;
   const rule = ruleWith(leading('zab.md, "on_tick"', "zab#on_tick.Leading.2.a"));
   const quoteFor = (section: string, word: string) => {
@@ -214,7 +214,7 @@ test("a mutation leaves the quote to the fault if both are in one rule", () => {
   expect(quoteFor('zab.md, "Node state"', "try_commit")?.place).toMatch(/: try_commit$/);
 });
 
-describe("of a wrong field", () => {
+describe("the rule for a wrong field", () => {
   const acting = (by: "message" | "timer", section: string, isChanging: boolean) => [
     { cause: { by, section, event: null }, isChanging },
   ];
@@ -245,7 +245,7 @@ describe("of a wrong field", () => {
     expect(ruleWith(sought)?.place).toMatch(place);
   });
 
-  test("a role that isn't due leads to the condition for it, in the tick of the node's own role", () => {
+  test("an unexpected role leads to its condition in the tick handler of the node's current role", () => {
     const causes = acting("timer", 'zab.md, "on_tick"', false);
     const roles = { due: "Leading", taken: "Looking" };
     const rule = ruleWith(
@@ -257,7 +257,7 @@ describe("of a wrong field", () => {
   });
 });
 
-describe("of several suspects", () => {
+describe("with several suspected rules", () => {
   const [LOOK, EPOCH] = [
     'zab.md, "LookForLeader{epoch, zxid, candidate}"',
     'zab.md, "NewEpoch{e, ce, z}"',
@@ -274,7 +274,7 @@ describe("of several suspects", () => {
     ]);
   });
 
-  test("a rival gains the scenarios of the rule that hides it", () => {
+  test("a competing rule is also credited with the scenarios of the rule that masks it", () => {
     const rival = { paths: pathOf(["kv#State.c"]) };
     const heal = ruleOfUntold(findLab("kv"), "heal()", rival);
     const rules = likeliestRules([
@@ -285,7 +285,7 @@ describe("of several suspects", () => {
   });
 });
 
-describe.each(LABS)("of $id", (lab) => {
+describe.each(LABS)("the rules of $id", (lab) => {
   test("every observable bug has a short quote without links", () => {
     for (const { id } of lab.bugs) {
       const rule = quoteOfCause(lab.id, cause({ bug: id }));
@@ -296,7 +296,7 @@ describe.each(LABS)("of $id", (lab) => {
     }
   });
 
-  test("every named place has a rule with its word", async () => {
+  test("every named place has a rule that contains its keyword", async () => {
     for (const [name, { section, word }] of Object.entries(lab.places ?? {})) {
       const steps = stepsOfChange(lab.id, section, word).flatMap(
         (id) => stepOf(id) ?? ruleOf(id)?.steps ?? [],

@@ -20,7 +20,7 @@ function contents(lab: string): Record<string, string> {
   );
 }
 
-test("a reference's dumps are kept, and nothing changes without a reason", async () => {
+test("a reference's dumps are stored, and nothing changes without a reason", async () => {
   const lab = orchardFolder(folder, "kept");
   const first = await record(lab, reference);
   expect(first).toMatchObject({ code: 0, stderr: "" });
@@ -78,7 +78,7 @@ test("a recorded dump changes only if --update names it", async () => {
   expect(after["summer.bin"]).toBe(before["summer.bin"]);
 });
 
-test("a change on the way to the same dump is shown too", async () => {
+test("a changed intermediate state is shown even if the final dump is the same", async () => {
   const lab = orchardFolder(folder, "way");
   await record(lab, reference);
   const other = orchardProgram(folder, "way", '[ "$day" = 12 ] && height=0');
@@ -89,7 +89,7 @@ test("a change on the way to the same dump is shown too", async () => {
   );
 });
 
-test("other flags need a new dump, and another layout a new listing", async () => {
+test("changed flags update the dump, and a changed layout updates the annotated dump", async () => {
   const lab = orchardFolder(folder, "flags");
   await record(lab, reference);
   const before = contents(lab);

@@ -46,7 +46,7 @@ test("an exam runs its first suite, and a wrong program is diagnosed", async () 
   expect(code).toBe(1);
 });
 
-test("the page shows its run", async () => {
+test("the web UI shows its run", async () => {
   const { HANDLERS } = await import("../../src/web/engine/engine.ts");
   expect(structuredClone(await HANDLERS.lab({ lab: "ring" })).id).toBe("ring");
   const subject = { lab: "ring", scenario: "R1", parameters: {}, after: null };

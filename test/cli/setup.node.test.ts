@@ -66,7 +66,7 @@ test("packages are installed again if the list has changed, whatever the clock s
   expect(runsIn(folder)).toBe(2);
 });
 
-test("what was built counts until the contents of a source change, whatever the clock says", async () => {
+test("a build stays valid until a source's contents change, regardless of timestamps", async () => {
   const folder = temporaryFolder();
   const source = write(folder, "source", "a");
   const stamp = join(folder, "stamp");
@@ -92,7 +92,7 @@ test("what was built counts until the contents of a source change, whatever the 
   expect(seen).toEqual(["yes", "no", "no", "yes", "no", "yes"]);
 });
 
-test("a bundle only counts while no source is newer", async () => {
+test("a bundle is only used while no source is newer", async () => {
   const folder = temporaryFolder();
   const script = `. ${ROOT}/scripts/support/changed.sh; cd ${folder}; untouched bundle source`;
   const now = Date.now() / 1000;

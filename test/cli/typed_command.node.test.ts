@@ -49,7 +49,7 @@ test("reports print commands that begin with it", async () => {
   expect(stdout).toContain(`\n  rerun     bin/assay diff ${a} ${b} --lab zab\n`);
 });
 
-test("each call prints its own word, and leaves nothing behind for the next", async () => {
+test("each call prints its own command name, which doesn't leak into the next call", async () => {
   const folder = temporaryFolder();
   const scenario = published("D");
   const [a, b] = [write(folder, "a", "one\n"), write(folder, "b", "other\n")];

@@ -49,7 +49,7 @@ describe("--as with an encoding", () => {
     expect(report.notes).toEqual(["decoded both from hex; offsets count the decoded bytes"]);
   });
 
-  test("refuses each faulty text with its place", async () => {
+  test("refuses each invalid text, with the error's position", async () => {
     const { items } = await diff("0a\n0", "CgQI", { as: "numbers" }).catch((error) => error);
     expect(items.map(({ parameter }) => parameter)).toEqual(["expected", "actual"]);
     expect(items[1].detail).toBe(
@@ -60,7 +60,7 @@ describe("--as with an encoding", () => {
 });
 
 describe("--as with a binary format", () => {
-  test("decodes a file that is wholly printed bytes", async () => {
+  test("decodes a file that consists only of printed bytes", async () => {
     const { files } = await diff("820102\n", "[130, 1, 3]", { as: "cbor" });
     expect(files.differences).toMatchObject([{ path: "[1]", actual_offset: 2 }]);
     await expect(diff("820102", "82010", { as: "cbor" })).rejects.toThrow("odd number");

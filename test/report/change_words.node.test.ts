@@ -31,7 +31,7 @@ test.each(LABS)("causes in $id only use names from its specification", async (la
   expect([...called].filter((name) => !PLAIN.has(name) && !isKnown(name))).toEqual([]);
 });
 
-test.each(LABS)("no two causes of $id have one title, and none has two", (lab) => {
+test.each(LABS)("causes and titles of $id correspond one to one", (lab) => {
   const ofPlaces = Object.entries(lab.places).map(([key, { wrong }]) => [key, wrong]);
   const titles = Object.entries({ ...lab.broken_rules, ...Object.fromEntries(ofPlaces) });
   const pairs = new Set(titles.map(([key, title]) => `${ruleBrokenAt(lab, key)}: ${title}`));

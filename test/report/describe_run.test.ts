@@ -33,6 +33,6 @@ test.each<[Lab, string, string]>([
     "--seed 7 --ops 2000 --keys 128 --scenario partition",
     "seed 7, 2000 ops, 128 keys, workload partition, replicas 3 and 4 are cut off in operations 500 to 1499",
   ],
-])("%# the parameters of a run are told in words", (lab, flags, words) => {
+])("%# the parameters of a run are described in words", (lab, flags, words) => {
   expect(describeRun(scenarioOfFlags(lab, flags))).toBe(words);
 });

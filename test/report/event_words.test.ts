@@ -65,12 +65,12 @@ test.each([
     "Then node 2 sends RequestVoteReply to node 0, with granted true, expected false.",
   ],
   ["K02", "delay-by-seq", "It has an extra event: node 1 gets RequestVote from node 0."],
-])("a departure says what differs: %s %s", async (id, bug, sentence) => {
+])("a divergence says what differs: %s %s", async (id, bug, sentence) => {
   const { departure } = await effectsOfBug(scenarioById(raft, id), bug);
   expect(describeDeparture(raft, departure, id)[1]).toBe(sentence);
 });
 
-test("a departure and a harm say where they are", async () => {
+test("a divergence and a harm both give their location", async () => {
   const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
   expect([describeDeparture(raft, departure, "K02")[0], describeHarm(raft, harm)]).toEqual([
     "With this bug, scenario K02 differs from tick 1275 on, when node 2 gets RequestVote from node 0.",

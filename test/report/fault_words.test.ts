@@ -55,7 +55,7 @@ test("two messages to one node in the wrong order are told apart, and lead to th
   expect(rule.paths[0]?.steps).toContain("paxos#propose_at.3");
 });
 
-test("a no-op that isn't due leads to its own rule, not to that of the next message", async () => {
+test("an unexpected no-op leads to its own rule, not to that of the next message", async () => {
   const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
   const { rule } = await faultOf("raft", flags, (lines) => {
     const at = lines.findIndex((line) => line.includes('"heartbeat"'));

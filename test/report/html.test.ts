@@ -29,7 +29,7 @@ const ACTING = /^(script|img|iframe|object|embed|form|input|button|link|svg|base
 
 describe("a report as one HTML file", () => {
   test.each(EXAMS)(
-    "%s: is well formed, contains nothing active, and only links to our page",
+    "%s: is well formed, contains nothing active, and only links to our web UI",
     async (_, make) => {
       const html = HTML.render(await make());
       const { names, attributes, links } = read(html);
@@ -83,7 +83,7 @@ describe("a report as one HTML file", () => {
     expect(linksWith(null)).toEqual([]);
   });
 
-  test("only links to our own page", () => {
+  test("only links to our own web UI", () => {
     const linked = (page: string) => {
       const reproduce = { ...mismatch.reproduce, page };
       return read(htmlOfReport({ ...mismatch, reproduce }, "zab/D")).links.length > 0;

@@ -85,7 +85,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
   });
 });
 
-test("a finding that doesn't say what it gives is read as what it was found by", () => {
+test("a finding without `gives` derives it from how it was found", () => {
   const answer = structuredClone(mismatch) as unknown as Report;
   const findings = answer.diagnosis?.findings as unknown as Json[];
   const gives = findings.map((one) => one["gives"]);
@@ -114,7 +114,7 @@ describe("from an older oracle without schema_version", () => {
     );
   });
 
-  test("reports on listings and answers of bisect are read", () => {
+  test("digest reports and bisect responses are read", () => {
     expect(readAnswer(digestsReportSchema, olderListing)).toMatchObject({
       isRead: true,
       value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },

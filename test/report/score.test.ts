@@ -53,7 +53,7 @@ describe("a score", () => {
     expect(scoreOf(published, lab.bugs, new Map()).counts.missing).toBe(6);
   });
 
-  test("counts a known failure as failed, and trouble as missing", () => {
+  test("counts a known failure as failed, and a run failure as missing", () => {
     const cases = [
       caseOf("zab/A", "passed"),
       caseOf("zab/B", "failed"),

@@ -95,7 +95,7 @@ describe.each(LABS)("$id", (lab) => {
     }
   });
 
-  test("a wrong state with a newline after it is no shift", async () => {
+  test("a wrong state followed by a newline isn't a shift", async () => {
     const expected = await scenarioA(lab.id);
     for (const variant of variants(lab, "protocol")) {
       const dump = Uint8Array.of(...dumpWith(expected.scenario, variant), 10);

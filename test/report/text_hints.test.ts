@@ -82,7 +82,7 @@ test.each([
   expect([report.verdict, report.files?.hint]).toEqual(["mismatch", undefined]);
 });
 
-test("a hyphen is no sign", async () => {
+test("a hyphen isn't a minus sign", async () => {
   const { report } = await diffOf("to node-3", "to node-2");
   expect(report.files?.hint).toMatch(/^The only wrong number is off by 1/);
 });

@@ -76,7 +76,7 @@ test("a guessed scenario stays a guess in a link and on other tabs, until somebo
   expect(await linkOf(other)).not.toContain("guess");
 });
 
-test("a dump that fits two scenarios offers both, and no candidate cause is a fact", {
+test("a dump that fits two scenarios offers both, and no candidate cause is stated as fact", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -111,7 +111,7 @@ test("a dump that fits two scenarios offers both, and no candidate cause is a fa
   for (const text of await sharedBy(page)) expect(text).not.toContain("guess");
 });
 
-test("the page, its text and its report agree", {
+test("the web UI, its text and its report agree", {
   tags: "deep",
 }, async () => {
   const page = await open("#verify?lab=raft&scenario=K02");
@@ -158,7 +158,7 @@ test("an earlier dump doesn't change the causes of the next one", { tags: "deep"
   expect(await page.locator(".finding h3:visible").textContent()).toContain("Entries of earlier");
 });
 
-test("a command in UTF-16 names the run; on a phone, the link to a rule stands clear of the text", {
+test("a command in UTF-16 names the run; on a phone, the rule's link doesn't overlap the text", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -181,7 +181,7 @@ test("a command in UTF-16 names the run; on a phone, the link to a rule stands c
   expect(gap).toBeGreaterThanOrEqual(4);
 });
 
-test("an impossible count is called so in the text and the report too", {
+test("an impossible count is also called impossible in the text and the report", {
   tags: "deep",
 }, async () => {
   const page = await open("#verify?lab=raft&scenario=D");
@@ -193,7 +193,9 @@ test("an impossible count is called so in the text and the report too", {
   }
 });
 
-test("a right dump of other parameters never looks like a mismatch", { tags: "deep" }, async () => {
+test("a correct dump of other parameters never looks like a mismatch", {
+  tags: "deep",
+}, async () => {
   const own = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
   const page = await open();
   const results = await recorded(page, ".result");
@@ -206,7 +208,7 @@ test("a right dump of other parameters never looks like a mismatch", { tags: "de
   expect([all, ...(await lines())].join("\n")).not.toContain("scenario");
 });
 
-test("the page asks before its verdict if a mutation gives a dump that may be right", {
+test("the web UI asks before its verdict if a mutation gives a dump that may be correct", {
   tags: "deep",
 }, async () => {
   const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };
@@ -229,7 +231,7 @@ async function listingOf(scenario: Scenario): Promise<Uint8Array> {
   return Buffer.from(text);
 }
 
-test("a program with several bugs gets the nearest scenario, the right tick and its first bug", {
+test("a program with several bugs gets the nearest scenario, the correct tick and its first bug", {
   tags: "deep",
 }, async () => {
   const right = scenarioById(raft, "A");
@@ -265,7 +267,7 @@ test("a narrowed field has its value, and isn't called missing", { tags: "deep" 
   expect(await page.locator(".verify").textContent()).not.toContain("incomplete");
 });
 
-test("an error leaves the fields of its row in line", { tags: "deep" }, async () => {
+test("an error keeps the fields of its row aligned", { tags: "deep" }, async () => {
   const page = await open("#verify?lab=raft&seed=abc&nodes=3&rounds=9&proposals=1");
   await dropFile(page, "dump.bin", dumpWith(scenarioById(raft, "D")));
   await page.locator(".asked .faulty").waitFor();

@@ -15,7 +15,7 @@ const field = (page: Page, letter: string) =>
   page.getByRole("textbox", { name: `Paste ${letter}` });
 const click = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
-test("pasted bytes are compared, a fault stands beside its field, and the link keeps both", {
+test("pasted bytes are compared, an error is shown beside its field, and the link stores both inputs", {
   tags: "deep",
 }, async () => {
   const page = await open("#compare");
@@ -35,7 +35,9 @@ test("pasted bytes are compared, a fault stands beside its field, and the link k
 /** {"hp": 7, "x": 1}, and the same with hp 8 and x in two bytes. */
 const [RIGHT, WRONG] = ["a2 626870 07 6178 01", "a2 626870 08 6178 1801"];
 
-test("binary formats have a table, their bytes, and other readings", { tags: "deep" }, async () => {
+test("binary formats show a table, their bytes, and other interpretations", {
+  tags: "deep",
+}, async () => {
   const page = await open("#compare");
   await field(page, "A").fill(RIGHT);
   await field(page, "B").fill(WRONG);

@@ -89,7 +89,7 @@ describe("inserted or lost bytes", () => {
     await expect.poll(() => page.locator(".tree .badge").count()).toBeGreaterThan(1);
   });
 
-  test("aren't searched for in a dump that is too large, and the page says so", {
+  test("aren't searched for in a dump that is too large, and the web UI says so", {
     tags: "deep",
   }, async () => {
     const query = "seed=7&nodes=5&rounds=20000&proposals=12000";

@@ -18,7 +18,7 @@ test.each([
   expect(changedWords(a, b).map(bracketed)).toEqual(marked);
 });
 
-test("the parts of a text give the text, and the unmarked ones are the same in both", () => {
+test("a text's parts join to the whole text, and unmarked parts are equal on both sides", () => {
   const text = fc.string({ unit: fc.constantFrom(..."ab1.- =ä订😀"), maxLength: 12 });
   fc.assert(
     fc.property(text, text, (a, b) => {

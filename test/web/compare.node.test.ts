@@ -277,7 +277,7 @@ describe("two files", () => {
     await said(page, "MATCH b.json: everything that is compared agrees");
   });
 
-  test("of JSON keep numbers in one piece beside long values, and tell nothing twice", {
+  test("of JSON don't wrap numbers beside long values, and report nothing twice", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();
@@ -376,7 +376,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await page.getByText("Recognised: Raft, scenario A").waitFor();
   });
 
-  test("that are too large to show show their first difference and the progress; a third file is refused", {
+  test("that are too large to display show their first difference and the progress; a third file is refused", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();
@@ -434,7 +434,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await said(page, "MATCH b.bin: all bytes agree, except in ignored fields");
   });
 
-  test("from the example give the verdict that the page promises, and axe finds nothing", {
+  test("from the example give the verdict that the web UI promises, and axe finds nothing", {
     tags: "deep",
   }, async () => {
     const page = await openCompare();
@@ -446,7 +446,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     await said(page, shown);
   });
 
-  test("open from an older link; texts are compared by line; the page says if they are too large for a link", async () => {
+  test("open from an older link; texts are compared by line; the web UI says if they are too large for a link", async () => {
     const page = await open("#compare?lab=zab&dump=AAEC&dump_b=AAED");
     await said(page, "MISMATCH b.bin, byte 2 (0x02) is 0x03, expected 0x02");
     await settled(page);
@@ -476,7 +476,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
   });
 });
 
-test("inserted bytes are told once, and a changed line has both its texts", {
+test("inserted bytes are reported once, and a changed line has both its texts", {
   tags: "deep",
 }, async () => {
   const page = await openCompare();

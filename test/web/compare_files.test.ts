@@ -16,7 +16,7 @@ const LAYOUT = `seq:
   - {id: list, type: u1, repeat: expr, repeat-expr: n, -assay-ignore: x}
   - {id: hp, type: u1}`;
 
-test("both files are sent to the page side by side, with gaps where an ignored list is longer", async () => {
+test("both files are sent to the web UI side by side, with gaps where an ignored list is longer", async () => {
   const files = [
     { name: "a", bytes: Uint8Array.of(1, 5, 7) },
     { name: "b", bytes: Uint8Array.of(2, 5, 6, 8) },
@@ -34,7 +34,7 @@ test("both files are sent to the page side by side, with gaps where an ignored l
   });
 });
 
-test("a comparison by a layout with bits can be sent to the page", async () => {
+test("a comparison by a layout with bits can be sent to the web UI", async () => {
   const text =
     "meta: { id: bits, bit-endian: le }\nseq: [{ id: one, type: b6 }, { id: two, type: b2 }, { id: rest, type: u1 }]";
   const files = [
@@ -93,7 +93,7 @@ test("JSON is shown as a table of its values, however the files are formatted", 
   expect(found.ignorable).toEqual(["v", "u[].t", "z", "n", "value spelling", "member order"]);
 });
 
-test("the page lists more differences than a report, and counts the rest", async () => {
+test("the web UI lists more differences than a report, and counts the rest", async () => {
   const numbers = Array.from({ length: LIMITS.listed_on_page + 7 }, (_, i) => i);
   const json = (value: number) => `{${numbers.map((i) => `"m${i}":${value}`).join()}}`;
   const { values } = await comparedTexts(json(1), json(2));
@@ -102,7 +102,7 @@ test("the page lists more differences than a report, and counts the rest", async
   expect((await comparedTexts(text("a"), text("b"))).values?.more).toBe(7);
 });
 
-test("text has the same table, and only its forms can be ignored there", async () => {
+test("text is shown as a table too, where only formatting can be ignored", async () => {
   const logs = [
     "9:00:01 a\n9:00:02 b\n9:00:03 hp=7\n",
     "10:00:01 a\r\n10:00:02 b\n10:00:03 hp=12\n",
@@ -116,7 +116,7 @@ test("text has the same table, and only its forms can be ignored there", async (
   expect(found.ignorable).toEqual([null, null, "line ends"]);
 });
 
-test("so has CSV, whose columns can be ignored", async () => {
+test("CSV is shown as a table, and its columns can be ignored", async () => {
   const tables = ["id,n,sum\n1,4,8\n", "id,n,sum\n1,5,9\n"] as const;
   expect((await comparedTexts(...tables)).ignorable).toEqual(["line[].n", "line[].sum"]);
   expect(tableOf(await comparedTexts(...tables, ["line[].n"]))).toEqual([
@@ -135,7 +135,7 @@ test.each([
   ['{"inv":["a","b","c"]}', '{"inv":["a","c","b"]}', ["inv", '"b" comes first', '"c" comes first']],
   ["a\nb\nc\n", "c\na\nb\n", ["the lines", '"a" comes first', '"c" comes first']],
   ["[1]\n[2]\n[3]\n", "[3]\n[1]\n[2]\n", ["the lines", "[1] comes first", "[3] comes first"]],
-])("another order is shown where it begins: %j", async (a, b, row) => {
+])("a different order is shown where it begins: %j", async (a, b, row) => {
   expect(tableOf(await comparedTexts(a, b))).toEqual([[...row, "elements in another order"]]);
 });
 
@@ -149,7 +149,7 @@ test("files whose members only have another order match if that is ignored", asy
   ]);
 });
 
-test("an ignored member is neither told nor shown; only names of single differences are offered", async () => {
+test("an ignored member is neither reported nor shown; only names of single differences can be ignored", async () => {
   const texts = ['{"u":[{"t":1,"hp":2}],"l":[1,2]}', '{"u":[{"t":5,"hp":7}],"l":[1]}'] as const;
   expect((await comparedTexts(...texts)).ignorable).toEqual(["u[].t", "u[].hp", null]);
   const rest = await comparedTexts(...texts, ["u[].t"]);
@@ -172,11 +172,14 @@ test.each([
     { "[0].a": null, "[1].a.b": "[].a.b" },
   ],
   ['{"a":1,"ab":1}', '{"a":2,"ab":2}', { a: "a", ab: "ab" }],
-])("no name is offered that hides another difference: %s", async (a, b, offered) => {
-  const { values, ignorable = [] } = await comparedTexts(a, b);
-  const rows = values?.rows.map(({ path }, i) => [path, ignorable[i]]);
-  expect(Object.fromEntries(rows ?? [])).toEqual(offered);
-});
+])(
+  "a name isn't offered for ignoring if it would hide another difference: %s",
+  async (a, b, offered) => {
+    const { values, ignorable = [] } = await comparedTexts(a, b);
+    const rows = values?.rows.map(({ path }, i) => [path, ignorable[i]]);
+    expect(Object.fromEntries(rows ?? [])).toEqual(offered);
+  },
+);
 
 test("the first wrong field of a layout can be ignored in all elements", async () => {
   const files = [
@@ -226,7 +229,7 @@ test("a large file alone, or beside an equal or a short one, shows bytes too", a
   expect((await shownOf(LARGE.subarray(0, 9), LARGE)).differing[0]).toBe("|9");
 });
 
-test("texts whose lines say nothing are shown by their bytes", async () => {
+test("texts are shown as bytes if comparing their lines doesn't help", async () => {
   const { values: lines, sides } = await comparedTexts("a\nb\n", "\xff\xfea\0\n\0b\0\n\0");
   expect([lines, sides?.expected.length]).toEqual([undefined, 4]);
 });

@@ -26,7 +26,7 @@ const isInView = (part: Locator) =>
     return top >= 0 && Math.floor(bottom) <= innerHeight;
   });
 
-test("one cause is open and quotes its rule, and a listing has its own cause", {
+test("one cause is expanded and quotes its rule, and digests get their own cause", {
   tags: "deep",
 }, async () => {
   const scenario = scenarioById(findLab("raft"), "A");
@@ -156,7 +156,9 @@ describe("from the verdict to the run", () => {
     await side(page, "With the bug").locator("mark", { hasText: "granted true" }).waitFor();
   });
 
-  test("a mutation has its id and our code only in the fold", { tags: "deep" }, async () => {
+  test("a mutation's id and our code are hidden until the details are expanded", {
+    tags: "deep",
+  }, async () => {
     const bug = "node.Node.onRequestVote:operand-left-out:0dvkyye";
     const page = await open(`#explore?lab=raft&scenario=A&bug=${bug}`);
     await page.getByText("Votes are granted or denied wrongly.").waitFor();
@@ -251,7 +253,7 @@ describe("from the verdict to the run", () => {
       .toBe(String(finished(findDeparture(scenario, simulated))?.step));
   });
 
-  test("a listing of digests shows its first wrong line and its cause, and links to both runs", {
+  test("digests show their first wrong line and its cause, and link to both runs", {
     tags: "deep",
   }, async () => {
     const scenario = scenarioById(findLab("zab"), "E");
@@ -274,7 +276,7 @@ describe("from the verdict to the run", () => {
     await expect.poll(() => tickIn(page)).toBe(String(tick));
   });
 
-  test("the page says that the run is right if only its dump is wrong", {
+  test("the web UI says that the run is correct if only its dump is wrong", {
     tags: "deep",
   }, async () => {
     const bugs = (await (await fetch(`${ORACLE}/v1/labs/zab/bugs`)).json()) as {
@@ -291,7 +293,7 @@ describe("from the verdict to the run", () => {
     await verified.locator(".verdict.truncated").waitFor();
   });
 
-  test("an unknown bug gets an error, and the right run is shown", { tags: "deep" }, async () => {
+  test("an unknown bug gets an error, and the correct run is shown", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=zab&scenario=A&bug=no-such-bug");
     await page.getByText('bug is "no-such-bug"; expected a known bug of zab').waitFor();
     await page.getByRole("region", { name: "What happens in this run" }).waitFor();

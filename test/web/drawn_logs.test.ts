@@ -46,7 +46,7 @@ test("the logs show which entries an event appends, commits and drops", () => {
   ]);
 });
 
-test("an event does not frame what another node has committed since the event before", () => {
+test("an event doesn't highlight entries that another node committed since the previous event", () => {
   const story = storyOf(scenarioById(findLab("raft"), "A"), 0);
   const at = story.events.findIndex(({ sentence }) => sentence.includes("proposes cmd-1"));
   const step = story.events[at]?.step ?? 0;

@@ -130,7 +130,7 @@ testRows(1, [
   },
 );
 
-test("no cause is sure if another dump of the set speaks against it", async () => {
+test("no cause is certain if another dump in the set contradicts it", async () => {
   const dump = dumpWith(scenario, { bug: "append-no-reset", variant: 0 });
   const given = { subject, submission: { dump, sha256: null }, origin: null };
   const labelWith = async (beside: string) => {
@@ -145,7 +145,7 @@ test("no cause is sure if another dump of the set speaks against it", async () =
   ]);
 });
 
-test("of equally good scenarios, a dump and its listing name the one that shows the likeliest cause", {
+test("among equally good scenarios, a dump and its digests suggest the one that shows the likeliest cause", {
   tags: "deep",
 }, async () => {
   const [{ scenario: changed }] = await changedScenarios(
@@ -170,7 +170,7 @@ test("of equally good scenarios, a dump and its listing name the one that shows 
   expect(ofListing.report).toContain("Run scenario K03:");
 });
 
-test("the state of a distant step comes after every other cause, and none is sure", {
+test("the state of a distant step ranks below every other cause, and no cause is certain", {
   tags: "deep",
 }, async () => {
   // An election timer that expires one tick late gives the same dump.

@@ -135,7 +135,7 @@ describe("differences", () => {
     ]);
   });
 
-  test("by extra bytes have a row in the tree, in the element where the bytes are", () => {
+  test("from extra bytes have a row in the tree, in the element that contains them", () => {
     const end = startOf(fields, 12);
     for (const at of [0, end, dump.length]) {
       const columns = columnsOf([

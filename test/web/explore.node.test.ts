@@ -41,7 +41,7 @@ describe("the space-time diagram", () => {
     return decodeURIComponent(address.slice(address.indexOf(",") + 1));
   }
 
-  test("is that of trace, and keeps the window of a link until the tick leaves it", {
+  test("matches that of trace, and keeps a link's tick range until the tick leaves it", {
     tags: "deep",
   }, async () => {
     const page = await open("#explore?lab=zab&scenario=A&tick=168&from=160&until=180");

@@ -166,7 +166,7 @@ describe("the first screen", () => {
     expect((share?.y ?? Infinity) + (share?.height ?? 0)).toBeLessThan(VIEWPORT.height);
   });
 
-  test("leads old links to the tab of the API to its manual", async () => {
+  test("redirects old links to the API tab to the API manual", async () => {
     const page = await open();
     await page.goto(`${ORACLE}/#api?lab=kv`);
     await page.getByRole("heading", { name: "The API", exact: true }).waitFor();
@@ -324,7 +324,7 @@ describe("a dropped file", () => {
     expect(await seen(why)).toContain("With 200, the dump can't be read. With 3, it can.");
   });
 
-  test("is recognised as a listing by its first lines", { tags: "deep" }, async () => {
+  test("is recognised as a run log by its first lines", { tags: "deep" }, async () => {
     const page = await open();
     const events = await fetch(`${ORACLE}/v1/labs/paxos/events?scenario=B&until=300`);
     await dropFile(page, "events.txt", new Uint8Array(await events.arrayBuffer()));
@@ -352,7 +352,7 @@ describe("a dropped file", () => {
       .waitFor();
   });
 
-  test("that was right before PowerShell changed it is called right", {
+  test("that was correct before PowerShell changed it is called correct", {
     tags: "deep",
   }, async () => {
     const dump = dumpWith(published(raft, "A"));
@@ -431,7 +431,7 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
   await page.getByText("Checked as Raft").waitFor();
 });
 
-test("a dump that ends early is called so before the page asks for its run", {
+test("a truncated dump is reported before the web UI asks for its run", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -450,7 +450,7 @@ test("a link that was cut short says so, and the dump can be dropped instead", {
   await page.locator(".verdict.mismatch").waitFor();
 });
 
-test("the page says that it is still searching for the cause, and a saved report waits for it", {
+test("the web UI says that it is still searching for the cause, and a saved report waits for it", {
   tags: "deep",
 }, async () => {
   const dump = Buffer.from(WRONG.with(40, 9)).toString("base64url");

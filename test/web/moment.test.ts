@@ -41,7 +41,7 @@ test.each(LABS)("a click on an episode of $id opens an event in it, and marks it
   }
 });
 
-test("only a number that is typed leads to another step", () => {
+test("only digits are accepted as a typed step", () => {
   expect(["300", " 7 ", "", "abc", "-1", "1e3"].map(typedStep)).toEqual([
     300,
     7,

@@ -37,7 +37,7 @@ test("an old link still opens, and a truncated one fails", async () => {
   await expect(unpackFiles(kept.slice(0, 80))).rejects.toThrow();
 });
 
-test("two similar large files need little more room than one", async () => {
+test("two similar large files need little more space than one", async () => {
   let state = 1;
   const noise = Uint8Array.from({ length: 20_000 }, () => {
     state = (state * 48271) % 2147483647;

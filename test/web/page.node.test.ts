@@ -26,7 +26,7 @@ async function wrongCounter(): Promise<Uint8Array> {
   return dump;
 }
 
-describe("a dropped listing of events", () => {
+describe("a dropped event log", () => {
   const eventsOf = async (query: string, lab = "zab"): Promise<string> =>
     (await fetch(`${ORACLE}/v1/labs/${lab}/events?${query}`)).text();
   const row = (page: Page, label: string) =>
@@ -203,7 +203,7 @@ test("axe finds nothing in the example on a dark phone", { tags: "deep" }, async
   expect(await isWide(page)).toBe(false);
 });
 
-test("the page has a strict Content-Security-Policy", async () => {
+test("the web UI has a strict Content-Security-Policy", async () => {
   const { headers } = await fetch(ORACLE, { headers: { Accept: "text/html" } });
   const policy = headers.get("Content-Security-Policy") ?? "";
   expect(policy).toContain("default-src 'none'");

@@ -15,7 +15,7 @@ const subject = { lab: "raft", scenario: null, parameters, after: null };
 const right = await scenarioOfSubject(subject);
 const withBug = async (bug: string) => (await changedScenarios(right, bug))[0].scenario;
 
-describe("a listing of digests", () => {
+describe("a list of digests", () => {
   /** Corrupts a run's digests from step `damaged` on, and returns the report on them. */
   async function reported(run: typeof right, damaged: number, of: object = subject) {
     let text = "";
@@ -45,7 +45,7 @@ describe("a listing of digests", () => {
     });
   });
 
-  test("tells the events of its first wrong step", async () => {
+  test("reports the events of its first wrong step", async () => {
     const { blocks } = await reported(right, 239, { ...subject });
     expect(blocks.find(({ label }) => label === "tick")?.lines.join()).toContain(
       "node 1 is elected",
@@ -53,7 +53,7 @@ describe("a listing of digests", () => {
   });
 });
 
-describe("a listing of events", () => {
+describe("an event log", () => {
   const linesOf = (run: typeof right) => [...listedEvents(run, wholeRun(run))].join("");
   const reported = (text: string) =>
     reportEventLog({ subject, listing: utf8Bytes(text), diagnoses: true });
@@ -67,7 +67,7 @@ describe("a listing of events", () => {
     expect(causes[0]?.certainty).toBe("reproduces");
   });
 
-  test("names a mutation, and each cause really gives the listing", async () => {
+  test("names a mutation, and each cause really reproduces the event log", async () => {
     const changes = (await (await mutationsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
     const text = linesOf(await withBug(id));

@@ -43,7 +43,7 @@ test.each([
   expect(read(text)?.faults[0]).toMatch(/^raftctl has no --/);
 });
 
-test("an unknown scenario, or one with other flags, is an error and no default", () => {
+test("an unknown scenario, or one with other flags, is an error instead of using a default", () => {
   expect(read("./build/raft --scenario B --dump")).toMatchObject({ scenario: "B", faults: [] });
   expect(read("./build/raft --scenario X")?.faults).toHaveLength(1);
   expect(read("raftctl --scenario B --seed 5")?.faults).toHaveLength(1);

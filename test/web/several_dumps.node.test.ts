@@ -45,7 +45,7 @@ test("the script saves every dump with its events, and goes on after a run that 
   expect(names).not.toContain("raft-B.events");
 });
 
-test("they leave the one cause that gives them all, and a link keeps it", {
+test("several dumps narrow the causes to the one that gives them all, and a link keeps it", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -105,7 +105,7 @@ test("the smallest wrong dump comes first; without a cause, its events are offer
   expect(await page.locator(".next-step").textContent()).toContain("--digests > digests.txt");
 });
 
-test("right dumps get no match if the events that came with them are wrong", {
+test("correct dumps get no match if the events that came with them are wrong", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -126,7 +126,7 @@ test("right dumps get no match if the events that came with them are wrong", {
   await page.getByText("So are the events of 2 runs.").waitFor();
 });
 
-test("an empty or unreadable listing is no pass, and another file doesn't spoil the folder", {
+test("an empty or unreadable event log doesn't pass, and an unrelated file doesn't spoil the folder", {
   tags: "deep",
 }, async () => {
   const page = await open();
@@ -172,7 +172,7 @@ test("files with any names are recognised, but two dumps of one run are compared
   await page.waitForURL(/#compare/);
 });
 
-test("if no single bug gives them all, each is judged alone", { tags: "deep" }, async () => {
+test("if no single bug gives them all, each is checked alone", { tags: "deep" }, async () => {
   const page = await open();
   const both = async (id: string) => {
     const [{ scenario }] = await changedScenarios(
@@ -186,7 +186,7 @@ test("if no single bug gives them all, each is judged alone", { tags: "deep" }, 
   await page.getByRole("heading", { name: /does not commit \+ / }).waitFor();
 });
 
-test("events that can no longer be read are not called right", { tags: "deep" }, async () => {
+test("events that can no longer be read are not called correct", { tags: "deep" }, async () => {
   const page = await open();
   // As if the file changed on disk after its beginning was read.
   await page.evaluate(() => {

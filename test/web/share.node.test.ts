@@ -119,7 +119,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
 
 const CALM = { complaints: [], elsewhere: [] };
 
-test("the page says if a link is truncated, or if a listing is too large for a link", {
+test("the web UI says if a link is truncated, or if a run log is too large for a link", {
   tags: "deep",
 }, async () => {
   const cut = await open("#verify?lab=zab&scenario=A&files=q1bKTS0uTkxPVbJSSg");

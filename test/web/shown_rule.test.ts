@@ -4,7 +4,7 @@ import { shownRule, shownRuleOfCause } from "../../src/web/model/shown_rule.ts";
 
 const quoted = (lab: string, bug: string) => shownRuleOfCause(lab, { bug, changes: [] });
 
-test("a quote begins with what its message says", () => {
+test("a quote begins by explaining its message", () => {
   expect(quoted("raft", "vote-ignores-log")?.lead).toMatch(
     /^RequestVote: a candidate asks for a vote\..*`l` is the term of the last/,
   );

@@ -28,7 +28,7 @@ async function parting(lab: string, scenario: string, bug: string) {
 const failedBy = ({ suites }, bug: string) =>
   suites.flatMap((suite) => (isKnownTo(suite, bug) ? failingOf(suite, bug).always : []))[0];
 
-describe("where two runs part", () => {
+describe("where two runs diverge", () => {
   test.each([
     ["raft", "A", "append-no-reset", "election_deadline of node 0 is 469.", /is 425/],
     ["raft", "K02", "delay-by-seq", "No such event.", /gets RequestVote/],
@@ -41,10 +41,13 @@ describe("where two runs part", () => {
       "Node 0 sends AckEpoch to node 2, with current_epoch 0.",
       /epoch 1/,
     ],
-  ])("each has its event, or else its value: %s %s %s", async (lab, id, bug, right, wrong) => {
-    const { said } = await parting(lab, id, bug);
-    expect(said).toEqual([expect.stringMatching(right), expect.stringMatching(wrong)]);
-  });
+  ])(
+    "each run describes its event, or else its value: %s %s %s",
+    async (lab, id, bug, right, wrong) => {
+      const { said } = await parting(lab, id, bug);
+      expect(said).toEqual([expect.stringMatching(right), expect.stringMatching(wrong)]);
+    },
+  );
 
   test("the pictures stop at the wrong commit, before later messages of the tick", async () => {
     const { sides, isWithin, handled, section } = await parting("raft", "K03", "commit-any-term");
@@ -70,7 +73,7 @@ describe("where two runs part", () => {
   });
 
   test.each(LABS)(
-    "every known bug of $id reads differently in both",
+    "every known bug of $id gives the two runs different descriptions",
     { tags: "deep" },
     async (lab) => {
       let count = 0;
@@ -145,7 +148,7 @@ describe("the harm of a bug", () => {
   });
 });
 
-describe("a mutation that gives values which no program has", () => {
+describe("a mutation that gives values impossible in a real program", () => {
   test.each([
     ["paxos", "B", "accepts.Accepts.at:comparison:0dwe534"],
     ["paxos", "B", "learned.Learned.set:statement-left-out:0tv4pn0"],
@@ -156,7 +159,7 @@ describe("a mutation that gives values which no program has", () => {
     ["raft", "K04", "log.LogTree.append:statement-left-out:1fnzhw5"],
     ["zab", "K03", "history.HistoryTree.append:statement-left-out:077j0zg"],
     ["zab", "K02", "node.Node.isTimerExpired:comparison:0jxlqt7"],
-  ])("is told without them: %s %s %s", async (lab, scenario, bug) => {
+  ])("is described without them: %s %s %s", async (lab, scenario, bug) => {
     const { said, sides } = await parting(lab, scenario, bug);
     const shown = [said, sides.map(({ values, logs }) => [values, logs])];
     expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\d{9}/);

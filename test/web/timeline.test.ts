@@ -29,6 +29,6 @@ test.each(["raft", "paxos", "zab"])(
   },
 );
 
-test("marks keep their distance", () => {
+test("marks are thinned to a minimum distance", () => {
   expect(thinned([0, 1, 99, 100, 500, 501, 999], 100)).toEqual([0, 100, 500, 999]);
 });

@@ -84,7 +84,7 @@ const state: fc.Arbitrary<PageState> = fc
   .map(({ moment, ...rest }) => ({ ...rest, ...moment }))
   .chain((rest) => submission.map((one) => ({ ...rest, ...one })));
 
-describe("the address", () => {
+describe("the URL", () => {
   test("holds the whole state", () => {
     fc.assert(
       fc.property(state, (given) => {
@@ -95,7 +95,7 @@ describe("the address", () => {
     );
   });
 
-  test("of a released link may name parts that the page no longer has", () => {
+  test("of a released link may name parts that the web UI no longer has", () => {
     const run = "#explore?lab=raft&seed=1&tick=5";
     expect(stateOf(`${run}&play=1&open=messages,dump&follow=3`)).toEqual(stateOf(run));
   });

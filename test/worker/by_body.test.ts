@@ -21,7 +21,7 @@ describe("a scenario sent in the body", () => {
       JSON_TYPE,
       '{"seed":1,"nodes":5,"rounds":300,"proposals":9,"partition":"0,1"}',
     ],
-  ])("as %s gets the same answer as in a query, in each format", async (_, headers, body) => {
+  ])("as %s gets the same response as in a query, in each format", async (_, headers, body) => {
     for (const format of ["json", "text", "dump"]) {
       const right = await call(`${PATH}?${QUERY}&format=${format}`);
       const answer = await post(`${PATH}?format=${format}`, body, headers);

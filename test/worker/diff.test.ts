@@ -234,7 +234,7 @@ test("a lab may be named", async () => {
   expect(await problemOf(await send(parts(cut, cut)))).toMatch(/^400 neither file reads/);
 });
 
-test("a body that isn't a form gets an example of the right command", async () => {
+test("a body that isn't a form gets an example of the correct command", async () => {
   const curl = "curl -F expected=@A -F actual=@B 'https://oracle.test/v1/diff?format=text'";
   for (const type of ["application/octet-stream", "application/x-www-form-urlencoded", null]) {
     const init = {
@@ -296,7 +296,7 @@ describe("packed files", () => {
     expect(files?.differences).toMatchObject([{ path: "[0]", expected: "1", actual: "2" }]);
   });
 
-  test("have a fault if they are cut", async () => {
+  test("have a parse error if they are truncated", async () => {
     const files = await filesWith((await packed("[2]")).slice(0, -3));
     expect(files?.faults).toMatchObject([{ file: "actual", is_limit: false }]);
   });

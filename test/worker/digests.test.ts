@@ -72,7 +72,7 @@ describe("the digests of a run", () => {
     }
   });
 
-  test("are empty for an empty range, with a tag", async () => {
+  test("are empty for an empty range, with an ETag", async () => {
     const response = await call("/v1/labs/zab/digests?scenario=A&from=7&until=7");
     expect(await response.text()).toBe("");
     const etag = response.headers.get("ETag") ?? "";
@@ -162,7 +162,7 @@ describe("the state after a step", () => {
     expect(detail).toContain("expected an operation 0 .. ");
   });
 
-  test("has an annotated listing", async () => {
+  test("has an annotated dump", async () => {
     const listing = await (
       await call("/v1/labs/zab/expected/annotated?scenario=D&after=40")
     ).text();

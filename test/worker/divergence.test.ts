@@ -20,7 +20,7 @@ async function problemOf(response: Response, status: number): Promise<ProblemBod
   return response.json<ProblemBody>();
 }
 
-describe("a listing of digests", () => {
+describe("a list of digests", () => {
   const path = (lab: string, query: string): string => `/v1/labs/${lab}/digests/verify?${query}`;
   const reportOn = async (
     body: BodyInit,
@@ -220,7 +220,7 @@ describe("a bisection", () => {
     expect(asDigest.next?.command).toMatch(/--digests \| sed -n 's\/\^1999 \/\/p'$/);
   });
 
-  test("reports a right state after a wrong one, and continues before it", async () => {
+  test("reports a correct state after a wrong one, and continues before it", async () => {
     const known = [
       { step: 500, sha256: NOBODY },
       { step: 499, sha256: await hashAfter("zab", "A", 499) },

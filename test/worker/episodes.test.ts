@@ -17,7 +17,7 @@ describe("the episodes of a run", () => {
     }
   });
 
-  test("have a tag, so that a client needn't load them again", async () => {
+  test("have an ETag, so that a client needn't load them again", async () => {
     const path = "/v1/labs/zab/episodes?scenario=A";
     const first = await call(path);
     const tag = first.headers.get("ETag") as string;
@@ -26,7 +26,7 @@ describe("the episodes of a run", () => {
     expect(second.status).toBe(304);
   });
 
-  test("are none for a run without steps", async () => {
+  test("are empty for a run without steps", async () => {
     const query = "seed=1&nodes=3&rounds=0&proposals=0";
     const text = await (await call(`/v1/labs/raft/episodes?${query}&format=text`)).text();
     expect(text).toBe("no episodes\n");

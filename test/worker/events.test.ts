@@ -5,7 +5,7 @@ import { eventsReportSchema } from "../../src/report/runs/events_report.ts";
 import { call, getJson, type ProblemBody, post } from "./client.ts";
 
 describe("the events of a run", () => {
-  test.each(LABS.map(({ id }) => [id]))("of %s are NDJSON with a tag", async (id) => {
+  test.each(LABS.map(({ id }) => [id]))("of %s are NDJSON with an ETag", async (id) => {
     const path = `/v1/labs/${id}/events?scenario=A&from=100&until=400`;
     const response = await call(path);
     expect(response.headers.get("Content-Type")).toBe("application/x-ndjson");
@@ -46,13 +46,13 @@ describe("the events of a run", () => {
   });
 });
 
-describe("a submitted listing of events", () => {
+describe("a submitted event log", () => {
   const path = (id: string, query: string) => `/v1/labs/${id}/events/verify?${query}`;
   const eventsOf = async (id: string, query: string): Promise<string> =>
     (await call(`/v1/labs/${id}/events?${query}`)).text();
 
   test.each(LABS.map(({ id }) => [id]))(
-    "matches if it is right for %s, whole or in part",
+    "matches if it is correct for %s, whole or in part",
     async (id) => {
       for (const query of ["scenario=A", "scenario=A&from=100&until=300"]) {
         const response = await post(path(id, query), await eventsOf(id, query));

@@ -93,7 +93,7 @@ describe("the format", () => {
 describe("caching", () => {
   const path = "/v1/labs/zab/expected?seed=77&nodes=3&rounds=400&proposals=2";
 
-  test("each format has a strong tag, and a client that has it gets 304", async () => {
+  test("each format has a strong ETag, and a client that has it gets 304", async () => {
     const tags = new Set<string>();
     for (const format of ["json", "text", "dump"]) {
       const response = await call(`${path}&format=${format}`);
@@ -117,7 +117,7 @@ describe("caching", () => {
     expect(tags.size).toBe(3);
   });
 
-  test("a second request gets the same answer from the cache", async () => {
+  test("a second request gets the same response from the cache", async () => {
     const url = "/v1/labs/kv/expected?seed=12345&ops=100&keys=7&workload=default";
     const first = await call(url);
     expect(first.headers.get("Assay-Expected")).toBe("computed");
@@ -127,7 +127,7 @@ describe("caching", () => {
   });
 });
 
-test("an unpublished scenario is computed, and the answer says so", async () => {
+test("an unpublished scenario is computed, and the response says so", async () => {
   const json = await getJson(
     "/v1/labs/zab/expected?seed=18446744073709551615&nodes=3&rounds=1&proposals=1",
   );
@@ -140,7 +140,7 @@ test("an unpublished scenario is computed, and the answer says so", async () => 
   });
 });
 
-test("the annotated listing has every field of the dump", async () => {
+test("the annotated dump has every field of the dump", async () => {
   const response = await call("/v1/labs/zab/expected/annotated?scenario=D");
   expect(response.headers.get("Content-Type")).toBe("text/plain; charset=utf-8");
   const lines = (await response.text()).trimEnd().split("\n");
@@ -150,7 +150,7 @@ test("the annotated listing has every field of the dump", async () => {
   expect(lines[14]).toBe('0x39  7a 61 62 2d 30           nodes[0].history[0].payload = "zab-0"');
 });
 
-test("an annotated listing of a large dump is rejected, not cut off", async () => {
+test("an annotated dump that is too large is rejected, not cut off", async () => {
   const query = "seed=1&nodes=9&rounds=1000&proposals=10000";
   const response = await call(`/v1/labs/zab/expected/annotated?${query}`);
   expect(response.status).toBe(400);

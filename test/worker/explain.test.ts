@@ -98,7 +98,7 @@ describe("explain", () => {
     expect(await response.text()).toContain("/timer_fits/0");
   });
 
-  test("finds nothing wrong in a right program", async () => {
+  test("finds nothing wrong in a correct program", async () => {
     const { status, first_wrong, next } = await conversation("kv", {});
     expect({ status, first_wrong, next }).toEqual({
       status: "right",

@@ -14,14 +14,14 @@ async function whole(response: Response): Promise<unknown> {
   return [response.status, [...response.headers], await response.text()];
 }
 
-test("a kept answer has the same bytes and headers", async () => {
+test("a cached response has the same bytes and headers", async () => {
   await call(EXPECTED);
   const second = await whole(await call(EXPECTED));
   expect(await whole(await call(EXPECTED))).toEqual(second);
   expect(await whole(await call(EXPECTED))).toEqual(second);
 });
 
-test("a kept answer still depends on Accept, If-None-Match and the method", async () => {
+test("a cached response still depends on Accept, If-None-Match and the method", async () => {
   for (let i = 0; i < 3; i++) {
     const json = await call(EXPECTED);
     const etag = json.headers.get("ETag") as string;
@@ -33,7 +33,7 @@ test("a kept answer still depends on Accept, If-None-Match and the method", asyn
   }
 });
 
-test("right and wrong dumps in turn always get the right verdict", async () => {
+test("correct and wrong dumps in turn always get the correct verdict", async () => {
   const right = await dumpOf("zab", "scenario=C");
   const wrong = right.with(20, (right[20] as number) ^ 1);
   const longer = new Uint8Array([...right, 0]);
@@ -53,7 +53,7 @@ test("right and wrong dumps in turn always get the right verdict", async () => {
   }
 });
 
-test("a kept answer isn't used for a body with an encoding, a digest or another type", async () => {
+test("a cached response isn't used for a body with an encoding, a digest or another type", async () => {
   const right = await dumpOf("zab", "scenario=C");
   const digest = (bytes: Uint8Array) => `sha-256=:${btoa(String.fromCharCode(...bytes))}:`;
   for (let i = 0; i < 3; i++) {
@@ -79,7 +79,7 @@ test.each([
   [[4_097]],
   [[1, 4_096, 70_000]],
   [[70_000, 0, 3]],
-])("the digest of pieces with %j bytes equals the digest of the whole", async (sizes) => {
+])("the digest of chunks of %j bytes equals the digest of the whole", async (sizes) => {
   const all = Uint8Array.from({ length: sizes.reduce((a, b) => a + b, 0) }, (_, i) => i * 31);
   const digest = new StreamedDigest("sha-256");
   const piece = new Uint8Array(70_000);

@@ -77,7 +77,7 @@ describe("an MCP client", () => {
     expect([isError, text]).toEqual([true, expect.stringMatching(/^actual_base64 is not base64/)]);
   });
 
-  test("gets the API's answers: a hash, an annotated listing, a trace", async () => {
+  test("gets the API's responses: a hash, an annotated dump, a trace", async () => {
     const api = await (await call("/v1/labs/zab/expected?scenario=A")).text();
     expect(await use("expected", { lab: "zab", scenario: "A" })).toEqual({
       isError: false,
@@ -93,7 +93,7 @@ describe("an MCP client", () => {
     expect(trace.text).toBe(await (await call(`/v1/labs/zab/trace?${query}`)).text());
   });
 
-  test("can verify a dump as hex or base64, a hash, and a listing", async () => {
+  test("can verify a dump as hex or base64, a hash, and digests", async () => {
     const dump = await dumpOf("zab", "scenario=D");
     const wrong = dump.with(33, 0);
     const base64 = btoa(String.fromCharCode(...wrong));

@@ -150,7 +150,7 @@ test.each<[string, string, RegExp]>([
   expect((await call(`${ZAB}/${path}`)).headers.get(name)).toMatch(value);
 });
 
-test("a client's cached answer isn't sent again, and the verdict is also in a header", async () => {
+test("a client's cached response isn't sent again, and the verdict is also in a header", async () => {
   const path = `${ZAB}/expected?scenario=A`;
   const tag = (await call(path)).headers.get("ETag") ?? "";
   expect((await call(path, { headers: { "If-None-Match": tag } })).status).toBe(304);

@@ -72,7 +72,7 @@ describe.each(LABS.flatMap(({ id, suites }) => suites.map((suite) => ({ lab: id,
       );
     });
 
-    test("has the listing's hash in a fifth column on request", async () => {
+    test("has the hash of the digests in a fifth column on request", async () => {
       const text = await (await call(`${path}?format=text&digests=1`)).text();
       const last = text
         .trimEnd()
@@ -122,22 +122,25 @@ describe("the score of a suite", () => {
         (suite.earlier ?? []).map(({ version, size }) => ({ lab: id, version, size, suite })),
       ),
     ),
-  )("is that of version $version of $suite.id of $lab if its scenarios are sent", async (saved) => {
-    const { lab, version, size, suite } = saved;
-    const given = suite.scenarios.slice(0, size).map(({ id, sha256 }) => `${id} ${sha256}\n`);
-    const path = `/v1/labs/${lab}/suites/${suite.id}/score?fail=1`;
-    const response = await post(path, given.join(""), TEXT);
-    expect(response.status).toBe(200);
-    const { scenarios, score } = await response.json<Scored>();
-    expect(scenarios).toHaveLength(size);
-    expect(score.suite.version).toBe(version);
-    const text = await (await post(`${path}&format=text`, given.join(""), TEXT)).text();
-    expect(text).toContain(`version ${suite.version} also has ${suite.scenarios[size]?.id}`);
-    expect((await post(path, given.slice(1).join(""), TEXT)).status).toBe(422);
-    // A newer scenario's id, even without a hash, shows that the program ran the current suite.
-    const crashed = `${given.join("")}${suite.scenarios.at(-1)?.id}\n`;
-    expect((await post(path, crashed, TEXT)).status).toBe(422);
-  });
+  )(
+    "uses version $version of $suite.id of $lab if that version's scenarios are sent",
+    async (saved) => {
+      const { lab, version, size, suite } = saved;
+      const given = suite.scenarios.slice(0, size).map(({ id, sha256 }) => `${id} ${sha256}\n`);
+      const path = `/v1/labs/${lab}/suites/${suite.id}/score?fail=1`;
+      const response = await post(path, given.join(""), TEXT);
+      expect(response.status).toBe(200);
+      const { scenarios, score } = await response.json<Scored>();
+      expect(scenarios).toHaveLength(size);
+      expect(score.suite.version).toBe(version);
+      const text = await (await post(`${path}&format=text`, given.join(""), TEXT)).text();
+      expect(text).toContain(`version ${suite.version} also has ${suite.scenarios[size]?.id}`);
+      expect((await post(path, given.slice(1).join(""), TEXT)).status).toBe(422);
+      // A newer scenario's id, even without a hash, shows that the program ran the current suite.
+      const crashed = `${given.join("")}${suite.scenarios.at(-1)?.id}\n`;
+      expect((await post(path, crashed, TEXT)).status).toBe(422);
+    },
+  );
 
   test("says what passed, failed or is missing, and which bugs that rules out", async () => {
     const [a] = LABS[0].scenarios;
@@ -166,7 +169,7 @@ describe("the score of a suite", () => {
     expect(score.scenarios).toEqual({ total: 6, passed: 1, failed: 0, missing: 5 });
   });
 
-  test("fails a right dump with a wrong listing, and ignores the hash of an empty listing", {
+  test("fails a correct dump with wrong digests, and ignores the hash of empty digests", {
     tags: "deep",
   }, async () => {
     const [a, b, c] = LABS[0].scenarios as readonly SuiteScenario[] as [

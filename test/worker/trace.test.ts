@@ -58,7 +58,7 @@ describe("the trace of a run", () => {
     });
   });
 
-  test("has a tag that depends on all parameters", async () => {
+  test("has an ETag that depends on all parameters", async () => {
     const tags = await Promise.all(
       [
         A,
@@ -125,7 +125,7 @@ test.each(LABS.map(({ id }) => [id]))(
 describe("the diagram of a run", () => {
   const svg = "/v1/labs/zab/trace.svg?scenario=A";
 
-  test("is SVG that may only use its own styles, with a tag", async () => {
+  test("is SVG that may only use its own styles, with an ETag", async () => {
     const response = await call(`${svg}&from=160&until=180&mark=170`);
     expect(response.headers.get("Content-Type")).toBe("image/svg+xml; charset=utf-8");
     const policy = response.headers.get("Content-Security-Policy");

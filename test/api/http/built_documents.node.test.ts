@@ -21,7 +21,7 @@ test("any lab's trace lines and events are documented", () => {
   expect(documents.get("/schemas/trace-ring.json")).toContain('"passed"');
 });
 
-test("schemas allow additional members in answers, but not in requests", () => {
+test("schemas allow additional members in responses, but not in requests", () => {
   const { components } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
   const { Report, Exam, BisectRequest } = components.schemas;
   expect(JSON.stringify([Report, Exam])).not.toContain('"additionalProperties":false');

@@ -54,7 +54,7 @@ test("a request that has waited too long gets 429, and later ones keep their pla
   expect(late.state).toBe("done");
 });
 
-test("a diagnosis waits for much memory, unless its limit is low", async () => {
+test("a diagnosis waits for a large memory reservation, unless its limit is low", async () => {
   const all = [light(), light(), light(undefined, 8_000)].map((runContext) =>
     watched(runContext.queue()),
   );
@@ -62,7 +62,7 @@ test("a diagnosis waits for much memory, unless its limit is low", async () => {
   expect(all.map(({ state }) => state)).toEqual(["done", "waits", "done"]);
 });
 
-test("a light request needs much memory after ten pieces of work", async () => {
+test("a light request needs a large memory reservation after ten time slices", async () => {
   await heavy().begin();
   const runContext = light();
   const work = async () => {
@@ -73,7 +73,7 @@ test("a light request needs much memory after ten pieces of work", async () => {
   expect(runContext.worked).toBe(11);
 });
 
-test("a lost client gives up its memory and its place at once", async () => {
+test("a disconnected client frees its memory and queue position immediately", async () => {
   const [first, second] = [new AbortController(), new AbortController()];
   await heavy(first.signal).begin();
   const all = [heavy(second.signal), heavy()].map((runContext) => watched(runContext.begin()));
@@ -83,7 +83,7 @@ test("a lost client gives up its memory and its place at once", async () => {
   expect(all.map(({ state }) => state)).toEqual(["AbortError", "done"]);
 });
 
-test("a large answer may be received slowly, unless others wait", async () => {
+test("a large response may be received slowly, unless others wait", async () => {
   const breakOff = vi.fn();
   const runContext = light();
   await runContext.arrive();
@@ -99,7 +99,7 @@ test("a large answer may be received slowly, unless others wait", async () => {
 describe("a large body", () => {
   const HALF = LIMITS.held_bodies_bytes / 2;
 
-  test("is read when there is room for it", async () => {
+  test("is read once memory is available", async () => {
     const first = light();
     const all = [first, light(), light()].map((runContext) =>
       watched(runContext.reading(HALF, async () => {})),

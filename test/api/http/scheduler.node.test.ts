@@ -100,7 +100,7 @@ test("cheap requests go before one that has done more work", async () => {
   expect(slices.map(({ request }) => request).join("")).toBe("000000000011200");
 });
 
-test("in a rush, a request of two pieces doesn't wait for the line again; a longer one does", async () => {
+test("under load, a request of two time slices doesn't queue again, but a longer one does", async () => {
   const { slices } = await simulate([3, 2, 1, 1].map((count) => ({ at: 0, slices: count })));
   expect(slices.map(({ request }) => request).join("")).toBe("0011230");
 });
@@ -121,7 +121,7 @@ test("small claims don't pass a large one that waits for the same pool", async (
 });
 
 test.each(["goes on", "leaves"])(
-  "a request that is read after a piece of work goes next, if the one that did it %s",
+  "a request that arrives during a time slice goes next if the running request %s",
   async (then) => {
     const scheduler = new Scheduler();
     const order: string[] = [];
@@ -178,7 +178,7 @@ test("a request whose clock stands still keeps its memory while it works", async
   expect(granted).not.toHaveBeenCalled();
 });
 
-test("a waiting request goes on after somebody's very long piece of work", async () => {
+test("a waiting request continues after another request's very long time slice", async () => {
   const scheduler = new Scheduler();
   const first = new Task();
   await scheduler.turn(first, null, PATIENCE_MS);

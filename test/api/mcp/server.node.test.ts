@@ -87,7 +87,7 @@ const MESSAGES: readonly { method: string; params?: Arguments; id?: unknown }[] 
   { method: "tools/call", params: {} },
 ];
 
-test.each(MESSAGES)("%j gets the SDK's answer in each revision", async (message) => {
+test.each(MESSAGES)("%j gets the SDK's response in each revision", async (message) => {
   for (const revision of [null, ...LEGACY, "2020-01-01"]) {
     await compare(message, { "MCP-Protocol-Version": revision });
   }
@@ -112,7 +112,7 @@ test.each<HeaderList>([
   { Accept: "text/html" },
   { "Content-Type": "text/plain" },
   { "Content-Type": "Application/JSON; charset=utf-8" },
-])("a request with the headers %j gets the SDK's answer", async (changed) => {
+])("a request with the headers %j gets the SDK's response", async (changed) => {
   const right = {
     "MCP-Protocol-Version": MODERN,
     "Mcp-Method": "tools/call",
@@ -136,7 +136,7 @@ test.each<[object, HeaderList]>([
   [{ error: { code: 1, message: "no" } }, {}],
   [{ method: "ping" }, { Accept: "application/json" }],
   [{ method: "ping" }, { Accept: null }],
-])("the odd message %j with %j gets the SDK's answer", compare);
+])("the odd message %j with %j gets the SDK's response", compare);
 
 const PING = { jsonrpc: "2.0", id: 1, method: "ping" };
 const NOTIFICATION = { jsonrpc: "2.0", method: "notifications/initialized" };
@@ -149,7 +149,7 @@ test.each<[string, Arguments[], string]>([
   ["no message", [], "2025-03-26"],
   ["an invalid message", [PING, { id: 2 }], "2025-03-26"],
   ["a modern message", [{ ...PING, params: { _meta: metaOf(MODERN) } }], MODERN],
-])("a batch with %s gets the SDK's answers", async (_, batch, revision) => {
+])("a batch with %s gets the SDK's responses", async (_, batch, revision) => {
   const headers = {
     "Content-Type": "application/json",
     Accept: "application/json, text/event-stream",

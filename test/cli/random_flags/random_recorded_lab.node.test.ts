@@ -55,7 +55,7 @@ describe("random flags", () => {
     expect(stdout).toMatch(/[\u{10000}-\u{10ffff}]/u);
   });
 
-  test("come from random.txt, and the same seed gives the same", async () => {
+  test("come from random.txt, and depend only on the seed", async () => {
     write(lab, "random.txt", "--days 0..200\n");
     const [once, again, other] = [
       await within(["random", "--lab", lab, "--list"]),
@@ -101,7 +101,7 @@ describe("random flags", () => {
     expect(exam.code).toBe(1);
   });
 
-  test("of a random program are neither shown nor kept", async () => {
+  test("of a nondeterministic program are neither shown nor saved", async () => {
     const hasty = orchardProgram(folder, "hasty", "height=$(($$ % 97))");
     const before = readFileSync(join(lab, "cases.tsv"), "utf8");
     const { code, stdout } = await random(hasty, "--keep", "--", "--days", "0..200");
