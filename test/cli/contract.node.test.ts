@@ -17,12 +17,15 @@ const contract = (program: string, ...more: string[]) =>
   within(["contract", "--lab", "zab", "--program", program, ...FLAGS, ...more]);
 
 /** Runs `assay contract`. Returns its exit code and the checks that didn't pass. */
-async function faultsOf(before: string) {
+async function failedChecksOf(before: string) {
   const program = programOf(`p${Math.random()}`, before);
   const { code, stdout } = await contract(program, "--format", "json");
   const { checks } = contractSchema.parse(JSON.parse(stdout));
-  const faults = checks.filter(({ outcome }) => outcome !== "kept");
-  return { code, faults: faults.map(({ id, outcome, message }) => [outcome, id, message]) };
+  const failedChecks = checks.filter(({ outcome }) => outcome !== "kept");
+  return {
+    code,
+    failedChecks: failedChecks.map(({ id, outcome, message }) => [outcome, id, message]),
+  };
 }
 
 testRows(
@@ -152,18 +155,18 @@ testRows<[string, string, number, unknown[]]>(4, [
   ],
 ])(
   "checks a program that %s",
-  async (_, before, code, faults) => {
-    expect(await faultsOf(before)).toEqual({ code, faults });
+  async (_, before, code, failedChecks) => {
+    expect(await failedChecksOf(before)).toEqual({ code, failedChecks });
   },
   60_000,
 );
 
 test("a program that prints random hashes breaks the contract", async () => {
-  const { faults } = await faultsOf(
+  const { failedChecks } = await failedChecksOf(
     `echo >>${folder}/runs; [ $# -gt 8 ] || { wc -l <${folder}/runs | sha256sum | head -c 64; exit; }`,
   );
   const message = "the program is random: runs of the same command print different hashes";
-  expect(faults[0]).toEqual(["broken", "deterministic", message]);
+  expect(failedChecks[0]).toEqual(["broken", "deterministic", message]);
 });
 
 test("random states fail the first check even if the final state is always the same", async () => {
