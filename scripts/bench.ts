@@ -38,7 +38,7 @@ interface Figure {
   readonly minimum: number;
 }
 
-/** Measures `runs` calls in milliseconds, after a first one that doesn't count. */
+/** Measures `runs` calls in milliseconds, after one warm-up call. */
 async function measure(runs: number, call: () => Promise<unknown>): Promise<Figure> {
   const [figure] = await measureInTurn(runs, [call]);
   return figure as Figure;
@@ -85,7 +85,7 @@ async function withOracle(rows: (client: Client) => Promise<void>): Promise<void
   }
 }
 
-/** The requests that the measurements need. */
+/** An HTTP client for the oracle under measurement. */
 class Client {
   readonly url: string;
 
@@ -134,7 +134,7 @@ async function simulationRows(client: Client): Promise<void> {
       };
       return [{ name: port.name, run }];
     });
-    // A run keeps its latest dump, so each dump is encoded only once.
+    // A run caches its latest dump, so each round simulates again before it encodes.
     const [simulation, encoding, filling, ...ofPorts] = (await measureInTurn(RUNS, [
       simulate,
       () => client.get("/encode"),
@@ -200,7 +200,7 @@ async function diagnosisRows(client: Client): Promise<void> {
 
 interface Part {
   readonly run: (word?: string) => void | Promise<void>;
-  /** Takes so long that a full run leaves it out. */
+  /** Slow, so it only runs if it is named or with --short. */
   readonly isOptional?: true;
 }
 

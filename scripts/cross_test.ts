@@ -1,7 +1,8 @@
 /**
- * The main CI job. It starts the oracle under Miniflare, builds the ports, runs their own tests, and examines them on all published scenarios, the
- * suite `catalogue` and the vectors in fixtures/. The oracle judges over HTTP. It must find one damaged byte in a dump of
- * each port, and the manual's curl job must pass the ports and fail a wrong one. deep_exam.ts has the slower checks.
+ * The main CI job. It starts the oracle under Miniflare, builds the ports, runs their own tests, and examines them on all published
+ * scenarios, the suite `catalogue` and the vectors in fixtures/. The oracle checks the hashes over HTTP. It must find one damaged
+ * byte in a dump of each port, and the manual's curl job must pass the ports and fail a broken port. deep_exam.ts has the slower
+ * checks.
  */
 import { selectCases } from "../src/cli/exam/cases.ts";
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";

@@ -1,5 +1,5 @@
 /**
- * `node scripts/documents.ts FOLDER` writes the files that belong to the page: the documents made from schemas, the
+ * `node scripts/documents.ts FOLDER` writes the static files served with the web UI: the documents generated from schemas, the
  * specification, and the headers that the platform sets. `node scripts/build.ts` calls it.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";

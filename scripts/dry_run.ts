@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { MAX_KIB, MAX_KIB_IN_ALL, workerSize } from "./support/worker_size.ts";
 import { cpuOfStart, IS_COUNTED } from "./support/workerd_cpu.ts";
 
-/** The most CPU time for a start, including warming up. The platform rejects a Worker that needs 1000 ms. */
+/** The CPU limit for startup, including warm-up. The platform rejects a Worker that needs 1000 ms. */
 const START_MS = 500;
 
 const ENVIRONMENTS = [

@@ -1,7 +1,7 @@
 /**
- * `node scripts/judge.ts [count] [--seed N] [--only SUBJECT] [--sample N]` compares random files, and checks what Assay says about
- * them with a slow, plain comparison. Tells how far it is, and at the end the smallest sample of each kind of false statement.
- * `--sample` begins with that sample, and judges it alone without a count.
+ * `node scripts/judge.ts [count] [--seed N] [--only SUBJECT] [--sample N]` compares random files, and checks Assay's reports against
+ * a slow, naive comparison. It prints its progress, then the smallest sample for each kind of false statement.
+ * `--sample` starts at that sample; without a count, only that sample is checked.
  */
 import { parseArgs } from "node:util";
 import { Judged, judgeSamples, smallestOf } from "../test/support/judge/run_samples.ts";
@@ -25,7 +25,7 @@ if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.le
 
 /** The subjects take turns within this many samples, so that a bug in any of them shows early. */
 const ROUND = 1000;
-/** How many samples are judged between two lines that tell how far it is. */
+/** The number of samples between two progress lines. */
 const PIECE = 20_000;
 
 const runs = subjects.map((subject) => ({ subject, judged: new Judged(), done: 0 }));
@@ -61,6 +61,6 @@ const changes = sum((run) => run.judged.changes);
 const failed = sum((run) => run.judged.failed);
 const passed = sum((run) => run.done) - failed;
 console.log(`judge: ${changes} changes, ${falsities} false statements`);
-// deep.sh and nightly.sh add these pairs to their totals, and take their absence for a failure.
+// deep.sh and nightly.sh add these counts to their totals, and fail if the line is missing.
 console.log(`judge: ${passed} passed, ${failed} failed`);
 process.exitCode = falsities === 0 ? 0 : 1;

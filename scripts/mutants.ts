@@ -4,7 +4,7 @@
  *   -- classify [LAB] [RANDOM [LISTED]]: runs them in the listed scenarios and in RANDOM random ones (5000 by default), writes
  *      their outcomes to data/<lab>/changes.json, and prints how many can be seen. --seconds N (3600 by default) ends the random
  *      scenarios of a lab.
- *   -- update [LAB]: after a small edit, does the same only for new changes, known bugs and listed scenarios.
+ *   -- update [LAB]: after a small edit, does the same only for new mutations, known bugs and listed scenarios.
  *   -- scores: calculates the suites' scores again from the existing tables.
  */
 

@@ -1,6 +1,6 @@
 /**
  * `node scripts/package.ts` builds dist/, the contents of the package; `npm pack` calls it. The folder has the command line and the
- * library as plain JavaScript without imports from outside, the page, the Worker, and the type declarations.
+ * library as plain JavaScript without external imports, the web UI, the Worker, and the type declarations.
  *
  * When npm installs Assay from git, it runs this through the script `postprepare` in package.json, because only npm's preparation
  * from git sets _PACOTE_NO_PREPARE_. A script called `prepare` would make npm warn everybody who installs the package.
@@ -35,7 +35,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   "cli/oracles/local_oracle.ts": "cli/packaged/local_oracle.ts",
 };
 
-/** Redirects imports of these modules. */
+/** Redirects imports of the replaced modules. */
 const standIns: Plugin = {
   name: "stand-ins",
   enforce: "pre",

@@ -1,9 +1,9 @@
 /**
- * `node scripts/planted.ts` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios, and
- * compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven
- * or a bug can't be built. build/planted keeps results for the next run.
+ * `node scripts/planted.ts` builds every bug of conformance/planted into its port, runs it on the suites and on random scenarios,
+ * and compares the diagnosis with the real bug. It prints a table and totals, and fails if a wrong explanation was called proven or
+ * a bug can't be built. Results are cached in build/planted.
  *   -- PATTERN…: only bugs whose id contains one of these words; `kv/` selects a lab.
- *   -- seek N: for each bug that was never seen, looks for the first of N random scenarios whose listing reveals it.
+ *   -- seek N: for each undetected bug, looks for the first of N random scenarios whose digests reveal it.
  */
 import { availableParallelism } from "node:os";
 import { buildMutants } from "../src/build/build_mutants.ts";
@@ -32,7 +32,7 @@ const wanted = plants.filter(
 await buildMutants();
 const right = new Right();
 const engine = new Engine();
-/** Bugs in the same file follow each other, so that only this file is compiled again. */
+/** A sort key that puts bugs in the same file next to each other, so that only this file is recompiled. */
 const place = (plant: Plant): string => [plant.port, ...filesOf(plant)].join(" ");
 const inTurn = wanted.toSorted((a, b) => place(a).localeCompare(place(b), "en"));
 const builds = builtInTurn(inTurn, ({ lab }) => findLab(lab));
@@ -77,7 +77,7 @@ else {
   process.exitCode = isWrong || unbuilt.length > 0 ? 1 : 0;
 }
 
-/** Runs one scenario at a time, because most bugs are seen early. */
+/** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */
 async function seek(count: number): Promise<void> {
   for (const lab of LABS) {
     const hidden = all.filter(({ plant, shows }) => plant.lab === lab.id && !shows);

@@ -1,6 +1,6 @@
 /**
- * `node scripts/rare.ts LAB [SECONDS [SEED]]` looks for scenarios that show what no suite shows: mutations, and known bugs that
- * are called unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
+ * `node scripts/rare.ts LAB [SECONDS [SEED]]` searches for scenarios that detect the mutations that all suites miss, and known bugs
+ * marked as unobservable. It stops after SECONDS of CPU, and prints lines for fixtures/<lab>/rare.tsv. `npm run suites -- keep` then
  * adds them to the suite `thorough`, and `node scripts/mutants.ts update` to the tables. The same seed gives the same scenarios.
  */
 
@@ -48,7 +48,7 @@ for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) })
 }
 console.error(`\n${groups.size} changes and ${hidden.size} known bugs are still not shown`);
 
-// A scenario may also show what an earlier one showed first, so fewer may do.
+// A later scenario may make an earlier one redundant, so pick a greedy cover.
 const candidates = found.map((scenario) => ({ scenario, shows: namesShownBy(scenario) }));
 const open = new Set(candidates.flatMap(({ shows }) => shows));
 while (open.size > 0) {
@@ -64,7 +64,7 @@ function bugsShownBy(examined: Examined): string[] {
   return bugs.filter((one) => examined.bug(one).outcome !== "same").map(({ bug }) => bug);
 }
 
-/** Changes that only crash or never end are left out: nobody needs a suite to notice them. */
+/** The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody needs a suite to notice them. */
 function namesShownBy(scenario: Scenario): string[] {
   const examined = new Examined(scenario, mutations as NonNullable<typeof mutations>);
   const seen = changes.filter(

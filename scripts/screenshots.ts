@@ -1,8 +1,8 @@
 /**
- * `node scripts/screenshots.ts` takes pictures of the page in Chromium, to be checked by eye: every state in light, dark and forced
- * colours, in a desktop and a phone size. They go to build/screenshots, and those for the documents to docs/images. With words,
- * for example `explore dark` or `docs/images`, it only takes pictures whose names contain all of them. No test compares the
- * pictures, because fonts differ between machines.
+ * `node scripts/screenshots.ts` takes screenshots of the web UI in Chromium, to be checked by eye: every state in light, dark and
+ * forced colours, in a desktop and a phone size. They go to build/screenshots, and those for the documents to docs/images. With
+ * arguments, for example `explore dark` or `docs/images`, it only takes screenshots whose names contain all of them. No test
+ * compares the images, because fonts differ between machines.
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";

@@ -10,12 +10,12 @@ installed() {
 
 install_all() {
   echo "installing all pinned packages, with the Workers runtime and the tests' tools (npm ci) ..."
-  # Whatever is set for the npm that runs this script, such as --dry-run.
+  # The flags override settings inherited from the npm that runs this script, such as --dry-run.
   npm ci --include=dev --ignore-scripts=false --dry-run=false --no-audit --no-fund --loglevel=error
 }
 
 once installed install_all || return 2
-# bin/assay only compares this file, because checking every package takes as long as a start.
+# bin/assay only compares this file, because checking every package would double its startup time.
 if ! cmp -s package-lock.json node_modules/.installed; then
   { rm -f node_modules/.installed && cp package-lock.json node_modules/.installed; } 2>/dev/null || true
 fi

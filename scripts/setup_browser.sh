@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Finds a Chromium for the tests of the page, or installs one. Exit code 2 means that there is none, so the tests can't run.
+# Finds or installs Chromium for the tests of the web UI. Exits with 2 if it is unavailable.
 set -euo pipefail
 
 if ! command -v chromium-headless-shell chromium chromium-browser google-chrome chrome >/dev/null 2>&1; then

@@ -1,6 +1,6 @@
-# Builds what the command line runs, and writes the checksum of its sources to $built. bin/assay sources it from the repository's
-# root. Without all packages, the few that the command line needs are installed. A Node that is too old for them gets all, and with
-# them a newer Node.
+# Builds the command line, and writes the checksum of its sources to $built. bin/assay sources this file from the repository's root.
+# Without a full installation, it installs only the packages that the command line needs. If Node is too old for them, it runs the
+# full installation, which includes a newer Node.
 . scripts/support/installing.sh
 
 own=node_modules/node/bin/node
@@ -10,7 +10,7 @@ is_built() { ! changed "$built" "${sources[@]}"; }
 build() {
   local sum
   sum=$(contents "${sources[@]}")
-  # Tests may be running a fresh bundle, so it stays.
+  # Don't replace an up-to-date bundle: tests may be running it.
   if [ -x "$own" ] && untouched "$bundle" "${bundled[@]}"; then
     "$own" -e 'import("./src/build/build_mutants.ts").then(({ buildMutants }) => buildMutants())'
   else

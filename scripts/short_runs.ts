@@ -15,7 +15,7 @@ const ROOT = join(import.meta.dirname, "..");
 /** Only a script that hangs should run out of time. */
 const TIMEOUT_MS = 300_000;
 const NOT_COPIED = [".git", ".wrangler", "build", "dist", "node_modules"];
-/** With these, the copy needn't build the web UI and the Worker again. */
+/** Build outputs that are copied, so that the copy needn't rebuild the web UI and the Worker. */
 const BUILT = ["build/stamps", "build/web", "build/worker"];
 
 const texts = process.argv.slice(2);
@@ -42,7 +42,7 @@ async function problemOf(
   cwd: string,
 ): Promise<string | null> {
   const env = { ...process.env, NO_COLOR: "1" };
-  // In a group of its own, so that stopping it also stops what it started.
+  // Use a separate process group, so that stopping the script also stops its children.
   const child = spawn(command, {
     shell: true,
     cwd,

@@ -1,11 +1,11 @@
 /**
- * `npm run suites` searches for each lab's suites again. It writes them to data/<lab>/suites.json, with the hashes of all listings
+ * `npm run suites` searches for each lab's suites again. It writes them to data/<lab>/suites.json, with the hashes of all digests
  * and the result of every known bug in every scenario. Options:
  *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
  *      the hashes and results.
  *   -- catalogue, -- thorough: only searches for that suite, and keeps the other.
  *   -- --candidates N: how many scenarios to try for `thorough` (400).
- *   -- --seconds N: ends that search after this time, with what it has (3600 for each lab). Results are kept in build/suites/, so
+ *   -- --seconds N: ends that search after this time, with what it has (3600 for each lab). Results are cached in build/suites/, so
  *      the next call continues from there.
  *   -- FOLDER…: only these labs' folders instead of all in src/labs.
  * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
@@ -36,11 +36,11 @@ import { searchSuite } from "./support/suite_search.ts";
 import { type Counts, searchThorough } from "./support/thorough_search.ts";
 
 const SEED = 1;
-/** The search for small scenarios doesn't begin with longer vectors than these. */
+/** Fixture scenarios with more steps or longer flags aren't used as starting points for the search. */
 const MAX_STEPS = 3000;
 const LONGEST_FLAGS = 3000;
 
-/** The most scenarios for `thorough`: larger suites aren't run often. */
+/** The maximum number of scenarios in `thorough`: a larger suite wouldn't be run often. */
 const MAX_THOROUGH = 30;
 
 const USAGE =
@@ -88,7 +88,7 @@ function givenTo(lab: Lab): Scenario[] {
   );
 }
 
-/** Scenarios for what random ones hardly ever reveal, except those that `others` has already. */
+/** The scenarios of rare.tsv that aren't in `others`. They reveal bugs that random scenarios hardly ever do. */
 function rareOf(lab: Lab, others: readonly Scenario[]): Scenario[] {
   const listed = new Set(others.map(({ flags }) => flags));
   return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
@@ -107,7 +107,7 @@ function search(lab: Lab): readonly Scenario[] {
   return scenarios;
 }
 
-/** Returns no scenarios if the lab's simulation has no mutants. */
+/** Searches for the suite `thorough`. Returns no scenarios if the lab's simulation has no mutations. */
 async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly Scenario[]> {
   const mutations = await mutationsOf(lab);
   if (mutations === null) return [];

@@ -34,7 +34,7 @@ async function show(
 ): Promise<void> {
   const { status, seconds, cpu, rss, latency } = await costOf(requests);
   const held = await heldBy(requests);
-  // With more requests at once, only the median of small ones has a limit.
+  // Above CONCURRENCY requests, the latency goal only applies if the load includes small requests, and then to their median.
   const isCrowd = requests.length > AT_ONCE && !requests.some(({ isSmall }) => isSmall);
   const isMissed =
     cpu > GOALS.cpu_seconds ||

@@ -1,6 +1,6 @@
 /**
- * `node scripts/wrong_guesses.ts [pairs] [seed]` measures how often two binary files of no known format are read in one, and how often
- * one is suggested. The files of a pair differ in one byte.
+ * `node scripts/wrong_guesses.ts [pairs] [seed]` measures how often Assay mistakes two binary files of an unknown format for a known
+ * format, and how often it suggests a format. The files of a pair differ in one byte.
  */
 import { compareBinary } from "../src/diff/binary/compare_binary.ts";
 import { kindOfFiles } from "../src/formats/index.ts";
@@ -29,7 +29,7 @@ function varint(value: number): number[] {
   return value < 128 ? [value] : [(value % 128) | 128, ...varint(Math.floor(value / 128))];
 }
 
-/** Records of the same random fields, whose numbers `write` encodes, perhaps after their count. */
+/** Records that share random field types, sometimes preceded by their count. `writerOfField` picks a field's integer encoding. */
 function records(writerOfField: () => (value: number) => number[]): number[] {
   const fields = Array.from({ length: draws.between(1, 8) }, () => {
     const write = writerOfField();

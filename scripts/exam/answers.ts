@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 
-/** The most CPU seconds that a program may take for one answer. */
+/** The CPU limit for one run of a program. */
 const CPU_SECONDS = 60;
 
 export interface CommandResult {
@@ -9,8 +9,8 @@ export interface CommandResult {
 }
 
 /**
- * Runs a program with each command line and returns its answers. All runs share one shell, because there are thousands, and
- * starting a process from a shell takes a third of the time that it takes from Node.
+ * Runs a program with each command line. All runs share one shell, because there are thousands, and a shell starts a process in a
+ * third of the time that Node takes.
  */
 export async function answersOf(
   program: string,

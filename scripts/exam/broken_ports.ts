@@ -15,7 +15,7 @@ import { row } from "./table.ts";
 
 const JOBS = 2;
 
-/** Replaces a piece of a port's source. */
+/** A text replacement in a port's source. */
 export interface Edit {
   readonly file: string;
   readonly from: string;
@@ -73,7 +73,7 @@ const MUTATIONS: readonly Mutation[] = [
   },
 ];
 
-/** The first step after which a run with a bug differs from a right run. */
+/** The first step after which a run with a bug differs from the correct run. */
 function firstDivergentStep(scenario: Scenario, bug: string): number {
   const [right, wrong] = [scenario.start(), scenario.start({ bugs: [{ bug, variant: 0 }] })];
   const input = (run: Run): Uint8Array => run.digestInput();

@@ -1,4 +1,4 @@
-/** Plays docs/changed_specification.md with the real ports: two are changed, and the third is forgotten. */
+/** Follows docs/changed_specification.md with the real ports: two are changed, and the third is forgotten. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
@@ -20,11 +20,11 @@ const OWN_LAB = { id: "myzab" };
 interface Change {
   readonly name: string;
   readonly suite: string;
-  /** By port. */
+  /** The source edits, keyed by port name. */
   readonly edits: Readonly<Record<string, Edit>>;
   readonly layout?: Edit;
   readonly forgotten: string;
-  /** What `--cross` says of the forgotten port, and what the team's own oracle says. */
+  /** The expected output for the forgotten port, from `--cross` and from the team's own oracle. */
   readonly crossSays: RegExp;
   readonly oracleSays: RegExp;
 }

@@ -7,7 +7,7 @@ import { groupsOf } from "./recorded.ts";
 import { refusedLines } from "./refused_lines.ts";
 import { mark, row } from "./table.ts";
 
-/** Runs the linters, command lines that programs must reject, and all recorded runs with the builds that check themselves. */
+/** Lints the ports, checks that they reject invalid command lines, and repeats all recorded runs with debug or sanitizer builds. */
 export async function examineCheckedPorts(run: DeepRun): Promise<void> {
   const ports = await run.ports();
   for (const port of ports) {

@@ -60,7 +60,7 @@ function paste(command: string, origin: string, folder: string): Promise<string>
   });
 }
 
-/** An example prints the same on every machine. */
+/** Replaces the platform in the output, so that an example prints the same on every machine. */
 export function onAnyMachine(printed: string): string {
   return printed.replace(/^(machine +).*$/m, "$1linux x64");
 }

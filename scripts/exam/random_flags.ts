@@ -9,7 +9,7 @@ const LAB = "conformance/examples/depot";
 const BUILD = join(ROOT, "build/depot");
 /** The fields in which the mistakes of depot.cpp show. */
 const WRONG = ["len_label", "balance", "average", "owners", "lightest_first"];
-/** No mistake needs more flags. */
+/** Every mistake in depot.cpp can be reproduced with at most this many flags. */
 const MAX_FLAGS = 3;
 
 /**

@@ -15,10 +15,10 @@ import { mark, row } from "./table.ts";
 const SEED = { hi: 0, lo: 20 };
 /** How many runs each port gets in each lab. Every port gets different ones. */
 const RANDOM_RUNS = 100;
-/** For this many of them, it also compares the digests of all ticks and the events of the middle third. */
+/** How many of the random runs also compare the digests of all ticks and the events of the middle third. */
 const LISTED_RUNS = 10;
 
-/** The right output for a command line. */
+/** A command line and the hash of its expected output. */
 interface Expected {
   readonly flags: string;
   readonly sha256: string;

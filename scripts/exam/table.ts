@@ -3,7 +3,7 @@ export function row(name: string, columns: readonly string[]): void {
   console.log((name.padEnd(18) + columns.map((text) => text.padEnd(10)).join("")).trimEnd());
 }
 
-/** How many are right: `ok` if there is only one. */
+/** Formats a pass count as `3/4`, or as `ok` or `FAILED` for a single check. */
 export function mark(right: number, all: number): string {
   if (all === 1) return right === 1 ? "ok" : "FAILED";
   return `${right}/${all}`;

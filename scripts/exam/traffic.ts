@@ -13,11 +13,11 @@ interface Attempt {
   readonly path: string;
   readonly body: Uint8Array<ArrayBuffer>;
   readonly headers: Readonly<Record<string, string>>;
-  /** What is wrong with the report, or null; absent if the body may be refused. */
+  /** Describes what is wrong with the report, or returns null. Absent if the oracle may reject the body. */
   readonly faultOf?: (report: Report) => string | null;
 }
 
-/** A right dump to damage. */
+/** An expected dump to damage. */
 interface Subject {
   readonly lab: string;
   readonly scenario: string;
@@ -116,7 +116,7 @@ async function nextDiff(draws: Draws): Promise<Attempt> {
   return { ...attempt, body: form, ...(files.layout === undefined ? { faultOf } : {}) };
 }
 
-/** Two files of a binary format. Most are damaged, and half have their format named. No reading may change the verdict of their bytes. */
+/** Two files of a binary format. Most are damaged, and half name their format. Parsing must not change the bytewise verdict. */
 async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
   const { format, ...valid } = await binaryFiles(draws);
   const spoiled = (bytes: Uint8Array<ArrayBuffer>) => {
@@ -158,7 +158,7 @@ function nextVerify(draws: Draws, subjects: readonly Subject[]): Attempt {
   return { path, body: bytes, headers };
 }
 
-/** Sends attempts, `parallel` at a time. Returns every 5xx answer and wrong result. */
+/** Sends `count` fuzz requests, `parallel` at a time. Returns a message for every 5xx response and wrong result. */
 export async function bombard(
   url: string,
   draws: Draws,

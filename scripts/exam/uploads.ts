@@ -3,7 +3,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { row } from "./table.ts";
 
-/** Sends a request as raw bytes, then closes the sending side. Returns the status line of the answer. */
+/** Sends a request as raw bytes, then closes the sending side. Returns the response's status line. */
 function rawRequest(origin: string, request: string): Promise<string> {
   const { hostname, port } = new URL(origin);
   return new Promise((resolve, reject) => {
@@ -20,7 +20,7 @@ function rawRequest(origin: string, request: string): Promise<string> {
   });
 }
 
-/** Sends uploads that break off or are badly framed. The answer must blame the sender. */
+/** Sends truncated or badly framed uploads. Each must get status 400. */
 export async function examineUploads({ tally, origin }: DeepRun): Promise<void> {
   const { host } = new URL(origin);
   const head = `POST /v1/labs/${LABS[0].id}/verify?scenario=A HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n`;

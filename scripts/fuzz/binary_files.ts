@@ -99,7 +99,7 @@ function changed(draws: Draws, value: Value, depth = 0): Value {
 export interface BinaryFiles {
   readonly format: string;
   readonly expected: Uint8Array<ArrayBuffer>;
-  /** Has a changed value, and is valid. */
+  /** A valid file with one random change to the content of `expected`. */
   readonly actual: Uint8Array<ArrayBuffer>;
 }
 

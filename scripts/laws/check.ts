@@ -21,7 +21,7 @@ import {
 
 export type Outcome = "match" | "mismatch" | "refused";
 
-/** Values of `--ignore` that are no paths. A layout refuses them. */
+/** Values of `--ignore` that aren't paths. They are rejected when a layout is used. */
 const ALL_FORMS = [...FORMS, "timestamps", "pid="];
 
 /** Checks every law on the pair of files with this number. Each violation names its law, and has the options and the tables. */
@@ -70,7 +70,7 @@ export async function checkLaws(
   }
 
   const [packing, { pack, isArchive }] = draws.pick(Object.entries(PACKERS));
-  // A layout describes the file as it is given. So does a schema, unless that file is gzip.
+  // A layout applies to the outer file, not to its unpacked content. So does a .proto schema, except for gzip.
   if (options.layout === undefined && (options.proto === undefined || packing === "gzip")) {
     const files = [await pack(expected, fileName), await pack(actual, fileName)] as const;
     const inside = optionsOf(model, format, isArchive ? "content" : "");

@@ -13,15 +13,15 @@ import { COLUMNS, type Column, type ModelRule, type Row } from "./model.ts";
 export interface LawFormat {
   readonly fileName: string;
   readonly options?: CompareOptions;
-  /** An ignored row must be in both files. */
+  /** Set if a row must exist in both files even when it is ignored. */
   readonly keepsRows?: true;
-  /** The laws leave out `--tolerance`, or `--only`. */
+  /** Set if the laws skip `--tolerance` (lacksFloats) or `--only` (lacksOnly) for this format. */
   readonly lacksFloats?: true;
   readonly lacksOnly?: true;
-  /** The value of `--ignore` that covers the second way to write a table. */
+  /** The `--ignore` value that hides the difference that `isOtherForm` makes. */
   readonly form?: string;
   write(rows: readonly Row[], isOtherForm: boolean): Uint8Array;
-  /** null if the format has no name for it. */
+  /** The rule as a path for `--ignore` or `--only`; null if the format can't express it. */
   path(rule: ModelRule): string | null;
 }
 
@@ -36,7 +36,7 @@ const lines = (texts: string[], end = "\n") => Buffer.from(texts.join(end) + end
 const reversed = (row: Row) => Object.fromEntries(Object.entries(row).reverse());
 const jsonLines = (rows: readonly Row[]) => rows.map((row) => JSON.stringify(row));
 
-/** A declared zero is left out, as proto3 does. Without a schema, a zero wouldn't look like a float. */
+/** With a schema, omits a zero `x`, as proto3 does. Without one, writes `x + 1`, because a zero wouldn't look like a float. */
 function protobuf(rows: readonly Row[], isDeclared: boolean): Uint8Array {
   const out = new BinaryWriter();
   for (const { id, level, hp, x } of rows) {
@@ -178,7 +178,7 @@ export interface Packer {
 }
 
 const mtime = new Date(2020, 1, 2);
-/** No option can be used on this entry, and none needs to: it is the same in both archives. */
+/** An opaque archive entry. No option applies to it, which must not matter because it is identical in both archives. */
 const IMAGE = Uint8Array.of(0xff, 0xd8, 0, 1);
 
 export const PACKERS: Readonly<Record<string, Packer>> = {

@@ -1,6 +1,6 @@
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 
-/** A file as plain data, and what the options mean for it. None of this uses the differ, so it can judge the differ. */
+/** Models a file as plain data, and the effect of the options on it. The model is independent of the differ, so it can check it. */
 
 export interface Row {
   readonly id: number;
@@ -13,7 +13,7 @@ export interface Row {
 export const COLUMNS = ["id", "level", "hp", "x"] as const;
 export type Column = (typeof COLUMNS)[number];
 
-/** Names rows by their index or by a value, or else all of them; and one column, or else whole rows. */
+/** Selects rows by index or by key (default: all rows), and one column (default: whole rows). */
 export interface ModelRule {
   readonly index?: number;
   readonly key?: readonly [Column, number];
@@ -32,7 +32,7 @@ export type TwoTables = readonly [readonly Row[], readonly Row[]];
 
 export const TOLERANCE = 0.01;
 
-/** Values repeat often, because equal neighbours are what misleads a pairing. */
+/** Values repeat often, because equal neighbours make rows hard to pair. */
 function drawRow(draws: Draws, id: number): Row {
   return { id, level: 1 + draws.below(3), hp: 1 + draws.below(3), x: draws.pick([0, 1, 2.5]) };
 }
@@ -76,7 +76,7 @@ export function drawTables(draws: Draws, options: ModelOptions): TwoTables {
   return [expected, actual];
 }
 
-/** A row, and the columns that the options leave of it. */
+/** A row, and the columns that are still compared after `--ignore` and `--only`. */
 interface Selected {
   readonly row: Row;
   readonly isChosen: boolean;
@@ -105,7 +105,7 @@ function agree(one: Selected, other: Selected, { hasTolerance }: ModelOptions): 
   );
 }
 
-/** Whether the tables are equal once the ignored parts are taken out of each. With `keepsRows`, an ignored row leaves its place. */
+/** Whether the tables are equal without their ignored parts. With `keepsRows`, an ignored row still occupies its position. */
 export function mustMatch(tables: TwoTables, options: ModelOptions, keepsRows: boolean): boolean {
   const [expected = [], actual = []] = tables.map((rows) =>
     select(rows, options).filter(({ isLeftOut }) => keepsRows || !isLeftOut),

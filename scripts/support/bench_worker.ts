@@ -53,7 +53,7 @@ export default {
     }
     if (pathname === "/diagnose") return diagnoseNothing(scenarioOf(searchParams));
     if (pathname === "/encode") return new Response(String(finished?.dump().length));
-    // The best possible encoder: writes each of as many new bytes once.
+    // The baseline for the encoder: allocates the same number of bytes and writes each once.
     if (pathname === "/fill") {
       const bytes = new Uint8Array(Number(searchParams.get("bytes"))).fill(1);
       const { length } = bytes;

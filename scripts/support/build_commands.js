@@ -1,6 +1,6 @@
 /**
- * Builds the command line into build/commands: generates the simulations with single changes, and bundles. Where not all packages are
- * installed, it first installs the few that it needs. JavaScript, because an older Node runs it.
+ * Builds the command line into build/commands: generates the simulations with mutations, then bundles. If the full set of packages
+ * isn't installed, it first installs the few that it needs. Plain JavaScript, because it must run on an older Node.
  */
 import { execFileSync } from "node:child_process";
 import {
@@ -22,15 +22,15 @@ import { COMMAND_CHUNKS } from "./command_chunks.js";
 const ROOT = join(import.meta.dirname, "../..");
 const COMMANDS = join(ROOT, "build/commands");
 const PACKAGES = join(ROOT, "build/packages");
-const hasAll = existsSync(join(ROOT, "node_modules/.installed"));
-/** The bundler, the reader of the specification, and what the sources of the command line import. */
-const NAMES = ["js-yaml", "marked", "pako", "protobufjs", "rolldown", "zod"];
-/** Only the oracle needs them. It isn't started from here. */
-const ELSEWHERE = ["miniflare", "vite", "wrangler"];
+const isFullInstall = existsSync(join(ROOT, "node_modules/.installed"));
+/** The bundler, the Markdown parser for the specification, and the command line's dependencies. */
+const REQUIRED_PACKAGES = ["js-yaml", "marked", "pako", "protobufjs", "rolldown", "zod"];
+/** Packages that only the oracle needs. This bundle never starts the oracle. */
+const ORACLE_PACKAGES = ["miniflare", "vite", "wrangler"];
 
-const begun = new Date();
-if (!hasAll) install();
-const require = createRequire(join(hasAll ? ROOT : PACKAGES, "package.json"));
+const startTime = new Date();
+if (!isFullInstall) install();
+const require = createRequire(join(isFullInstall ? ROOT : PACKAGES, "package.json"));
 const load = (name) => import(pathToFileURL(require.resolve(name)).href);
 const { build } = await load("rolldown");
 const { dynamicImportVarsPlugin, importGlobPlugin } = await load("rolldown/experimental");
@@ -40,39 +40,41 @@ const { buildMutants } = await import(pathToFileURL(join(PACKAGES, "build_mutant
 await buildMutants();
 
 const fresh = `${COMMANDS}.${process.pid}`;
-await bundle("src/cli/start.js", fresh, ELSEWHERE, { codeSplitting: COMMAND_CHUNKS });
-// bin/assay takes the bundle for stale if a source is newer, also one that was edited during this build.
-utimesSync(join(fresh, "start.js"), begun, begun);
+await bundle("src/cli/start.js", fresh, ORACLE_PACKAGES, { codeSplitting: COMMAND_CHUNKS });
+// bin/assay treats the bundle as stale if a source is newer. Backdate it, so that edits during this build count too.
+utimesSync(join(fresh, "start.js"), startTime, startTime);
 rmSync(COMMANDS, { recursive: true, force: true });
 renameSync(fresh, COMMANDS);
 
-// People's scripts call Node here. The installation of all packages puts its own in this place.
-if (!hasAll) {
+// Users' scripts call Node at this path. A full installation replaces the link with the pinned Node.
+if (!isFullInstall) {
   const node = join(ROOT, "node_modules/.bin/node");
   rmSync(node, { force: true });
   mkdirSync(dirname(node), { recursive: true });
   symlinkSync(process.execPath, node);
 }
 
-/** Installs the packages as package-lock.json has them. */
+/** Installs the required packages in the versions that package-lock.json pins. */
 function install() {
   const { packages, ...lock } = JSON.parse(readFileSync(join(ROOT, "package-lock.json"), "utf8"));
   const { devDependencies } = packages[""];
   const own = {
-    dependencies: Object.fromEntries(NAMES.map((name) => [name, devDependencies[name]])),
+    dependencies: Object.fromEntries(
+      REQUIRED_PACKAGES.map((name) => [name, devDependencies[name]]),
+    ),
   };
-  const kept = { "": own };
+  const needed = { "": own };
   const keep = (name) => {
     const path = `node_modules/${name}`;
-    if (path in kept || !(path in packages)) return;
+    if (path in needed || !(path in packages)) return;
     for (const [other, { dev: _, ...found }] of Object.entries(packages)) {
-      if (other === path || other.startsWith(`${path}/`)) kept[other] = found;
+      if (other === path || other.startsWith(`${path}/`)) needed[other] = found;
     }
     const { dependencies, optionalDependencies } = packages[path];
     for (const each of Object.keys({ ...dependencies, ...optionalDependencies })) keep(each);
   };
-  NAMES.forEach(keep);
-  const text = JSON.stringify({ ...lock, packages: kept });
+  REQUIRED_PACKAGES.forEach(keep);
+  const text = JSON.stringify({ ...lock, packages: needed });
   const file = join(PACKAGES, "package-lock.json");
   const isInstalled = existsSync(join(PACKAGES, "node_modules/.package-lock.json"));
   if (isInstalled && readFileSync(file, "utf8") === text) return;
@@ -98,7 +100,7 @@ async function bundle(input, dir, external, output = {}) {
     input: join(ROOT, input),
     platform: "node",
     external,
-    resolve: { modules: [join(hasAll ? ROOT : PACKAGES, "node_modules")] },
+    resolve: { modules: [join(isFullInstall ? ROOT : PACKAGES, "node_modules")] },
     plugins: [dynamicImportVarsPlugin(), importGlobPlugin()],
     // All files are in one folder, two below the root, so that paths from import.meta.dirname are right.
     output: { dir, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js", ...output },

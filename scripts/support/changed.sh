@@ -1,20 +1,20 @@
-# Tells whether something must be built again. Others source this file.
+# Functions that check whether a build is stale. Other scripts source this file.
 
-# sources PATH...: the files there, without generated ones.
+# sources PATH...: lists the files under the paths, except generated ones.
 sources() { find "$@" -type f -not -path '*/generated/*'; }
 
-# contents PATH...: a checksum of these files.
+# contents PATH...: prints a checksum of the source files under the paths.
 contents() { sources "$@" | LC_ALL=C sort | tr '\n' '\0' | xargs -0 cat | cksum; }
 
-# untouched STAMP PATH...: whether no file there is newer than STAMP. If the clock was set back, that says nothing: then STAMP is
-# newer than a file that is made here.
+# untouched STAMP PATH...: whether no source file is newer than STAMP. Also fails if STAMP is newer than a file created just now:
+# then the clock was set back, and timestamps are unreliable.
 untouched() {
   local stamp=$1
   shift
   [ -f "$stamp" ] && [ ! "$stamp" -nt /dev/fd/3 ] 3<<<"" && [ -z "$(sources "$@" -newer "$stamp" -print -quit)" ]
 }
 
-# changed STAMP PATH...: whether the files there differ from those whose checksum STAMP has.
+# changed STAMP PATH...: whether the checksum of the source files differs from the one stored in STAMP.
 changed() {
   [ -f "$1" ] || return 0
   ! untouched "$@" && [ "$(contents "${@:2}")" != "$(cat "$1")" ]

@@ -14,13 +14,13 @@ import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_ru
 import { Records } from "./records.ts";
 
 export interface ClassifyOptions {
-  /** How many random scenarios follow the listed ones, of which only the first `listed` run. */
+  /** `random` random scenarios run after the first `listed` scenarios of the suites. */
   readonly random: number;
   readonly listed: number;
   readonly seed: number;
   /** No new random scenario begins after this many seconds. The table records how many there were. */
   readonly seconds: number;
-  /** Is called from time to time with a line of progress. */
+  /** Called from time to time with a line of progress. */
   readonly progress: (text: string) => void;
 }
 
@@ -56,7 +56,7 @@ export function scoresOf(
   return scores;
 }
 
-/** What is known about a mutant so far. */
+/** The results collected for one mutation. */
 interface Known {
   readonly outcomes: Set<Outcome>;
   /** Its outcomes in the listed scenarios, as {@link LETTERS}, and its signatures there. */
@@ -72,15 +72,15 @@ export const LETTERS: Readonly<Record<Outcome, string>> = {
   crash: "c",
 };
 
-/** Random scenarios are short, because a change that can't be seen runs to the end of each, and every state is compared. */
+/** Random scenarios are short, because an undetected mutation runs to the end of each, and every state is compared. */
 const MAX_STEPS = 600;
 
-/** In this many random scenarios mutants run one by one. Later, those that were never seen run in groups. */
+/** Mutations run one by one in this many random scenarios. After that, the undetected ones run in groups. */
 export const ONE_BY_ONE = 200;
 
 /**
- * Runs every mutant of a lab in its listed scenarios and in random ones. The random ones only run mutants that haven't changed a final
- * dump yet, so this gets faster. The same sources and options always give the same table.
+ * Runs every mutation of a lab in its listed scenarios and in random ones. Random scenarios skip mutations that have already changed
+ * a final dump, so they get faster. The same sources and options always give the same table.
  */
 export function classify(lab: Lab, mutations: Mutations, options: ClassifyOptions): MutationTable {
   const { random, seed, progress } = options;
@@ -184,7 +184,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   };
 }
 
-/** Adds the letters of the final dumps to the classes. */
+/** Replaces each `d` in the classes' outcomes with a letter derived from the hash of the wrong dump. */
 function withDumps(
   classes: readonly MutationClassRow[],
   scenarios: readonly Scenario[],
@@ -204,7 +204,7 @@ function withDumps(
   return classes.map((one, i) => ({ ...one, outcomes: (rows[i] as string[]).join("") }));
 }
 
-/** The keys in the order of the mutants' ids. */
+/** The keys of these mutations, sorted by mutation id. */
 function keysOf(numbers: readonly number[], mutations: Mutations): string[] {
   return numbers
     .map((number) => mutations.idOf(number))
@@ -212,7 +212,7 @@ function keysOf(numbers: readonly number[], mutations: Mutations): string[] {
     .map(keyOf);
 }
 
-/** Throws an Error if two changes have the same key. Then keys must become longer. */
+/** Throws an Error if two mutations have the same key, in which case KEY_LENGTH must be raised. */
 function checkKeys(mutations: Mutations): void {
   const ids = Array.from({ length: mutations.count }, (_, index) => mutations.idOf(index + 1));
   const byKey = new Map(ids.map((id) => [keyOf(id), id]));
@@ -251,7 +251,7 @@ function classesOf(
   const groups = new Map<string, number[]>();
   for (const number of numbers) {
     const { signatures } = records[number] as Known;
-    // Outcomes in random scenarios alone don't show which mutants are alike.
+    // Outcomes in random scenarios alone don't show which mutations are equivalent.
     const isDetected = signatures.some((signature) => signature !== "");
     const key = isDetected ? signatures.join(" ") : mutations.idOf(number);
     groups.set(key, [...(groups.get(key) ?? []), number]);

@@ -1,7 +1,7 @@
 /**
- * Chunks for the bundles of the command line. Loading a file takes Node as long as comparing two small ones, and by itself the bundler
- * makes some 80 files of what `assay diff` needs. A group takes all that its modules import. The first has nothing of Node's, because
- * the library shares it.
+ * Chunks for the bundles of the command line. Node takes as long to load a file as to compare two small files, and by default the
+ * bundler splits the code of `assay diff` into about 80 files. A group includes everything that its modules import. The first group
+ * uses no Node API, because the library shares it.
  */
 export const COMMAND_CHUNKS = {
   groups: [

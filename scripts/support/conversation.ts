@@ -4,7 +4,7 @@ import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { having, hypothesis, seenOf } from "../../test/support/evidence.ts";
 
-/** After this many questions the client has seen enough. */
+/** The maximum number of requests that the simulated client sends. */
 const QUESTIONS = 6;
 
 /**

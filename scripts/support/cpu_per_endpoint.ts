@@ -8,13 +8,13 @@ import { type Counted, type Cpu, IS_COUNTED, startCounted } from "./workerd_cpu.
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /**
- * The CPU time of a request to each endpoint. Most requests use the parameters of published scenarios with new seeds, so that each is
- * simulated. To measure kept answers, they use the published scenarios themselves.
+ * Measures the CPU time of a request to each endpoint. Most requests use the parameters of published scenarios with new seeds, so
+ * that each is simulated. To measure cached responses, they use the published scenarios themselves.
  */
 
 /** How many requests to send for a scenario and endpoint. The first third is a warm-up and doesn't count. */
 const REQUESTS = sized(39, 3);
-/** The same for a diagnosis without a limit, which takes a second or two. */
+/** How many requests to send for a diagnosis with the full budget, which takes a second or two. */
 const LONG_REQUESTS = 3;
 /** How many isolates to start for each lab to measure the first request. The lowest value counts. */
 const STARTS = sized(3, 1);
@@ -103,7 +103,7 @@ const SCENARIOS = sample(LABS).flatMap((lab) =>
   })),
 );
 
-/** Dumps that the cause index has. */
+/** Requests that verify wrong dumps found in the cause index. */
 async function lookUpEndpoints(): Promise<Endpoint[]> {
   const endpoints: Endpoint[] = [];
   for (const kind of ["known bug", "mutation"] as const) {
@@ -112,7 +112,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
       dumps.set(scenario, await wrongDumps(scenario, kind, 3 * REQUESTS));
     const ask = (scenario: Scenario, serial: number): Ask => {
       const all = dumps.get(scenario) ?? [];
-      // Empty parameters make each URL new, so that no answer is kept from an earlier request.
+      // Empty parameters make each URL unique, so that no response comes from the cache.
       return posted(
         scenario,
         "&".repeat(serial % REQUESTS),
@@ -193,7 +193,8 @@ async function firstRow(
     for (let i = 0; i < STARTS; i++) {
       const { url, cpu, stop } = await startCounted(bindings);
       try {
-        // Here the server of the static assets shares the thread. Deployed, its start isn't the Worker's cost.
+        // Warm up the static asset server. Locally it shares the Worker's thread, but in production the Worker doesn't pay for its
+        // start.
         await send(url, { path: "/openapi.json" });
         const before = cpu();
         await send(url, ask(one.scenario, 1));

@@ -14,18 +14,18 @@ type Part = (i: number, count: number) => readonly [expected: string, actual: st
 
 interface Shape {
   readonly name: string;
-  /** The bytes of a part in the larger file. */
+  /** The size of one part in the larger file. */
   readonly bytes: number;
   readonly part: Part;
   readonly layout?: string;
-  /** Writes this many bytes to a file, so that there are folders of files. */
+  /** If set, the data is split into files of this many bytes, and two folders are compared. */
   readonly step?: number;
-  /** The most CPU time, as a multiple of what `JSON.parse` takes for two files of records of that size. */
+  /** The maximum CPU time, as a multiple of the time that `JSON.parse` takes for two files of records of the same size. */
   readonly goal?: number;
 }
 
 const unit = (i: number) => ({ id: i, name: `unit ${i}`, hp: i % 100, pos: [i / 2, -i / 4] });
-/** A record of 16 bytes. The fifth from the end has another value. */
+/** A record of 16 bytes. */
 const record = (i: number, value = i % 251) =>
   Buffer.from(Uint32Array.of(i, 1, value, 0).buffer).toString("latin1");
 const changedRecord: Part = (i, count) => [record(i), record(i, i === count - 5 ? 252 : undefined)];
@@ -42,7 +42,7 @@ const namedRecord = (i: number, hp: number) =>
     `$1$2${String.fromCharCode(`unit ${i}`.length)}unit ${i}`,
   );
 
-/** One JSON list of units. `other` gives the actual file's `i`-th. */
+/** A JSON list of units. `other` returns element `i` of the actual file. */
 const units =
   (other: (i: number, count: number) => object): Part =>
   (i, count) => {
@@ -174,7 +174,7 @@ const START_GOAL = 4;
  * faster than the files. The other columns are for the larger files. With a word, only shapes whose names have it.
  */
 export function diffRows(word = ""): void {
-  // After a change of the source, the command would build or run without its bundle.
+  // Build first: after a source edit, the measured command would otherwise rebuild, or run without its bundle.
   spawnSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   optionRows(word);

@@ -8,7 +8,7 @@ import { ROOT, secondsOfTool, type Used, usedBy } from "./used_cpu.ts";
 const RECORDS = sized(300_000, 100);
 const ROUNDS = sized(3, 1);
 
-/** A comparison, and what people would write for it without Assay. */
+/** A comparison, and its rival: the script that people would write without Assay. */
 interface Task {
   readonly name: string;
   readonly extension: string;
@@ -19,7 +19,7 @@ interface Task {
   readonly rival: string;
   /** null if the rival can't run here. */
   runRival(paths: readonly string[]): (Pick<Used, "seconds"> & Partial<Used>) | null;
-  /** The most CPU time, as a multiple of the rival's. */
+  /** The maximum CPU time, as a multiple of the rival's. */
   readonly goal: number;
 }
 
@@ -27,7 +27,7 @@ const records = <T>(make: (i: number) => T) => Array.from({ length: RECORDS }, (
 /** 1 for a single record near the end of the actual file, and otherwise 0. */
 const errorAt = (i: number, side: number) => (i === RECORDS - 9 ? side : 0);
 
-/** With files between the steps, because `time` doesn't count a process substitution. */
+/** Uses temporary files, because `time` doesn't count a process substitution. */
 const SED_AND_DIFF = `
 for file; do sed -E 's/[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:]{8}Z/TIME/g' "$file" > "$file.masked"; done
 diff "$1.masked" "$2.masked"`;

@@ -5,9 +5,9 @@ type Group = readonly number[];
 type Scene = Pick<Examined, "isSeen">;
 
 /**
- * Runs many unseen mutants together. If a run with a whole group has the right states, none of them can be seen, unless two of them
- * hide each other. Otherwise the group is halved until the visible mutant is found. Mutants that are only visible together end up in
- * separate groups.
+ * Tests many undetected mutations in one run. If a run with a whole group has the expected states, the scenario detects none of
+ * them, unless two cancel out. Otherwise the group is bisected to find the visible mutation. Mutations that are only visible
+ * together end up in separate groups.
  */
 export class GroupedSights {
   private groups: readonly Group[];
@@ -27,7 +27,7 @@ export class GroupedSights {
     return this.groups.reduce((sum, { length }) => sum + length, 0);
   }
 
-  /** The mutants that this scenario reveals. They aren't tried again. */
+  /** The mutations that this scenario reveals. They aren't tried again. */
   shownBy(scene: Scene): number[] {
     const before = this.groups.flat();
     this.groups = this.groups.flatMap((group) => unseen(group, scene));
@@ -54,7 +54,7 @@ export class GroupedSights {
   }
 }
 
-/** Splits off the visible members of a group. Returns the others in groups that can't be seen either. */
+/** Drops the members that the scenario detects. Returns the rest, in groups that it doesn't detect. */
 function unseen(group: Group, scene: Scene): Group[] {
   if (!scene.isSeen(group)) return [group];
   if (group.length === 1) return [];

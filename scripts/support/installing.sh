@@ -1,4 +1,4 @@
-# What both installations need (setup.sh and setup_commands.sh). They source this file from the repository's root.
+# Code shared by setup.sh and setup_commands.sh, which source this file from the repository's root.
 
 if ! command -v npm >/dev/null 2>&1; then
   if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then

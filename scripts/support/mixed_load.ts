@@ -5,12 +5,12 @@ import { sized } from "./bench_size.ts";
 import { type Counted, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
-/** What many CI jobs ask of one oracle. Every number of clients gets the same requests, so the rates can be compared. */
+/** Simulates the load of many CI jobs on one oracle. Each concurrency level gets the same requests, so the rates are comparable. */
 
 const CLIENTS = [1, 8, 128];
-/** Enough that most are sent after the first rush, in which all clients ask at the same moment. */
+/** Large enough that most requests come after the initial burst, when all clients start at once. */
 const REQUESTS = sized(1_360, 34);
-/** These compile the code and fill the caches first. */
+/** The number of unmeasured requests that compile the code and fill the caches. */
 const WARM_UP = sized(136, 1);
 
 interface Kind {
@@ -19,7 +19,7 @@ interface Kind {
   readonly share: number;
   /** Whether its median latency is shown. */
   readonly isCheap?: true;
-  /** `serial` is new for each request, so that an answer can't come from a cache. */
+  /** `serial` is unique per request, so that a response can't come from a cache. */
   request(serial: number): readonly [path: string, body?: BodyInit];
 }
 
@@ -81,7 +81,7 @@ async function kindsOf(url: string): Promise<Kind[]> {
 /** Times are in milliseconds. */
 interface Measured {
   readonly elapsed: number;
-  /** The Worker neither ran nor waited for a core. */
+  /** The time in which the Worker neither ran nor waited for a core. */
   readonly idle: number;
   readonly answers: readonly { kind: Kind; latency: number }[];
 }

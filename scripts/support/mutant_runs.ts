@@ -6,22 +6,22 @@ import { type Ending, MutantEnded } from "../../src/labs/mutations/run.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../../src/labs/parts/bug.ts";
 import { letterOf } from "../../src/labs/parts/mutation_table.ts";
 
-/** The effect of a change on a scenario: none, other bytes, or no end. */
+/** The effect of a mutation on a scenario: none, a wrong final dump, only wrong digests ("listing"), a crash, or an endless run. */
 export type Outcome = "same" | "dump" | "listing" | Ending;
 
 export interface Made {
   readonly outcome: Outcome;
-  /** Equal for two changes that give the same dump and listing. */
+  /** Equal for two mutations that give the same dump and digests. */
   readonly signature: string;
 }
 
-/** The fuel for a mutant: TIMES that of the right run, plus BESIDES, which small runs need. */
+/** A mutant's fuel and message limit: LIMIT_FACTOR times what the correct run uses, plus LIMIT_MARGIN for small runs. */
 const TIMES = 50;
 const BESIDES = 200_000;
 
 const SAME: Made = { outcome: "same", signature: "" };
 
-/** A scenario with its right run, to examine changes in. */
+/** Runs mutations and known bugs in one scenario, and compares them with its correct run. */
 export class Examined {
   readonly reach: Reach;
   private readonly scenario: Scenario;
@@ -52,7 +52,7 @@ export class Examined {
     return this.mutations.startAll(this.scenario, numbers, options);
   }
 
-  /** Whether anything changes if all these mutants run together. */
+  /** Whether the run changes if all these mutations are applied together. */
   isSeen(numbers: readonly number[]): boolean {
     try {
       const run = this.start(...numbers);
@@ -67,7 +67,7 @@ export class Examined {
     }
   }
 
-  /** The outcome for a mutant. Faster than {@link mutant}, because it has no signature. */
+  /** The outcome of a mutation. Faster than {@link runMutation}, because it computes no signature. */
   sight(number: number): Outcome {
     if (!this.reach.mutations.has(number)) return "same";
     let isListed = true;
@@ -86,8 +86,8 @@ export class Examined {
   }
 
   /**
-   * The letter for the final dump in data/<lab>/changes.json. Like a diagnosis, this writes no other state: if a change affects what
-   * dumps are made from, each dump may depend on earlier ones.
+   * The letter for the final dump in data/<lab>/changes.json. Like a diagnosis, this encodes no intermediate state: if a mutation
+   * affects the data that dumps are made from, each dump may depend on earlier ones.
    */
   letterOfDump(number: number): string {
     const run = this.start(number);

@@ -54,7 +54,10 @@ function dumpWithBug(
     : correct.dump(variant);
 }
 
-/** The ids of the scenarios whose expected dump a wrong program writes in a published scenario: by a known bug, or before its first step. */
+/**
+ * The ids of the scenarios whose expected dump is also a wrong dump of a published scenario: one caused by a known bug, or written
+ * before the first step.
+ */
 export async function ambiguousScenarios(
   lab: Lab,
   scenarios: readonly SuiteScenario[],
@@ -73,7 +76,7 @@ export async function ambiguousScenarios(
   return scenarios.filter(({ sha256 }) => wrongHashes.has(sha256)).map(({ id }) => id);
 }
 
-/** The bytes as a text, to compare dumps by. */
+/** The dump as a string, for use as a Map key. */
 function keyOf(dump: Uint8Array): string {
   let key = "";
   for (const byte of dump) key += String.fromCharCode(byte);

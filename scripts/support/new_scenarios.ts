@@ -6,8 +6,8 @@ import { LETTERS } from "./classify.ts";
 import { Examined, type Made, protocolVariants } from "./mutant_runs.ts";
 
 /**
- * Adds a column to the table for each new listed scenario. All changes in the table must still exist; `numberOf` returns their
- * numbers. A change that a new scenario reveals for the first time is removed, so that it counts as new.
+ * Adds a column to the table for each new listed scenario. All mutations in the table must still exist; `numberOf` returns their
+ * numbers. A mutation that a new scenario reveals for the first time is removed, so that it counts as new.
  */
 export function withNewScenarios(
   lab: Lab,
@@ -24,7 +24,8 @@ export function withNewScenarios(
   const madeOf = (key: string): Made[] => examined.map((one) => one.mutant(numberOf(key)));
   const isStillSame = (key: string): boolean =>
     madeOf(key).every(({ outcome }) => outcome === "same");
-  // Another crash is no news. Such a change would be tried again in hundreds of random scenarios, each time until its fuel is spent.
+  // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its
+  // fuel is spent.
   const isStillBroken = (key: string): boolean =>
     examined.every((one) => !["dump", "listing"].includes(one.sight(numberOf(key))));
   const ofBugs = protocolVariants(lab).map(({ bug, variant }) => ({
@@ -58,7 +59,7 @@ export function withNewScenarios(
       };
     });
   };
-  // Changes that were only seen in random scenarios haven't been compared with others.
+  // Mutations that only random scenarios detected haven't been compared with others.
   const isDetected = ({ outcomes }: MutationClassRow): boolean => /[^.]/.test(outcomes);
   return {
     ...table,

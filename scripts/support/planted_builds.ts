@@ -16,7 +16,7 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Plant } from "./planted_patches.ts";
 
-/** The folder that keeps builds and results by their sources. It may be deleted at any time. */
+/** Caches builds and results, keyed by a hash of their sources. It may be deleted at any time. */
 export const KEPT = join(ROOT, "build/planted");
 
 /** How to build one program in a copy of a port as quickly as possible, and where to find it. */
@@ -49,8 +49,8 @@ const BUILDS: Readonly<Record<string, Build>> = {
 const COMPILE = "c++ -std=c++20 -O1 -DNDEBUG -Isrc";
 
 /**
- * Compiles only the files of one lab, and keeps each object by its sources. CMake would compile all labs after a change of a shared
- * header, and again when the change is taken back. The standard headers are compiled once.
+ * Compiles only the files of one lab, and caches each object by a hash of its sources. CMake would compile all labs after a change
+ * of a shared header, and again when the change is reverted. The standard headers are precompiled.
  */
 function cppCommand(program: string, sources: ReadonlyMap<string, string>): string {
   const own = new RegExp(
@@ -97,14 +97,14 @@ export interface Built {
 
 const run = promisify(execFile);
 
-/** Builds programs one after the other, while the caller does other work. Each promise is of its own program. */
+/** Builds programs one after the other, while the caller does other work. Returns a promise for each planted bug. */
 export function builtInTurn(plants: readonly Plant[], labOf: (plant: Plant) => Lab) {
   const builds = new Map<Plant, Promise<Built>>();
   let last: Promise<unknown> = Promise.resolve();
   for (const plant of plants) {
     const build = last.then(() => built(plant, labOf(plant)));
     builds.set(plant, build);
-    // Whoever awaits the build gets the error; the others are built all the same.
+    // The caller gets the error through `builds`. The remaining programs are still built.
     last = build.catch(() => {});
   }
   return builds;
@@ -151,14 +151,14 @@ function restore(work: string, sources: ReadonlyMap<string, string>): void {
   }
 }
 
-/** A name that identifies these parts. */
+/** A short hash of the parts, for use as a cache key. */
 export function keyOf(parts: readonly string[]): string {
   const hash = createHash("sha256");
   for (const part of parts) hash.update(`${part.length}:${part}`);
   return hash.digest("hex").slice(0, 24);
 }
 
-/** A name that identifies the contents of all files in these folders of the repository. */
+/** A cache key for the contents of all files in these folders of the repository. */
 export function keyOfFolders(folders: readonly string[]): string {
   return keyOf(folders.flatMap((folder) => [...sourcesIn(join(ROOT, folder), /./)].flat()));
 }

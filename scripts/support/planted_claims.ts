@@ -22,14 +22,14 @@ export interface Claim {
   readonly places: readonly string[];
 }
 
-/** The wrong output of a program for a scenario. What is right or missing is null. */
+/** A program's wrong output for a scenario. A member is null if that output is correct or missing. */
 export interface WrongAnswer {
   readonly scenario: Scenario;
   readonly dump: Uint8Array | null;
   readonly listing: Uint8Array | null;
 }
 
-/** A scenario, a program's output for it, and the right output. */
+/** A scenario, a program's output for it, and the expected output. */
 export interface SeenCase {
   readonly scenario: Scenario;
   readonly printed: Printed;
@@ -39,11 +39,11 @@ export interface SeenCase {
 /** The folders of src/ that decide what is reported. */
 const ENGINE = ["base", "formats", "diff", "labs", "diagnose"].map((folder) => `src/${folder}`);
 
-/** Runs the engine in this process. Results are kept until its sources change. */
+/** Runs the engine in this process. Results are cached until its sources change. */
 export class Engine {
   private readonly cache = new FileCache<readonly Claim[]>(`claims/${keyOfFolders(ENGINE)}.json`);
 
-  /** The explanations for one wrong answer, best first. Empty if there are none. */
+  /** The explanations for the wrong output of one scenario, best first. */
   ofAnswer(answer: WrongAnswer): Promise<readonly Claim[]> {
     const { scenario, dump, listing } = answer;
     const of = [dump, listing].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
@@ -61,7 +61,7 @@ export class Engine {
   }
 }
 
-/** Expected dumps by command. The effects of mutations are kept with them, and are the same for every planted bug. */
+/** Expected dumps by command. The effects of mutations are cached with them, and are the same for every planted bug. */
 const expectedDumps = new Map<string, Promise<Expected>>();
 
 function expectedOf(scenario: Scenario): Promise<Expected> {
@@ -71,7 +71,7 @@ function expectedOf(scenario: Scenario): Promise<Expected> {
   return expected;
 }
 
-/** Explains the listing first, which tells the most, and then the dump, which is what most people send. */
+/** Explains the digests first, which are most informative, and then the dump, which most people send. */
 async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise<readonly Claim[]> {
   const claims: Claim[] = [];
   if (listing !== null) {
@@ -95,8 +95,8 @@ async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise
 }
 
 /**
- * The most rounds of extra scenarios for a program. An exam has a time limit instead. Without a limit, a bug that hardly ever shows gets a few
- * new scenarios out of each thousand that are simulated, until none are left.
+ * The maximum number of rounds of extra scenarios for a program; an exam has a time limit instead. Without a limit, a bug that
+ * rarely shows would get a few new scenarios out of each thousand simulated, until none are left.
  */
 const MAX_ROUNDS = 8;
 
@@ -106,7 +106,7 @@ async function claimsOfProgram(
   built: Built,
   cases: readonly SeenCase[],
 ): Promise<readonly Claim[]> {
-  // As in an exam, a scenario without an answer doesn't count.
+  // As in an exam, a failed run doesn't count.
   const seen = (actual: string | null, expected: string | null) =>
     actual === null || actual === TROUBLE ? null : { sha256: actual, agrees: actual === expected };
   let rounds = 0;
@@ -134,7 +134,7 @@ async function claimsOfProgram(
   );
 }
 
-/** The program's output for scenarios, without those that it doesn't answer. */
+/** The program's output for the scenarios, omitting failed runs. */
 async function observed(built: Built, scenarios: readonly Scenario[]): Promise<Observation[]> {
   const hashes = await printedBy(built, scenarios, "hash");
   const listings = await printedBy(built, scenarios, "listing");
@@ -142,8 +142,10 @@ async function observed(built: Built, scenarios: readonly Scenario[]): Promise<O
   return scenarios.flatMap((scenario, i) => {
     const [sha256, digests_sha256] = [hashes[i] as string, listings[i] as string];
     if (sha256 === TROUBLE || digests_sha256 === TROUBLE) return [];
-    const observed = { scenario, sha256, digests_sha256, digests: null };
-    return [{ ...observed, events_sha256: events[i] === TROUBLE ? null : (events[i] as string) }];
+    const observation = { scenario, sha256, digests_sha256, digests: null };
+    return [
+      { ...observation, events_sha256: events[i] === TROUBLE ? null : (events[i] as string) },
+    ];
   });
 }
 

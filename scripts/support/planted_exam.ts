@@ -24,15 +24,15 @@ const OWN_GROUP = "own";
 /** How many random scenarios run before checking whether one fails. Starting a program takes longer than its run. */
 const AT_ONCE = 100;
 
-/** How a planted bug can be seen: by the final hash, only by the listing, or not at all. */
+/** How a planted bug is detected: by the final hash, only by the digests ("listing"), or not at all. */
 export type Sight = "dump" | "listing" | "nothing";
 
 /** The results for a planted bug. */
 export interface Examined {
   readonly plant: Plant;
-  /** By group name. */
+  /** How each group of scenarios detects the bug, keyed by group name. */
   readonly sights: ReadonlyMap<string, Sight>;
-  /** Whether it was seen in any scenario. */
+  /** Whether any scenario detected the bug. */
   readonly shows: boolean;
   /** The engine's first explanation for the first wrong scenario, if there is one. */
   readonly first: Claim | null;
@@ -51,7 +51,7 @@ export function trialOf(lab: Lab, random: readonly Scenario[]): Trial {
   return { lab, groups: [...suites, { name: RANDOM_GROUP, scenarios: random }] };
 }
 
-/** Runs a program with a planted bug, and lets the engine explain its wrong answers. */
+/** Runs a program with a planted bug, and lets the engine explain its wrong output. */
 export async function examine(
   plant: Plant,
   built: Built,
@@ -70,10 +70,10 @@ export async function examine(
     if (isSuite) suites.push(...cases);
     wrong ??= cases.find((one) => sightOf(one) !== "nothing") ?? null;
   }
-  // Only explain the first wrong answer: all of them would take longer than the runs, and a single answer proves nothing.
+  // Only explain the first failing scenario: explaining all would take longer than the runs, and a single scenario proves nothing.
   const said = wrong === null ? [] : await engine.ofAnswer(await answerIn(built, wrong));
   const shows = [...sights.values()].some((sight) => sight !== "nothing");
-  // Nothing can be proven by final hashes alone, so the same isn't done for them.
+  // There is no second diagnosis from final hashes alone, because they can't prove a cause.
   const concluded = shows ? await engine.ofProgram(lab, built, suites) : [];
   return {
     plant,
@@ -92,7 +92,7 @@ export async function examine(
   };
 }
 
-/** Runs every scenario of a suite, with its listing. */
+/** Runs every scenario of a suite, for its final hash and its digests. */
 async function casesOfSuite(
   built: Built,
   scenarios: readonly Scenario[],
@@ -109,7 +109,7 @@ async function casesOfSuite(
   return cases;
 }
 
-/** The first wrong scenario. Listings take long, so they are only compared if all final hashes are right. */
+/** The first failing scenario. Digests are slow, so they are only compared if all final hashes match. */
 async function firstWrong(
   built: Built,
   scenarios: readonly Scenario[],

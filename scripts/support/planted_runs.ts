@@ -8,18 +8,18 @@ import { LIMITS } from "../../src/base/limits.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { type Built, KEPT, keyOfFolders } from "./planted_builds.ts";
 
-/** The hashes of a program's output for a scenario, or TROUBLE. */
+/** The hashes of a program's output for a scenario, or RUN_FAILED. */
 export interface Printed {
   /** The hash that it prints without other flags. */
   readonly hash: string;
-  /** The hash of its --digests listing; null if that wasn't needed. */
+  /** The hash of the output of --digests; null if that wasn't needed. */
   readonly listing: string | null;
 }
 
-/** The flag for each kind of output. A program prints its hash without a flag; we hash the listings. */
+/** The flag for each kind of output. Without a flag, a program prints its own hash; digests and event logs are hashed here. */
 const MODES = { hash: null, listing: "--digests", events: "--events" } as const;
 
-/** Stands for a hash if the program crashes, doesn't end, or prints more events than an exam reads. */
+/** Replaces the hash if the program crashes, hangs, or prints more events than an exam reads. */
 export const TROUBLE = "trouble";
 
 const TIMEOUT_MILLISECONDS = 20_000;
@@ -27,7 +27,7 @@ const MAX_BYTES = 1 << 28;
 
 const run = promisify(execFile);
 
-/** Values that are kept in a file between runs. */
+/** A cache that is stored in a JSON file between runs. */
 export class FileCache<T> {
   private readonly file: string;
   private readonly values: Record<string, T>;
@@ -58,7 +58,7 @@ export class FileCache<T> {
   }
 }
 
-/** The program's hashes for the scenarios, in order: of its dumps, its listings or its events. */
+/** The hashes of the program's dumps, digests or event logs, in the order of the scenarios. */
 export async function printedBy(
   built: Built,
   scenarios: readonly Scenario[],
@@ -90,7 +90,7 @@ while read -r flags; do
   i=$((i + 1))
 done 2>/dev/null`;
 
-/** One shell starts all runs: starting each from this large process took most of the time. */
+/** One shell starts all runs, because spawning each from this large process would take most of the time. */
 async function hashesOf(
   program: string,
   all: readonly string[],
@@ -142,7 +142,7 @@ export function output(
   });
 }
 
-/** The right output, by our own simulation. */
+/** The hashes of the expected output, computed by Assay's simulation and cached. */
 export class Right {
   private readonly cache = new FileCache<string>(
     `right/${keyOfFolders(["src/base", "src/formats/dump", "src/labs"])}.json`,

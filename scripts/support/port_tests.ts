@@ -9,7 +9,7 @@ import { LABS } from "../../src/labs/index.ts";
 
 const PORTS = join(import.meta.dirname, "../../conformance/ports");
 
-/** What `assay export` writes for the ports' own tests. Each test keeps the part that a user fills in. */
+/** The files that `assay export` writes for the ports' own tests. The user-written part of each test is preserved. */
 export async function portTestFiles(): Promise<NewFiles> {
   const all: NewFiles = new Map();
   for (const lab of LABS) {

@@ -5,7 +5,7 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { sized } from "./bench_size.ts";
 
 const LAB = "conformance/examples/depot";
-/** The main job builds it. */
+/** Built by scripts/cross_test.sh. */
 const PROGRAM = join(ROOT, "build/depot/reference");
 const RUNS = sized(1_000, 10);
 

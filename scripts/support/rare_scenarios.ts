@@ -2,12 +2,12 @@ import { legalScenario } from "../../src/labs/define.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 
-/** Ticks after which a cluster without faults has a leader, and in which others elect a new one. */
+/** The ticks that a cluster without faults needs for its first leader, and the ticks that a later election takes. */
 const FIRST_LEADER = 300;
 const ELECTION = 320;
 const MAX_STEPS = 1700;
 const LONGEST_FLAGS = 1500;
-/** Draws until a leader returns. */
+/** How many random scenarios to try in search of a leader that is re-elected. */
 const ATTEMPTS = 200;
 
 /** A set of nodes that is cut off from the others for a while. */
@@ -139,7 +139,7 @@ function returningLeader(lab: Lab, draws: Draws): Scenario | null {
     let at = FIRST_LEADER + draws.below(150);
     const first = leaderIn(legalScenario(lab, given), at);
     if (first === null) continue;
-    // Too few to commit anything, so what they append is lost.
+    // The leader's side is a minority and can't commit, so the entries that it appends are lost.
     const max = Math.ceil(nodes / 2) - 1;
     const side = new Set([first, ...someOf(draws, nodes, draws.below(max))]);
     cuts.push({ from: at, until: at + ELECTION + draws.below(120), side });

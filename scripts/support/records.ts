@@ -12,14 +12,14 @@ import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 
 /**
- * Results of a long computation by scenario flags, kept in a file in `build/suites`. A stopped computation continues from there.
- * Results from other sources or for another question are ignored.
+ * Caches the results of a long computation by scenario flags, in a file in `build/suites`, so that an interrupted run can resume.
+ * The cache is discarded if the sources or inputs have changed.
  */
 export class Records<T extends object> {
   private readonly file: string;
   private readonly known = new Map<string, T>();
 
-  /** `question` has everything that the results depend on besides the lab's simulation. */
+  /** `inputs` has everything that the results depend on besides the lab's simulation. */
   constructor(lab: Lab, name: string, question: unknown) {
     this.file = join(ROOT, "build/suites", `${lab.id}.${name}.jsonl`);
     mkdirSync(dirname(this.file), { recursive: true });
@@ -35,7 +35,7 @@ export class Records<T extends object> {
     writeFileSync(this.file, [key, ...kept, ""].join("\n"));
   }
 
-  /** The kept result for these flags. If there is none, calls `find` and keeps its result. */
+  /** The cached result for these flags. On a miss, calls `find` and stores its result. */
   of(flags: string, find: () => T): T {
     const known = this.known.get(flags);
     if (known !== undefined) return known;
@@ -45,7 +45,7 @@ export class Records<T extends object> {
   }
 }
 
-/** A hash of the question and of all sources of the lab's simulation and mutants. */
+/** A hash of the inputs and of all sources of the lab's simulation and mutations. */
 function keyOf({ id }: Lab, question: unknown): string {
   const hash = createHash("sha256").update(JSON.stringify(question));
   const files = globSync(

@@ -1,12 +1,12 @@
 /** A script of CONTRIBUTING.md with so little work that it ends within seconds. */
 export interface ShortRun {
-  /** For a shell. It begins with the command as CONTRIBUTING.md names it. */
+  /** A shell command line. It begins with the command as CONTRIBUTING.md names it. */
   readonly command: string;
-  /** What it prints only if it did some work, so that a filter that matches nothing can't pass. */
+  /** Output that proves the script did some work, so that a filter that matches nothing can't pass. */
   readonly prints?: RegExp;
-  /** It may change tracked files, so it runs in a copy of the checkout. */
+  /** The script may change tracked files, so it runs in a copy of the checkout. */
   readonly isWriting?: true;
-  /** It never ends by itself, so it is stopped once it has printed. */
+  /** The script never exits, so it is stopped once its output matches `prints`. */
   readonly isServer?: true;
 }
 
@@ -35,7 +35,7 @@ export const SHORT_RUNS: readonly ShortRun[] = [
   { command: "npm run golden", prints: /: mismatch/, isWriting: true },
   { command: "npm run format", prints: /Checked [1-9]/, isWriting: true },
   { command: "node scripts/causes.ts kv --check", prints: /^kv: 0 of/ },
-  // These change data/, after which the others would build everything again.
+  // These change data/, which would make later commands rebuild everything.
   { command: "npm run suites -- keep src/labs/kv", isWriting: true },
   { command: "node scripts/mutants.ts update kv", prints: /changes are new/, isWriting: true },
   { command: "node scripts/mutants.ts classify kv 1 1", prints: /^kv: \d+/m, isWriting: true },

@@ -29,7 +29,7 @@ import { titleOf } from "./suite_search.ts";
 export type FoundSuite = Pick<Suite, "version" | "scenarios">;
 
 export interface FoundSuites {
-  /** The hashes of the published scenarios' listings, by scenario id. */
+  /** The hashes of the published scenarios' digests, by scenario id. */
   readonly listings: SuiteData["listings"];
   readonly catalogue: FoundSuite;
   /** Without the scenarios of the other suites. */
@@ -90,7 +90,7 @@ export function writeSuites(
   });
 }
 
-/** The sizes of all earlier versions to which the new one only adds scenarios. */
+/** The scenario count of each earlier version that is a prefix of the new version. */
 function earlierOf(before: FoundData, now: FoundData): NonNullable<FoundData["earlier"]> {
   const sizes = { ...before.earlier, [before.version]: before.scenarios.length };
   const isKept = (size: number) =>
@@ -166,7 +166,7 @@ export async function suiteOf(
   return { version: isSame ? before.version : String(Number(before.version) + 1), scenarios };
 }
 
-/** The hashes of the published scenarios' listings. */
+/** The hashes of the published scenarios' digests. */
 export async function listingsOf(lab: Lab): Promise<FoundSuites["listings"]> {
   const listings: Record<string, string> = {};
   for (const scenario of lab.scenarios) {

@@ -34,11 +34,10 @@ interface Candidate {
   readonly cost: number;
   /** The result of every target; see columnOf. */
   readonly column: string;
-  /** The targets that fail it, as bits. */
+  /** A bit mask of the bug variants that fail this scenario. */
   readonly mask: bigint;
 }
 
-/** The result of a search. */
 export interface Found {
   readonly scenarios: readonly Scenario[];
   readonly candidates: number;
@@ -79,8 +78,8 @@ class Search {
   }
 
   /**
-   * Tries a scenario once. Published scenarios aren't part of this suite. If one of the targets `must` passes it, the scenario is
-   * rejected without running the others.
+   * Tries a scenario once. Published scenarios aren't part of this suite. `must` has the indices of targets that the scenario must
+   * detect; if it misses one, it is rejected without running the others.
    */
   add(scenario: Scenario, must: readonly number[] = []): Candidate | null {
     if (scenario.published !== null || this.seen.has(scenario.command)) return null;
@@ -147,7 +146,7 @@ class Search {
     return current;
   }
 
-  /** Simplifies each scenario of a cover, as long as the cover stays complete and as good. */
+  /** Simplifies each scenario of a cover, as long as the cover stays complete and confuses no more pairs of bugs. */
   simplifyAll(cover: readonly Candidate[]): Candidate[] {
     const current = [...cover];
     for (const [index, one] of cover.entries()) {
@@ -219,7 +218,7 @@ function undominated(candidates: readonly Candidate[]): Candidate[] {
   return kept;
 }
 
-/** Describes a scenario in a few words: `3 nodes, 400 rounds, 1 proposal, 2 cuts`. Counts cuts as the page and the reports do. */
+/** Describes a scenario in a few words: `3 nodes, 400 rounds, 1 proposal, 2 cuts`. Counts cuts as the web UI and reports do. */
 export function titleOf(scenario: Scenario): string {
   const { lab, query, parameters } = scenario;
   const isLinks = (value: unknown) => Array.isArray(value) && Array.isArray(value[0]);

@@ -6,14 +6,14 @@ import { Records } from "./records.ts";
 
 /**
  * Searches for a lab's suite `thorough`. Together with the other suites, it reveals every mutation of the simulation that any
- * candidate reveals, if possible by a final dump, otherwise by a listing. This is a greedy cover, from which superfluous scenarios
- * are then removed.
+ * candidate reveals, if possible by a final dump, otherwise by digests. This is a greedy cover, from which redundant scenarios are
+ * then removed.
  */
 
 export interface ThoroughOptions {
   /** Scenarios that are in the suite anyway. */
   readonly base: readonly Scenario[];
-  /** How many candidates to try, alternating between random and directed ones. */
+  /** How many candidates to try. Two in three are directed scenarios if the lab has them, and the rest are random. */
   readonly candidates: number;
   readonly seed: number;
   /** The search stops after this many seconds with what it has. The next call continues from there. */
@@ -39,10 +39,10 @@ export interface Counts {
 /** Candidates can't be longer than this, because a suite is run often. */
 const MAX_STEPS = 1700;
 const LONGEST_FLAGS = 1500;
-/** A mutant that this many candidates reveal by dumps isn't run in others: there are enough scenarios for it. */
+/** Once this many candidates reveal a mutation by their dumps, later candidates skip it. */
 const SHOWN_ENOUGH = 6;
 
-/** The mutants that a scenario reveals, by the final dump or only by the listing. */
+/** The mutations that a scenario reveals, by the final dump or only by the digests. */
 interface Shown {
   readonly dump: readonly number[];
   readonly listing: readonly number[];

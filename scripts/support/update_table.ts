@@ -12,7 +12,7 @@ import { type ClassifyOptions, LETTERS, ONE_BY_ONE, randomScenarios } from "./cl
 import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_runs.ts";
 import { withNewScenarios } from "./new_scenarios.ts";
 
-/** A change that isn't in the table yet, and its results in the listed scenarios. */
+/** A mutation that isn't in the table yet, and its results in the listed scenarios. */
 interface New {
   readonly number: number;
   readonly made: Made[];
@@ -23,8 +23,9 @@ interface New {
 }
 
 /**
- * Updates the table: removes changes that no longer exist, and adds new changes and scenarios. All changes run in the new scenarios.
- * In the others, only new changes run, and known ones that may equal them or a known bug. The result is that of a complete classification.
+ * Updates the table: removes mutations that no longer exist, and adds new mutations and scenarios. New scenarios run all mutations.
+ * Old scenarios only run the new mutations, and old ones that may be equivalent to a new one or to a known bug. The result equals
+ * that of a complete classification.
  */
 export function updated(
   lab: Lab,
@@ -61,16 +62,16 @@ export function updated(
   for (const id of table.scenarios) {
     const examined = new Examined(scenarioById(lab, id), mutations);
     for (const one of fresh) {
-      const made = examined.mutant(one.number);
-      one.made.push(made);
+      const result = examined.mutant(one.number);
+      one.made.push(result);
       one.outcomes +=
-        made.outcome === "dump" ? examined.letterOfDump(one.number) : LETTERS[made.outcome];
+        result.outcome === "dump" ? examined.letterOfDump(one.number) : LETTERS[result.outcome];
     }
   }
   const randoms = randomScenarios(lab, table.seed);
   for (let i = 0; i < table.random; i++) {
     const scenario = randoms.next().value;
-    // A change that never ends a run takes long, so it runs only as often as in a complete classification.
+    // A mutation that hangs is slow, so it runs only as often as in a complete classification.
     const open = fresh.filter(i < ONE_BY_ONE ? (one) => !isSeen(one) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
@@ -88,7 +89,7 @@ export function updated(
     mutations.numberOf(ids.get(members[0] as string) as string) as number;
   const seen = fresh.filter(isSeen);
   const bugs = bugsIn(lab, mutations, table);
-  // Only classes with the same outcomes as a new change or a known bug can equal it, so only they run.
+  // Only run classes with the same outcomes as a new mutation or a known bug: no others can be equivalent.
   const sought = new Set([...seen, ...bugs].map(({ outcomes }) => shapeOf(outcomes)));
   const alike = classes.filter(({ outcomes }) => sought.has(shapeOf(outcomes)));
   const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf));
@@ -97,7 +98,7 @@ export function updated(
   for (const { number, made, outcomes } of seen) {
     const key = keyOf(mutations.idOf(number));
     const signature = signatureOf(made);
-    // Outcomes in random scenarios alone don't show which changes are alike.
+    // Outcomes in random scenarios alone don't show which mutations are equivalent.
     const isDetected = made.some(({ outcome }) => outcome !== "same");
     const like = classes.find(
       (row) => isDetected && row.outcomes === outcomes && signatures.get(row) === signature,
@@ -162,7 +163,7 @@ function bugsIn(
     }));
 }
 
-/** The signatures of these changes in all listed scenarios, by their numbers. */
+/** The signatures of these mutations in all listed scenarios, by mutation number. */
 function signaturesIn(
   lab: Lab,
   mutations: Mutations,

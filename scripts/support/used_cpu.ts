@@ -3,7 +3,7 @@ import { join } from "node:path";
 
 export const ROOT = join(import.meta.dirname, "../..");
 
-/** Is loaded into the command to print what it used to file descriptor 3. */
+/** A module preloaded into the command. At exit, it writes the CPU time and peak memory to file descriptor 3. */
 const MARKS = `
   import { writeSync } from "node:fs";
   process.on("exit", () => {
@@ -14,17 +14,17 @@ const MARKS = `
 
 export interface Used {
   readonly seconds: number;
-  /** In MB. */
+  /** Peak resident memory in MB. */
   readonly memory: number;
 }
 
 /** Other tools get this many seconds of CPU. */
 const TOOL_SECONDS = 10;
 
-/** Runs a program that starts Node, and must end with `code`. */
+/** Measures a program that starts Node. Throws unless it exits with `code`. */
 export function usedBy(program: string, words: readonly string[], code: number): Used {
   const marks = `data:text/javascript,${encodeURIComponent(MARKS)}`;
-  // Linux counts the parent's memory as that of a child that it has forked, so a small shell stands between them.
+  // Linux counts a parent's memory towards its forked child, so start the program from a small shell.
   const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
     env: { ...process.env, NODE_OPTIONS: `--import=${marks}` },
     stdio: ["ignore", "ignore", "inherit", "pipe"],
@@ -34,7 +34,7 @@ export function usedBy(program: string, words: readonly string[], code: number):
   return JSON.parse(output[3] ?? "");
 }
 
-/** Its CPU time; null if it isn't installed, can't compare these files, or takes too long. */
+/** The CPU time of another tool; null if it isn't installed, can't compare these files, or takes too long. */
 export function secondsOfTool(words: readonly string[], code: number): number | null {
   const script = `ulimit -t ${TOOL_SECONDS}; TIMEFORMAT='%U %S'; time "$@" >/dev/null 2>&1`;
   const { status, stderr } = spawnSync("bash", ["-c", script, "bash", ...words], {

@@ -15,7 +15,7 @@ import { sample, sized } from "./bench_size.ts";
  * are those of published scenarios with one damaged byte, and one for every known bug.
  */
 
-/** Is loaded into the command to print its CPU seconds to file descriptor 3. */
+/** A module preloaded into the command. It writes the CPU seconds at the first output and at exit to file descriptor 3. */
 const MARKS = `
   import { writeSync } from "node:fs";
   const write = process.stdout.write;
@@ -62,7 +62,7 @@ function row(what: string, { first, end }: Seconds): void {
   console.log(`${what.padEnd(44)}${first.toFixed(2).padStart(10)}${end.toFixed(2).padStart(10)}`);
 }
 
-/** The right dump with one changed bit in the middle. */
+/** The expected dump with one flipped bit in the middle. */
 function damaged(scenario: Scenario): Uint8Array {
   const dump = Uint8Array.from(simulate(scenario));
   const at = dump.length >> 1;

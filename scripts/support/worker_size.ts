@@ -2,9 +2,9 @@ import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
-/** The most KiB, compressed, for what a start loads and for each later module. The platform allows megabytes. */
+/** The maximum compressed size of the code loaded at startup, and of each lazy module. The platform allows megabytes. */
 export const MAX_KIB = 100;
-/** The same for all modules together. */
+/** The maximum compressed size of all modules together. */
 export const MAX_KIB_IN_ALL = 750;
 
 /** Compressed sizes in KiB. */

@@ -92,7 +92,7 @@ function startEmpty(): Promise<Counted> {
   );
 }
 
-/** How often to start each. The lowest value counts, because other processes only add to it. */
+/** How often to start each Worker. The lowest time counts, because other processes can only increase it. */
 const STARTS = 5;
 
 /**
@@ -109,7 +109,7 @@ export async function cpuOfStart(): Promise<number> {
     }
     return Math.min(...times);
   };
-  // The free plan warms up the most. The static assets are no part of the start.
+  // The free plan has the longest warm-up. The static assets don't count towards startup.
   const start = () => counted(() => startOracle({ bindings: freePlanBindings(), hasPage: false }));
   return (await fastest(start)) - (await fastest(startEmpty));
 }

@@ -7,7 +7,7 @@ const VALUES = LIMITS.served_binary_values - 10;
 const LARGEST = LIMITS.diffed_dump_bytes;
 const ZIP_END_BYTES = 22;
 
-/** Both files, made from 0 and from 1. */
+/** `make(0)` gives the expected file, and `make(1)` the actual file. */
 function both(make: (side: number) => ArrayLike<number>, as?: string): () => TwoFiles {
   return () => ({
     expected: Uint8Array.from(make(0)),

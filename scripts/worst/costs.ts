@@ -14,7 +14,7 @@ export interface Cost {
   readonly seconds: number;
   readonly cpu: number;
   readonly rss: number;
-  /** The median of the small requests; if there are none, the highest of further small requests. */
+  /** The median latency of the rows marked `isSmall`. Without such rows, the maximum latency of a repeated probe request. */
   readonly latency: Latency;
 }
 
@@ -34,7 +34,7 @@ async function send(
   }
 }
 
-/** Calls `look` again and again until the returned function is called. */
+/** Calls `sample` repeatedly until the returned function is called. */
 function watching(look: () => void | Promise<void>, milliseconds: number): () => Promise<void> {
   let isOver = false;
   const ended = (async () => {
@@ -79,7 +79,7 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
   });
 }
 
-/** The most memory above idle that the isolate holds while it answers requests at once, in megabytes. */
+/** The isolate's peak memory above idle while it serves the requests concurrently, in megabytes. */
 export async function heldBy(rows: readonly Row[]): Promise<number> {
   return withOracle(true, rows, async ({ origin, inspector: address }) => {
     const requests = await prepared(origin, rows);

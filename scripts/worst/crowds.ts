@@ -3,7 +3,7 @@ import { LAB_ROWS } from "./lab_rows.ts";
 import { AT_ONCE_MB, DUMP, type Row, times } from "./row.ts";
 import { formOf } from "./two_files.ts";
 
-/** The memory limit for comparisons of two files at once. */
+/** The memory limit for concurrent requests to /v1/diff. */
 const DIFFS_MB = 100;
 
 /** Several requests at once, and the memory that they may use together. */
@@ -11,7 +11,7 @@ export interface Crowd {
   readonly name: string;
   readonly requests: readonly Row[];
   readonly memory_mb: number;
-  /** Whether the clients disconnect, so that no answer is expected. */
+  /** Whether the clients disconnect, so that no response is expected. */
   readonly isLeft?: boolean;
 }
 
@@ -39,7 +39,7 @@ const SMALL: readonly Row[] = [
     body: () => formOf({ expected: EQUAL, actual: EQUAL }),
   },
 ];
-/** Larger than the dumps that are compared while a costly request works. */
+/** Above the size limit for dumps that are compared while an expensive request is running. */
 const EQUAL = new Uint8Array(100_000);
 
 export const CROWDS: readonly Crowd[] = [

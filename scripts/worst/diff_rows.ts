@@ -5,7 +5,7 @@ import { randomFiles } from "./random_files.ts";
 import type { Row } from "./row.ts";
 import { formOf, type TwoFiles } from "./two_files.ts";
 
-/** The most memory of a comparison, alone. */
+/** The memory limit for a single comparison. */
 const MEMORY_MB = 70;
 
 const LARGEST = LIMITS.diffed_dump_bytes;
@@ -25,7 +25,7 @@ function filled(length: number, byte: (i: number) => number): Uint8Array<ArrayBu
   return Uint8Array.from({ length }, (_, i) => byte(i));
 }
 
-/** A copy with other bytes at some places. */
+/** A copy with one bit flipped in every `every`-th byte; by default only in the last. */
 function changed(
   bytes: Uint8Array<ArrayBuffer>,
   every: number = bytes.length,
@@ -66,7 +66,7 @@ const TREE = `meta: {id: t}
 seq: [{id: root, type: node}]
 types: {node: {seq: [{id: inner, type: u1}, {id: left, type: node, if: inner == 1}, {id: right, type: node, if: inner == 1}]}}`;
 
-/** Types of which each has two of the next one. */
+/** A chain of types, each containing the next one twice. */
 const DOUBLING = `meta: {id: t}
 seq: [{id: x, type: u1, if: sizeof<t0> == 1}]
 types:
@@ -76,7 +76,7 @@ ${Array.from({ length: 40 }, (_, i) => `  t${i}: {seq: [{id: a, type: t${i + 1}}
 const listOf = (element: string): string =>
   `meta: {id: t, endian: le, encoding: UTF-8}\nseq: [{id: a, ${element}, repeat: eos}]`;
 
-/** Instances of which each is made from the one before it. */
+/** A chain of Kaitai instances, each computed from the previous one. */
 const instances = (count: number, next: (before: string) => string): string =>
   `meta: {id: t, endian: le, encoding: UTF-8}
 seq: [{id: x, type: u1}, {id: y, type: u1, if: i${count} == 0}]

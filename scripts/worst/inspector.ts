@@ -25,7 +25,7 @@ export class Inspector {
     return new Inspector(socket);
   }
 
-  /** workerd only collects when the Worker has work, so `request` is sent until it has. */
+  /** workerd only collects garbage while the Worker is busy, so `request` is repeated until the collection is done. */
   async collectGarbage(request: () => Promise<unknown>): Promise<void> {
     let isCollected = false;
     this.ask("HeapProfiler.collectGarbage").then(() => {

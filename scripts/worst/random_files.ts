@@ -1,7 +1,7 @@
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { TwoFiles } from "./two_files.ts";
 
-/** Parts of a random layout. `N` stands for a field before it that holds a number, `T` for a type. */
+/** Templates for the fields of a random layout. `N` is replaced by an earlier numeric field, and `T` by a type. */
 const PLAIN = [
   "type: u1",
   "type: u2",
@@ -41,7 +41,7 @@ const INSTANCES = [
   "{pos: 0, type: strz, eos-error: false}",
 ];
 
-/** A layout that is mostly valid, of structures in each other. */
+/** A layout of nested structures. Most are valid. */
 function randomLayout(draws: Draws): string {
   const types = draws.between(1, 5);
   const filled = (text: string, names: readonly string[]): string =>
@@ -106,7 +106,7 @@ function randomText(draws: Draws, size: number): string {
   return lines.join(draws.pick(["\n", "\r\n"]));
 }
 
-/** The same with some bytes changed, lost, inserted or in another order. */
+/** A copy with some bytes changed, removed, duplicated or moved. */
 function damaged(draws: Draws, whole: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
   const changes = draws.pick([1, 1, 3, 100]);
   let bytes = whole.slice();

@@ -6,7 +6,7 @@ export interface Row {
   readonly headers?: Readonly<Record<string, string>>;
   /** A memory limit for this request alone, if it is lower than the general one. */
   readonly memory_mb?: number;
-  /** Whether nothing of it stays in the oracle's memory, so that the next row may use the same one. */
+  /** Set if the request leaves nothing in the oracle's memory, so that the next row may reuse the oracle. */
   readonly leavesNothing?: true;
   /** Whether it is a small request, whose waiting time counts. */
   readonly isSmall?: true;
@@ -14,11 +14,11 @@ export interface Row {
   readonly leaves_ms?: number;
 }
 
-/** The same request several times, or one that depends on its number. */
+/** Makes `count` requests from their indexes. */
 export const times = (count: number, make: (i: number) => Row): Row[] =>
   Array.from({ length: count }, (_, i) => make(i));
 
-/** The limits for each request. A Worker has 128 MB; about 13 are used when idle, and 8 by kept answers. */
+/** The limits for each request. A Worker has 128 MB; about 13 are used when idle, and 8 by cached responses. */
 export const GOALS = { cpu_seconds: 5, memory_mb: 96, upload_mb: 16, latency_ms: 250 } as const;
 export const AT_ONCE = 8;
 /** The memory limit for several requests at once. */

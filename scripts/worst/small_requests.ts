@@ -13,7 +13,7 @@ export interface Latency {
 
 interface Given {
   readonly pid: number;
-  /** Sent at once; if there is only one, it is sent again and again until the parent says so. */
+  /** Sent concurrently. A single request is repeated until the parent thread stops it. */
   readonly requests: readonly PreparedRequest[];
 }
 
@@ -41,8 +41,8 @@ export async function smallSender(given: Given): Promise<Sender> {
 }
 
 /**
- * The clock starts when the request can be written. Of many at once, the last would otherwise count the 100 ms and more in which this
- * thread makes the others.
+ * The clock starts once the socket is connected. Otherwise the last of many concurrent requests would include the 100 ms or more
+ * that this thread needs to create the others.
  */
 async function latencyOf(
   { url, body, ...options }: PreparedRequest,
@@ -58,7 +58,7 @@ async function latencyOf(
   return { wait: performance.now() - sent, busy: 1_000 * (cpuOf(pid) - spent) };
 }
 
-/** The value at a place in the order from low to high: 0.5 is the median, 1 the highest. */
+/** The quantile of the latencies: 0.5 is the median, 1 the maximum. */
 function atPlace(latencies: readonly Latency[], place: number): Latency {
   const of = (values: readonly number[]): number =>
     values.toSorted((a, b) => a - b)[Math.ceil(place * values.length) - 1] ?? 0;
@@ -71,7 +71,7 @@ function atPlace(latencies: readonly Latency[], place: number): Latency {
 async function send({ pid, requests }: Given, parent: MessagePort): Promise<Latency> {
   const [only, ...others] = requests;
   if (only === undefined) throw new Error("there is nothing to send");
-  // An oracle that is in use has compiled what these need, and so has a client.
+  // Warm up: in real use, both the oracle and the client have already compiled this code.
   for (const one of requests.slice(0, WARM)) await latencyOf(one, pid);
   const { promise: begun, resolve: begin } = Promise.withResolvers<void>();
   let isOver = false;

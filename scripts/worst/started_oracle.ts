@@ -24,7 +24,7 @@ async function started(isInspected: boolean): Promise<StartedOracle> {
   return { origin, inspector, pid, stop };
 }
 
-/** Uses an oracle, a new one unless the requests so far have left nothing in it. */
+/** Calls `use` with an oracle. Reuses a running oracle if these rows and the earlier ones leave nothing in its memory. */
 export async function withOracle<T>(
   isInspected: boolean,
   rows: readonly Row[],
@@ -43,7 +43,7 @@ export async function withOracle<T>(
   }
 }
 
-/** Whether the oracle isn't busy with a request whose client has given up. */
+/** Whether the oracle responds. It may still be busy with a request whose client has given up. */
 function answers({ origin }: StartedOracle): Promise<boolean> {
   return fetch(`${origin}/healthz`, { signal: AbortSignal.timeout(ANSWER_MS) }).then(
     async (response) => (await response.arrayBuffer()).byteLength > 0,
@@ -51,7 +51,6 @@ function answers({ origin }: StartedOracle): Promise<boolean> {
   );
 }
 
-/** Stops the oracles that would be used again. */
 export async function stopKept(): Promise<void> {
   for (const { stop } of cached.values()) await stop();
   cached.clear();

@@ -18,7 +18,7 @@ export function variants(lab: Lab, kind?: Bug["kind"]): BugVariant[] {
     .flatMap(variantsOf);
 }
 
-/** Users have saved the lines of `catalogue`, so it gets no scenario for a new known bug. */
+/** Known bugs that only `thorough` detects. Users have saved the scenarios of `catalogue`, so new bugs don't extend it. */
 export const ONLY_IN_THOROUGH: Record<string, string[]> = {
   kv: ["heal-aliased-log"],
   raft: [

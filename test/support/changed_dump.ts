@@ -3,7 +3,7 @@ import { hypothesesOf, type MutationDescription } from "../../src/diagnose/hypot
 import type { Scenario } from "../../src/labs/lab.ts";
 import { dumpWith } from "./bugs.ts";
 
-/** The wrong dump of the first mutation of a kind whose sentence matches. The change is no known bug. */
+/** The wrong dump of the first mutation of kind `of` whose description matches `sentence`. Skips mutations that equal a known bug. */
 export async function changedDump(
   scenario: Scenario,
   of: MutationDescription["of"],

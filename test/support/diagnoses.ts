@@ -12,7 +12,7 @@ import { published } from "./scenarios.ts";
 export const expectedOf = (scenario: Scenario): Promise<Expected> =>
   seal(scenario, simulate(scenario));
 
-/** Judges a dump with all stages. */
+/** Checks a dump with all stages, including the diagnosis. */
 export async function checkedDump(expected: Expected, dump: Uint8Array): Promise<Findings> {
   return checkSubmission(expected, await submissionOf(expected, dump), "diagnosis", REGISTRY);
 }

@@ -35,7 +35,7 @@ export function finalOf(run: Run): Promise<string> {
   return stateSha256(run.dump());
 }
 
-/** Finds a hypothesis by a part of its id or of a change's sentence. */
+/** Finds a hypothesis by its id, or by a part of a mutation's description. */
 export async function hypothesis(lab: Lab, words: string): Promise<Hypothesis> {
   const { bugs, changes } = await hypothesesOf(lab);
   for (const one of [...bugs, ...changes]) {
@@ -46,14 +46,14 @@ export async function hypothesis(lab: Lab, words: string): Promise<Hypothesis> {
   throw new Error(`no hypothesis of ${lab.id} has ${words}`);
 }
 
-/** A program: returns its run of a scenario, right or wrong. */
+/** A simulated program under test: returns its run of a scenario, correct or not. */
 export type Program = (scenario: Scenario) => Run;
 
 export function having(one: Hypothesis): Program {
   return (scenario) => one.start(scenario) ?? scenario.start();
 }
 
-/** The evidence from an exam of a suite, with or without listings. */
+/** The evidence from an exam of a suite, with or without digests and event logs. */
 export async function examEvidence(
   lab: Lab,
   program: Program,
@@ -79,7 +79,7 @@ export async function examEvidence(
   return { lab, cases };
 }
 
-/** The evidence from a single listing. */
+/** The evidence from the digests of a single scenario. */
 export async function digestsEvidence(program: Program, scenario: Scenario): Promise<Evidence> {
   const right = (await seenOf(scenario.start())).digests;
   const { digests } = await seenOf(program(scenario));

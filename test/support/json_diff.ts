@@ -5,7 +5,7 @@ import { type NamedParts, selectionOf } from "../../src/diff/files/format_diff.t
 import { JSON_FORMAT } from "../../src/formats/json/open_json.ts";
 import { pathText } from "../../src/formats/path.ts";
 
-/** Reads two texts of JSON. Throws if one is none. */
+/** Parses two JSON texts. Throws if either is invalid. */
 export function jsonTrees(expected: string, actual: string, names: Partial<NamedParts> = {}) {
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;
@@ -24,7 +24,7 @@ export function jsonDiff(expected: string, actual: string, names: Partial<NamedP
   return finished(diff(...trees, selection, names));
 }
 
-/** What differs where, and in how many places if there are several. */
+/** Each difference as its kind and path, with its count if that is above 1. */
 export function found(expected: string, actual: string, names: Partial<NamedParts> = {}): string[] {
   return jsonDiff(expected, actual, names).differences.map(
     ({ what, path, count }) => `${what} ${pathText(path)}${count > 1 ? ` x${count}` : ""}`,

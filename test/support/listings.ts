@@ -2,7 +2,7 @@ import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { published } from "./scenarios.ts";
 
-/** The right output of `--digests` for a published scenario. */
+/** The expected output of `--digests` for a published scenario. */
 export async function publishedListing(id: string, scenarioId: string): Promise<string> {
   const lab = LABS.find((one) => one.id === id);
   if (lab === undefined) throw new Error(`no lab ${id}`);

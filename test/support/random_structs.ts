@@ -66,7 +66,7 @@ export function randomStructs(seed: number, count: number): string {
     const bases = [];
     for (let left = Math.min(i, below(3)); left > 0; left--) {
       const base = pick(structs);
-      // A base that is there twice has ambiguous members.
+      // Inheriting from the same base twice would make its members ambiguous.
       if (base.leaves.length > 20 || base.ancestors.some((one) => ancestors.includes(one)))
         continue;
       bases.push(base);

@@ -1,4 +1,4 @@
 import fc from "fast-check";
 
-/** Tests properties with the same samples in every run, a few if a test doesn't say how many. */
+/** Property tests use the same samples in every run, and only a few unless a test sets `numRuns`. */
 fc.configureGlobal({ seed: 1, numRuns: 25 });

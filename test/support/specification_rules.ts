@@ -49,7 +49,7 @@ export class SpecificationRules {
   }
 }
 
-/** Rules that are used without their names. The pattern finds the words that refer to them. */
+/** Rules that other rules refer to without naming them. `words` matches such a reference. */
 const USED_BY_WORDS: readonly (readonly [page: RegExp, section: string, words: RegExp])[] = [
   [/./, "splitmix64", /splitmix64/],
   [/./, "The stateful generator", /stateful splitmix64/],

@@ -5,10 +5,10 @@ import { typeName } from "./model.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
 import { bytesOfFloat, bytesOfWhole, NO_HABITS, writePattern } from "./write_values.ts";
 
-/** A cause that changes single fields, wherever they stand. */
+/** A cause that changes individual fields, regardless of their position. */
 type FieldCause = Exclude<FilesCause, { kind: "padding" | "element-order" }>;
 
-/** Whether the actual file is the expected one as a program with that mistake writes it. */
+/** Whether applying the reported cause to the expected file gives the actual file. */
 export function isCausedBy(
   cause: FilesCause,
   { layout, values, files: [expected, actual] }: Pair,
@@ -27,7 +27,7 @@ export function isCausedBy(
   );
 }
 
-/** null stands for bytes that may differ. */
+/** The file's bytes with the cause applied. Ignored bytes are null. */
 function withCause(
   { leaves }: ParseResult,
   file: Uint8Array,
@@ -89,12 +89,12 @@ function otherBytes(
   }
 }
 
-/** `units[].hp` */
+/** A field's path without indexes, such as `units[].hp`. */
 export function kindPath({ path }: Leaf): string {
   return (path ?? "").replaceAll(/\[\d+\]/g, "[]");
 }
 
-/** The text whose length a field has; null if there is none. */
+/** The string field whose length is stored in `length`; null if there is none. */
 function textCountedBy(length: Leaf, leaves: readonly Leaf[]): Leaf | null {
   const [, holder = "", id = ""] = /^(.*?)([^.]*)$/s.exec(length.path ?? "") ?? [];
   const text = leaves.find(({ path, kind }) => {
@@ -104,7 +104,7 @@ function textCountedBy(length: Leaf, leaves: readonly Leaf[]): Leaf | null {
   return text ?? null;
 }
 
-/** Whether a file has these bytes. What may differ may also have another size. */
+/** Whether a file matches a byte pattern, in which null matches any number of bytes. */
 export function isWritten(bytes: readonly (number | null)[], file: Uint8Array): boolean {
   // A regular expression would take hours for some files with many ignored fields.
   const [first = "", ...parts] = bytes
@@ -123,5 +123,5 @@ export function isWritten(bytes: readonly (number | null)[], file: Uint8Array): 
   return text.startsWith(first) && text.slice(at).endsWith(last);
 }
 
-/** No byte has this character. */
+/** The wildcard: a character outside Latin-1, so no byte maps to it. */
 const ANY = "…";

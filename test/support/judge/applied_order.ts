@@ -14,7 +14,7 @@ export function isOfOtherOrder(
 ): boolean {
   const [inExpected, inActual] = parsedFiles.map(({ leaves }) => withoutIndexes(leaves, list));
   const lists = parsedFiles.map(({ leaves }) => keysIn(leaves, list, key)) as [Lists, Lists];
-  // Other lists may have the same name. Those inside moved elements were only carried along.
+  // Several lists may share the name. Skip lists inside moved elements, which only differ because their parent moved.
   const differing = [...lists[0]].filter(
     ([path, keys]) => String(keys) !== String(lists[1].get(path)),
   );
@@ -26,7 +26,7 @@ export function isOfOtherOrder(
   return inExpected === inActual && areSorted(0, expected) && areSorted(1, actual);
 }
 
-/** All fields in the order of their names, whichever element of the list has them. */
+/** All compared fields as a sorted string without the list's indexes, so that element order doesn't matter. */
 function withoutIndexes(leaves: readonly Leaf[], list: string): string {
   const index = new RegExp(`(^|\\.)${list}\\[\\d+\\]`, "g");
   const compared = leaves.filter(({ ignored }) => ignored === null);

@@ -30,7 +30,7 @@ const HABITS: readonly Habits[] = [
 
 const ORDERS: readonly OrderName[] = ["descending", "text", "little-endian bytes", "length"];
 
-/** What another program writes: mostly the same state with a change or two, sometimes written or sent in another way. */
+/** Generates the actual file: mostly the same state with a few changes, sometimes with an encoding bug or damaged bytes. */
 export function makeOther(choices: Choices, layout: Layout, values: Values): Uint8Array {
   const changed = structuredClone(values) as Changed;
   let written = layout;
@@ -53,7 +53,7 @@ export function makeOther(choices: Choices, layout: Layout, values: Values): Uin
   return Uint8Array.from(bytes);
 }
 
-/** The fields that are there, and may be changed. */
+/** The fields that are present and can be changed. */
 function slotsOf({ fields }: Structure, values: Changed): Slot[] {
   return fields.flatMap((field): Slot[] => {
     const value = values[field.id];
@@ -98,7 +98,7 @@ function changeField(choices: Choices, { field, values }: Slot): void {
       list.reverse();
       break;
     case 5: {
-      // An element is there twice.
+      // Duplicate an element.
       const copied = list[place];
       if (!isFixed && copied !== undefined) list.splice(place, 0, structuredClone(copied));
       break;
@@ -117,7 +117,7 @@ function changeField(choices: Choices, { field, values }: Slot): void {
 
 function otherValue(choices: Choices, kind: Kind, value: Value): Value {
   if (kind.is === "text" && choices.below(2) === 0) {
-    // A letter more, less, or another.
+    // Insert, delete or replace a letter.
     const letters = [...(value as string)];
     const place = choices.below(letters.length + 1);
     const isFull = kind.extent.by === "size" && 3 * letters.length + 3 >= kind.extent.size;
@@ -129,7 +129,7 @@ function otherValue(choices: Choices, kind: Kind, value: Value): Value {
   return makeValue(choices, kind);
 }
 
-/** One type of C structs, or all. */
+/** Picks the types to pad like C structs: one, or all. */
 function paddedTypes(choices: Choices, { main }: Layout): string[] {
   const names = structuresIn(main).map(({ name }) => name);
   return choices.below(2) === 0 ? names : [choices.pick(names)];
@@ -160,7 +160,7 @@ function sortLists(choices: Choices, slots: readonly Slot[]): void {
   }
 }
 
-/** A count or a length that is wrong. */
+/** Overwrites a count or length with a random value. */
 function changeCount(choices: Choices, slots: readonly Slot[]): void {
   const counted = slots.filter(({ field }) => field.kind.is === "text" || field.repeat !== null);
   if (counted.length === 0) return;
@@ -233,7 +233,7 @@ function replaced(structure: Structure, field: Field, kind: Kind): Structure {
   return { ...structure, fields };
 }
 
-/** Bytes that were lost, added or changed on the way. */
+/** Simulates transport corruption: removes, adds or changes bytes. */
 function damaged(choices: Choices, bytes: readonly number[]): number[] {
   const place = choices.below(bytes.length + 1);
   switch (choices.below(5)) {

@@ -45,7 +45,7 @@ export class Choices {
     return choice;
   }
 
-  /** True once in `times`. */
+  /** True with a probability of 1 / `times`. */
   rarely(times: number): boolean {
     return this.below(times) === times - 1;
   }
@@ -54,7 +54,7 @@ export class Choices {
     return items[this.below(items.length)] as T;
   }
 
-  /** Up to `max` items. Each begins with a choice of its own, so that one can be left out. */
+  /** Up to `max` items. A separate choice precedes each item, so that shrinking can remove it. */
   list<T>(max: number, make: (index: number) => T): T[] {
     const items: T[] = [];
     while (items.length < max && this.below(4) > 0) items.push(make(items.length));
@@ -62,7 +62,7 @@ export class Choices {
   }
 }
 
-/** The smallest list found that still fails. `fails` is asked at most `tries` times. */
+/** Shrinks a list of choices to the smallest found that still fails. Calls `fails` at most `tries` times. */
 export async function smallest(
   choices: readonly number[],
   fails: (list: readonly number[]) => Promise<readonly number[] | null>,

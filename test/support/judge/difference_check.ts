@@ -6,8 +6,8 @@ import type { RightAnswer } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
 
 /**
- * Checks the list of differing fields: each has the values that it tells, and without those that only one file has, both files have
- * equally many fields of each kind. Fields that differ may not be left out.
+ * Checks the report's list of differing fields. The reported values must be in the files, missing and added fields must account for
+ * the number of fields of each kind, and no differing field may be omitted.
  */
 export function checkDifferences(
   { differences, verdict, files: about }: Report,
@@ -15,7 +15,7 @@ export function checkDifferences(
   files: TwoFiles,
   doubts: Doubts,
 ): void {
-  // Bytes without a name are listed in parts.
+  // Skip files with unnamed bytes, which the report splits into several entries.
   const areRead = [expected, actual].every(
     ({ leaves, fault }) => fault === null && leaves.every(({ kind }) => kind !== null),
   );
@@ -24,7 +24,7 @@ export function checkDifferences(
   const total = groups.reduce((sum, { count }) => sum + count, 0);
   doubts.check("number of differing fields", total === fields, { fields, total });
   if (listed_fields < fields) return;
-  // A wrong constant behind a wrong length shows that the fields were misread. The cause is checked on its own.
+  // A wrong constant after a wrong length shows that the fields were misread. The cause is checked separately.
   const isInPlace =
     /^(length|byte-order)$/.test(about?.cause?.kind ?? "") && files[0].length === files[1].length;
   if (isInPlace && wrongConstants(actual) > wrongConstants(expected)) {
@@ -89,7 +89,7 @@ function hasValue(leaves: readonly Leaf[], value: unknown): boolean {
   return value === null || leaves.some((leaf) => isShownAs(leaf, value));
 }
 
-/** How many of our values the other file doesn't have, whatever their order. */
+/** How many expected values the actual file lacks, regardless of order. */
 function countOther(expected: readonly Leaf[], actual: readonly Leaf[]): number {
   const left = actual.map(({ raw }) => raw);
   return expected.filter(({ raw }) => {

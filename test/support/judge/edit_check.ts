@@ -2,7 +2,7 @@ import type { Edit } from "../../../src/diff/align/edits.ts";
 import type { ParseResult } from "./read_values.ts";
 import { isIn } from "./right_answer.ts";
 
-/** Whether the expected file has the bytes of an edit where its sentence places them. */
+/** Whether an edit's byte range in the expected file agrees with the field that the edit names. */
 export function isAtSite(
   { root, site, detail }: Edit,
   parsed: ParseResult,
@@ -10,13 +10,13 @@ export function isAtSite(
 ): boolean {
   const { expected_offset: start, expected_size: size } = root;
   const place = placeOf(parsed, site.path);
-  // A switch without a case has no bytes, and neighbouring bit fields are one.
+  // There is no range to check: a switch without a case has no bytes, and neighbouring bit fields share theirs.
   if (place === null) return true;
   const { end } = place;
   switch (detail.what) {
     case "inserted-beside":
       if (detail.relation === "before") return start === place.start;
-      // What was lost, or may differ, may have stood between them.
+      // Lost or ignored bytes may lie between the field and the insertion.
       return (
         parsed.leaves.every(
           (one) => one.ignored !== null || one.end <= end || one.start >= start,

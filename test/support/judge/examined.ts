@@ -7,11 +7,11 @@ import type { Report } from "../../../src/report/schema.ts";
 
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
-/** What Assay says about two files. */
+/** Assay's findings and report for two files. */
 export interface Examined {
   readonly findings: FilesFindings;
   readonly report: Report;
-  /** The first line for people. */
+  /** The first line of the text report. */
   readonly line: string;
 }
 
@@ -25,20 +25,20 @@ export async function examined(
   return { findings, report, line: renderVerdict(report).trimEnd() };
 }
 
-/** A statement that is false. `kind` groups faults that probably have the same reason. */
+/** A false statement in a report. `kind` groups statements that probably have the same cause. */
 export interface Falsehood {
   readonly kind: string;
   readonly said: string;
   readonly right: string;
 }
 
-/** Collects what is false. */
+/** Collects the false statements of one report. */
 export class Doubts {
   readonly wrong: Falsehood[] = [];
   private readonly line: string;
   private readonly right: string;
 
-  /** `right` is what a reader must learn. */
+  /** `line` is what Assay reported, and `correctAnswer` what it should have conveyed. */
   constructor(line: string, right: string) {
     this.line = line;
     this.right = right;

@@ -31,7 +31,7 @@ import { isIn, type RightAnswer, rightAnswer, type WrongField } from "./right_an
 import { isShownAs, isUnclear } from "./shown_value.ts";
 import { isLonger, isPlace, isTrue } from "./true_statement.ts";
 
-/** Two files and what may differ between them. */
+/** Two files, their layout, and the ignored paths. */
 export interface Pair {
   readonly layout: Layout;
   /** The state that the expected file has. */
@@ -48,7 +48,7 @@ export function layoutFile(layout: Layout): LayoutFile {
   return known.layout;
 }
 
-/** Compares two files, and holds what the report says against the values in them. Returns the false statements. */
+/** Compares two files, and checks the report against their values. Returns the false statements. */
 export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   const { layout, files, ignored } = pair;
   const right = rightAnswer(layout, files, ignored);
@@ -61,7 +61,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   const listed = report.files?.ignored.map(({ field }) => field) ?? [];
   doubts.check("ignored fields", areIgnored(listed, right), listed);
   checkFindings(findings, right, pair, doubts);
-  // If a name has an index, one file may let an element differ, and the other not.
+  // An ignored path with an index may cover an element in one file but not in the other.
   const areNamed = !ignored.some((name) => /\[\d/.test(name));
   // The layout misreads fields that a wider or narrower one has moved.
   const { widths, resized } = findings.layout ?? {};
@@ -99,7 +99,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   return doubts.wrong;
 }
 
-/** The first line may tell a later difference if the first wrong field is a number that is still told. */
+/** The first line may name a later difference, as long as the first wrong field, a size, is reported too. */
 function checkLead(
   { files, first_divergence }: Report,
   lead: NonNullable<ReturnType<typeof leadingDifference>>,
@@ -129,7 +129,7 @@ function checkField(
 ): void {
   const { path, expected, actual, isUnnamed } = right.first as WrongField;
   const { field, expected_value, actual_value } = reported;
-  // Of a structure that can't be read, any field may be named.
+  // If a structure doesn't parse, the report may name any of its fields.
   const isWhole = expected === null && actual?.kind === null && path !== null;
   if (isWhole && isIn(field, path)) return;
   // Where only one file has a structure, that can be named as a whole.
@@ -140,7 +140,7 @@ function checkField(
   doubts.check("first wrong field", isNamed, field);
   if (!isNamed) return;
   const values = [expected_value, actual_value];
-  // Only bytes that are no part of the value differ, such as those after its terminator.
+  // Only bytes outside the value differ, such as those after its terminator.
   if (isUnclear(expected, actual)) {
     doubts.check("the same value twice", expected_value !== actual_value, values);
     return;
@@ -158,7 +158,7 @@ function checkField(
   );
 }
 
-/** Applies what was found to the expected file: that must give the other one. */
+/** Applies the findings to the expected file, which must give the actual file. */
 function checkFindings(
   { alignment, layout, comparison }: FilesFindings,
   { expected, actual }: RightAnswer,
@@ -222,7 +222,7 @@ function checkFindings(
   }
 }
 
-/** A list that gains an element and loses another keeps its length. The told element must be in the file that is said to have it. */
+/** Whether a list gained one element and lost another, and so kept its length. The reported element must be in `has`. */
 function isExchanged(
   reported: KeyedDifference,
   all: readonly KeyedDifference[],
@@ -237,7 +237,10 @@ function isExchanged(
   );
 }
 
-/** `ships[id=7].body.@0x0c` are the bytes behind the last field of `body`. The offset is that of the first file that has them. */
+/**
+ * Checks a difference in unnamed bytes. `ships[id=7].body.@0x0c` means the bytes after the last field of `body`, at their offset in
+ * the first file that has them.
+ */
 function isTrueOfUnnamed(
   reported: KeyedDifference,
   expected: ParseResult,
@@ -256,7 +259,7 @@ function isTrueOfUnnamed(
   );
 }
 
-/** Whether the element around a path such as `fleets[1].ships[id=7]` is another one: it may have been inserted. */
+/** Whether the outer element of a path such as `fleets[1].ships[id=7]` differs between the files, for example after an insertion. */
 function isOtherAround(path: string, parsedFiles: readonly ParseResult[]): boolean {
   const [, list = "", index] = /^([^[]*)\[(\d+)\]./.exec(path) ?? [];
   if (index === undefined) return false;
@@ -304,8 +307,8 @@ function withoutIndexes(path: string | null): string {
 }
 
 /**
- * Each listed field differs and may, and none in front of the first wrong field is left out. A structure or list stands for all that
- * is in it. Indexes don't matter: elements may be paired in another way.
+ * Checks the report's ignored fields: each must be ignored and differ, and none before the first wrong field may be omitted. A
+ * structure or list covers all its fields. Indexes don't matter, because elements may be paired differently.
  */
 function areIgnored(
   listed: readonly string[],

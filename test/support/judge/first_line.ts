@@ -1,4 +1,4 @@
-/** What the first line of a report says, as a reader understands it. */
+/** The statement in the first line of a report, parsed from its text. */
 export type Said =
   | { readonly what: "nothing" | "space" | "line" | "recurring" }
   | {
@@ -36,12 +36,12 @@ const FORMS: readonly Reader[] = [
     /^.+ is .*, expected .*, which changes the order of (?<path>.+)$/,
     ({ path = "" }) => ({ what: "order", path, isSame: false }),
   ],
-  // The widths are checked as data.
+  // file_check.ts checks the widths in the findings instead.
   [
     /^.+ (is|are) written as \w+, not as \w+$|has the same value in other bytes$/,
     () => ({ what: "recurring" }),
   ],
-  // What `text` reports of lines is checked as data.
+  // line_check.ts checks these differences in the findings instead.
   [/^the (end of|time in) line\[\d+\] is .*, expected /, () => ({ what: "line" })],
   [
     /^the values are the same, but the spelling of (?<path>.+?) is (?<actual>\S+), expected (?<expected>[^\s;]+)/,

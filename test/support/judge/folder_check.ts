@@ -11,7 +11,7 @@ export type FolderPair = readonly {
   readonly files: readonly [expected: string | null, actual: string | null];
 }[];
 
-/** Steps in their order: 9 comes before 10. */
+/** Random steps in numeric order: 9 comes before 10. */
 export function makeFolders(choices: Choices): FolderPair {
   choices.part();
   const digits = choices.pick([1, 4]);

@@ -4,9 +4,9 @@ import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { readFirstLine, type Said } from "./first_line.ts";
 import { type Json, type JsonFile, type Member, spelled } from "./json_model.ts";
 
-/** Two states and the texts that have them. */
+/** Two JSON values and their serialised texts. */
 export interface JsonPair {
-  /** Whether each element of the whole list has a line of its own. */
+  /** Whether the files are JSON Lines: one element of the root list per line. */
   readonly areLines: boolean;
   readonly values: Two;
   readonly files: readonly [expected: JsonFile, actual: JsonFile];
@@ -29,11 +29,11 @@ interface JsonDifferences {
 
 type Two = readonly [expected: Json, actual: Json];
 
-/** Compares two texts of JSON, and holds what was found against their values. */
+/** Compares two JSON texts, and checks the findings against their values. */
 export async function checkJson({ areLines, values, files }: JsonPair): Promise<Falsehood[]> {
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await examined(texts);
-  // Other values are told first, then members that only the actual file has, then spellings, then the order of members.
+  // Changed values are reported first, then members that only the actual file has, then spellings, then the order of members.
   const [right, own] = [respelled(values[0]), respelled(values[1])];
   const stages: Two[] = [[right, withoutExtra(own, right)], [right, own], values];
   const [expected, actual] =
@@ -74,7 +74,7 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   return doubts.wrong;
 }
 
-/** `[1].hp` for `line[2].hp` */
+/** Converts a JSON Lines path to a list path: `line[2].hp` becomes `[1].hp`. */
 function inList(path: string): string {
   return path === "line"
     ? ""
@@ -99,7 +99,7 @@ function isSingle({ places }: JsonDifference): boolean {
   return places === 1;
 }
 
-/** A value in which `1.0` is `1`. No other two values of the model differ only in spelling. */
+/** Replaces `1.0` with `1` everywhere. No other two values of the model differ only in spelling. */
 function respelled(value: Json): Json {
   if (value.is === "plain") return value.text === "1.0" ? { ...value, text: "1" } : value;
   if (value.is === "array") return { ...value, items: value.items.map(respelled) };
@@ -107,7 +107,7 @@ function respelled(value: Json): Json {
   return { ...value, members };
 }
 
-/** A value without the members that another one lacks in the same place. */
+/** Recursively removes the members that `other` lacks. */
 function withoutExtra(value: Json, other: Json | undefined): Json {
   if (value.is === "array" && other?.is === "array") {
     return { ...value, items: value.items.map((item, i) => withoutExtra(item, other.items[i])) };
@@ -120,7 +120,7 @@ function withoutExtra(value: Json, other: Json | undefined): Json {
   return { ...value, members };
 }
 
-/** The path of the first value of `one` that `other` doesn't have there, or of the first that only `other` has; null if there is none. */
+/** The path of the first difference, in the order of `one`, with parts that only `other` has last; null if there is none. */
 function firstIn(one: Json, other: Json, path: string): string | null {
   if (one.is === "plain" || one.is !== other.is) {
     return spelled(one) === spelled(other) ? null : path;
@@ -179,10 +179,7 @@ function isSpelled(value: Json | null, text: string): boolean {
   return own === other || (other?.length ?? 0) > 40;
 }
 
-/**
- * Whether the files have the values of a difference. The path is one of the actual file; only an element that is missing has one of
- * the expected file.
- */
+/** Whether the files have the reported values. The path refers to the actual file, or to the expected file for a missing element. */
 function isTrue(
   { what, path, expected, actual }: JsonDifference,
   [inExpected, inActual]: Two,
@@ -193,22 +190,19 @@ function isTrue(
   }
   if (what !== "value") return value !== null && value.is !== "plain";
   if (actual !== null) return isSpelled(value, actual) && actual !== expected;
-  // In an element that was moved, a path may be one of either file.
+  // Inside a moved element, the path may refer to either file.
   const isLost = isLostMember(inActual, path) || valueAt(inActual, path) === null;
   return isLost || isSpelled(valueAt(inExpected, path), expected ?? "");
 }
 
-/** Whether a state lacks only the member of this name. */
+/** Whether the path's parent object exists but lacks this member. */
 function isLostMember(actual: Json, path: string): boolean {
   const [, holder] = /^(.*?)\.?(?:\w+|\["[^"]*"\])$/.exec(path) ?? [];
   if (holder === undefined) return false;
   return valueAt(actual, path) === null && valueAt(actual, holder)?.is === "object";
 }
 
-/**
- * Takes the other way back: gives the actual state the expected values, without what it has too much and with what it lacks. That
- * must be the expected state.
- */
+/** Whether undoing all reported differences turns the actual value into the expected value. */
 function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: Two): boolean {
   const values = differences.filter(({ what }) => what === "value" || what === "spelling");
   const changes = new Map<Json, string | null>();
@@ -251,12 +245,12 @@ function name(member: Member): string {
   return JSON.stringify(member.name).replaceAll(/\s/g, "");
 }
 
-/** All characters of a text in order: the same if only parts were moved. Commas depend on the number of parts. */
+/** The sorted characters of a text, which moving its parts doesn't change. Drops commas, which depend on the number of parts. */
 function sorted(text: string): string {
   return [...text.replaceAll(/[\s,]/g, "")].sort().join("");
 }
 
-/** Whether the first line speaks of the first difference, or of the list or object in which it is. */
+/** Whether the first line names the first difference, or the list or object that contains it. */
 function isFirst(
   said: Said,
   firsts: readonly (string | null)[],
@@ -267,13 +261,13 @@ function isFirst(
   if (said.what === "space") return firsts.every((path) => path === null);
   if (!("path" in said)) return false;
   const path = said.path === "the file" ? "" : said.path;
-  // A value in a list whose elements were moved stands for the list.
+  // If a list's elements were moved, a path into the list counts as naming the list.
   const moved = differences.find((one) => one.what === "elements" && isInside(path, one.path));
   const list = moved?.path ?? path.replace(/\[((\w+|"[^"]*")=.*|\d+\])$/s, "");
   return firsts.some((first) => {
     if (said.what === "order") return first === null || startOf(path) <= startOf(first);
     if (first === null) return false;
-    // What recurs has a path without indexes.
+    // A recurring difference has a path without indexes.
     const place = path.includes("[]") ? first.replaceAll(/\[\d+\]/g, "[]") : first;
     return place === path || (list !== path && isInside(place, list));
   });

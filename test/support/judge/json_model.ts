@@ -15,7 +15,7 @@ const PLAIN = ["0", "1", "2", "7", '"oak"', '"7"', "true", "null", "1.0", "-0", 
 const LONG = ["9007199254740993", "9007199254740992", "18446744073709551615", '"Zoë"', '"a, b: {"'];
 const NAMES = ["id", "hp", "x", "name", "units", "the wind", "Zoë"];
 
-/** A random state: objects in lists mostly have the same members, the first of which names them. */
+/** A random JSON value. Objects in a list mostly have the same members, starting with an id. */
 export function makeJson(choices: Choices, levels: number): Json {
   switch (levels === 0 ? 0 : choices.below(5)) {
     case 1:
@@ -57,7 +57,7 @@ export function plain(text: string): Json {
 /** How a program writes JSON: on one line, with spaces, indented, or each element of the whole list on a line of its own. */
 export type JsonStyle = "compact" | "spaced" | "indented" | "lines";
 
-/** A text of JSON, and where each of its values stands. */
+/** A JSON text, and the byte range of each value in it. */
 export interface JsonFile {
   readonly text: string;
   readonly places: ReadonlyMap<Json, readonly [start: number, end: number]>;
@@ -95,12 +95,12 @@ export function writeJson(root: Json, style: JsonStyle): JsonFile {
   return { text, places };
 }
 
-/** The value as other text has it, to compare two. */
+/** The value as compact JSON, for comparisons. */
 export function spelled(value: Json): string {
   return writeJson(value, "compact").text.trim();
 }
 
-/** The state of a program with a mistake. */
+/** A copy of the value with one random change. */
 export function changedJson(choices: Choices, root: Json): Json {
   const all: Json[] = [];
   const collect = (value: Json): void => {

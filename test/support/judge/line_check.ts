@@ -3,7 +3,7 @@ import type { Choices } from "./choices.ts";
 import { Doubts, examined, type Falsehood } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 
-/** Two texts, how each is saved, and what may differ. */
+/** Two texts, their encodings, and the values of `--ignore`. */
 export interface TextPair {
   readonly texts: readonly [expected: string, actual: string];
   readonly encodings: readonly [Encoding, Encoding];
@@ -39,7 +39,7 @@ function makeLines(choices: Choices): string[] {
   return choices.list(12, (i) => (choices.rarely(3) ? `line ${i}` : choices.pick(LINES)));
 }
 
-/** The same lines with a change or two: of lines, of their ends, or on the way. */
+/** Joins the lines after a few random changes: edited lines, other line endings, or truncation. */
 function changedText(choices: Choices, lines: readonly string[]): string {
   const changed = [...lines];
   let [end, last] = ["\n", "\n"];
@@ -73,7 +73,7 @@ function changedText(choices: Choices, lines: readonly string[]): string {
         break;
       case 8: {
         const cut = choices.below(40);
-        // Half of a colour's code is no text.
+        // Don't cut directly after an ESC: with half a colour code, the file wouldn't count as text.
         damage = (text) => text.slice(0, text[cut - 1] === "\x1b" ? cut - 1 : cut);
         break;
       }
@@ -89,7 +89,7 @@ function textOf(lines: readonly string[], end = "\n", last = end): string {
   return lines.length === 0 ? "" : lines.join(end) + last;
 }
 
-/** A line without its end, that end, and where the line begins in UTF-8. */
+/** A line's text, its line ending, and its byte offset in UTF-8. */
 interface Line {
   readonly text: string;
   readonly end: string;
@@ -108,7 +108,7 @@ type Lines = readonly [expected: readonly Line[], actual: readonly Line[]];
 
 const untimed = (text = "") => text.replaceAll(/\d\d:\d\d:\d\d/g, "@");
 
-/** Compares two texts, and holds what was found against their lines. */
+/** Compares two texts, and checks the findings against their lines. */
 export async function checkText({ texts, encodings, ignored }: TextPair): Promise<Falsehood[]> {
   const files = [saved(texts[0], encodings[0]), saved(texts[1], encodings[1])] as const;
   const { findings, report, line } = await examined(files, null, ignored);
@@ -159,7 +159,7 @@ function indexesOf({ expected, actual }: Difference, lines: Lines): number[] {
   );
 }
 
-/** Whether the lines of a difference stand in the files as it says. */
+/** Whether the files have the lines that a difference reports. */
 function isTrue(difference: Difference, lines: Lines): boolean {
   const { what, path, form, expected, actual } = difference;
   if (what === "moved") return true;
@@ -177,7 +177,7 @@ function isTrue(difference: Difference, lines: Lines): boolean {
   return form === "line ends" ? one?.end !== other?.end : one?.text !== other?.text;
 }
 
-/** Leaves out all lines that differ: the rest must be the same, in the same order unless another is reported. */
+/** Whether the unreported lines are equal in both files, and in the same order unless a move is reported. */
 function areRestSame(differences: readonly Difference[], lines: Lines): boolean {
   const isMoved = differences.some(({ what }) => what === "moved");
   const [one, other] = lines.map((all, side) => {

@@ -4,7 +4,7 @@ import type { Encoding, Extent, Field, Kind, Layout, Structure, WholeKind } from
 const ENCODINGS: readonly Encoding[] = ["ASCII", "UTF-8", "UTF-16LE", "UTF-16BE"];
 const MAX_LEVELS = 2;
 
-/** A random layout, as people write them: counts and lengths stand before what they count. */
+/** A random, realistic layout: counts and lengths precede the fields that they describe. */
 export function makeLayout(choices: Choices): Layout {
   const areBitsLittle = choices.rarely(4);
   return { main: new Making(choices).structure("t", 0, true), areBitsLittle };
@@ -18,7 +18,7 @@ class Making {
     this.choices = choices;
   }
 
-  /** `hasEnd`: the last field may reach to the end. */
+  /** With `hasEnd`, the last field may extend to the end of the stream. */
   structure(name: string, level: number, hasEnd: boolean): Structure {
     const { choices } = this;
     const fields: Field[] = [];
@@ -90,7 +90,7 @@ class Making {
     }
   }
 
-  /** Lets some fields differ. */
+  /** Marks random fields as ignored. */
   private marked(fields: Field[]): Field[] {
     return fields.map((field) =>
       this.choices.rarely(8) ? { ...field, ignored: "it may" } : field,
@@ -115,7 +115,7 @@ class Making {
     return { ...plain(id, kind), repeat, key: isKeyed ? first.id : null };
   }
 
-  /** What a list or an optional field holds. */
+  /** A random type for a list element or an optional field. */
   private element(_id: string, level: number): Kind {
     switch (this.choices.below(4)) {
       case 1:
@@ -166,7 +166,7 @@ class Making {
     return this.choices.below(3) === 0 ? { is: "bytes", extent } : this.text(extent);
   }
 
-  /** Bit fields, and a number after them: it begins at a whole byte, so some bits may have no name. */
+  /** Bit fields followed by an integer. The integer is byte-aligned, so some bits may be unused. */
   private bits(id: string): Field[] {
     const widths = [
       1 + this.choices.below(12),

@@ -23,7 +23,7 @@ function makeField(choices: Choices, field: Field): Value {
     : choices.list(7, make);
 }
 
-/** Elements with a key have different ones, and mostly in order. */
+/** A random list element. Keys are mostly unique and ascending. */
 export function makeElement(
   choices: Choices,
   kind: Kind,
@@ -64,7 +64,7 @@ export function makeValue(choices: Choices, kind: Kind): Value {
   }
 }
 
-/** A text of a fixed size is short enough for its zero in any encoding. */
+/** A fixed-size string must leave space for its terminator in any encoding. */
 function mostOf(extent: Extent): number {
   return extent.by === "size" ? Math.floor((extent.size - 1) / 3) : 9;
 }

@@ -10,9 +10,9 @@ export interface Field {
   /** The earlier field that must be 1; null if the field is always there. */
   readonly onlyIf: string | null;
   readonly repeat: Repeat | null;
-  /** Why it may differ. */
+  /** The reason in `-assay-ignore`; null if the field is compared. */
   readonly ignored: string | null;
-  /** What identifies the elements of a list. */
+  /** The field that identifies a list's elements (`-assay-key`). */
   readonly key: string | null;
 }
 
@@ -46,7 +46,7 @@ export interface WholeKind {
   readonly bytes: 1 | 2 | 4 | 8;
   readonly isSigned: boolean;
   readonly isLittle: boolean;
-  /** What the field counts, if it is a count or a length: the writer knows its value. */
+  /** For a count or length, the id of the field that it describes. The writer computes its value. */
   readonly counts: string | null;
   /** Values are 0 .. `below`-1, because other fields depend on them; null for any. */
   readonly below: number | null;
@@ -60,7 +60,7 @@ export interface Values {
   readonly [id: string]: Value;
 }
 
-/** A layout with what belongs to all of it. */
+/** The root structure and the layout-wide settings. */
 export interface Layout {
   readonly main: Structure;
   readonly areBitsLittle: boolean;

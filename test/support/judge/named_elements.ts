@@ -2,12 +2,12 @@ import type { Leaf, ParseResult } from "./read_values.ts";
 import { isIn, leafAt } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
 
-/** `ships` for `ships[id=7].hp`, whose place in the file doesn't matter; null for a path with indexes. */
+/** The list in a keyed path: `ships` for `ships[id=7].hp`; null if the path has no key. */
 export function listOf(path: string): string | null {
   return /^(.*?)\[[^\]]*=.*$/.exec(path)?.[1] ?? null;
 }
 
-/** `ships[id=7]` as `ships[3]`, where this file has it; once for each such element. */
+/** Resolves a keyed path to indexed paths, such as `ships[id=7]` to `ships[3]`: one for each matching element in the file. */
 export function placesIn({ leaves, fault }: ParseResult, path: string): string[] {
   const [, list, key, quoted, plain, rest = ""] =
     /^(.*?)\[(\w+)=(?:=("(?:[^"\\]|\\.)*")|([^\]]*))\](.*)$/.exec(path) ?? [];
@@ -26,13 +26,13 @@ export function placesIn({ leaves, fault }: ParseResult, path: string): string[]
   return elements.filter((place) => leaves.some((leaf) => isIn(leaf.path ?? "", place)));
 }
 
-/** Whether a key is another number or plain text, whatever its hex digits. Other texts may be shown with escapes. */
+/** Whether a key's value differs from `shown`, even if its hex digits match. Skips strings that may be shown with escapes. */
 function isOtherValue({ value }: Leaf, shown: string): boolean {
   if (typeof value === "bigint") return String(value) !== shown;
   return typeof value === "string" && /^[ -[\]-~é日ü]*$/.test(shown) && value !== shown;
 }
 
-/** The same in all elements of the outermost list: if one of them is missing, the next ones have other indexes. */
+/** Sums {@link countOf} over all elements of the outermost list, because a missing element shifts the later indexes. */
 export function countIn(parsed: ParseResult, path: string): number {
   const [, list, rest = ""] = /^([^[]*)\[\d+\](.+)$/s.exec(path) ?? [];
   if (list === undefined) return countOf(parsed, path);
@@ -42,7 +42,7 @@ export function countIn(parsed: ParseResult, path: string): number {
   );
 }
 
-/** How many elements with this key a file has, or how many elements the list has in which the path ends. */
+/** The number of elements that match a keyed path, or the length of the list if the path ends in an index. */
 export function countOf(parsed: ParseResult, path: string): number {
   const list = /^(.*)\[\d+\]$/s.exec(path)?.[1];
   const [place] = list === undefined ? [] : placesIn(parsed, list);
@@ -77,12 +77,12 @@ export function elementsOf({ leaves }: ParseResult, list: string, isShown = isCo
   return [...elements.values()];
 }
 
-/** Whether a name is that of a field, a structure or a list in one file, and of another of these in the other: a switch has both. */
+/** Whether the path has a different shape (field, structure or list) in each file, as the cases of a switch can. */
 export function isOfOtherShape(path: string, has: ParseResult, lacks: ParseResult): boolean {
   const [one, other] = [has, lacks].map((parsed) => {
     const [place] = placesIn(parsed, path);
     if (place === undefined) return null;
-    // Nothing, a dot or a bracket.
+    // The character after the path gives the shape: none for a field, a dot for a structure, a bracket for a list.
     return parsed.leaves.find((leaf) => isIn(leaf.path ?? "", place))?.path?.charAt(place.length);
   });
   return one !== null && other !== null && one !== other;

@@ -8,7 +8,7 @@ import type { Json } from "./json_model.ts";
 /** The name of a member, the index of an element, or null for every element. */
 type Steps = readonly (string | number | null)[];
 
-/** Two texts of JSON, and what the user wants to compare of them. */
+/** Two JSON texts and the options to compare them with. */
 export interface ChosenPair extends JsonPair {
   readonly ignored: readonly Steps[];
   readonly only: readonly Steps[];
@@ -60,7 +60,7 @@ export function optionsOf({ areLines, ignored, only, forms, tolerance }: ChosenP
   };
 }
 
-/** Holds the verdict against a plain comparison of the values, index by index. */
+/** Checks the verdict against a naive comparison of the values, index by index. */
 export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
   const options = optionsOf(pair);
   const [one, other] = pair.files.map(({ text }) => new TextEncoder().encode(text));
@@ -87,7 +87,7 @@ function rightVerdict(pair: ChosenPair): string {
   return agree(pair, ...values, []) ? "match" : "mismatch";
 }
 
-/** Whether `at` is the place that a path names, or lies in it. */
+/** Whether `at` matches the path or lies below it. */
 function leadsTo(path: Steps, at: Steps): boolean {
   return path.every((step, i) => (step === null ? typeof at[i] === "number" : step === at[i]));
 }
@@ -116,7 +116,7 @@ function agree(
   );
   const isWhole = only.length === 0 || only.some((path) => leadsTo(path, at));
   if (isWhole && !forms.includes("member order") && `${expected}` !== `${actual}`) return false;
-  // A model may have a name twice. The first belongs to the first.
+  // An object may have duplicate names. Pair them in order.
   return [...expected, ...actual].every((name) => {
     const [mine = [], their = []] = [one, other].map(({ members }) =>
       members.filter((member) => member.name === name),

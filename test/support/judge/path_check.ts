@@ -11,7 +11,7 @@ import { isIn, rightAnswer } from "./right_answer.ts";
 
 /** Two dumps, and a path that names an element by its key. */
 export interface KeyedPair extends Pair {
-  /** null if the dumps have no list of structures with a whole number. */
+  /** null if the dumps have no list of structures with an integer field. */
   readonly path: string | null;
 }
 
@@ -33,7 +33,7 @@ export function choosePath(choices: Choices, pair: Pair): KeyedPair {
   };
 }
 
-/** Gives back the paths that a report prints, and holds the verdicts with a keyed path against the values. */
+/** Checks that a report's paths work as `--ignore` values, and that a keyed path in `--ignore` or `--only` gives the correct verdict. */
 export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   const { files, path } = pair;
   const layout = layoutFile(pair.layout);
@@ -43,7 +43,7 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   for (const one of printed) doubts.check("refused path", unknownField(layout, one) === null, one);
   const parsedFiles = files.map((file) => readValues(pair.layout, file));
   if (parsedFiles.some(({ fault }) => fault !== null)) return doubts.wrong;
-  // An index may be another one in the other file.
+  // Skip paths with indexes, which may differ between the files.
   const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
   if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {
     const again = await examined(files, layout, [keyed]);
@@ -71,7 +71,7 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   return doubts.wrong;
 }
 
-/** Bytes without a name have no path. */
+/** The paths in a report, except for unnamed bytes. */
 function printedIn({ files }: Report): string[] {
   const reported = [...(files?.differences ?? []), ...(files?.elements?.differences ?? [])];
   return reported.map(({ path }) => path).filter((path) => !path.includes("@"));

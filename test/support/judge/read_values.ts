@@ -2,29 +2,29 @@ import type { CountedUnit } from "../../../src/formats/kaitai/expressions/text_u
 import type { Extent, Field, Kind, Layout, Structure } from "./model.ts";
 import { unitOf } from "./write_values.ts";
 
-/** Where a field is, and whether it may differ. */
+/** A field's position in the layout, and whether it is ignored. */
 interface FieldPosition {
-  /** `units[3].hp`; null for bytes behind the last field. */
+  /** A path such as `units[3].hp`; null for bytes after the last field. */
   readonly path: string | null;
-  /** The positions of the field and of all around it, to sort fields by the layout. */
+  /** The indexes from the root down to the field, for sorting fields in layout order. */
   readonly order: readonly number[];
-  /** Why it may differ: its own mark, or that of a structure around it. */
+  /** The reason why the field or an enclosing structure is ignored; null if it is compared. */
   readonly ignored: string | null;
-  /** The mark of a structure around it. */
+  /** The reason why an enclosing structure is ignored. */
   readonly outerIgnored?: string | null;
   /** The type of the structure that has the field. */
   readonly holder: string;
-  /** The path of the structure that has bytes without a name. */
+  /** For unnamed bytes, the path of the enclosing structure. */
   readonly around?: string | null;
 }
 
-/** A field that holds bytes itself, as a file has it. */
+/** A parsed field without subfields. */
 export interface Leaf extends FieldPosition {
-  /** null for what can't be read. */
+  /** null for unnamed bytes and fields that don't parse. */
   readonly kind: Kind | null;
-  /** Hex digits, or single bits for bit fields: two leaves are equal if these are. */
+  /** Hex digits, or binary digits for bit fields. Leaves are compared by this string. */
   readonly raw: string;
-  /** Whether it is the bits between a bit field and the next byte. */
+  /** Set for the padding bits between a bit field and the next byte. */
   readonly isUnused?: boolean;
   readonly start: number;
   readonly end: number;
@@ -37,10 +37,10 @@ export interface ParseResult {
   readonly fault: string | null;
 }
 
-/** Why bytes behind the end of a text may differ. */
+/** The ignore reason for bytes after a string's terminator. */
 export const LEFTOVER = "behind the end";
 
-/** The file with zeros in these places. */
+/** A copy of the file in which the ignored bytes after string terminators are zero. */
 export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uint8Array {
   const cleared = Uint8Array.from(file);
   for (const { ignored, start, end } of leaves)
@@ -48,7 +48,7 @@ export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uin
   return cleared;
 }
 
-/** Whole numbers of a structure, which later fields need. */
+/** A structure's integer fields by id, for later counts, lengths and conditions. */
 type Known = Map<string, number>;
 
 class Fault extends Error {
@@ -68,8 +68,8 @@ const BEHIND: FieldPosition = {
 };
 
 /**
- * Reads a file field by field, up to the first that doesn't fit. What follows belongs to that field. `unit` is what the lengths of
- * texts count; null for bytes.
+ * Parses a file field by field. The first field that doesn't fit takes the rest of the file. `unit` is the unit of string lengths;
+ * null for bytes.
  */
 export function readValues(
   layout: Layout,
@@ -185,7 +185,7 @@ class Reader {
         if (extent.by === "size" && extent.isRestIgnored)
           this.at = Math.min(next, end + unitOf(encoding));
         this.add(place, kind, start, value);
-        // The layout lets the rest of its size differ.
+        // The layout ignores the bytes after the terminator.
         if (this.at < next) this.unnamed(next, { ...place, ignored: LEFTOVER });
         break;
       }
@@ -214,7 +214,7 @@ class Reader {
     this.end = outerEnd;
   }
 
-  /** Where a text or block begins and ends. `at` moves behind it. `unit` is the size of a text's zero; 0 for bytes. */
+  /** Consumes a string or byte block and returns its range. `unit` is the size of a string's terminator; 0 for bytes. */
   private extent(
     extent: Extent,
     unit: 0 | 1 | 2,
@@ -251,7 +251,7 @@ class Reader {
     }
   }
 
-  /** How many bytes the next `length` characters or UTF-16 units have. None of ours takes two units of UTF-16. */
+  /** The byte size of the next `length` characters or UTF-16 units. Generated strings have no surrogate pairs. */
   private bytesOf(length: number, size: 1 | 2): number {
     if (this.unit === null) return length;
     if (size === 2) return 2 * length;
@@ -264,7 +264,7 @@ class Reader {
     return bytes;
   }
 
-  /** Moves behind `size` bytes, and returns where they begin. */
+  /** Consumes `size` bytes and returns their offset. */
   private take(size: number, place: FieldPosition): number {
     if (size < 0 || this.at + size > this.end) throw new Fault(place);
     this.at += size;

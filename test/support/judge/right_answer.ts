@@ -1,7 +1,7 @@
 import type { Layout } from "./model.ts";
 import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 
-/** What is right to say about two files. */
+/** The result of the naive comparison, against which reports are checked. */
 export interface RightAnswer {
   readonly expected: ParseResult;
   readonly actual: ParseResult;
@@ -9,7 +9,7 @@ export interface RightAnswer {
   readonly first: WrongField | null;
   /** The paths of ignored fields that differ: those in front of the first wrong field, and all. */
   readonly ignored: { readonly before: readonly string[]; readonly all: readonly string[] };
-  /** Whether the same bytes stand at all places of the expected file that may not differ. */
+  /** Whether the files have the same length, and the same bytes wherever the expected file has a compared field. */
   readonly isSameElsewhere: boolean;
 }
 
@@ -19,14 +19,14 @@ export interface WrongField {
   /** The field in each file; null where the file doesn't have it. */
   readonly expected: Leaf | null;
   readonly actual: Leaf | null;
-  /** Where a missing field would stand in the actual file: `from`..`offset`. For others, both are the first byte that differs. */
+  /** A missing field belongs in the range `from`..`offset` of the actual file. Otherwise both are the first byte that differs. */
   readonly from: number;
   readonly offset: number;
   /** Whether one of the files has bytes without a name there. */
   readonly isUnnamed: boolean;
 }
 
-/** Reads both files by the layout, leaves out what may differ, and goes through the rest field by field. */
+/** Parses both files with the layout, drops ignored fields, and compares the rest field by field. */
 export function rightAnswer(
   layout: Layout,
   [expected, actual]: readonly [Uint8Array, Uint8Array],
@@ -36,7 +36,7 @@ export function rightAnswer(
     settings(readValues(layout, file), names),
   ) as [ParseResult, ParseResult];
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
-  // Unused bits are only compared with equally many at the same place.
+  // Unused bits are only compared if both files have the same number of them at that path.
   const isLone = ({ isUnused, path, raw }: Leaf) =>
     isUnused && parsedFiles.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
   const [inExpected, inActual] = parsedFiles.map(({ leaves }) =>
@@ -90,7 +90,7 @@ function wrongField(
   );
   const whole = inside && actual?.kind === null ? { ...inside, end: files[0].length } : null;
   const [inExpected, inActual] = [expected ?? whole, actual ?? other];
-  // Of a field that only one file has, the place where it stands or would stand.
+  // If only one file has the field, use the offset where it is or would be in the actual file.
   const isInBoth = inExpected != null && actual !== null;
   const offset = isInBoth
     ? offsetOf([files[0], withSize(inExpected)], [files[1], withSize(actual)])
@@ -109,8 +109,8 @@ function wrongField(
 }
 
 /**
- * The field that a file has at the path. If an ignored switch gives the files different types, or only one lets the field differ, the
- * files have different fields there, unless these are the next ones to compare.
+ * The file's field at the path; null if it isn't the counterpart of the other file's field. That happens if an ignored switch gives
+ * the files different types, or only one file ignores the field. `own`, the next field to compare, always counts.
  */
 function fieldLike(
   parsed: ParseResult,
@@ -168,15 +168,15 @@ function differing([expected = [], actual = []]: readonly Leaf[][], areInBoth: b
   });
 }
 
-/** Bytes without a name are called after the structure that has them. */
+/** Unnamed bytes take the path of their enclosing structure. */
 function nameOf({ path, around }: Leaf): string {
   return path ?? around ?? "";
 }
 
-/** Why a field may differ if only a given name says so. */
+/** The ignore reason for a field that only `--ignore` covers. */
 export const GIVEN = "--ignore";
 
-/** Marks the fields that `names` lets differ. What can't be read is never ignored. */
+/** Marks the fields in `names` as ignored. A field that doesn't parse is never ignored. */
 function settings({ leaves, fault }: ParseResult, names: readonly string[]): ParseResult {
   const isFree = (leaf: Leaf, i: number) =>
     isNamed(leaf.path ?? leaf.around ?? "", names) && !(fault !== null && i === leaves.length - 1);
@@ -193,7 +193,7 @@ function isNamed(path: string, names: readonly string[]): boolean {
   );
 }
 
-/** A text of a fixed size ends with that size, not with its zero. */
+/** Extends a fixed-size string past its terminator to its full size. */
 function withSize(leaf: Leaf): Leaf {
   const { kind, start } = leaf;
   const isSized = kind?.is === "text" && kind.extent.by === "size";

@@ -6,15 +6,15 @@ import type { Subject } from "./subjects.ts";
 export interface Group {
   readonly kind: string;
   count: number;
-  /** The sample with the fewest choices, and the number of the first one. */
+  /** `made` has the choices of the shortest failing sample, and `sample` is the number of the first. */
   made: readonly number[];
   readonly sample: number;
 }
 
-/** Counts the changes that were judged, and collects the false statements by kind. */
+/** Counts the changes that were checked, and collects the false statements by kind. */
 export class Judged {
   changes = 0;
-  /** Samples with a false statement. */
+  /** The number of samples with a false statement. */
   failed = 0;
   readonly groups = new Map<string, Group>();
 
@@ -28,7 +28,7 @@ export class Judged {
   }
 }
 
-/** Judges samples `from` .. `until - 1`. */
+/** Checks samples `from` .. `until - 1`. */
 export async function judgeSamples<Sample>(
   subject: Subject<Sample>,
   seed: number,
@@ -46,7 +46,7 @@ export async function judgeSamples<Sample>(
   return judged;
 }
 
-/** What is false about a sample. A crash is too. */
+/** Generates and checks one sample. Returns the false statements; a crash counts as one. */
 export async function falsehoods<Sample>(
   subject: Subject<Sample>,
   choices: Choices,

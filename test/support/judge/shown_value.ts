@@ -1,11 +1,11 @@
 import type { Leaf } from "./read_values.ts";
 
-/** Whether two fields have the same value but other bytes, such as those after a terminator. */
+/** Whether two fields have the same value. Their bytes may still differ, for example after a terminator. */
 export function isUnclear(one: Leaf | null, other: Leaf | null): boolean {
   return one !== null && other !== null && String(one.value) === String(other.value);
 }
 
-/** Whether a report shows the value of a field. Only clear values are compared: how others are escaped is tested elsewhere. */
+/** Whether `given` is how a report shows the field's value. Strings that need escapes always pass: escaping is tested elsewhere. */
 export function isShownAs(leaf: Leaf | null, given: unknown): boolean {
   if (leaf === null) return given === null;
   const { kind, value, raw } = leaf;

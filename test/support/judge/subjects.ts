@@ -22,19 +22,19 @@ import { readValues } from "./read_values.ts";
 import { checkTables, makeTables, type TablePair } from "./table_check.ts";
 import { writeValues } from "./write_values.ts";
 
-/** A kind of random samples, and the plain way to judge what Assay says of them. */
+/** A generator of random samples, and a naive check of Assay's reports on them. */
 export interface Subject<Sample> {
   readonly name: string;
   /** Its share of all samples. */
   readonly share: number;
   readonly make: (choices: Choices) => Sample;
-  /** Returns what is false. */
+  /** Returns the false statements in the report. */
   readonly check: (sample: Sample) => Promise<readonly Falsehood[]>;
-  /** The sample as a reader can try it. */
+  /** Formats the sample so that a reader can reproduce it. */
   readonly shown: (sample: Sample) => string;
 }
 
-/** What `--ignore` may name: a field, or a structure or list around it. */
+/** Picks a path for `--ignore`: a field, or a structure or list around it. */
 function namesIn(choices: Choices, layout: Layout, file: Uint8Array): string[] {
   const paths = readValues(layout, file).leaves.flatMap(({ path }) => path ?? []);
   if (paths.length === 0) return [];
@@ -53,7 +53,7 @@ const DUMPS: Subject<Pair> = {
     const expected = writeValues(layout, values);
     choices.part();
     let actual = makeOther(choices, layout, values);
-    // Some changes change nothing.
+    // Retry if the random changes had no effect.
     for (let tries = 0; tries < 3 && Buffer.compare(actual, expected) === 0; tries++) {
       actual = makeOther(choices, layout, values);
     }
@@ -79,7 +79,7 @@ const PATHS: Subject<KeyedPair> = {
 
 const STYLES: readonly JsonStyle[] = ["compact", "spaced", "indented"];
 
-/** Each line must be an object or an array. */
+/** Whether the value can be written as JSON Lines: at least two elements, each an object or an array. */
 function isOfLines(value: Json): boolean {
   return (
     value.is === "array" && value.items.length > 1 && value.items.every(({ is }) => is !== "plain")

@@ -56,7 +56,7 @@ function written(table: Table, { separator, end, quotesAll }: Style): string {
   return table.map((row) => row.map(quoted).join(separator) + end).join("");
 }
 
-/** Compares two tables, and holds what was found against their cells. */
+/** Compares two tables, and checks the findings against their cells. */
 export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
   const { tables, styles, texts, ignored } = pair;
   const files = texts.map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];

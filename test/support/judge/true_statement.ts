@@ -4,7 +4,7 @@ import type { Leaf } from "./read_values.ts";
 import { GIVEN, haveSameBytes, isIn, type RightAnswer } from "./right_answer.ts";
 import { isShownAs, isUnclear } from "./shown_value.ts";
 
-/** Whether a statement is true, and speaks of the first place that differs. */
+/** Whether a statement is true and describes the first difference. */
 export function isTrue(
   said: Said,
   right: RightAnswer,
@@ -20,7 +20,7 @@ export function isTrue(
       return false;
     case "value": {
       const [one, other] = [leafNamed(expected, said.path), leafNamed(actual, said.path)];
-      // A field that can't be read, or is in a structure that can't.
+      // The field, or a structure around it, doesn't parse.
       const isCut = first.actual?.kind === null && isIn(said.path, place);
       if (isCut && said.actual === "incomplete") return isQuoted(one, said.expected);
       return (
@@ -33,7 +33,7 @@ export function isTrue(
     case "missing":
     case "added": {
       const [has, lacks] = said.what === "missing" ? [expected, actual] : [actual, expected];
-      // Fields of different types are different fields: one is missing, and one is too many.
+      // Fields of different types are different fields: one is missing, and the other is added.
       const isOther = first.expected?.holder !== first.actual?.holder;
       if (path !== null && placesIn(has, said.path).includes(path) && isOther) return true;
       const isMore = countOf(has, said.path) > countOf(lacks, said.path);
@@ -59,7 +59,7 @@ function isQuoted(leaf: Leaf | null, text: string): boolean {
 }
 
 function isReordered({ expected, actual }: RightAnswer, list: string, isSame: boolean): boolean {
-  // `--ignore list[0].hp` hides a field of other elements in each file, if these were moved.
+  // If elements were moved, `--ignore list[0].hp` applies to a different element in each file.
   const views = [
     () => true,
     isCompared,
@@ -74,7 +74,10 @@ function isReordered({ expected, actual }: RightAnswer, list: string, isSame: bo
   });
 }
 
-/** Accepts any byte of a bit field. For a field that can't be read, accepts any of its bytes and the end of the file. */
+/**
+ * Whether `offset` locates the first difference. Accepts any byte of a bit field. For a field that doesn't parse, accepts any of its
+ * bytes and the end of the file.
+ */
 export function isPlace(
   offset: number,
   { first, actual: { leaves } }: RightAnswer,
@@ -82,7 +85,7 @@ export function isPlace(
 ): boolean {
   if (first === null) return false;
   const { offset: right, actual, expected } = first;
-  // A field of another type is missing, and would stand after the last one that is compared.
+  // If the types differ, the expected field counts as missing, and belongs after the last compared field.
   const isOther = expected !== null && actual !== null && expected.holder !== actual.holder;
   const before = leaves.findLast(
     (leaf) => leaf.ignored === null && leaf.end <= (actual?.start ?? right),

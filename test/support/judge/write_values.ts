@@ -11,7 +11,7 @@ import type {
   WholeKind,
 } from "./model.ts";
 
-/** Mistakes that programs make with all their texts. */
+/** Encoding mistakes that a program makes throughout its dump. */
 export interface Habits {
   /** How many zeros follow a text whose length is given, and whether the length counts them. */
   readonly zeros: 0 | 1;
@@ -34,7 +34,7 @@ export function writeValues(layout: Layout, values: Values, habits = NO_HABITS):
   return Uint8Array.from(writePattern(layout, values, habits), (byte) => byte ?? 0);
 }
 
-/** The same, with null for bytes that may differ, and for padding, if `areHidden`. */
+/** Like {@link writeValues}, but with `areHidden`, ignored bytes and padding are null. */
 export function writePattern(
   layout: Layout,
   values: Values,
@@ -51,7 +51,7 @@ class Writer {
   readonly bytes: (number | null)[] = [];
   private readonly areBitsLittle: boolean;
   private readonly areHidden: boolean;
-  /** Whether the current field may differ. */
+  /** Whether the current field is ignored, and so written as null. */
   private isHidden = false;
   /** Bits that don't fill a byte yet, in the order in which they were written. */
   private bits: (number | null)[] = [];
@@ -100,7 +100,7 @@ class Writer {
   /** Adds padding inside of a C struct. */
   private align(alignment: number): void {
     while (this.base !== null && (this.bytes.length - this.base) % alignment !== 0) {
-      // C programs leave anything there.
+      // C programs leave arbitrary bytes in padding.
       this.bytes.push(this.areHidden ? null : 0);
     }
   }
@@ -109,7 +109,7 @@ class Writer {
     for (const byte of bytes) this.bytes.push(this.isHidden ? null : byte);
   }
 
-  /** What a count or a length must be. */
+  /** The correct value of a count or length field. */
   private counted(fields: readonly Field[], values: Values, { counts }: WholeKind): bigint {
     const field = fields.find(({ id }) => id === counts) as Field;
     const value = values[field.id] as Value;
@@ -207,7 +207,7 @@ export function encoded(text: string, encoding: Encoding): number[] {
   ).flat();
 }
 
-/** The bytes of a text or block with its zero, or the zeros up to its size. */
+/** Appends the terminator to a string or byte block, or pads it with zeros to its fixed size. */
 function ended(extent: Extent, bytes: number[], kind: Kind): number[] {
   const unit = kind.is === "text" ? unitOf(kind.encoding) : 1;
   if (extent.by === "zero") return [...bytes, ...new Array<number>(unit).fill(0)];

@@ -16,7 +16,7 @@ import found from "./suites.json" with { type: "json" };
  * The hashes are only as correct as the simulation, so an independent program confirms them in fixtures/<id>/. A line of
  * - vectors.tsv has flags, and the size and SHA-256 of the final dump;
  * - listings.tsv has flags, and the SHA-256 of the whole output of --digests;
- * - bugs.tsv has a bug, its reading, flags, size and SHA-256. It covers every reading that can show.
+ * - bugs.tsv has a bug, its variant, flags, size and SHA-256. It covers every observable variant.
  */
 
 /** Fixed examples. The hashes come from the simulation, since none are published. */
