@@ -2,12 +2,12 @@ import { cloudflareTest } from "@cloudflare/vitest-plugin";
 import { defineConfig } from "vitest/config";
 
 /** Generates the instrumented simulations; building the page does it too. */
-const MUTANTS = "./test/labs/mutations/global_setup.ts";
+const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
 
 const COMMANDS = "test/cli/**/*.test.ts";
 
 /** Replaces a module, so it has a process of its own. */
-const ALONE = "test/cli/ring.node.test.ts";
+const ISOLATED = "test/cli/ring.node.test.ts";
 
 /** Needs a browser. */
 const PAGES = "test/web/**/*.node.test.ts";
@@ -17,7 +17,7 @@ const SEED = "./test/support/seed.ts";
 
 const IN_WORKERD = [
   "test/worker/**/*.test.ts",
-  // What depends on a runtime: arithmetic, hashing, streams and texts.
+  // Code that depends on the runtime: arithmetic, hashing, streams and texts.
   "test/labs/kernel/splitmix64.test.ts",
   "test/formats/dump/numbers.test.ts",
   "test/formats/binary/gzip.test.ts",
@@ -27,16 +27,15 @@ const IN_WORKERD = [
   "test/api/http/json_body.test.ts",
 ];
 
-/** Node loads the sources itself: a module runner reads every import as a property, which the simulation feels threefold. */
+/** Node loads the sources itself: a module runner reads every import as a property, which makes simulations three times slower. */
 const NATIVE = { viteModuleRunner: false };
 
 /** Only a test that hangs should run out of time. A hook may be the first to load the Worker or to start a browser. */
-const PATIENCE = { testTimeout: 180_000, hookTimeout: 180_000 };
+const TIMEOUTS = { testTimeout: 180_000, hookTimeout: 180_000 };
 
-/** The command line. */
-const SHELLS = {
+const COMMAND_LINE = {
   include: [COMMANDS],
-  ...PATIENCE,
+  ...TIMEOUTS,
   globalSetup: "./test/cli/global_setup.ts",
   experimental: NATIVE,
 };
@@ -56,21 +55,21 @@ export default defineConfig({
           name: "core",
           include: ["test/**/*.test.ts"],
           exclude: [COMMANDS, PAGES, "test/worker/**"],
-          ...PATIENCE,
-          globalSetup: MUTANTS,
+          ...TIMEOUTS,
+          globalSetup: INSTRUMENT,
           setupFiles: SEED,
           isolate: false,
           experimental: NATIVE,
         },
       },
-      { test: { ...SHELLS, name: "shells", exclude: [ALONE], isolate: false } },
-      { test: { ...SHELLS, name: "alone", include: [ALONE] } },
+      { test: { ...COMMAND_LINE, name: "shells", exclude: [ISOLATED], isolate: false } },
+      { test: { ...COMMAND_LINE, name: "alone", include: [ISOLATED] } },
       {
         test: {
           name: "page",
           include: [PAGES],
-          ...PATIENCE,
-          // What a page shows comes when it comes: later on a machine that has other work.
+          ...TIMEOUTS,
+          // Pages render late on a busy machine.
           expect: { poll: { timeout: 30_000 } },
           globalSetup: "./test/web/browser_setup.ts",
           setupFiles: "./test/web/hooks.ts",
@@ -81,19 +80,23 @@ export default defineConfig({
       {
         plugins: [
           cloudflareTest({
-            // Without the limits of a plan.
-            main: "./build/worker_tested/worker.js",
+            main: "./test/worker/main.js",
+            // This environment doesn't have the limits of a plan.
             wrangler: { configPath: "./wrangler.toml", environment: "local" },
-            miniflare: { cf: false },
+            miniflare: {
+              cf: false,
+              // workerd loads the deployed bundle itself. Vite would take as long to transform it as most of the tests take.
+              modulesRules: [{ type: "ESModule", include: ["**/build/worker/worker.js"] }],
+            },
           }),
         ],
         test: {
           name: "worker",
           include: IN_WORKERD,
           isolate: false,
-          // What compiles code from text (ajv), which workerd forbids.
+          // These tests compile code from text (ajv), which workerd forbids.
           exclude: ["test/**/*.node.test.ts"],
-          ...PATIENCE,
+          ...TIMEOUTS,
           globalSetup: "./test/worker/global_setup.ts",
           setupFiles: SEED,
         },
