@@ -16,13 +16,10 @@ import { exampleOf, LIBRARY_PAGE } from "../../scripts/support/library_example.t
 import { install, pack } from "../../scripts/support/packed.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { ENGINE_VERSION } from "../../src/labs/version.ts";
+import { testRows } from "../support/deep.ts";
 import { type Ended, ROOT, run, temporaryFolder, write } from "./support.ts";
 
-/**
- * Tests the tarball as a user installs it, without this repository.
- *
- * @module-tag deep
- */
+/** Tests the tarball as a user installs it, without this repository. */
 
 const packageJson = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 let tarball = "";
@@ -120,7 +117,7 @@ describe("the installed command line", () => {
     expect({ code, stdout }).toEqual({ code: 0, stdout: `${ENGINE_VERSION}\n` });
   });
 
-  test("exports a lab with its tests", async () => {
+  test("exports a lab with its tests", { tags: "deep" }, async () => {
     expect((await assay(["export", "--lab=kv", "--test=go,rust,cpp", "store"])).code).toBe(0);
     expect(globSync("store/assay_test.*", { cwd: elsewhere })).toHaveLength(3);
   });
@@ -131,7 +128,10 @@ describe("the installed command line", () => {
     expect(ids).toEqual(LABS.map(({ id }) => id));
   });
 
-  test.each(LABS.map(({ id }) => id))("expected, verify, diff and exam work on %s", async (lab) => {
+  testRows(
+    1,
+    LABS.map(({ id }) => id),
+  )("expected, verify, diff and exam work on %s", async (lab) => {
     const where = `${lab}.bin`;
     const { suites } = LABS.find(({ id }) => id === lab) ?? {};
     const scenario = suites?.[0].scenarios[0]?.id ?? "";
@@ -160,7 +160,7 @@ describe("the installed command line", () => {
     expect(right.code).toBe(0);
   });
 
-  test("serves the API and the page, or says what is missing", async () => {
+  test("serves the API and the page, or says what is missing", { tags: "deep" }, async () => {
     const without = await assay(["serve", "--port", "0"]);
     expect(without).toMatchObject({ code: 2, stdout: "" });
     const runtime = `miniflare@${packageJson.devDependencies.miniflare}`;
@@ -204,19 +204,23 @@ describe("the library", () => {
     expect(stdout).toBe(printed);
   });
 
-  test.each(["nodenext", "bundler"])("has types that need no other package (%s)", async (how) => {
-    write(folder, "example.mts", example);
-    write(folder, "wrong.mts", `import { verify } from "assay";\nverify({ lab: 1 }, "");\n`);
-    const { stdout } = await run(process.execPath, [
-      join(ROOT, "node_modules/typescript/bin/tsc"),
-      ...["--ignoreConfig", "--noEmit", "--strict", "--exactOptionalPropertyTypes"],
-      ...["--target", "es2024", "--lib", "es2024,dom", "--types", ""],
-      ...["--module", how === "bundler" ? "esnext" : how, "--moduleResolution", how],
-      join(folder, "example.mts"),
-      join(folder, "wrong.mts"),
-    ]);
-    expect(stdout.match(/^\S.*error/gm)).toEqual([
-      expect.stringMatching(/wrong\.mts\(2,10\): error$/),
-    ]);
-  });
+  test.each(["nodenext", "bundler"])(
+    "has types that need no other package (%s)",
+    { tags: "deep" },
+    async (how) => {
+      write(folder, "example.mts", example);
+      write(folder, "wrong.mts", `import { verify } from "assay";\nverify({ lab: 1 }, "");\n`);
+      const { stdout } = await run(process.execPath, [
+        join(ROOT, "node_modules/typescript/bin/tsc"),
+        ...["--ignoreConfig", "--noEmit", "--strict", "--exactOptionalPropertyTypes"],
+        ...["--target", "es2024", "--lib", "es2024,dom", "--types", ""],
+        ...["--module", how === "bundler" ? "esnext" : how, "--moduleResolution", how],
+        join(folder, "example.mts"),
+        join(folder, "wrong.mts"),
+      ]);
+      expect(stdout.match(/^\S.*error/gm)).toEqual([
+        expect.stringMatching(/wrong\.mts\(2,10\): error$/),
+      ]);
+    },
+  );
 });
