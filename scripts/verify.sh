@@ -10,6 +10,8 @@ command -v npm >/dev/null || wait "$browser" || exit 2
 . scripts/setup.sh
 . scripts/support/steps.sh
 
+# Node processes share what they have compiled.
+export NODE_COMPILE_CACHE="$PWD/build/compile-cache"
 # Tests start these. If a build fails here, it fails again in the tests, which say why.
 node scripts/build.ts >/dev/null 2>&1 &
 build=$!

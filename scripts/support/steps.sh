@@ -22,19 +22,21 @@ step() {
 # tests quick|deep: runs the tests of that kind. Each counts as one check.
 tests() {
   local kind=$1 start=$SECONDS tests_passed tests_failed left failure
-  local options=(--hideSkippedTests --reporter=default --reporter=json --tags-filter="$([ "$kind" = deep ] || echo '!')deep")
+  local options=(--maxWorkers=1 --hideSkippedTests --reporter=default --reporter=json --tags-filter="$([ "$kind" = deep ] || echo '!')deep")
   echo "--- $kind tests"
   mkdir -p build
-  rm -f build/tests.json build/worker_tests.json
-  # The tests in workerd mostly wait for it, so they run beside the others.
-  vitest run --project worker --maxWorkers=1 "${options[@]}" --outputFile.json=build/worker_tests.json >build/worker_tests.log 2>&1 &
-  vitest run --project '!worker' --maxWorkers=2 "${options[@]}" --outputFile.json=build/tests.json || true
-  wait "$!" || true
-  cat build/worker_tests.log
+  rm -f build/tests_{cli,core,web}.json
+  # Three groups run side by side, with one process per project: a second would load and optimize the same code again.
+  vitest run --project core "${options[@]}" --outputFile.json=build/tests_core.json >build/tests_core.log 2>&1 &
+  local core=$!
+  vitest run --project page --project worker "${options[@]}" --outputFile.json=build/tests_web.json >build/tests_web.log 2>&1 &
+  vitest run --project '!core' --project '!page' --project '!worker' "${options[@]}" --outputFile.json=build/tests_cli.json || true
+  wait "$core" "$!" || true
+  cat build/tests_{core,web}.log
   {
     read -r tests_passed tests_failed left
     while IFS= read -r failure; do failures+=("$failure"); done
-  } < <(node scripts/support/totals.ts "$kind" build/tests.json build/worker_tests.json)
+  } < <(node scripts/support/totals.ts "$kind" build/tests_{cli,core,web}.json)
   passed=$((passed + tests_passed))
   failed=$((failed + tests_failed))
   echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"
