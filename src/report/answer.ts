@@ -10,8 +10,8 @@ import { causeOfFiles } from "./files/files_cause_words.ts";
 import type { DiagnosisDocument, FindingDocument, Report } from "./schema.ts";
 
 /**
- * Why a program is wrong, as data; blocks.ts words it. It is made from the JSON of a report, so a saved report and one of a remote
- * oracle print like a fresh one.
+ * Why a program is wrong, as data; blocks.ts turns it into text. It needs only a report's JSON, so saved and remote reports print
+ * like fresh ones.
  */
 export interface ReportSummary {
   /** The first wrong state or event. Null if only a dump was seen: the verdict has its first wrong field. */
@@ -27,7 +27,7 @@ export interface ReportSummary {
   readonly next: Next | null;
 }
 
-/** A known bug, a broken rule, or what the differences look like. */
+/** A known bug, a broken rule, or a pattern in the differences. */
 export interface Cause {
   /** Compare causes by this id, never by title. */
   readonly id: string;
@@ -45,7 +45,7 @@ export interface Cause {
   /** A sentence without a full stop. */
   readonly evidence: string | null;
   readonly fix: string | null;
-  /** Where Assay's run with this cause leaves the right one, and the invariant that it breaks; absent if they aren't known. */
+  /** Where a run with this bug diverges from the correct run, and the invariant that it breaks; absent if unknown. */
   readonly departure?: FindingDocument["departure"];
   readonly harm?: FindingDocument["harm"];
   /** The findings of a diagnosis that have this cause. */
@@ -68,7 +68,7 @@ export const NO_ANSWER: ReportSummary = {
   next: null,
 };
 
-/** A cause that was seen in the output, with nothing more to say than its title. */
+/** A cause that has only a title, because it was observed in the output and not simulated. */
 export function plainCause(id: string, title: string, certainty: Certainty = "likely"): Cause {
   const rest = { bug: null, rule: null, kind: null, explanation: null, evidence: null, fix: null };
   return { id, certainty, isOnly: true, title: withoutStop(title), findings: [], ...rest };
@@ -139,7 +139,7 @@ export function isOfWriting({ causes }: Pick<ReportSummary, "causes">): boolean 
   return causes.length > 0 && causes.every(isWriting);
 }
 
-/** The answer on a dump or a hash, without the next step, which depends on who asks. */
+/** Summarizes the report on a dump or hash. Leaves out the next step, which depends on the front end. */
 export function answerOf(report: Report): ReportSummary {
   if (report.verdict === "match") return NO_ANSWER;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";

@@ -14,7 +14,7 @@ function rowDocument(row: Row) {
   return row && { id: row.id, where: row.where, text: row.culprit, source: row.source };
 }
 
-/** `values` are those of the field, if they are decoded already. */
+/** Builds a report's `first_divergence`. Pass `values` if the field is already decoded. */
 export function divergence(
   { first }: Comparison,
   {

@@ -4,7 +4,7 @@ import { type Block, block } from "./words/block.ts";
 type First = NonNullable<Report["first_divergence"]>;
 type Edit = NonNullable<Report["alignment"]>["edits"][number];
 
-/** A byte of each file in hex; empty after its end. `offset` is that of the expected one. */
+/** One byte of each file in hex; empty past that file's end. `offset` is in the expected file. */
 interface Column {
   readonly offset: number;
   readonly expected: string;
@@ -12,13 +12,13 @@ interface Column {
 }
 
 const ROW_BYTES = 16;
-/** Stands opposite an inserted or lost byte. */
+/** Placeholder for a byte that only the other file has. */
 const GAP = "--";
 
-/** A block for each row of bytes, with its offset as the label. Only the first wrong row and one beside it are no details. */
+/** A block for each row of bytes, labelled with its offset. Without --details, only the first wrong row and one neighbour are shown. */
 export function hexBlocks(report: Report): Block[] {
   const { first_divergence: first, files } = report;
-  // Bytes of two different elements say nothing.
+  // In a reordered list, the rows would compare unrelated elements.
   if (first === null || (files?.order && files.read_as === "layout")) return [];
   const columns = alignColumns(report, first);
   const rows = [...Map.groupBy(columns, (_, i) => Math.floor(i / ROW_BYTES)).values()].filter(
@@ -29,12 +29,12 @@ export function hexBlocks(report: Report): Block[] {
   return rows.map((row, i) => ({ ...hexBlock(row), isDetail: i < from || i > from + 1 }));
 }
 
-/** The edits that shift the bytes after them, where the report tells them beside the rows. */
+/** The edits that shift later bytes. Empty unless the report lists them next to the hex rows. */
 function shiftingEdits({ verdict, files, alignment }: Report): Edit[] {
   if (verdict !== "mismatch" || files === undefined || files.order || alignment === null) return [];
   // In a text, the edits are whole lines.
   if (files.read_as === "text") return [];
-  // Then the edits are those that remain after the order is restored.
+  // After a reordering, the edits refer to the restored order, not to these bytes.
   if (alignment.reordered.length + alignment.swapped.length > 0) return [];
   return alignment.edits.filter((edit) => edit.size_expected !== edit.size_actual);
 }

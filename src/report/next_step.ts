@@ -20,7 +20,7 @@ import { givenParameters, parameterOptions } from "./words/local_commands.ts";
 /** What would help most after a wrong dump or hash. */
 export type Need =
   | "fix"
-  /** The dump behind a hash. */
+  /** The dump itself, since only its hash was submitted. */
   | "dump"
   /** The dump without other output. */
   | "dump-alone"
@@ -28,7 +28,7 @@ export type Need =
   | "scenario"
   /** The first wrong tick. */
   | "step"
-  /** The output of the right command: this one is no dump of the run at any tick. */
+  /** A check of the command line: the output isn't a dump of this run at any tick. */
   | "command";
 
 /** Null if the report can't suggest anything, as for two files of the user's own. */
@@ -73,7 +73,7 @@ export function nextOfDump(report: Report, answer: ReportSummary, isWeb = false)
     case null:
       return nextOfMatch(report);
     case "fix":
-      // The program is right then, and the cause's own fix is all there is to do.
+      // The program is correct, so the cause's fix is the only step.
       if (answer.causes[0]?.kind === "transport") return null;
       return said(`${fixOf(answer)}, and check the new dump.`);
     case "dump":
@@ -89,7 +89,7 @@ export function nextOfDump(report: Report, answer: ReportSummary, isWeb = false)
   }
 }
 
-/** Which scenario to run after a match; null if none says more. */
+/** Suggests a scenario to run after a match; null if none would catch more bugs. */
 export function nextOfMatch({
   unseen,
   scenario,
@@ -133,7 +133,7 @@ export function dropDigests(command: string, stepName: string): Next {
   return { text, command: `${command} --digests > digests.txt` };
 }
 
-/** A program of a lab, and how Assay is called. */
+/** The program under test, its lab, and the command that starts Assay. */
 interface Examined {
   readonly assay?: string | undefined;
   readonly lab: string;
@@ -173,7 +173,7 @@ export function lookForRareBugs(examined: Examined): Next {
   return { text: "Look for rare bugs in random scenarios:", command };
 }
 
-/** The answer on some states, or on a whole exam. `hasAssay` is false for somebody who may have only curl or the web UI. */
+/** Summarizes the diagnosis of several states or a whole exam. `hasAssay` is false if the user may have only curl or the web UI. */
 export function answerOfDiagnosis(
   diagnosis: DiagnosisDocument | null,
   seen: string,
@@ -191,14 +191,14 @@ export function answerOfDiagnosis(
     : answer;
 }
 
-/** What a report on digests or on an event log has in common. */
+/** The members shared by reports on digests and on event logs. */
 interface Listed {
   readonly lab: string;
   readonly diagnosis: DiagnosisDocument | null;
   readonly reproduce: { readonly program: string; readonly curl: string | null };
 }
 
-/** The answer for digests or an event log. It has a next step even if no cause was found. */
+/** Summarizes a report on digests or an event log. May suggest a next step even if no cause was found. */
 export function answerOfListing(
   { lab, diagnosis, reproduce }: Listed,
   of: "digests" | "events",
@@ -216,7 +216,7 @@ export function answerOfListing(
   return of === "digests" ? { ...answer, next } : answer;
 }
 
-/** What would leave fewer causes, or prove the only one; null if it just has to be fixed. */
+/** Suggests a run that would narrow down the causes or prove the only one; null if the bug just needs fixing. */
 function moreEvidence(diagnosis: DiagnosisDocument, answer: ReportSummary, hasAssay: boolean) {
   const { next } = diagnosis;
   const [first] = answer.causes;

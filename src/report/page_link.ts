@@ -9,17 +9,17 @@ import {
 import type { Report } from "./schema.ts";
 import { shownExpected, shownValue } from "./words/shown_value.ts";
 
-/** The most of a value that a link holds, in UTF-16 units. */
+/** In UTF-16 units. */
 const LINKED_VALUE = 80;
 
-/** A value as a link holds it. */
+/** Truncates a value for a link. */
 export function linkedValue(text: string): string {
   return text.length > LINKED_VALUE ? `${text.slice(0, LINKED_VALUE)}…` : text;
 }
 
 /**
- * The address of the page that shows a submission, for reports and logs. `origin` is the oracle's address. `finding` is the first
- * difference, which the address contains if the dump doesn't fit. `at` is the selected byte.
+ * The URL that shows a submission in the web UI, for reports and logs. `origin` is the oracle's address. `finding` is the first
+ * difference, which the URL contains if the dump doesn't fit. `at` is the selected byte.
  */
 export function pageUrl(
   origin: string,

@@ -2,14 +2,14 @@ import type { Scenario } from "../labs/lab.ts";
 import { idInLab } from "../labs/parts/suite.ts";
 
 /**
- * The page's whole state is in the fragment of its address, `#verify?lab=…&scenario=…`, so that a link shows
- * another person the same thing. A fragment is never sent to a server.
+ * The web UI keeps its whole state in the URL fragment, `#verify?lab=…&scenario=…`, so a link shows another person the same view. A
+ * fragment is never sent to a server.
  */
 
 export const TABS = ["verify", "explore", "compare", "suites", "api"] as const;
 export type Tab = (typeof TABS)[number];
 
-/** What the page itself knows of a state; all other names are the lab's parameters. */
+/** URL parameters reserved by the web UI. All other names are the lab's parameters. */
 export const PAGE_PARAMETERS = [
   "lab",
   "scenario",
@@ -33,21 +33,21 @@ export const PAGE_PARAMETERS = [
   "follow",
 ] as const;
 
-/** A scenario as text: a listed one by its id, or the lab's parameters by name. */
+/** Identifies a scenario in a URL: by its id in a suite, or by the lab's parameters. */
 export interface Subject {
   readonly lab: string;
   readonly scenario: string | null;
   readonly parameters: Readonly<Record<string, string>>;
-  /** The step after which the state is asked for; null for the end of the run. */
+  /** Selects the state after this step; null for the final state. */
   readonly after: string | null;
 }
 
-/** The first scenario of a lab: an address without a scenario means it. */
+/** A subject without a scenario, which selects the lab's first one. */
 export function firstOf(lab: string): Subject {
   return { lab, scenario: null, parameters: {}, after: null };
 }
 
-/** A scenario as the page's addresses have it: by its id, if a suite has it. */
+/** Converts a scenario to its URL form, using its id if a suite has it. */
 export function subjectOf({ lab, listed, query, after }: Scenario): Subject {
   return {
     lab: lab.id,
@@ -57,7 +57,7 @@ export function subjectOf({ lab, listed, query, after }: Scenario): Subject {
   };
 }
 
-/** What a report found first, for a link that cannot hold the dump; values as a person reads them. */
+/** A report's first difference, for a link that can't hold the dump. Values are formatted for display. */
 export interface LinkedFinding {
   /** In the submission, in bytes. */
   readonly offset: number;
@@ -81,27 +81,27 @@ export interface PageState {
   /** The submission: the hash, or the dump itself where it is small. */
   readonly sha256: string | null;
   readonly dump: Uint8Array | null;
-  /** Of two dumps that are compared, the second one. */
+  /** The second dump of a comparison. */
   readonly dump_b: Uint8Array | null;
-  /** Files that are compared, packed by the page. */
+  /** The compared files, packed by the web UI. */
   readonly files: string | null;
-  /** The same program's dumps of other scenarios: `A` for a right one, `K03:SHA256` for a wrong one, with commas between them. */
+  /** The same program's results in other scenarios, separated by commas: `A` for a pass, `K03:SHA256` for a failure. */
   readonly beside: string | null;
-  /** What was found in a submission whose dump is not here: the link's word, and no verdict. */
+  /** The first difference, if the link lacks the dump. It is an unverified claim, not a verdict. */
   readonly finding: LinkedFinding | null;
   /** The selection: `29` for a byte of the expected dump, `+29` for one that only the other dump has. */
   readonly at: string | null;
-  /** Of a timeline: the tick that is shown, and the window. */
+  /** The timeline's selected tick and visible range. */
   readonly tick: number | null;
   readonly from: number | null;
   readonly until: number | null;
-  /** The chosen event's place among those told of the tick; null for the first. */
+  /** The index of the selected event among those shown for the tick; null for the first. */
   readonly event: number | null;
-  /** The run of a program that has this bug stands beside the right one: `ID`, `ID:READING`, or the id of a mutation. */
+  /** The bug whose run is shown beside the correct run: `ID`, `ID:VARIANT`, or the id of a mutation. */
   readonly bug: string | null;
   /** The unplugged nodes, where the scenario's parameters can't tell which they are: `TICK,NODE,…`. */
   readonly unplugged: string | null;
-  /** A sentence for each part of the address that cannot be read. */
+  /** A message for each invalid part of the URL. */
   readonly faults: readonly string[];
 }
 
@@ -125,7 +125,7 @@ export const EMPTY_STATE: PageState = {
   faults: [],
 };
 
-/** The fragment of a state, with its `#`. What is null is left out. */
+/** Serializes a state as a URL fragment, with its `#`. Null values are omitted. */
 export function fragmentOf(state: PageState): string {
   const { tab, subject, sha256, dump, dump_b, files, beside, finding, at } = state;
   const { tick, event, from, until, bug, unplugged } = state;
@@ -163,7 +163,7 @@ export function guessIn({ subject, guess }: PageState): GuessedScenario | null {
   return guess?.id === subject?.scenario ? guess : null;
 }
 
-/** The state of a fragment, with or without its `#`. What cannot be read is null, and among its faults. */
+/** Parses a URL fragment, with or without its `#`. Invalid values become null and are listed in `parseErrors`. */
 export function stateOf(fragment: string): PageState {
   const [name = "", query = ""] = split(fragment.replace(/^#/, ""), "?");
   const given = new Map<string, string>();
@@ -227,7 +227,7 @@ export function stateOf(fragment: string): PageState {
 
 const BESIDE = /^\w+(:[0-9a-f]{64})?(,\w+(:[0-9a-f]{64})?)*$/;
 
-/** Dumps as {@link PageState.beside} has them. Those of runs that aren't listed are left out. */
+/** Serializes dumps for {@link PageState.beside}. Skips scenarios that are in no suite. */
 export function besideOf(
   dumps: readonly {
     readonly scenario: string | null;
@@ -248,7 +248,7 @@ export function isSameRun(a: Subject | null, b: Subject | null): boolean {
   return textOf(a) === textOf(b);
 }
 
-/** Says that a link doesn't hold its dump whole; null if it does, or if it doesn't tell the size. */
+/** An error message if the link's dump doesn't have the declared size; null if it does, or if no size is declared. */
 function describeCut(size: string | undefined, dump: string | undefined): string | null {
   if (size === undefined) return null;
   const again = "Copy the whole link again, or drop the dump here";
@@ -279,7 +279,7 @@ function findingOf(text: string): LinkedFinding | null {
   };
 }
 
-/** A part of an address for a sentence, cut if it is long. */
+/** Quotes part of a URL for an error message, truncating long text. */
 function quoted(text: string): string {
   return JSON.stringify(text.length > 80 ? `${text.slice(0, 80)}…` : text);
 }
@@ -294,7 +294,7 @@ function isHash(text: string): boolean {
   return /^[0-9a-f]{64}$/.test(text);
 }
 
-/** A tick, and which of its events: `691.1`. */
+/** Parses a tick with an optional event index: `691.1`. */
 function momentIn(text: string): { tick: number; event: number | null } | null {
   const [tick, event] = text.split(".", 2).map(wholeNumber);
   const isWhole = typeof tick === "number" && event !== null && text.split(".").length <= 2;
@@ -305,7 +305,7 @@ function wholeNumber(text: string): number | null {
   return /^[0-9]{1,10}$/.test(text) ? Number(text) : null;
 }
 
-/** Commas and colons stay as they are: a list is read more easily, and a fragment may hold them. */
+/** Leaves commas, plus signs and colons unescaped: fragments allow them, and lists stay readable. */
 function escaped(text: string): string {
   return encodeURIComponent(text.toWellFormed())
     .replaceAll("%2C", ",")

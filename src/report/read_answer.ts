@@ -3,16 +3,16 @@ import { SCHEMA_VERSION } from "../labs/version.ts";
 import { upgradeResponse } from "./upgrade_response.ts";
 
 /**
- * Reads the answers of an oracle of another version. Unknown members are ignored, but missing ones are errors. Our own answers are
- * still checked strictly.
+ * Parses responses from an oracle of another version. Unknown members are ignored, but missing ones are errors. This version's own
+ * responses are still checked strictly.
  */
 
-/** An answer that was read, or the first thing that is wrong with it. */
+/** A parsed response, or its first validation error. */
 export type ParsedResponse<T> =
   | { readonly isRead: true; readonly value: T }
   | { readonly isRead: false; readonly fault: string };
 
-/** Reads an answer. One without `schema_version` is converted to today's form first. */
+/** Upgrades a response to the current schema and validates it. */
 export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResponse<T> {
   const result = lenient(schema).safeParse(upgradeResponse(answer));
   if (result.success) return { isRead: true, value: result.data as T };
@@ -42,7 +42,7 @@ function loosened(schema: z.core.$ZodTypes): z.core.$ZodType {
       const members = Object.entries(def.shape).map(([name, one]) => [name, lenient(one)]);
       const { catchall, ...rest } = def;
       const shape = Object.fromEntries(members);
-      // What an object may have beside its members, as an event of a lab's own has, is kept.
+      // Objects that allow extra members, such as lab-specific events, keep them.
       const isOpen = catchall !== undefined && catchall._zod.def.type !== "never";
       return z.core.clone(schema, { ...rest, ...(isOpen && { catchall: z.unknown() }), shape });
     }

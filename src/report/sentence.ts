@@ -48,7 +48,7 @@ export function sentenceOf(report: Report, { actual: name, right }: Naming): str
 interface WrongField {
   readonly field: string;
   readonly node: number | null;
-  /** Of the first byte that differs. */
+  /** The offset of the first differing byte. */
   readonly offset: number;
   /** `node 0, last_zxid.counter is 4, expected 5` */
   readonly text: string;
@@ -72,7 +72,7 @@ function describeField({ field, node }: Pick<WrongField, "field" | "node">): str
   return node === null ? field : `node ${node}, ${field.replace(/^[^.]*\]\./, "")}`;
 }
 
-/** Each rule that the dump breaks in one visible line: where, and what the rule says. */
+/** One escaped line for each violated invariant, with its location and statement. */
 export function describeViolations({ violations }: Pick<Report, "violations">): string[] {
   return violations.map(({ statement, details, total }) => {
     const more = total > 1 ? `, and ${total - 1} more` : "";

@@ -2,13 +2,13 @@ import { isObject } from "../base/text/given_text.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
 
 /**
- * Converts older answers to today's form, and today's answers to the form of version 0.2.0, whose command line refuses unknown members.
- * Answers of that version have no `schema_version`.
+ * Upgrades older responses to the current schema, and downgrades current ones for version 0.2.0, whose command line rejects unknown
+ * members. Responses of that version have no `schema_version`.
  */
 
 type Members = Readonly<Record<string, unknown>>;
 
-/** Adds today's members to an older answer. Returns anything else unchanged. */
+/** Adds the members that an older response lacks. Returns any other value unchanged. */
 export function upgradeResponse(response: unknown): unknown {
   if (!isObject(response) || !("versions" in response)) return response;
   const today = "schema_version" in response ? response : ofVersion1(response);
@@ -16,7 +16,7 @@ export function upgradeResponse(response: unknown): unknown {
   if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return today;
   const isHash = isObject(actual) && actual["size_bytes"] === null;
   const whole = !("actual" in today) ? "output" : isHash ? "hash" : "dump";
-  // In older answers, a finding from the runbook repeats its row, which the first difference has too.
+  // Older responses lack `runbook`, so such findings are recognised by their text, which equals that of the culprit row.
   const row = isObject(first) && isObject(first["culprit"]) ? first["culprit"] : {};
   const findings = findingsOf(diagnosis).map((one) => ({
     gives: givenBy(one, whole),
@@ -34,7 +34,7 @@ function givenBy({ certainty, bug }: Members, whole: string): string | null {
   return certainty === "consistent" ? "part" : whole;
 }
 
-/** Adds the later members to an answer of version 0.2.0, as if nothing had been found for them. */
+/** Adds the newer members to a 0.2.0 response, with empty values. */
 function ofVersion1(response: Members): Members {
   const { part, diagnosis } = response;
   return {
@@ -52,7 +52,7 @@ function diagnosisOfToday({ tried, ...rest }: Members): Members {
   const findings = findingsOf(rest).map(
     (finding): Members => ({
       ...finding,
-      // It was run, and gave the same bytes: that is no proof.
+      // In 0.2.0, "proven" only meant that the bug gave the same bytes.
       certainty: finding["certainty"] === "proven" ? "reproduces" : finding["certainty"],
       changes: [],
       changes_total: 0,
@@ -70,19 +70,19 @@ function diagnosisOfToday({ tried, ...rest }: Members): Members {
   };
 }
 
-/** The answer with only the members of version 0.2.0. */
+/** Strips the members that version 0.2.0 doesn't know. */
 export function asVersion02(response: Members): Members {
   const later = ["schema_version", "step_name", "violations", "alignment_skipped", "unseen"];
   const { diagnosis, ...rest } = without(response, ...later);
   const { part, reproduce, first_divergence: first } = rest;
-  // A report on digests has always had a `shift`, of steps.
+  // 0.2.0 knows `shift` in reports on digests, so strip it only from reports on dumps.
   const laterInFirst = "alignment" in rest ? ["published_row", "shift"] : [];
   return {
     ...rest,
     ...(isObject(part) && { part: without(part, "stride") }),
     ...(isObject(first) && { first_divergence: without(first, ...laterInFirst) }),
     ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
-    // Only reports on dumps had one.
+    // In 0.2.0, only reports on dumps have a diagnosis.
     ...("alignment" in rest && {
       diagnosis: isObject(diagnosis) ? diagnosisOf02(diagnosis) : null,
     }),
@@ -104,7 +104,7 @@ const LATER_IN_FINDINGS = [
 function diagnosisOf02(diagnosis: Members): Members {
   const later = ["shared", "next", "foretold", "decided_by", "unreadable"];
   const { tried, ...rest } = without(diagnosis, ...later);
-  // Mutations without a name were not known.
+  // 0.2.0 doesn't support mutations that aren't known bugs.
   const known = findingsOf(diagnosis).filter(
     ({ bug, certainty }) => bug !== null || certainty === "likely",
   );

@@ -11,13 +11,13 @@ import {
 } from "../../labs/parts/suite.ts";
 import { columnLines } from "../words/labelled.ts";
 
-/** Of an entry in a list of suites. */
+/** The `alias_of` member of an entry in a list of suites. */
 export const ALIAS_OF = z
   .string()
   .optional()
   .describe("The suite's id today, where this one is older: the suite is listed under both");
 
-/** A known bug, as the API and the command line answer it. */
+/** A known bug, in the JSON of the API and the command line. */
 export const bugDocumentSchema = z.strictObject({
   id: z.string(),
   kind: z.enum(["protocol", "encoding", "transport"]),
@@ -99,7 +99,7 @@ function shownBy({ suites }: Lab, bug: Bug): string {
   return describeDetection(suites, bug);
 }
 
-/** A program that has the bug, examined with the suite that shows it. */
+/** The command that examines a mutant with this bug, using a suite that catches it. */
 function tryLines({ id: lab, suites }: Lab, bug: Bug, assay: string): string[] {
   const suite = firstRulingOut(suites, bug);
   if (suite === null) return [];

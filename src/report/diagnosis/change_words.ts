@@ -3,11 +3,11 @@ import type { Lab } from "../../labs/lab.ts";
 import { withoutStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
-/** A change that is no known bug, in the specification's words. */
+/** Describes a mutation that isn't a known bug, in the specification's terms. */
 export interface ChangeDescription {
-  /** What goes wrong. Changes that break one rule have one title. */
+  /** What goes wrong. Mutations that break the same rule share a title. */
   readonly title: string;
-  /** What exactly the program does differently, without our own code. */
+  /** What the program does differently, without referring to Assay's source code. */
   readonly sentence: string;
   /** The same as a phrase; null if the title already says it. */
   readonly detail: string | null;
@@ -37,10 +37,10 @@ export function describeChange(lab: Lab, change: MutationDescription): ChangeDes
   };
 }
 
-/** How many more places of the specification a cause names. */
+/** The maximum number of alternative locations that a cause names. */
 const OTHER_PLACES = 2;
 
-/** Changes that no scenario of the suites tells apart: the first one, and the other sections that may be wrong instead. */
+/** Describes the first of several mutations that no suite tells apart, and names the other sections that may be wrong instead. */
 export function describeAlike(
   lab: Lab,
   own: MutationDescription,
@@ -58,18 +58,18 @@ export function describeAlike(
   return { ...words, sentence };
 }
 
-/** The part of a program that a change is in. */
+/** Names the part of a program that a mutation affects. */
 function aboutOf({ places, scope }: Lab, { rule, where }: MutationDescription): string {
   const isMessage = scope.message_types.includes(where);
   return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `the handling of ${where}` : where);
 }
 
-/** What goes wrong if a rule is broken; null if the lab doesn't say it. */
+/** The lab's description of a broken rule's symptom; null if it has none. */
 function wrongIn({ places, broken_rules }: Lab, { breaks }: BrokenRule): string | null {
   return places?.[breaks]?.wrong ?? broken_rules?.[breaks] ?? null;
 }
 
-/** Names what these changes break: a rule in words, a field or a parameter. Null if that is unknown. */
+/** Names the rule, field or parameter that these mutations break; null if unknown. */
 export function brokenBy(lab: Lab, changes: readonly MutationDescription[]): string | null {
   const broken = changes.map(({ rule, where }) => (rule === null ? where : wrongIn(lab, rule)));
   return broken.find((one) => one !== null) ?? null;
@@ -79,7 +79,7 @@ export function brokenBy(lab: Lab, changes: readonly MutationDescription[]): str
 export function brokenId(lab: Lab, changes: readonly MutationDescription[]): string | null {
   const named = changes.find(({ rule }) => rule === null || wrongIn(lab, rule) !== null);
   if (named === undefined) return null;
-  // Other values of a constant are rivals: merging them would present one value as the only one.
+  // Each wrong value of a constant is a separate cause: merging them would present one value as the only candidate.
   if (lab.timer_constants?.misreading(named.id)) return named.id;
   return named.rule === null ? named.where : ruleBrokenAt(lab, named.rule.breaks);
 }
@@ -89,7 +89,7 @@ export function ruleBrokenAt({ same_rules = [] }: Lab, key: string): string {
   return same_rules.find((keys) => keys.includes(key))?.[0] ?? key;
 }
 
-/** Names the changed thing if its name can't be taken for a plain word. */
+/** Says what to check. Mentions `name` only if it can't be mistaken for a plain word. */
 function fixOf({ of, section }: MutationDescription, name: string): string {
   const isNamed = of !== "simulation" || /^\w+_\w+$/.test(name);
   const what = isNamed ? `your ${name}` : "your program";

@@ -14,7 +14,7 @@ import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../sche
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { brokenBy, brokenId, describeAlike } from "./change_words.ts";
 
-/** The diagnosis of a submission to `lab`, as the report has it. `program` is the command line that wrote it, if that is known. */
+/** Converts a diagnosis to a report's JSON. `program` is the command line that wrote the submission, if known. */
 export function diagnosisDocument(
   lab: Lab,
   diagnosis: Diagnosis,
@@ -93,12 +93,12 @@ export function effectsDocument(
   };
 }
 
-/** A mutation, without the member that only its wording needs. */
+/** Drops `rule`, which is only needed to describe the mutation. */
 export function changeDocument({ rule: _, ...change }: MutationDescription): ChangeDocument {
   return change;
 }
 
-/** How much of a submission a cause gives when it is run; null if it was recognised without a run. */
+/** How much of a submission a cause reproduces; null if it was recognised without a run. */
 function givenBy(support: Support): FindingDocument["gives"] {
   switch (support.kind) {
     case "same-bytes":
@@ -147,7 +147,7 @@ function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string
   return causeWords(lab, { bugs, changes }, program);
 }
 
-/** The words for known bugs, or else for changes that do the same. */
+/** Describes the known bugs or, if there are none, the equivalent mutations. */
 export function causeWords(
   lab: Lab,
   { bugs, changes }: Pick<Finding, "bugs" | "changes">,
@@ -249,7 +249,7 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
 }
 
 /**
- * The evidence for a finding. For a bug or change that was run it begins with a verb: `gives exactly your dump`. Otherwise it is a
+ * The evidence for a finding. For a simulated bug or mutation it begins with a verb: `gives exactly your dump`. Otherwise it is a
  * sentence without a full stop.
  */
 function describeSupport(lab: Lab, support: Support): string {

@@ -7,8 +7,8 @@ import { hasMoved } from "./shift_words.ts";
 type Culprit = NonNullable<Report["first_divergence"]>["culprit"];
 
 /**
- * Whether the runbook only knows what this field usually means. That is no cause. Rows that all labs share look at the bytes
- * themselves, such as those of a file that is no dump.
+ * Whether a runbook row is only a hint based on which field is wrong. The rows that all labs share inspect the bytes, for example to
+ * detect a file that isn't a dump, so they count as causes.
  */
 export function isOnlyHint(culprit: Culprit): boolean {
   return culprit !== null && !sharedRows.some(({ id }) => id === culprit.id);
@@ -22,14 +22,14 @@ export function isOfOwnFiles({ files, versions }: Placed): boolean {
 }
 
 /**
- * A line for each row of a lab's runbook that the first wrong byte falls into, the published one first. One line only names them if
- * it `isBrief`, or if the bytes themselves show the cause: what a field usually means would then mislead.
+ * A line for each runbook row that covers the first wrong byte, the published row first. The rows are only named, on one line, with
+ * `isBrief` or if the bytes already show the cause, since their advice would then mislead.
  */
 export function describeRunbook(report: Placed, isBrief = false): string[] {
   const first = report.first_divergence;
   if (first === null || isOfOwnFiles(report)) return [];
   const { culprit, published_row: published } = first;
-  // The row of the magic is about its length too.
+  // The magic's row also covers a magic of the wrong length.
   const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";
   if (hasMoved(report) && !isOfMagic) {
     return published
@@ -44,7 +44,7 @@ export function describeRunbook(report: Placed, isBrief = false): string[] {
   return rows.map((row) => visible(`${nameOf(row)} suggests: ${row.text}`));
 }
 
-/** The same as one labelled line, or none, for formats that lack the whole report. */
+/** {@link describeRunbook} as at most one labelled line, for formats that don't include the whole report. */
 export function runbookNote(report: Placed, isBrief = false): string[] {
   const lines = describeRunbook(report, isBrief);
   return lines.length === 0 ? [] : [`runbook: ${lines.join(" ")}`];
@@ -54,7 +54,7 @@ function nameOf({ source, where }: NonNullable<Culprit>): string {
   return `${source === "published" ? "Published" : "Assay's"} row "${where}"`;
 }
 
-/** What the user's own layout or the lab's runbook says of the first wrong field. Beside a known cause, rows are only named. */
+/** The layout's or runbook's hint for the first wrong field. If the cause is known, runbook rows are only named. */
 export function describeHints(report: Report): string[] {
   const isKnown = report.diagnosis !== null && isReproduced(report.diagnosis);
   const culprit = report.first_divergence?.culprit ?? null;

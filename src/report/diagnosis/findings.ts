@@ -3,7 +3,7 @@ import type { DiagnosisDocument, FindingDocument, Report } from "../schema.ts";
 
 /** Questions about the findings of a diagnosis. */
 
-/** The right state after another step. The steps next to the right one are tried first, and others only if none of these fits. */
+/** The bug id for a correct dump of another step. Neighbouring steps are tried first, and others only if none of them fits. */
 export const WRONG_STEP = "wrong-step";
 const NEIGHBOURS = 3;
 
@@ -53,7 +53,7 @@ export function bugOf({ bug, with: other }: Pick<FindingDocument, "bug" | "with"
   return other === null ? bug : `${bug} with ${other}`;
 }
 
-/** Whether the program's dump was right before it was damaged on its way. */
+/** Whether the program wrote a correct dump that was then corrupted in transport. */
 export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): boolean {
   return kind === "transport" && other === null && gives === "dump";
 }

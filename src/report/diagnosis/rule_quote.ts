@@ -13,7 +13,7 @@ import type { Rule, Step } from "../../labs/parts/rule_steps.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { wrapped } from "../words/labelled.ts";
 
-/** Lines that the rule of a known cause may take of a terminal's screen. */
+/** The maximum number of lines quoted for the rule of a known cause. */
 const CAUSE_LINES = 6;
 /** Further lines for the steps that lead to a wrong event or state: any of them may be the broken one. */
 const SPARE_LINES = 3;
@@ -31,7 +31,7 @@ export interface RuledCause {
   readonly changes: readonly { readonly section: string | null; readonly word: string }[];
 }
 
-/** The rule that a cause breaks: the one linked to the known bug, else the one that its change names. */
+/** The rule that a cause breaks: the rule linked to the known bug, or else the rule that its mutation names. */
 export function pathOfCause(lab: string, { bug, changes: [change] }: RuledCause): RulePath | null {
   const marked = bug === null ? [] : stepsOfBug(lab, bug);
   const steps =
@@ -74,7 +74,10 @@ export function quoteOfSection(section: string): string[] {
   return lines.length > SECTION_LINES ? [] : lines;
 }
 
-/** The steps of a path's last rule that matter, with their cases and parts; then, as far as there is room, the steps around them. */
+/**
+ * Selects the relevant steps of a path's last rule, with their conditions and substeps. Adds surrounding steps while they fit in
+ * `max` lines.
+ */
 export function shownSteps(path: RulePath, max: number): Step[] {
   const all = stepsAtEnd(path);
   const { kind } = ruleOf(lastOf(path)) as Rule;
@@ -100,7 +103,7 @@ export function shownSteps(path: RulePath, max: number): Step[] {
   if (!isAlone) take(each([...(kind === "procedure" ? all.slice(0, 1) : []), ...cases]), max);
   take(each((marked.length > 0 ? marked : [hit]).flatMap(withParts)), max);
   if (!isAlone) {
-    // The steps before it say in which case it applies.
+    // Earlier steps give the conditions under which the marked step applies.
     take(each(earlier.filter(({ condition }) => condition === "stop")), max);
     take(earlier.filter((step) => !cases.includes(step)).map(withParts), max);
     take(later.map(withParts), Math.max(CAUSE_LINES, max - SPARE_LINES));
@@ -119,7 +122,7 @@ function callingSteps({ rules, steps }: RulePath): RuleId[] {
   return caller.steps.filter(matters).map(({ id }) => id);
 }
 
-/** The hidden values that a path reads, and those of their steps that aren't quoted yet. Values that don't fit are left out. */
+/** The hidden values that a path reads, and the steps that set them, unless already quoted. Values that don't fit are left out. */
 function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
   const { sets = {} } = ruleStepsOf({ id: rules[0]?.split("#")[0] ?? "" });
   const found = inputs
@@ -135,7 +138,7 @@ function inputsOf({ rules, inputs = [] }: RulePath, quoted: readonly RuleId[]) {
   return { names, lines: namedLines([...steps]) };
 }
 
-/** `Ack, HeartbeatAck: Add f to heard.`: steps out of their context, each after the rules that have it. */
+/** Quotes single steps, each prefixed with the rules that contain it: `Ack, HeartbeatAck: Add f to heard.` */
 function namedLines(steps: readonly RuleId[]): string[] {
   const textOf = (id: RuleId): string =>
     oneLine(stepOf(id)?.text ?? "").replace(/^\s*(\d+\.|-) |^\*\*`[^`]*`\*\*:? /, "");

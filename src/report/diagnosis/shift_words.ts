@@ -4,12 +4,12 @@ import { WIDTHS } from "../../diff/align/widths.ts";
 import { listed } from "../../labs/parts/narration.ts";
 import type { Report } from "../schema.ts";
 
-/** Words for a lab's dump whose first wrong field was read from the wrong bytes. Its value means nothing then. */
+/** Describes inserted or lost bytes in a lab's dump. They shift the first wrong field, so its decoded value is meaningless. */
 
 type Located = Pick<Report, "first_divergence"> & Partial<Pick<Report, "alignment" | "files">>;
 
 interface Wording {
-  /** Speaks of the expected dump: it lacks what the actual one has inserted. */
+  /** Describes the shift from the expected dump's side: inserted bytes are called missing, and vice versa. */
   readonly isReversed?: boolean;
   /** `nodes[0].last_zxid` instead of `last_zxid`. */
   readonly hasFullPath?: boolean;
@@ -42,7 +42,7 @@ export function describeShift(report: Located, wording: Wording = {}): string | 
   return `${plural(size, "byte")} ${verb} ${describePlace(place, hasFullPath)}${or}`;
 }
 
-/** The parts of the cause that a shift suggests. */
+/** The title, evidence and fix for a shift. */
 export function describeShiftCause(shift: Shift) {
   const { kind, places, has_wrong_values } = shift;
   const lost = places.map((place) => place.lost.map(nameOf).join(" and ")).filter(Boolean);
@@ -96,7 +96,7 @@ export function hasMoved(report: Located): boolean {
   return first.shift !== undefined || (wrongWidthIn(report) ?? first).field !== first.field;
 }
 
-/** Three zeros after a u8 are hardly a field of their own. */
+/** Whether the inserted zeros must belong to a wider integer. Three zeros after a u8 are unlikely to be a separate field. */
 function isOnlyWider({ widened, size_bytes }: Shift): boolean {
   return widened !== null && !WIDTHS.includes(size_bytes);
 }

@@ -5,7 +5,7 @@ export const SPECIFICATION = "/specification";
 /** docs/api.md, which is served beside it. */
 export const API_PAGE = `${SPECIFICATION}/api`;
 
-/** The anchor of a heading, as GitHub gives it too: links in the specification work in both places. */
+/** The same anchor as GitHub generates, so the specification's links work both there and on our site. */
 export function anchorOfHeading(title: string): string {
   return title
     .toLowerCase()
@@ -23,7 +23,7 @@ export function ruleAddress(id: RuleId): string {
   return `${SPECIFICATION}/${id}`;
 }
 
-/** The whole addresses of rules. `link` is any address of the oracle; without one there are none. */
+/** The absolute URLs of rules. `link` is any URL of the oracle; without it the result is empty. */
 export function ruleAddresses(rules: readonly (RuleId | null)[], link: string | null): string[] {
   const origin = /https?:\/\/[^/']+/.exec(link ?? "")?.[0];
   if (origin === undefined) return [];

@@ -55,12 +55,12 @@ export function answerSeenInDump(report: Report | null = null): ReportSummary | 
   return isOfWriting(seen) || first.id === "other-parameter" ? seen : null;
 }
 
-/** Puts the cause that a dump shows before the partial causes of a search. The first wrong event then only follows from it. */
+/** Puts the cause that a dump shows before the search's partial causes. Drops the first wrong event, which is only a consequence. */
 export function withDumpCause(found: ReportSummary, ofDump: ReportSummary | null): ReportSummary {
   return ofDump === null ? found : { ...ofDump, causes: [...ofDump.causes, ...found.causes] };
 }
 
-/** The next step for a random program whose dumps don't show the cause. */
+/** The next step for a nondeterministic program whose dumps don't show the cause. */
 export function randomAdviceBlock(isHashOnly = false): Block {
   const text = "Look for a hash map that is iterated in its own order, and sort its keys.";
   return block("next", text, isHashOnly ? ADD_DUMP : null);

@@ -1,7 +1,7 @@
 import type { Case, Cross } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
 
-/** A comparison of several as a case, so that every format can render it. It passes only if all answered and all agree. */
+/** Wraps a cross-comparison as a case, so that every format can render it. It passes only if all programs gave output and agree. */
 export function crossCase(name: string, command: string, cross: Cross): Case {
   const { differences, failures = [] } = cross;
   const failure = failures.find(({ trouble }) => outcomeOf(trouble) === "trouble") ?? failures[0];

@@ -9,7 +9,7 @@ import type { Case, Cross, Exam, GroupDifference } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
 import { foundInFiles, offsetInFiles } from "./verdict_text.ts";
 
-/** Words for programs or files that were compared with each other. None of them calls a side right. */
+/** Describes programs or files that were compared with each other. No sentence calls either side correct. */
 
 const BASELINES = {
   published: { source: "the built-in specification", hash: "the published hash" },
@@ -17,13 +17,13 @@ const BASELINES = {
   recorded: { source: "the recorded dump", hash: "the recorded dump" },
 };
 
-/** `rust and go agree; cpp differs at 0x19: …`, then who agrees with the lab's own dump. A sentence a line. */
+/** `rust and go agree; cpp differs at 0x19: …`, then which programs match the lab's dump. One sentence per line. */
 export function describeCross(cross: Cross): string[] {
   const overlaps = cross.also_agree.map((names) => `${listed(names)} also agree with each other`);
   return [describeGroups(cross, describeDifference), ...overlaps, ...describeBaseline(cross)];
 }
 
-/** Who agrees, who differs and who gave no answer. `describePlace` goes on after "differs". */
+/** Says which programs agree, differ or gave no output. `describePlace` supplies the text after "differs". */
 export function describeGroups(
   { groups, differences, also_agree, failures = [], must_reject }: Cross,
   describePlace = (_: GroupDifference) => "",
@@ -103,7 +103,7 @@ function describeDifference(difference: GroupDifference): string {
   return `${at}${first.field} is ${both(value("actual"), value("expected"))}`;
 }
 
-/** What stands above the report on two sides. */
+/** The blocks printed above the report that compares two groups. */
 export function differenceBlocks(difference: GroupDifference): Block[] {
   const { name, from, report, digests, note } = difference;
   const [expected, actual] = sidesOfDifference(difference);
@@ -134,7 +134,7 @@ export function crossTable(cases: readonly Case[]): string[][] {
   return rows.length === 0 ? [] : [head, ...rows.map((row) => row.map((cell) => visible(cell)))];
 }
 
-/** The mark for an output that all programs share, but not the lab; null if it needs none. */
+/** A remark for an output that all programs share but that differs from the lab's; otherwise null. */
 function describeChange({ baseline, groups, outputs = [] }: Cross): string | null {
   if (baseline === undefined || baseline.agreeing.length === groups.flat().length) return null;
   const { hash } = BASELINES[baseline.provenance];
@@ -142,7 +142,7 @@ function describeChange({ baseline, groups, outputs = [] }: Cross): string | nul
   return isSame ? `${hash}, but other digests` : `differs from ${hash}`;
 }
 
-/** Whose steps went unseen, and how often each grouping occurred, the most frequent first. */
+/** Names the programs compared without digests, and counts each grouping, the most frequent first. */
 export function crossBlocks(cases: Exam["cases"]): Block[] {
   const sentences = cases.flatMap(({ cross }) =>
     cross ? [describeGroups(cross), ...describeBaseline(cross)].join("; ") : [],

@@ -1,7 +1,7 @@
 import type { Report } from "../schema.ts";
 import type { Case, Exam, Outcome } from "./exam.ts";
 
-/** The exam that `cases` make: the same facts, with their totals. */
+/** Builds an exam from its cases and computes the totals. */
 export function examOf(
   facts: Pick<Exam, "program" | "lab" | "suite" | "versions" | "assay">,
   cases: readonly Case[],

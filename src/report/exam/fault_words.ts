@@ -26,34 +26,34 @@ import { labelled } from "../words/labelled.ts";
 import { shownExpected, shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
 
-/** Something that a program does wrong by its own output, in words. */
+/** Describes the first wrong event or state in a program's output. */
 export interface FaultDescription {
-  /** Its kind, without numbers: equal faults in different scenarios have equal kinds. */
+  /** A grouping key: the same divergence has the same kind in every scenario. */
   readonly kind: string;
   readonly sentence: string;
-  /** The same if another scenario has confirmed what is only likely in this one; null if nothing is open. */
+  /** The sentence to use once another scenario confirms the suspected cause; null if nothing needs confirming. */
   readonly confirmed: string | null;
-  /** The section of the specification with the rule of an event; null of a state. */
+  /** The section of the specification with the event's rule; null for a wrong state. */
   readonly section: string | null;
   /** The rule to quote. */
   readonly rule: Suspect;
-  /** The wrong thing and the right one. */
+  /** The expected and actual event or value. */
   readonly lines: readonly string[];
-  /** What stands around it. */
+  /** Context: the node's state and the preceding events. */
   readonly around: readonly string[];
-  /** What the rule decides by; null if that is unknown. */
+  /** The values that the rule reads; null if unknown. */
   readonly inputs: RuleInputs | null;
-  /** Whether it lies below the protocol, and so comes before everything else. */
+  /** Whether the random numbers or the delivery order are wrong. The protocol depends on both, so this is reported first. */
   readonly is_foundation?: true;
   /** Why a timer is wrong, if one is. */
   readonly timer?: EventDifferenceDocument["timer"];
-  /** For a fault in the dump's layout, how many places fit it. */
+  /** For a wrong dump layout, the number of possible locations. */
   readonly layoutPlaces?: number;
 }
 
 const LISTED_EDITS = 4;
 
-/** A wrong event of a program that prints its events. See {@link ruleOfEvent} for the last two parameters. */
+/** Describes the first wrong event of an event log. See {@link ruleOfEvent} for the last two parameters. */
 export function eventDivergence(
   lab: Lab,
   first: EventDifferenceDocument,
@@ -79,7 +79,7 @@ export function eventDivergence(
     };
   }
   const wrong = wrongEvent(first);
-  // One wrong rule shows in many ways; what a node does in its tick is of many rules.
+  // One wrong rule has many symptoms, so group by rule. A node's tick runs many rules, so there the event is part of the key.
   const isOfTick = cause.by === "tick" || cause.by === "timer";
   const what = isOfTick ? [kind, wrong["kind"], wrong["type"] ?? wrong["timer"]] : [];
   const suspects = interval === null ? [] : runningIn(rule).toSorted();
@@ -103,7 +103,7 @@ export function eventDivergence(
   };
 }
 
-/** Blocks as the lines of a report's JSON. They are made visible when they are printed. */
+/** Converts blocks to lines for a report's JSON. Control characters are escaped later, when printing. */
 function storedLines(blocks: readonly Block[]): string[] {
   return blocks.flatMap(({ label, lines }) => labelled(label, ...lines));
 }
@@ -148,7 +148,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
   const describe = (one: EventRecord | null): string =>
     one === null ? "" : eventInShort(lab, one);
-  // Two messages may only differ in their contents, or in their number.
+  // Two messages may differ only in their contents or sequence number.
   const isAlike = describe(expected) === describe(actual) && expected?.["seq"] !== undefined;
   const contentsOf = (one: EventRecord | null): string => inShort(one?.["contents"] ?? {});
   const isSame = contentsOf(expected) === contentsOf(actual);
@@ -182,7 +182,7 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
 
 function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): string {
   const fault = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
-  // A timer that only one role looks at may also stand still because the node has another role.
+  // A timer that only one role checks may also fail to fire because the node has another role.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
   const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
   const or = isOpen ? `, or the ${lab.scope.row_name} is no longer ${role}` : "";
@@ -193,7 +193,7 @@ function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
   return `the ${timer} timer of ${scope.row_name} ${node}`;
 }
 
-/** Acts of the node in the step of a wrong state, and the timer that ran out in a wrong tick; null if none did. */
+/** What the node did in the step with the wrong state. `timer` is null unless a timer expired in the wrong tick. */
 export interface BehindState {
   readonly causes: readonly StateCause[];
   readonly timer: StateTimer | null;
@@ -201,7 +201,7 @@ export interface BehindState {
   readonly untold: string | null;
   /** The node and its state before the step; null if that is unknown. */
   readonly before: Omit<RuleInputs, "message"> | null;
-  /** Its role after the step in a right run. */
+  /** The node's role after the step in a correct run. */
   readonly role?: string | undefined;
 }
 
@@ -262,7 +262,7 @@ export function stateDivergence(
   };
 }
 
-/** A dump with a new or lost field, or one of another width. No step of the run is to blame for that. */
+/** Describes an extra, missing or resized field. These are encoding bugs, so no step of the run is blamed. */
 function layoutDivergence(
   lab: Lab,
   report: Report,
@@ -279,7 +279,7 @@ function layoutDivergence(
       ? `In the dump, ${describeShift(report)}.`
       : `${when} ${describeField(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
   return {
-    // Scenarios differ in how exactly they show the place.
+    // The key omits a shift's location, because some scenarios locate it more precisely than others.
     kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
     sentence,
     confirmed: null,
@@ -304,7 +304,7 @@ function arrivals(causes: readonly StateCause[]): string | null {
     : `${listed(kinds, "and")} arrive`;
 }
 
-/** `commit_index of node 0`: whose it is says more than the place in the dump. */
+/** `commit_index of node 0`, which is easier to read than the field's path. */
 function describeField({ scope }: Lab, field: string, place: string): string {
   const [, node, name] = /^nodes\[(\d+)\]\.(.+)$/.exec(field) ?? [];
   if (node !== undefined) return `${name} of ${scope.row_name} ${node}`;

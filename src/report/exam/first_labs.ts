@@ -3,7 +3,7 @@ import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { SHOWN_FIRST } from "../../labs/registry.ts";
 
-/** What the first screen needs of a lab. The HTML contains it, so that nothing must be loaded. */
+/** The lab data for the web UI's first screen. It is embedded in the HTML, so that screen needs no further request. */
 export interface FirstLab {
   readonly id: string;
   readonly name: string;
@@ -11,7 +11,7 @@ export interface FirstLab {
   readonly magic: string | null;
   /** The example's scenario in the lab that a newcomer sees; null for other labs. */
   readonly example: string | null;
-  /** The published ones; the engine knows the others. */
+  /** Only the published scenarios; the others need the engine. */
   readonly scenarios: readonly FirstScenario[];
 }
 

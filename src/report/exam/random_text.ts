@@ -15,8 +15,8 @@ interface ExaminedProgram {
 }
 
 /**
- * Random runs of one or several programs: the smallest flags for each way to go wrong, then how all runs ended. `kept` has the names of
- * cases by their flags; null if nothing was to be kept.
+ * Renders random runs of one or more programs: the smallest flags for each kind of failure, then the totals. `savedCases` maps flags
+ * to the names of saved cases; null without --keep.
  */
 export function renderRandomText(
   programs: readonly ExaminedProgram[],

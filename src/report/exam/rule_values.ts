@@ -1,7 +1,7 @@
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
 
-/** What a rule decides by: the node's state before the step, and the message that it handles. */
+/** A rule's inputs: the node's state before the step, and the message that it handles. */
 export interface RuleInputs {
   readonly step: number;
   readonly node: number;
@@ -34,7 +34,7 @@ export function wordsIn(lines: readonly string[]): Set<string> {
   return new Set(lines.join(" ").match(/\w+/g));
 }
 
-/** The rules call the column `log_len` the length. */
+/** The words that the specification may use for a column, such as "length" for `log_len`. */
 function wordsFor(column: string): string[] {
   return column.endsWith("_len") ? [column, "length"] : [column];
 }

@@ -2,7 +2,7 @@ import type { ScenarioVerdict, SuiteScore } from "../../diagnose/check/check_sui
 import type { Suite } from "../../labs/parts/suite.ts";
 import type { Case, Score } from "./exam.ts";
 
-/** The score as the API and an exam have it; `sha256` is the suite's. */
+/** Converts a score to JSON for the API and exams. `sha256` is the suite's hash. */
 export function scoreDocument({ suite, counts, kinds }: SuiteScore, sha256: string): Score {
   return {
     suite: { id: suite.id, version: suite.version, sha256 },
@@ -26,9 +26,7 @@ export function scoreDocument({ suite, counts, kinds }: SuiteScore, sha256: stri
   };
 }
 
-/**
- * The verdicts on a suite's scenarios from an exam of all or some of them. A case in trouble counts as unanswered.
- */
+/** The verdict on each scenario of a suite, from a full or partial exam. A run without usable output counts as missing. */
 export function verdictsOf(
   lab: string,
   { scenarios }: Pick<Suite, "scenarios">,

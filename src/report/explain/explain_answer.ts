@@ -4,7 +4,7 @@ import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Cause, NO_ANSWER, type ReportSummary } from "../answer.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 
-/** What `explain` has found, as an answer. `report` is null for the API, which doesn't run the program. */
+/** Summarizes the result of `explain`. `report` is null for the API, which doesn't run the program. */
 export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | null): ReportSummary {
   const { status, explanations, explanations_total, closest, seen } = found;
   const isOnly = explanations_total === 1;
@@ -28,7 +28,7 @@ export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | nu
   };
 }
 
-/** Changes that explain a program only together are one cause. It is a known bug if all of them are. */
+/** Merges mutations that explain a program only together into one cause. It is a known bug if all of them are. */
 function causeOfSet(
   changes: readonly ExplainedChange[],
 ): Omit<Cause, "certainty" | "isOnly" | "evidence"> {

@@ -20,7 +20,7 @@ import type { ExplainAnswer, ExplainedChange } from "./explain_schema.ts";
 
 type Answered = ExplainAnswer["explanations"][number];
 
-/** The answer about a program. `origin` is the oracle's address; null without an oracle over HTTP. */
+/** Builds the response of `explain`. `origin` is the oracle's address; null for a local run. */
 export function explainAnswer(
   found: ProgramExplanation,
   versions: Versions,
@@ -116,7 +116,7 @@ function firstWrongDocument({
   };
 }
 
-/** Known bugs and changes that alone give everything, or else the sets. */
+/** The single bugs and mutations that reproduce all output, followed by the combinations that do. */
 function explanationsOf(found: ProgramExplanation): Answered[] {
   const predicted = found.diagnosis?.foretold ?? null;
   const singles = (found.diagnosis?.findings ?? []).flatMap((finding, index) =>

@@ -11,12 +11,12 @@ export function renderExplainMarkdown(lab: Lab, report: ExplainReport, isDetaile
   return markdown(explainScreen(lab, report), isDetailed);
 }
 
-/** The same for the API. */
+/** The API's `explain` response as Markdown. */
 export function renderAnswerMarkdown(lab: Lab, answer: ExplainAnswer, isDetailed = false): string {
   return markdown(answerScreen(lab, answer), isDetailed);
 }
 
-/** What a program printed stands in a fence, longer than any run of backticks in it, and is no markup there. */
+/** Puts the body in a code fence, so that a program's output is never read as markup. */
 function markdown({ title, groups }: Screen, isDetailed: boolean): string {
   const text = paragraphs(groups.map((blocks) => linesOf(blocks, { isDetailed }))).trimEnd();
   const heading = `## ${escaped(visible(title))}\n`;

@@ -17,7 +17,7 @@ import type { Report } from "../schema.ts";
 
 type AlignmentDocument = NonNullable<Report["alignment"]>;
 
-/** Most bytes, characters and elements that a sentence shows. */
+/** The maximum numbers of bytes, characters and elements in a sentence. */
 const SHOWN_BYTES = 8;
 const SHOWN_CHARACTERS = 40;
 const SHOWN_ELEMENTS = 4;
@@ -73,7 +73,7 @@ export function describeSkipped(skipped: Report["alignment_skipped"]): string | 
 /** With more sentences than this, the dumps merely have little in common: nothing was inserted or lost. */
 export const MAX_REPORTED = 8;
 
-/** The sentences of an alignment, wrong orders first. An edit that recurs is told once. */
+/** Describes an alignment, reorderings first. A recurring edit is reported once. */
 export function alignmentSentences({
   edits,
   edits_total,
@@ -85,7 +85,7 @@ export function alignmentSentences({
   const alone = inPatterns >= edits_total ? [] : edits.filter((edit) => !edit.is_in_pattern);
   const [first, second] = alone;
   const isMove = second?.kind === "inserted" || second?.kind === "removed";
-  // The count before a list follows from the element that was inserted or lost.
+  // A list's count changes because of the inserted or lost element, so report the element first.
   const isCount = alone.length === 2 && first?.kind === "replaced" && isMove;
   const sorted = isCount ? alone.toReversed() : alone;
   const reported = [...reordered, ...swapped, ...patterns, ...sorted];
@@ -193,7 +193,7 @@ function sentence(
   }
 }
 
-/** Whether bytes are what a program prints for a person: printable ASCII, tabs and line ends. */
+/** Whether the bytes are all printable ASCII, tabs or line ends. */
 function isPrintedText(bytes: Uint8Array): boolean {
   return bytes.every((byte) => (byte >= 0x20 && byte < 0x7f) || [0x09, 0x0a, 0x0d].includes(byte));
 }
@@ -209,7 +209,7 @@ function replacement(leaf: Leaf, expected: Uint8Array, actual: Uint8Array): stri
   if (!isSameSize && !isTextType(leaf.type)) {
     return `replaced: ${amount(actual)} instead of ${amount(expected)}`;
   }
-  // Of a long block, the bytes from the first difference on.
+  // Show a long block from its first difference on.
   const isBlock = isSameSize && leaf.type === "hex" && expected.length > SHOWN_BYTES;
   const from = isBlock ? firstDifference(expected, actual) : 0;
   if (from > 0) {

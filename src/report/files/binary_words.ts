@@ -7,7 +7,7 @@ import { diffDocument } from "./diff_document.ts";
 import { describeDiff, describeDifference, floatNotes, formNotes } from "./difference_words.ts";
 import { describeNote } from "./format_words.ts";
 
-/** What a report says about two files of a binary format, around the sentences of their differences. */
+/** Builds a report's findings and notes for two files of a binary format. */
 
 type Files = NonNullable<Report["files"]>;
 
@@ -23,7 +23,7 @@ export function binaryDocument(found: BinaryDiff): Partial<Files> {
   return { ...read, ...diffDocument(diff, 0, describeBinary(found), damageIn(found).length) };
 }
 
-/** The faults of the files themselves. A limit is no finding, so it only gets a note. */
+/** The parse errors that indicate a damaged file. An exceeded limit only gets a note. */
 function damageIn({ faults }: BinaryDiff): FileParseError[] {
   return faults.filter(({ isLimit }) => !isLimit);
 }
@@ -32,7 +32,7 @@ function damageIn({ faults }: BinaryDiff): FileParseError[] {
 export function describeBinary(found: BinaryDiff): string[] {
   const { diff, faults, sameContent, hasSameEntries, format } = found;
   const damage = damageIn(found);
-  // The verdict's line has the offset of the first sentence, and the bytes of a packed file have no place in the outer one.
+  // Omit the offset if the verdict line already has it, or if the difference is in an embedded file and so has no outer offset.
   const describe = (one: Difference) => {
     const isPlaced =
       (one === diff.differences[0] && damage.length === 0) ||
@@ -44,7 +44,7 @@ export function describeBinary(found: BinaryDiff): string[] {
   if (faults.length > 0 && damage.length + each.length === 0) {
     return ["the bytes differ; a limit ended the comparison of their values"];
   }
-  // After a fault, nobody knows whether the values are the same.
+  // After a parse error, we can't claim that the values are the same.
   if (faults.length > 0) return [...damage.map(describeFault), ...each];
   const [first, ...rest] = each;
   if (first === undefined) return [`the bytes differ, but no value of ${format} does`];

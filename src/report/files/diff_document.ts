@@ -6,8 +6,8 @@ import { describeDiff, describePlace, isAllLines, textsOf } from "./difference_w
 type Files = NonNullable<Report["files"]>;
 
 /**
- * The members of a report that tell a diff, in words and as data. `before` bytes of the files come before the compared ones.
- * `more` of the `reported` sentences are not about the diff.
+ * The report members that describe a diff, as text and as data. `before` is the number of bytes that precede the compared range.
+ * `more` counts the `reported` sentences that aren't about the diff.
  */
 export function diffDocument(
   diff: Diff,
@@ -49,7 +49,7 @@ export function floatsDocument({ count, max, path }: FloatSummary) {
   return { count, ...max, path: pathText(path) };
 }
 
-/** What stands in another order, if that is the first difference. */
+/** Describes the first difference if it is a reordering; otherwise null. */
 export function orderOfDiff(diff: Diff): NonNullable<Files["order"]> | null {
   const [first] = diff.differences;
   if (first?.order == null) return null;

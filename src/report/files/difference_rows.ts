@@ -21,7 +21,7 @@ interface DifferenceRow {
   readonly path: string;
   readonly expected: string | null;
   readonly actual: string | null;
-  /** What the two values don't show. */
+  /** Extra information, such as how often the difference occurs. */
   readonly remark: string;
 }
 
@@ -44,7 +44,7 @@ export function ignorableNames({ differences, total }: Diff): (string | null)[] 
     if (one.form !== null) return one.form;
     const kind = kindOf(one.path);
     const member = kind.slice(0, kind.findLastIndex((step) => "name" in step) + 1);
-    // No name stands for the order of a list, or for all elements that one file lacks.
+    // --ignore can't name a list's order, or just the elements that one file lacks.
     const isElement = member.length < kind.length;
     if (kind.length === 0 || one.what === "moved" || (isElement && one.what !== "changed"))
       return null;
@@ -57,10 +57,10 @@ export function ignorableNames({ differences, total }: Diff): (string | null)[] 
   });
 }
 
-/** Characters of a value that stand in a table. */
+/** The maximum length of a value in a table cell. */
 const CELL_CHARACTERS = 200;
 
-/** Of parts in another order, a row has the first two that don't belong together. */
+/** For a reordering, the row shows the first pair of elements that don't match. */
 function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRow {
   const { what, path, count, order, isUniform } = difference;
   const [expected = "", actual = ""] =

@@ -16,19 +16,19 @@ import { describeLinesApart, describeNumbersApart } from "./numbers_apart.ts";
 const SHOWN_CHARACTERS = 60;
 const STYLE_CHARACTERS = 90;
 
-/** What to do if parts come in another order. Either file may be the unsorted one. */
+/** Advice for reordered elements. Either file may be the unsorted one. */
 export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";
 export const BOTH_SORTED =
   "; both look sorted, so check that both programs sort by the same rule and locale";
 
-/** A sentence for each difference. Only the first one about an order says what to do. `describe` may add to a sentence. */
+/** A sentence for each difference. Only the first reordering gets advice. `describe` may add to a sentence. */
 export function describeDiff(
   { differences }: Pick<Diff, "differences">,
   describe = describeDifference,
 ): string[] {
   const [first, ...rest] = differences;
-  // Forms are listed last, so nothing else differs.
-  // Whether an absent value is the default one depends on a schema.
+  // Formatting differences are listed last, so if one comes first, no value differs.
+  // An absent value is excluded: only a schema can tell whether it equals the default.
   if (first?.form != null && partOfLine(first) === null && first.expected && first.actual) {
     const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${describePlace(first.path)}`;
     const form = first.order ? describeReordering(first, false) : describeSpelling(first, subject);
@@ -52,7 +52,7 @@ export function describeLookAlike(missing: Difference, all: readonly Difference[
   return describeAlikeNames(namesIn(missing), added);
 }
 
-/** What recurs is told once: `hp is missing in all 62 lines`. */
+/** A recurring difference is reported once: `hp is missing in all 62 lines`. */
 export function describeDifference(difference: Difference): string {
   const { path, form, isMetadata } = difference;
   if (isMetadata && form === null && isEntry(path.at(-2))) return describeMetadata(difference);
@@ -73,10 +73,10 @@ export function describeDifference(difference: Difference): string {
   }
 }
 
-/** What to do if only forms differ. */
+/** Suggests --ignore options if only the formatting differs. */
 export function formNotes({ differences }: Pick<Diff, "differences">): string[] {
   const forms = differences[0]?.form == null ? [] : differences.map(({ form }) => form);
-  // Parts that vary have a hint of their own.
+  // Varying parts of lines, such as timestamps, have their own hint.
   return [...new Set(forms)]
     .filter((form) => !isMaskName(form ?? ""))
     .map((form) => `${ADVICE[form ?? ""] ?? "to ignore that"}: --ignore '${form}'`);
@@ -88,7 +88,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   [VALUE_SPELLING]: "write values the same way in both programs, or ignore their spelling",
 };
 
-/** How many floats differ, and by how much at most. One float that counts as wrong is told by its own sentence. */
+/** How many floats differ, and by how much at most. A single wrong float gets no note, since it has its own sentence. */
 export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerated">): string[] {
   const notes: string[] = [];
   if (floats !== null && floats.count > 1) {
@@ -102,7 +102,7 @@ export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerat
   return notes;
 }
 
-/** More steps between floats than this say less than the relative distance. */
+/** Above this many ulp, the relative distance is more informative. */
 const MANY_STEPS = 1e6;
 
 /** In the form that `--tolerance` takes. */
@@ -111,7 +111,7 @@ function describeDistance({ max, path }: FloatSummary): string {
   return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; furthest at ${describePlace(path)}`;
 }
 
-/** Two digits, and never less than the value: it is an upper bound. */
+/** Rounds up to two significant digits, so the result is still an upper bound. */
 function roundedUp(value: number): string {
   const [digits, power] = value.toExponential(1).split("e");
   const near = Number(`${digits}e${power}`);
@@ -124,12 +124,12 @@ function describePath(path: Path): string {
   return ("isFieldNumber" in (path[0] ?? {}) ? "field " : "") + pathText(path);
 }
 
-/** The root has no path. */
+/** The path as text, or "the file" for the root. */
 export function describePlace(path: Path): string {
   return describePath(path) || "the file";
 }
 
-/** Whether a path is that of all lines of a file. */
+/** Whether a path refers to the list of a file's lines. */
 export function isAllLines(path: Path): boolean {
   return path.length === 1 && path[0] === ALL_LINES;
 }
@@ -138,7 +138,7 @@ export function spelled({ piece }: Difference): string {
   return piece === "lead" ? "name" : "value";
 }
 
-/** The texts of both sides; empty for one that is absent. A name goes without the colon after it. */
+/** The texts of both sides; empty for an absent side. Strips the colon after a member's name. */
 export function textsOf({
   expected,
   actual,
@@ -149,7 +149,7 @@ export function textsOf({
   return [textOf(expected?.text), textOf(actual?.text)];
 }
 
-/** `is 0, expected 1`. Of long values the part that differs is shown. */
+/** `is 0, expected 1`. Long values are cut to the part that differs. */
 function describePair(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
   const [actualText, expectedText] = disambiguate(partsThatDiffer(actual, expected, max));
@@ -187,7 +187,7 @@ function describeMetadata(difference: Difference): string {
   return `${name} has ${has}, expected ${expected === "" ? "none" : expectedText}${more}`;
 }
 
-/** A value may list several things, such as three times. Its first one and the first that differs say enough. */
+/** Shortens comma-separated values, such as three timestamps, to their first item and the first item that differs. */
 function firstPhrases(texts: readonly [string, string]): [string, string] {
   const [one = [], other = []] = texts.map((text) =>
     /^["…]/.test(text) ? [text] : text.split(", "),
@@ -201,14 +201,14 @@ function isEntry(step: Step | undefined): boolean {
   return step !== undefined && "isEntry" in step;
 }
 
-/** What explains two numbers, or two lines that differ in one number. */
+/** Suggests why two numbers differ. Also handles two lines that differ in one number. */
 export function describeApart(difference: Difference): string {
   if (difference.mayBeSame) return " (may be the same value; --proto would tell)";
   const isLine = isAllLines(difference.path.slice(0, -1));
   return (isLine ? describeLinesApart : describeNumbersApart)(...textsOf(difference));
 }
 
-/** What a form of a line is called before the line's path; null for other forms. */
+/** Names the differing part of a line, such as `the end of`, to go before its path; null for other differences. */
 export function partOfLine({ form }: Difference): string | null {
   if (form === LINE_ENDS) return "the end of";
   if (form === null || !isMaskName(form)) return null;
@@ -254,7 +254,7 @@ export function describeOthers({ what, others, count }: Difference): [string] | 
   return [`also ${what === "missing" ? "missing" : "not expected"}: ${paths}`];
 }
 
-/** A style is a way of writing in words, and needs no `subject`. */
+/** `subject` is unused for a style such as "float64", which is worded as "is written as". */
 function describeSpelling(difference: Difference, subject: string): string {
   const [, among] = describeLocation(difference);
   const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;
@@ -295,7 +295,10 @@ function describeFirstKeys({ order, path, count }: Difference): string {
   return `: ${where}${late} should come before ${early}`;
 }
 
-/** The member within its element, and in how many elements it is: `hp`, `all 62 lines`. The member is empty for the element itself. */
+/**
+ * The member's path within its element, and how many elements are affected: `hp`, `all 62 lines`. The path is empty for the element
+ * itself.
+ */
 export function describeLocation({
   path,
   count,
@@ -309,7 +312,7 @@ export function describeLocation({
   return [member, count === among.elements ? `all ${all}` : `${count} of ${all}`];
 }
 
-/** `62 lines`, or `3 elements of units`, by the path of one of them. */
+/** `62 lines` or `3 elements of units`, given the path of one element. */
 function elementsOf(element: Path, count: number): string {
   const list = element.slice(0, -1);
   if (isAllLines(list)) return plural(count, "line");

@@ -1,6 +1,6 @@
 import { visible } from "../words/visible.ts";
 
-/** Cyrillic and Greek letters, and the Latin ones that they print like. */
+/** Cyrillic and Greek letters, and the Latin letters that look the same. */
 const TWINS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";
 const LATIN = "aeiopcyxABEKMHOPCTXoABEZHIKMNOPTYX";
 
@@ -32,7 +32,7 @@ export function describeAlikeNames(
   return null;
 }
 
-/** Two texts to print side by side. If they look alike, the characters that differ are given by number, unless they are plain ASCII. */
+/** Prepares two texts for printing side by side. If they look alike, differing non-ASCII characters are shown as code points. */
 export function disambiguate([one = "", other = ""]: readonly string[]): [string, string] {
   return lookOf(one) === lookOf(other) ? withCodePoints(one, other) : [one, other];
 }
@@ -50,7 +50,7 @@ function withCodePoints(one: string, other: string): [string, string] {
   return [spelled(one), spelled(other)];
 }
 
-/** How many words two lists share at their start, and how many others at their end. */
+/** The lengths of two lists' common prefix and common suffix, which don't overlap. */
 export function equalWords(
   oneWords: readonly string[],
   otherWords: readonly string[],

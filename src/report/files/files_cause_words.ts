@@ -26,10 +26,10 @@ export function causeOfFiles({ files }: Pick<Report, "files">): string | null {
   return fields ? describeCause({ kind: "byte-order", fields }) : null;
 }
 
-/** Fields that a sentence names. All are in `fields` of the report. */
+/** The maximum number of fields named in a sentence. The report's `fields` has all of them. */
 const SHOWN_FIELDS = 4;
 
-/** What alone gives all bytes of the actual file. */
+/** Describes a single mistake that reproduces the actual file exactly. */
 export function describeCause(cause: FilesCause): string {
   const shown = cause.fields.slice(0, SHOWN_FIELDS).join(", ");
   const hidden = cause.fields.length - SHOWN_FIELDS;
@@ -109,19 +109,19 @@ export function describeDifference({
   return `${path} is ${actual}, expected ${expected}`;
 }
 
-/** Differences of elements that are told; the report has more. */
+/** The maximum number of element differences printed. The JSON has more. */
 const SHOWN_ELEMENTS = 4;
 
-/** What differs in lists with keys, wherever the elements stand. */
+/** Describes the differences in keyed lists, whose elements are matched regardless of position. */
 export function describeElements({
   elements,
   order,
   besides,
 }: NonNullable<Report["files"]>): string[] {
-  // `besides` has them too.
+  // `besides` already lists these differences.
   if (!elements || besides) return [];
   const { first, total } = elements;
-  // The first line has those.
+  // Skip what the verdict line already reports.
   const reported = order ? order.wrong : first;
   const differences = elements.differences.filter(({ path }) => path !== reported);
   const reordered = elements.reordered.filter((list) => !`.${order?.of}`.endsWith(`.${list}`));
@@ -136,7 +136,7 @@ export function describeElements({
 
 type AlignmentDocument = NonNullable<Report["alignment"]>;
 
-/** The alignment without what is told of lists with keys. */
+/** Removes the edits in keyed lists, which are reported separately. */
 export function withoutKeyed(
   alignment: AlignmentDocument,
   files: Report["files"],

@@ -16,11 +16,10 @@ import { describeOffByOne } from "./numbers_apart.ts";
 import { observationDocument } from "./observation_words.ts";
 import { orderDocument } from "./order_words.ts";
 
-/** What two files are called. */
 export interface FileNames {
   readonly expected: string;
   readonly actual: string;
-  /** What the layout calls its dumps, and the SHA-256 of its text; null without a layout. */
+  /** The layout's name and the SHA-256 of its text; null without a layout. */
   readonly layout: { readonly name: string; readonly sha256: string } | null;
 }
 
@@ -98,8 +97,8 @@ export function reportOfFiles(
 }
 
 /**
- * Whether the first difference has a wrong name, because the layout doesn't fit the expected file. Fields before the `unread` one are mostly
- * right: not those of the same element, and no text with control characters.
+ * Whether the first difference may be misnamed because the layout doesn't fit the expected file. Fields before `unread` are trusted,
+ * unless they are in the same element or hold text with control characters.
  */
 function isMisread(unread: string | null, first: Report["first_divergence"]): boolean {
   if (unread === null || first === null) return false;
@@ -111,7 +110,7 @@ function isMisread(unread: string | null, first: Report["first_divergence"]): bo
   return field.startsWith("@") || isSame || isNoText;
 }
 
-/** Names the records that follow the expected end, unless their keys do. */
+/** Names the extra records at the end, unless the keyed comparison already reports them. */
 function extraDocument({ comparison, layout }: FilesFindings): { finding?: string } {
   if (comparison.verdict !== "trailing-bytes") return {};
   if (!layout?.extra || layout.keyed?.total) return {};
@@ -158,7 +157,7 @@ function elementsOf(
   };
 }
 
-/** The path of what differs first: an element that is missing or added there, or the first wrong field. */
+/** The path of the first difference: a missing or added element, or the first wrong field. */
 function firstOfKeyed(
   { differences }: KeyedDifferences,
   { offset, field }: NonNullable<Report["first_divergence"]>,
@@ -168,7 +167,7 @@ function firstOfKeyed(
   const whole = differences.filter(
     ({ bytes }) => bytes !== null && bytes.start <= offset && offset < bytes.end,
   );
-  // One that is missing where another was added has a wrong key.
+  // If one element is missing and another added at the same offset, the key itself is wrong.
   const isOther = whole.length > 1;
   return isOther
     ? null
@@ -198,7 +197,7 @@ function firstOf({ comparison, base, layout, text }: FilesFindings): Report["fir
   const place = text && formatPlace(text, comparison.verdict, offset);
   if (place !== null) return { ...moved, ...place };
   const isSame = first.type !== null && first.expected_value === first.actual_value;
-  // Only bytes that are no part of the value differ, such as those after a terminator.
+  // Only bytes outside the value differ, such as those after a terminator.
   return isSame && first.expected_bytes !== first.actual_bytes
     ? {
         ...moved,

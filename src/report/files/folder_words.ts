@@ -9,20 +9,20 @@ const SHOWN_ROWS = 20;
 const SHOWN_NAMES = 3;
 const SHOWN_NOTES = 5;
 
-/** What is wrong with a file: the first difference, or that it can't be compared. */
+/** A file with its first difference, or the reason why it can't be compared. */
 export interface WrongFile {
   readonly name: string;
   readonly finding: string;
 }
 
-/** What is wrong first in a report, without the file and the place. */
+/** Describes a report's first difference, without the file name and offset. */
 export function findingOf(report: Report): string {
   const { files, first_divergence: first } = report;
   if (first === null) return files === undefined ? renderVerdict(report) : filesSentence(report);
   return wrongInFiles(report, first);
 }
 
-/** A table of files and what is wrong first in each. Files with the same finding share a row. */
+/** A table of files and their first differences. Files with the same finding share a row. */
 export function wrongFilesTable(wrong: readonly WrongFile[]): string {
   const rows = [...Map.groupBy(wrong, ({ finding }) => finding)].map(([finding, same]) => {
     const names = same.slice(0, SHOWN_NAMES).map(({ name }) => name);
@@ -41,7 +41,7 @@ export interface PartlyEqual {
   readonly notes: readonly string[];
 }
 
-/** What the reports on such files would tell. Of files with the same note, the first is named. */
+/** Summarizes the notes on files that match despite differing bytes. Each note names only its first file. */
 export function describePartialFit(files: readonly PartlyEqual[]): string[] {
   if (files.length === 0) return [];
   const all = files.flatMap(({ name, notes }) => notes.map((note) => ({ name, note })));

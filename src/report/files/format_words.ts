@@ -9,11 +9,11 @@ import { diffDocument, orderOfDiff } from "./diff_document.ts";
 import { describeDiff, floatNotes, formNotes } from "./difference_words.ts";
 import { leadingParseError, lineNumberAt } from "./format_place.ts";
 
-/** What a report says about two files of one format, around the sentences of their differences. */
+/** Builds a report's findings and notes for two files of a text format. */
 
 type Files = NonNullable<Report["files"]>;
 
-/** What is wrong in two files: the first of it, and the rest. */
+/** The report members for the first difference and the remaining ones. */
 export function formatDocument(
   found: FormatDiff | null,
   verdict: Report["verdict"],
@@ -22,7 +22,7 @@ export function formatDocument(
   const { format, diff, contents, hasOtherEncoding, start } = found;
   if (found.isSame) return { format, finding: "everything that is compared agrees" };
   if (verdict === "truncated" || verdict === "trailing-bytes") {
-    // Then the sizes say it all.
+    // The sizes alone describe these cases.
     const isEmpty = contents.some(({ bytes }) => bytes.length === 0);
     const isUntold = found.places !== null && (start !== null || isEmpty);
     if (diff.total === 0 || isUntold) return { format, besides: [] };
@@ -45,7 +45,10 @@ export function formatDocument(
   };
 }
 
-/** The differences as sentences tell them. Lines that follow each other need no list, and counts in a part of a file mean nothing. */
+/**
+ * Simplifies the differences for printing: consecutive lines aren't listed, and counts are dropped if only part of the file was
+ * compared.
+ */
 export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
   const areRuns = format === "text" && diff.differences.every(({ order }) => order === null);
   const differences = diff.differences.map((one) => {
@@ -66,7 +69,7 @@ function describeEncoding(expected: Content, actual: Content): string {
     : `the text lacks the byte order mark (BOM) with which the expected one begins; ${ignore}`;
 }
 
-/** What remains if the parts that vary are ignored, where the user hasn't done so. */
+/** Reports what would still differ if the user ignored varying parts such as timestamps. */
 function varyingDocument(found: FormatDiff): Pick<Files, "varying"> {
   const { places, start } = found;
   if (!places?.varying) return {};
@@ -87,7 +90,7 @@ function describeBroken({ file, found, before, line, column }: BrokenJson): stri
   return `${invalid}: unexpected ${quoted(found)}${after} in line ${line}, column ${column}`;
 }
 
-/** What stands in another order at the first difference; null if something else differs there. */
+/** Describes the first difference if it is a reordering; otherwise null. */
 export function formatOrder({ diff, places }: FormatDiff): NonNullable<Files["order"]> | null {
   if (places === null) return orderOfDiff(diff);
   const differences = diff.differences.filter(({ order }) => order?.of === "elements");
@@ -95,7 +98,7 @@ export function formatOrder({ diff, places }: FormatDiff): NonNullable<Files["or
   return order && places.moved && { ...order, count: places.moved.count };
 }
 
-/** What users must know to judge the comparison. */
+/** Notes and caveats on how the files were compared. */
 export function formatNotes(found: FormatDiff | null): string[] {
   if (found === null) return [];
   const { format, diff, notes, broken } = found;

@@ -16,14 +16,14 @@ import { visible } from "../words/visible.ts";
 /** The values of one file in a binary format, for `assay annotate`. Paths are those that `--ignore` takes. */
 
 interface Row {
-  /** The file, or the unpacked one, whose bytes `start` and `end` count. */
+  /** The outer or unpacked file that `start` and `end` refer to. */
   readonly file: OpenedFile;
   /** The path of that unpacked file; null for the file itself. */
   readonly inside: Path | null;
   readonly start: number;
   readonly end: number;
   readonly path: Path;
-  /** Lines and bytes are the parts of a file without a binary format, or what follows a fault. */
+  /** `line` and `bytes` are for files without a binary format, and for the data after a parse error. */
   readonly kind: "value" | "line" | "bytes" | "fault";
   readonly value: string;
   readonly style?: string | undefined;
@@ -74,7 +74,7 @@ function* rowsOfNode(
   } else if (parts.length === 0) yield { ...row, kind: "value", value: tree.show(node) };
   else {
     const value = shape === "list" ? "[…]" : "{…}";
-    // Its own bytes are those before its first part.
+    // A container's own bytes are those before its first child.
     const end = Math.max(row.start, tree.lead(parts[0] as number));
     if (style) yield { ...row, end, kind: "value", value };
     const seen = new Map<string, number>();
@@ -110,7 +110,7 @@ function describeRow({ path, kind, value, style, start }: Row): string {
   return visible(`${name || "the file"} = ${value}${style ? ` (${style})` : ""}`);
 }
 
-/** The text is passed on in pieces of about this size. */
+/** Output is yielded in chunks of about this size. */
 const CHUNK_CHARACTERS = 1 << 16;
 
 /** A line for each value with its offset, bytes, path and value. Offsets in a packed file count its unpacked bytes. */
@@ -119,7 +119,7 @@ export function* valuesAsText(file: OpenedFile): Generator<string> {
   for (const row of rowsOf(file)) {
     if (row.file !== listed || lines.text.length > CHUNK_CHARACTERS) yield lines.text.take();
     if (row.file !== listed) [listed, lines] = [row.file, new FieldLines(row.file.bytes)];
-    // The words of these rows have all their bytes.
+    // Only values get a hex column; the other rows already show their bytes.
     lines.add(row.start, row.kind === "value" ? row.end : row.start, describeRow(row));
   }
   yield lines.text.take();
@@ -150,7 +150,7 @@ export function* valuesAsJson(file: OpenedFile): Generator<string> {
   yield `\n],"fault":${JSON.stringify(faultsIn(file)[0] ?? null)}}\n`;
 }
 
-/** Where the file, or one packed in it, can't be read. */
+/** The parse errors of the file and of the files embedded in it. */
 export function faultsIn(file: OpenedFile): string[] {
   const hasFault = ({ read, packed }: OpenedFile): boolean =>
     read?.tree.fault != null ||

@@ -3,7 +3,7 @@ import { type WrongValue, wrongWords } from "../../diff/files/wrong_values.ts";
 import { distanceOf, type NumberType } from "../../formats/tolerance.ts";
 import type { Report } from "../schema.ts";
 
-/** Steps between floats (units in the last place) that may come from rounding. */
+/** The largest distance that rounding may explain, in units in the last place. */
 const FEW_STEPS = 1000;
 
 /** ` (2 ulp)` if rounding may explain the distance of two floats; else empty. */
@@ -12,7 +12,7 @@ function describeSteps(expected: number, actual: number, type: NumberType): stri
   return ulp === 0 || ulp > FEW_STEPS ? "" : ` (${ulp} ulp)`;
 }
 
-/** What explains two numbers of a layout, given as hex: rounding, a conversion or an overflow. Empty if nothing does. */
+/** Suggests why two numeric fields, given as hex, differ: rounding, a conversion or an overflow. Empty if none fits. */
 export function describeFieldsApart(type: string | null, expected: string, actual: string): string {
   const [, size, order] = /^f([48])([lb]e)$/.exec(type ?? "") ?? [];
   if (size === undefined) return describeLostBits(type, expected, actual);
@@ -28,7 +28,7 @@ export function describeFieldsApart(type: string | null, expected: string, actua
 const WHOLE = /^-?\d+$/;
 const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
 
-/** What explains two numbers in text or JSON: a slip with a whole number, or steps between floats of 64 bits. Empty if nothing does. */
+/** Suggests why two numbers in text or JSON differ: an integer conversion, an overflow or float64 rounding. Empty if none fits. */
 export function describeNumbersApart(...texts: [expected: string, actual: string]): string {
   if (!texts.every((text) => NUMBER.test(text) && Number.isFinite(Number(text)))) return "";
   const [right, wrong] = texts.map(wholeNumberOf);
@@ -41,7 +41,7 @@ export function describeNumbersApart(...texts: [expected: string, actual: string
   return describeSteps(Number(texts[0]), Number(texts[1]), "f8");
 }
 
-/** The same for two lines that differ in one number. */
+/** Like {@link explainNumberDifference}, for two lines that differ in one number. */
 export function describeLinesApart(expected: string, actual: string): string {
   const [word, other] = wrongWords(expected, actual);
   return word === undefined || other ? "" : describeNumbersApart(word.expected, word.actual);
@@ -64,10 +64,10 @@ function isRounded(exact: bigint, rounded: bigint): boolean {
   return rounded === BigInt(double) || rounded === wholeNumberOf(String(double));
 }
 
-/** Names the conversion that turns the right whole number into exactly the wrong one; empty if none does. `bits` is their width. */
+/** Names the conversion that turns the expected integer into the actual one; empty if none does. `bits` is their width. */
 function describeSlip(right: bigint, wrong: bigint, bits = 64): string {
   if (isRounded(right, wrong)) return " (as if rounded to a double, above 2^53)";
-  // Fields without a sign hold negative numbers, too.
+  // An unsigned field may hold a negative number too.
   const signed = right < 1n << BigInt(bits) ? BigInt.asIntN(bits, right) : right;
   const narrow = [8, 16, 32].find(
     (size) =>
@@ -79,7 +79,7 @@ function describeSlip(right: bigint, wrong: bigint, bits = 64): string {
   return narrow === undefined ? "" : ` (not sign-extended from ${narrow} bits)`;
 }
 
-/** What explains two whole numbers of a layout: a conversion, or an overflow in half of their bits. Empty for all others. */
+/** Suggests why two integer fields differ: a conversion, or an overflow at half their width. Empty if neither fits. */
 function describeLostBits(type: string | null, expected: string, actual: string): string {
   const [, sign, size, order] = /^([us])([248])([lb]e)$/.exec(type ?? "") ?? [];
   const digits = 2 * Number(size);
@@ -92,22 +92,22 @@ function describeLostBits(type: string | null, expected: string, actual: string)
   const half = 2 * digits;
   const [right, wrong] = [numberOf(expected), numberOf(actual)];
   const slip = describeSlip(right, wrong, 2 * half);
-  // One of 256 wrong numbers of two bytes has the right lower half by chance.
+  // Skip overflows for 16-bit fields: the low byte matches by chance 1 time in 256.
   return slip !== "" || size === "2" ? slip : describeOverflow(right, wrong, half);
 }
 
-/** Says if the distance is a multiple of what `bits` can hold. Then a calculation with so many bits may have overflowed. */
+/** Describes a distance that is a multiple of 2^`bits`, which suggests an overflow at that width. */
 function describeOverflow(right: bigint, wrong: bigint, bits: number): string {
   const times = (right - wrong) >> BigInt(bits);
   const isMultiple = times << BigInt(bits) === right - wrong;
-  // Fixed-point numbers without a fraction differ so, too.
+  // Whole fixed-point numbers also differ by such multiples, so skip values whose low bits are zero.
   if (times === 0n || !isMultiple || BigInt.asUintN(bits, right) === 0n) return "";
   const count = times < 0n ? -times : times;
   const factor = count === 1n ? "" : `${count} * `;
   return ` (${factor}2^${bits} ${times > 0n ? "less" : "more"})`;
 }
 
-/** The wrong values that a hint may rest on, and whether there are no others. Null if their pairs mean nothing. */
+/** The wrong values to base a hint on, and whether the list is complete. Null if expected and actual values can't be paired. */
 function evidenceOf(
   { files, first_divergence: first, differences, alignment }: Report,
   text: FormatDiff | null,
@@ -135,7 +135,7 @@ function isOffByOne({ expected, actual }: WrongValue): boolean {
   return (right - wrong) ** 2n === 1n && !isRounded(right, wrong);
 }
 
-/** A hint if all wrong values are whole numbers that are off by one, or all with the name of the first; else null. */
+/** A hint if all wrong values, or all that share the first one's name, are integers that are off by one; otherwise null. */
 export function describeOffByOne(report: Report, text: FormatDiff | null): string | null {
   const { list = [], isAll = false } = evidenceOf(report, text) ?? {};
   const name = list.every(isOffByOne) ? null : list[0]?.name;

@@ -8,10 +8,10 @@ import { formatOrder } from "./format_words.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
 
-/** Two or three values may be anything, such as the sides of a box. */
+/** A list this short may be a tuple, such as the sides of a box, so it gets no advice to sort. */
 const FEW = 3;
 
-/** What stands in another order at the first difference; null if something else differs there. */
+/** Describes the first difference if it is a reordering; otherwise null. */
 export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocument | null {
   if (text !== null) return formatOrder(text);
   const { cause = null, keyed } = layout ?? {};

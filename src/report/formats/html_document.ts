@@ -1,8 +1,8 @@
 import { visible } from "../words/visible.ts";
 
 /**
- * The frame of an HTML file without script, font or picture. People open it from a disk, so it has its own Content-Security-Policy, which lets
- * nothing run. Users' text stays text.
+ * The skeleton of an HTML file without scripts, fonts or images. It is opened from disk, so it carries its own
+ * Content-Security-Policy, which blocks all scripts. User text is escaped.
  */
 
 const STYLE = `:root{color-scheme:light dark;font:15px/1.5 system-ui,sans-serif}
@@ -31,7 +31,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-/** Text as markup shows it, whatever is in it. */
+/** Escapes HTML metacharacters and invisible characters. */
 export function escaped(text: string): string {
   return visible(text).replace(/[&<>"']/g, (character) => ENTITIES[character] as string);
 }
@@ -40,7 +40,7 @@ export function escapedLines(lines: readonly string[]): string {
   return lines.map(escaped).join("\n");
 }
 
-/** A whole file. `style` is added to the usual one. */
+/** A complete HTML file. `style` is appended to the default CSS. */
 export function htmlDocument(title: string, parts: readonly string[], style = ""): string {
   return `<!doctype html>
 <html lang="en">
@@ -63,7 +63,7 @@ ${parts.filter((part) => part !== "").join("\n")}
 `;
 }
 
-/** `rows` are markup; `heads` too. */
+/** `heads` and `rows` must already be escaped. */
 export function table(heads: readonly string[], rows: readonly string[]): string {
   const head = `<thead><tr>${heads.map((text) => `<th scope="col">${text}</th>`).join("")}</tr></thead>`;
   return `<table>${head}<tbody>\n${rows.join("\n")}\n</tbody></table>`;

@@ -10,17 +10,14 @@ import {
   TOOL,
 } from "../exam/summary.ts";
 
-/**
- * The exam in the XML that JUnit's Ant task first wrote and CI servers read. There is no standard of
- * it; this is what Jenkins (junit-10.xsd), GitLab and the others have in common.
- */
+/** The exam as JUnit XML. The format has no standard, so this is the subset that Jenkins (junit-10.xsd), GitLab and others share. */
 export function renderJunit(exam: Exam): string {
   return suites([{ name: null, exam }]);
 }
 
 /** A suite for each program. */
 export function renderProgramsJunit({ programs }: ProgramsExam): string {
-  // An entry that matches no case is one failure, not one of each program.
+  // Report a stale known-failing entry once, not once per program.
   return suites(
     programs.map(({ name, exam }, i) => ({
       name,
@@ -63,7 +60,7 @@ function counts(exams: readonly Exam[]): string {
 function suite({ name, exam }: Suite): string[] {
   const title = [name ?? exam.program, exam.lab, exam.suite].filter((part) => part !== "");
   const concluding = concludingLines(exam);
-  // Servers show a tree of packages and classes: they split this at its dots.
+  // CI servers split the class name at dots to build a tree of packages.
   const parts = [...(name === null ? [] : [name.replaceAll(".", "_")]), exam.lab, exam.suite];
   const className = parts.join(".");
   return [
@@ -92,7 +89,7 @@ function testCase(className: string, one: Case): string {
   return inner === null ? `${start}/>` : `${start}>\n      ${inner}\n    </testcase>`;
 }
 
-/** What a test case holds besides its name; null for one that passed. */
+/** The child element of a `<testcase>`; null if the case passed. */
 function result(one: Case): string | null {
   const { outcome, report, trouble } = one;
   const message = caseSummary(one);
@@ -118,7 +115,7 @@ function attributes(values: Readonly<Record<string, string | number | null>>): s
     .join("");
 }
 
-/** What is no Char of XML 1.0 (2.2): it may not stand in a document, not even as a reference. */
+/** Characters that XML 1.0 (2.2) forbids, even as character references. */
 const ILLEGAL = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /**

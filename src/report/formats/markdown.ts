@@ -28,13 +28,12 @@ import { escaped } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";
 
 /**
- * GitHub takes at most 1 MiB of summary from a step and drops all of a longer one (GitHub Docs,
- * "Workflow commands", step isolation and limits). A part of it is for the table, so that a long
- * table leaves room for reports.
+ * GitHub drops a step summary that exceeds 1 MiB (GitHub Docs, "Workflow commands", step isolation and limits). The table may use
+ * only half, which leaves space for the reports.
  */
 const SUMMARY_BYTES = 1024 * 1024;
 const TABLE_BYTES = SUMMARY_BYTES / 2;
-/** Room for what is written after the reports, and for the blank lines between blocks. */
+/** Space for the footer and the blank lines between blocks. */
 const RESERVED_BYTES = 4096;
 const FULL_REPORTS = 10;
 const LISTED_FAULTS = 10;
@@ -49,7 +48,7 @@ export function renderMarkdown(exam: Exam): string {
   );
 }
 
-/** The blocks, then the exam's faults, the reports of `cases` as far as they fit, and what was examined. */
+/** Joins the given blocks, the exam's own failures, as many reports of `cases` as fit, and the footer. */
 export function summary(given: readonly string[], exam: Exam, cases: readonly Case[]): string {
   const blocks = [...given, ...faults(exam)].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
@@ -57,7 +56,7 @@ export function summary(given: readonly string[], exam: Exam, cases: readonly Ca
   return `${blocks.join("\n\n")}\n`;
 }
 
-/** What was examined, by what. */
+/** The footer: program, lab, suite and versions. */
 function subject({ program, lab, suite, versions }: Exam): string {
   return [
     ...(program === "" ? [] : [`program ${code(shownName(program))}`]),
@@ -96,7 +95,7 @@ function casesTable(cases: readonly Case[]): string {
   return table(head, cases.map(row), isFirst);
 }
 
-/** A table with a row for each case. Where not all rows fit, those that are `isFirst` are kept. */
+/** A table with a row for each case. If not all rows fit, those that satisfy `isFirst` take priority. */
 export function table(
   head: readonly string[],
   cells: readonly (readonly string[])[],
@@ -143,7 +142,7 @@ function faults(exam: Exam): string[] {
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
 
-/** The reports in full of the cases that did not pass, as far as `bytes` go. */
+/** The full reports of the cases that did not pass, up to `bytes` in total. */
 function details(cases: readonly Case[], bytes: number): string[] {
   const bad = cases.filter(({ outcome }) => isBad(outcome));
   const blocks: string[] = [];
@@ -178,10 +177,7 @@ export function fenced(text: string, language = "text"): string {
   return `${fence}${language}\n${text}\n${fence}`;
 }
 
-/**
- * A report behind a line to open it. What stands between `<details>` and the blank line is HTML
- * (CommonMark 4.6, condition 6).
- */
+/** A collapsible report. Everything between `<details>` and the blank line is parsed as HTML (CommonMark 4.6, condition 6). */
 function report(one: Case): string {
   return [
     "<details>",
@@ -194,9 +190,8 @@ function report(one: Case): string {
 }
 
 /**
- * A code span: nothing in it is markup, link, mention or emoji. The two characters that could end it,
- * or the cell of a table that it stands in, are written as in a dump's text: how a backslash and a
- * pipe in a code span in a cell are read differs between parsers (GFM 4.10, CommonMark 6.1).
+ * A code span, which disables markup, links, mentions and emoji. Backticks and pipes could end the span or its table cell, so they
+ * become `\xNN`: parsers disagree on a backslash before a pipe there (GFM 4.10, CommonMark 6.1).
  */
 export function code(text: string): string {
   const inert = visible(text).replaceAll("`", "\\x60").replaceAll("|", "\\x7c");

@@ -9,7 +9,7 @@ import { renderProgramsText } from "./programs_text.ts";
 import { renderProgramsSarif } from "./sarif.ts";
 import { renderTap } from "./tap.ts";
 
-/** An exam of several programs in every format that an exam of one has. */
+/** Renderers for an exam of several programs, in the same formats as for one program. */
 export const PROGRAMS_FORMATS: Readonly<
   Record<FormatName | "html", (value: ProgramsExam) => string>
 > = {

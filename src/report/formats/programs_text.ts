@@ -12,7 +12,7 @@ import { faultsOf, outcomeWords, shownName, totalsLine } from "../exam/summary.t
 import { offsetInFiles } from "../exam/verdict_text.ts";
 import { columnLines, labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
-/** Cases up to which the table lists those that every program passed as well. */
+/** Above this many cases, the table omits those that every program passed. */
 const LISTED_CASES = 50;
 
 /** Several programs side by side, for a CI log: a table, the first failure of each, and the totals of each at the end. */

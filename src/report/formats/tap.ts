@@ -69,8 +69,8 @@ function diagnostic(one: Case): Diagnostic {
 }
 
 /**
- * A diagnostic block, indented by two spaces ("YAML Diagnostics"). Every string is a JSON string:
- * YAML 1.2 contains them, and no text can end one, or the block, or become another type.
+ * A diagnostic block, indented by two spaces ("YAML Diagnostics"). Strings are written as JSON, which is valid YAML 1.2, so no text
+ * can end the string or block early, or be read as another type.
  */
 function yaml(block: Diagnostic): string[] {
   const lines = Object.entries(block).flatMap(([key, value]) => {

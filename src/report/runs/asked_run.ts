@@ -50,8 +50,8 @@ export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): s
 }
 
 /**
- * Whether a known cause explains the submission in the guessed scenario. If the dump breaks no rule, a mutation isn't enough,
- * because some changes give the same dump as another seed.
+ * Whether a known cause explains the submission in the guessed scenario. If the dump violates no invariant, a mutation isn't enough,
+ * because some mutations give the same dump as another seed.
  */
 export function isExplained(report: Report): boolean {
   const { violations, alignment, differences, diagnosis } = report;
@@ -67,14 +67,14 @@ export function isExplained(report: Report): boolean {
     (finding) =>
       isReproducing(finding) &&
       (isImpossible || finding.bug !== null) &&
-      // The right state of another step may as well be from another run.
+      // A correct state of another step could equally come from another run.
       finding.bug !== WRONG_STEP,
   );
 }
 
-/** Cuts that are told one by one. */
+/** Network cuts are listed up to this number, and only counted above it. */
 const REPORTED_CUTS = 2;
-/** Steps of a list that are told one by one. */
+/** Steps are listed up to this number, and only counted above it. */
 const REPORTED_STEPS = 3;
 
 /** A parameter that lists steps: `3 requests in ticks 400 and 720`. */

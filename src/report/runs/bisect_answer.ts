@@ -26,7 +26,7 @@ import { describeVersions } from "../words/versions_words.ts";
 import { accountDocument, accountSchema } from "./trace_schema.ts";
 import { accountLines, describeSubject, subjectDocument } from "./trace_words.ts";
 
-/** The requests and answers of a bisection. */
+/** The requests and responses of a bisection. */
 
 export const bisectRequestSchema = z
   .strictObject({
@@ -90,7 +90,7 @@ export const bisectAnswerSchema = z
 
 export type BisectAnswer = z.infer<typeof bisectAnswerSchema>;
 
-/** The answer to a question. `origin` is where the oracle answers. */
+/** Builds the response to one round of a bisection. `origin` is the oracle's address. */
 export function bisectAnswer(
   { scenario, of, checked, finding, divergent, diagnosis }: BisectionFindings,
   versions: Versions,
@@ -146,7 +146,6 @@ function stateCommand(scenario: Scenario, step: number, of: StateKind): string {
     : hashCommand(scenario, step, of);
 }
 
-/** A finding as a sentence. */
 function describeFinding(
   { lab: { step_name }, steps }: Scenario,
   finding: BisectionFinding,
@@ -169,7 +168,7 @@ function describeFinding(
   }
 }
 
-/** The answer for a person; ends with a newline. */
+/** Renders the response as text that ends with a newline. */
 export function renderBisectAnswer(
   { lab }: Scenario,
   found: BisectAnswer,
@@ -183,7 +182,7 @@ export function renderBisectAnswer(
   const groups = [
     [
       block("run", next?.command),
-      // The form is fixed: a shell reads the step from this line.
+      // Don't change this line's format: shell scripts read the step from it.
       block(
         "append",
         next && `${next.step} <the 64 hex digits>  to your lines, and send them all again`,

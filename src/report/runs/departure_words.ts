@@ -5,7 +5,7 @@ import type { Harm } from "../../diagnose/harm.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { eventInShort } from "./event_words.ts";
 
-/** Says where the run with a bug leaves the right one, and then what differs there. Each line is a sentence. */
+/** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
 export function describeDeparture(
   lab: Lab,
   departure: Departure,

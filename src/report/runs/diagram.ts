@@ -31,7 +31,7 @@ const HEADING_Y = 26;
 const LEGEND_Y = 52;
 const LEGEND_ROW = 22;
 const LANE_GAP = 74;
-/** From the legend to the numbers of the steps, and on to the first lane. */
+/** The distances from the legend to the axis labels, and from those to the first lane. */
 const AXIS_GAP = 26;
 const AXIS_TO_LANE = 40;
 const BELOW_LANES = 68;
@@ -49,11 +49,11 @@ const PITCHES = [
 const CHARACTER = 7;
 const SWATCH = 30;
 const ITEM_GAP = 20;
-/** Messages that would lie on each other are drawn beside each other. */
+/** The sideways offset between arrows that would overlap. */
 const PARALLEL = 4;
-/** How far below a lane the names of proposals stand: in the first row that has room. */
+/** The offsets of the label rows below a lane. A proposal's label goes in the first row with space. */
 const PAYLOAD_ROWS = [31, 45] as const;
-/** Arrows of a type with so many messages to a step are drawn thinner. */
+/** A message type with more than this many messages per step gets thinner arrows. */
 const DENSE = 2;
 const TITLE_CHARACTERS = 110;
 
@@ -123,7 +123,7 @@ function axis(frame: Frame): string[] {
 function markOf(frame: Frame, mark: number, stepName: string): string[] {
   const { pitch, top, bottom, window } = frame;
   const at = xOf(frame, mark);
-  // Towards the side on which there is room for it.
+  // Put the label on the side with more space.
   const isLate = mark - window.from > (window.until - window.from) >> 1;
   return [
     `<rect class="band" x="${at - (pitch >> 1)}" y="${top - 24}" width="${pitch}" height="${bottom - top + 48}"/>`,
@@ -132,7 +132,7 @@ function markOf(frame: Frame, mark: number, stepName: string): string[] {
   ];
 }
 
-/** Each node's line, in pieces of one state each. */
+/** Each node's line, with a segment for each state. */
 function lanes(frame: Frame, { lab }: Scenario): string[] {
   const { states, from, until } = frame.window;
   const { columns, state } = lab.scope;
@@ -192,7 +192,7 @@ function dashOf(number: number): string {
   return dash === 0 ? "" : ` d${dash}`;
 }
 
-/** The places where something of a node changes, timers, and proposals. */
+/** Draws the markers for state changes, timers and proposals. */
 function marks(frame: Frame, { lab }: Scenario): string[] {
   const { window } = frame;
   const lines: string[] = [];
@@ -225,7 +225,7 @@ function timerNames(events: readonly LocalEvent[]): string[] {
   return [...new Set(names)].sort();
 }
 
-/** A timer stands on the line, an event of the lab's own hangs below it. */
+/** Timers are drawn above the lane, and lab-specific events below it. */
 function shapeOf(
   { events }: Lab,
   event: LocalEvent,
@@ -250,7 +250,7 @@ function markShape(at: number, height: number, { isFilled, isElection }: EventMa
   return `<path class="${isFilled ? "filled" : "open"}" d="M${at} ${height + 6}l6 6l-6 6l-6 -6z"/>`;
 }
 
-/** The nodes' names, and those of proposals where there is room. */
+/** Labels the nodes, and the proposals whose names fit. */
 function labels(frame: Frame, { lab }: Scenario): string[] {
   const nodes = frame.window.states[0]?.length ?? 0;
   const lines = Array.from(
@@ -326,7 +326,7 @@ function legendMarks({ events: kinds }: Lab, { events }: TraceWindow): EventMark
   return [...marks.values()].sort((a, b) => Number(b.isFilled) - Number(a.isFilled));
 }
 
-/** A legend in as many rows as it needs. */
+/** Lays out the legend, wrapping it to `width`. */
 function placed(items: readonly LegendItem[], width: number): { rows: number; markup: string } {
   let [at, row] = [16, 0];
   const lines = items.map(({ swatch, text }) => {
@@ -348,7 +348,7 @@ const MARKERS = MESSAGE_COLOURS.map(
     `<marker id="a${i}" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path class="h${i}" d="M0 0L8 4L0 8z"/></marker>`,
 ).join("");
 
-/** The rules that are the same on any background. */
+/** The CSS shared by the light and dark themes. */
 const SHAPES = [
   "text{font:12px system-ui,sans-serif}",
   ".heading{font-size:14px;font-weight:600}",

@@ -107,7 +107,7 @@ export const digestsReportSchema = z
 
 export type DigestsReport = z.infer<typeof digestsReportSchema>;
 
-/** The report on a listing of digests. `origin` is the oracle's address; null without an oracle over HTTP. */
+/** Builds the report on a program's digests. `origin` is the oracle's address; null for a local run. */
 export function digestsReport(
   { scenario, part, comparison, is_exact, account, diagnosis }: DigestsFindings,
   versions: Versions,
@@ -138,7 +138,7 @@ export function digestsReport(
   };
 }
 
-/** The parameters that declare a part, to be put behind others; nothing for the whole run. */
+/** The query parameters for a step range, each with a leading `&`; empty for the whole run. */
 function partQuery({ steps }: Scenario, { from, until, stride }: StepRange): string {
   return [
     from === 0 ? "" : `&from=${from}`,
@@ -147,7 +147,7 @@ function partQuery({ steps }: Scenario, { from, until, stride }: StepRange): str
   ].join("");
 }
 
-/** A shell filter that keeps only this part of a program's listing, because programs print all of it. */
+/** A shell filter that selects this range of digests, because programs always print all of them. */
 function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): string {
   const conditions = [
     ...(from === 0 ? [] : [`$1 >= ${from}`]),
@@ -157,7 +157,7 @@ function partFilter({ steps }: Scenario, { from, until, stride }: StepRange): st
   return conditions.length === 0 ? "" : ` | awk '${conditions.join(" && ")}'`;
 }
 
-/** The report for a person; ends with a newline. */
+/** Renders the report as text that ends with a newline. */
 export function renderDigestsReport(
   scenario: Scenario,
   report: DigestsReport,
@@ -185,7 +185,7 @@ export function listingBlocks(
       block("next", partAdvice(scenario, report)),
       block("rerun", reproduce.program, reproduce.curl),
     ],
-    // With a cause, nobody needs to study the step.
+    // If the cause is known, only --details shows the step.
     asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(answer)),
     asDetails([
       block("lines", describeExtent(lab, report)),
@@ -202,7 +202,7 @@ export function listingBlocks(
   ];
 }
 
-/** The same for a lab with recorded digests, of whose run nothing else is known. */
+/** Renders the report for a recorded lab, which has digests but no simulation. */
 export function recordedDigestsText(report: DigestsReport): string {
   const { verdict, lab, scenario, reproduce } = report;
   const words = { step_name: "step" };
@@ -211,7 +211,7 @@ export function recordedDigestsText(report: DigestsReport): string {
   return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${listingVerdict(words, report)}\n${below}`;
 }
 
-/** The first wrong line; without one, how much of the run the listing shows. */
+/** Names the first wrong line or, if none is wrong, says how much of the run the digests cover. */
 export function listingVerdict(
   { step_name }: Pick<Lab, "step_name">,
   { verdict, listing, first_divergence: first }: DigestsReport,
@@ -232,7 +232,7 @@ export function listingVerdict(
   }
 }
 
-/** If lines are missing before or between others, says how to declare that the listing is only a part. */
+/** If lines are missing at the start or in between, says how to declare a step range. */
 function partAdvice(scenario: Scenario, { verdict, part, listing }: DigestsReport): string | null {
   const { first_step, stride } = listing;
   if (verdict !== "partial" || first_step === null) return null;
@@ -249,7 +249,7 @@ function describeExtent({ step_name }: Lab, { listing, steps }: DigestsReport): 
   return `${plural(lines, "line")}, ${step_name}s ${first_step} .. ${last_step} of 0 .. ${steps - 1}${apart}${extra}`;
 }
 
-/** What is known of the first wrong line. */
+/** The blocks that describe the first wrong line. */
 function placeBlocks(
   { step_name }: Pick<Lab, "step_name">,
   { listing, first_divergence: first }: DigestsReport,
@@ -266,7 +266,7 @@ function placeBlocks(
   ];
 }
 
-/** Explains lines that are right for a step `steps` away from their own. */
+/** Describes digests that match the previous or the next step. */
 export function describeShift(
   { steps, cause }: { readonly steps: -1 | 1; readonly cause: ShiftCause },
   stepName: string,

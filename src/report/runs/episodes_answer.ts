@@ -53,7 +53,7 @@ export function episodesAnswer(
   };
 }
 
-/** Each with its sentences below it; ends with a newline. */
+/** Renders each episode's title with its sentences below. Ends with a newline. */
 export function episodesAsText({ step_name }: Pick<Lab, "step_name">, episodes: Episodes): string {
   const lines = episodes.listed.flatMap(({ from, until, title, sentences }) => [
     `${spanned(step_name, from, until)}: ${title}`,

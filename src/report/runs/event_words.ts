@@ -7,7 +7,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
 import { capital } from "../../labs/parts/narration.ts";
 
-/** The words for an event, in the terminal, the API and the web UI. It may be from a run or from a program's event log. */
+/** Describes events for the terminal, the API and the web UI. They come from a simulation or from a program's event log. */
 
 type Words = Pick<Lab, "events" | "scope" | "messages">;
 type AnyEvent = EventRecord | ListedEvent;

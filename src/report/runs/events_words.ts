@@ -9,7 +9,6 @@ import { eventInShort } from "./event_words.ts";
 
 type Words = Pick<Lab, "events" | "scope" | "step_name">;
 
-/** How an event came about, in words. */
 export function describeEventCause(lab: Words, { by, event }: EventCause, of: EventRecord): string {
   if (event !== null) return eventInShort(lab, event);
   if (by === "arrival")
@@ -66,13 +65,13 @@ export function describeClues(
   ];
 }
 
-/** The sections with the rules below the protocol, which all labs share. */
+/** The sections that specify random numbers and message delivery, which all labs share. */
 export const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], string>> = {
   generator: 'kernel.md, "splitmix64"',
   order: 'kernel.md, "Ticks and messages"',
 };
 
-/** A mistake below the protocol, as a sentence without a full stop. */
+/** Describes wrong random numbers or a wrong delivery order, as a sentence without a full stop. */
 export function describeFoundation({ step_name, scope }: Lab, fault: FoundationFault): string {
   if (fault.kind === "generator") {
     const { does, drawings, right } = fault;

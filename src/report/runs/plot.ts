@@ -1,6 +1,6 @@
 import type { MessageArrival } from "../../labs/parts/events.ts";
 
-/** Where things are in the diagram of a run: a line for each node, and time from left to right. */
+/** The geometry of a run's diagram: a line for each node, with time from left to right. */
 
 /** The minimum distance between the numbers of steps, in pixels. */
 const AXIS_LABEL = 56;
@@ -17,7 +17,7 @@ export interface Plot {
   /** Pixels per step, and between lines. */
   readonly pitch: number;
   readonly gap: number;
-  /** How far before a line an arrow ends, and the cross of a lost message, in pixels. */
+  /** The gap between the receiver's line and an arrow's tip or a lost message's cross, in pixels. */
   readonly short: Readonly<Record<Flight["kind"], number>>;
 }
 
@@ -44,7 +44,7 @@ type Flight = Pick<MessageArrival, "from" | "to" | "sent" | "tick" | "kind">;
 export function arrowOf(plot: Plot, message: Flight, shift: number) {
   const [x1, y1] = [xOf(plot, message.sent) + shift, yOf(plot, message.from)];
   const [dx, dy] = [xOf(plot, message.tick) + shift - x1, yOf(plot, message.to) - y1];
-  // Within 7 % of the length. Engines may differ in the last digits of a root, and answers must not.
+  // Approximates the length within 7%. Square roots may differ between JavaScript engines, and the output must not.
   const [across, down] = [Math.max(dx, -dx), Math.max(dy, -dy)];
   const length = Math.max(1, Math.max(across, down) + (3 * Math.min(across, down)) / 8);
   const part = 1 - Math.min(plot.short[message.kind], length / 2) / length;

@@ -76,7 +76,7 @@ export const accountSchema = z
   })
   .meta({ id: "Account", description: "What a right run does in one step" });
 
-/** An account as the schema has it. */
+/** Converts a step's summary to JSON. */
 export function accountDocument(account: StepSummary): z.infer<typeof accountSchema> {
   const { events, changes, ...totals } = account;
   return { ...totals, events: events.map(eventDocument), changes: [...changes] };

@@ -16,7 +16,7 @@ export function traceLineAsJson(
   return JSON.stringify({ step, nodes, changed, ...(events && { events }) });
 }
 
-/** Rows (a step and a node) of a trace that are put into words at a time: those of 64 nodes with all their fields have 1500 bytes. */
+/** Rows (one node in one step) formatted per chunk. With 64 nodes and all fields, a row has 1500 bytes. */
 const ROWS_PER_SLICE = 500;
 
 /** The lines of a trace, in chunks. */
@@ -32,14 +32,14 @@ export function* traceAsNdjson(lab: Lab, lines: readonly TraceLine[]): Generator
   }
 }
 
-/** {@link traceInChunks} at once. */
+/** {@link renderTraceChunks} as one string. */
 export function traceAsText(lab: Lab, lines: readonly TraceLine[]): string {
   return [...traceInChunks(lab, lines)].join("");
 }
 
 /**
- * A trace as a table, in chunks: a row for each step and node; `*` marks the nodes that changed in the step, and the
- * events of a step stand below it. Ends with a newline.
+ * Renders a trace as a table with a row for each step and node. `*` marks the nodes that changed, and each step is followed by its
+ * events. Ends with a newline.
  */
 export function* traceInChunks(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
   const { scope, step_name } = lab;
@@ -89,7 +89,7 @@ function lineOf(place: string, values: string): string {
   return `${(place + GAP + values).trimEnd()}\n`;
 }
 
-/** Columns of a table, each as wide as its name and its widest value. Numbers stand on the right. */
+/** Table columns, each as wide as its name or widest value. Numbers are right-aligned. */
 class Columns {
   private readonly columns: readonly { readonly name: string; readonly type: string }[];
   private readonly widths: number[];

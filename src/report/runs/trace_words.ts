@@ -3,7 +3,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { eventAsRow } from "./event_words.ts";
 
-/** What a right run does in a step, and which fields it changes. */
+/** Describes what a correct run does in a step, and which fields it changes. */
 export function accountLines(lab: Lab, account: StepSummary): string[] {
   const { step, events, events_total, changes, changes_total } = account;
   const quiet = `no message arrives and no timer runs out${changes_total === 0 ? "" : "; the nodes act by themselves"}`;
@@ -25,7 +25,7 @@ function more(count: number, noun: string): string[] {
   return count === 0 ? [] : [`  and ${plural(count, `more ${noun}`)}`];
 }
 
-/** What an answer is about, in words. */
+/** Names a response's lab and scenario. */
 export function describeSubject({
   lab,
   scenario,
@@ -36,7 +36,7 @@ export function describeSubject({
   return `${lab} ${scenario === null ? "(unpublished scenario)" : `scenario ${scenario}`}`;
 }
 
-/** The members that say which scenario an answer is about. */
+/** The members that identify a response's scenario. */
 export function subjectDocument({ lab, listed, parameters }: Scenario) {
   return { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
 }

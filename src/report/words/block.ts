@@ -7,19 +7,18 @@ export interface Block {
   readonly lines: readonly string[];
   /** Shown only with `--details`. */
   readonly isDetail?: boolean;
-  /** Stands for details, so `--details` leaves it out. */
+  /** A short form of detail blocks, so `--details` leaves it out. */
   readonly isSummary?: boolean;
-  /** A line to paint, by its index, and its tone. */
+  /** The index of a line to colour, and its tone. */
   readonly painted?: readonly [line: number, tone: Parameters<Paint>[0]];
 }
 
-/** How a text is printed. */
 export interface Look {
   readonly paint?: Paint;
   readonly isDetailed?: boolean | undefined;
 }
 
-/** A block with the lines that are there. */
+/** Creates a block, skipping null and undefined lines. */
 export function block(label: string, ...lines: readonly (string | null | undefined)[]): Block {
   return { label, lines: lines.filter((line) => typeof line === "string") };
 }
@@ -28,7 +27,7 @@ export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
   return blocks.map((one) => (isDetail ? { ...one, isDetail } : one));
 }
 
-/** A list of which only the details have more than `max` lines. */
+/** A list that is cut to `max` lines, except with `--details`. */
 export function shortened(label: string, lines: readonly string[], max: number): Block[] {
   const hidden = lines.length - max;
   if (hidden <= 0) return [{ label, lines }];

@@ -1,6 +1,6 @@
 const LABEL_WIDTH = 10;
 
-/** `cause     a line`, with more lines below it. Those that are null are left out. */
+/** Puts a label before the first line and aligns the others below it. Skips null lines. */
 export function labelled(label: string, ...lines: readonly (string | null)[]): string[] {
   return lines
     .filter((text) => text !== null)
@@ -17,7 +17,7 @@ export function paragraphs(blocks: readonly (readonly string[])[]): string {
   return shown.map((block) => `${block.join("\n")}\n`).join("\n");
 }
 
-/** Gives a part of a text the look of its meaning. A terminal has colours for them. */
+/** Styles text by its meaning, for example with terminal colours. */
 export type Paint = (tone: "good" | "bad" | "cause" | "mark", text: string) => string;
 
 export const UNPAINTED: Paint = (_, text) => text;

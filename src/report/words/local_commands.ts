@@ -38,7 +38,7 @@ export function programLines(command: string, after: number | null) {
   return { program: dumpFileLine(command, after), command };
 }
 
-/** The commands that reproduce a report made without an oracle over HTTP. There is no link to a page. */
+/** The commands that reproduce a local report. Without a server there is no link to the web UI. */
 export function reproducedHere(
   assay: string,
   scenario: Scenario,
@@ -54,7 +54,10 @@ export function reproducedHere(
   };
 }
 
-/** `assay NAME` about one case of a lab in a folder. `reference` is the program that gives the right dump; null for the recorded one. */
+/**
+ * The `assay NAME` command for one case of a lab in a folder. `reference` is the program that writes the expected dump; null to use
+ * the recorded dump.
+ */
 export function folderCommand(
   name: string,
   { assay = "assay", program }: Pick<Exam, "assay" | "program">,

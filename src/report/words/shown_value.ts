@@ -1,7 +1,7 @@
 import { isTextType } from "../../formats/dump/value.ts";
 import { visible } from "./visible.ts";
 
-/** A field's value for a person: text is quoted, and what is not there is said in words. */
+/** Formats a field's value for display. Text is quoted, and a missing or incomplete value is described. */
 export function shownValue(
   type: string | null,
   value: string | number | null,
@@ -21,7 +21,7 @@ export const shownExpected: typeof shownValue = (type, value, hexBytes) =>
 const SHOWN = 60;
 const BEFORE = 8;
 
-/** `is 0, expected 1`. Of long values the part that differs is shown. */
+/** `is 0, expected 1`. Long values are cut to the part that differs. */
 export function describePair(actual: string, expected: string, verb = "is"): string {
   const [actualText, expectedText] = partsThatDiffer(actual, expected, SHOWN);
   return `${verb} ${actualText}, expected ${expectedText}`;

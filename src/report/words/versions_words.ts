@@ -1,6 +1,6 @@
 import type { Versions } from "../../labs/version.ts";
 
-/** What an answer was made with, for the last lines of a report. */
+/** The versions line of a report's footer. */
 export function describeVersions({ engine, specification, suite_sha256 }: Versions): string {
   return `engine ${engine}, specification ${specification}, suite ${suite_sha256.slice(0, 12)}`;
 }

@@ -2,10 +2,12 @@
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Noncharacter_Code_Point}]/gu;
 
 /**
- * One line that a terminal and a CI log show as it is. Characters that cannot be seen become `\xNN`
- * or `\u{N}`, as in a dump's text. A runner takes a line for a command if it begins with `::` after
- * white space, and `##[` wherever it stands (actions/runner, ActionCommand.cs: TryParseV2, TryParse);
- * others know `##vso[` and `##teamcity[`. One character of each is written as `\xNN` too.
+ * Escapes text so that terminals and CI logs show it literally, on one line. Invisible characters become `\xNN` or `\u{N}`, as in a
+ * dump's text.
+ *
+ * GitHub's runner treats a line as a command if it starts with `::` after white space or contains `##[` (actions/runner,
+ * ActionCommand.cs: TryParseV2, TryParse). Other CI systems use `##vso[` and `##teamcity[`. One character of each marker is escaped
+ * too.
  */
 export function visible(text: string): string {
   return text
@@ -18,10 +20,7 @@ export function visible(text: string): string {
     .replace(/##(?=\w*\[)/g, "#\\x23");
 }
 
-/**
- * JSON that means the same, in which characters that cannot be seen are written as `\uNNNN`; the line feeds
- * between its values stay.
- */
+/** Escapes invisible characters in JSON as `\uNNNN`, without changing its meaning. Line feeds between values stay. */
 export function visibleJson(json: string): string {
   return json.replace(INVISIBLE, (character) => {
     if (character === "\n") return character;
@@ -37,7 +36,7 @@ export function shorten(text: string, length: number): string {
   return `${text.slice(0, length).replace(/[\ud800-\udbff]$/, "")}...`;
 }
 
-/** Joins the lines of a layout's prose, whose author wrapped it for the layout's file. */
+/** Joins hard-wrapped lines, such as a layout's `doc` text, into one. */
 export function unwrapped(text: string): string {
   return text
     .split("\n")
