@@ -80,13 +80,13 @@ else {
 /** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */
 async function seek(count: number): Promise<void> {
   for (const lab of LABS) {
-    const hidden = all.filter(({ plant, shows }) => plant.lab === lab.id && !shows);
+    const hidden = all.filter(({ plant, isDetected: shows }) => plant.lab === lab.id && !shows);
     const scenarios = randomCases(lab, new Draws({ hi: 0, lo: SEED }), count);
     for (const { plant } of hidden) {
       let found: string | null = null;
       for (const { scenario } of scenarios) {
         const [printed] = await printedBy(await programOf(plant), [scenario], "listing");
-        if (printed === (await right.of(scenario, "listing"))) continue;
+        if (printed === (await right.get(scenario, "listing"))) continue;
         found = scenario.flags;
         break;
       }

@@ -18,7 +18,7 @@ const SECONDS = 120;
 type Said = "all" | "some" | "other" | "nothing";
 
 interface Result {
-  readonly said: Said;
+  readonly outcome: Said;
   readonly isProven: boolean;
   readonly names: string;
 }
@@ -36,7 +36,7 @@ let wronglyProven = 0;
 for (const line of programs) {
   const planted = plantsOf(line);
   const start = performance.now();
-  const { said, isProven, names } = await resultOf(planted);
+  const { outcome: said, isProven, names } = await resultOf(planted);
   const seconds = Math.round((performance.now() - start) / 1000);
   counts[said]++;
   if (said === "other" && isProven) wronglyProven++;
@@ -77,5 +77,5 @@ async function resultOf(planted: readonly Plant[]): Promise<Result> {
   const nearest = answer?.closest
     ? `nearest ${answer.closest.changes.map(nameOf).join(" + ")}`
     : "";
-  return { said, isProven, names: names || nearest };
+  return { outcome: said, isProven, names: names || nearest };
 }

@@ -61,14 +61,14 @@ while (open.size > 0) {
 }
 
 function bugsShownBy(examined: Examined): string[] {
-  return bugs.filter((one) => examined.bug(one).outcome !== "same").map(({ bug }) => bug);
+  return bugs.filter((one) => examined.runBug(one).outcome !== "same").map(({ bug }) => bug);
 }
 
 /** The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody needs a suite to notice them. */
 function namesShownBy(scenario: Scenario): string[] {
   const examined = new Examined(scenario, mutations as NonNullable<typeof mutations>);
   const seen = changes.filter(
-    ({ number }) => shown.has(number) && ["dump", "listing"].includes(examined.sight(number)),
+    ({ number }) => shown.has(number) && ["dump", "listing"].includes(examined.outcomeOf(number)),
   );
   return [...new Set([...seen.map(({ sentence }) => sentence), ...bugsShownBy(examined)])];
 }

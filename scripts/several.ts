@@ -24,17 +24,17 @@ const WORK = 60_000_000;
 interface Kind {
   readonly name: string;
   readonly size: number;
-  readonly isOf: (one: Hypothesis) => boolean;
+  readonly accepts: (one: Hypothesis) => boolean;
 }
 
 const KINDS: readonly Kind[] = [
-  { name: "two known bugs", size: 2, isOf: ({ bugs }) => bugs.length > 0 },
+  { name: "two known bugs", size: 2, accepts: ({ bugs }) => bugs.length > 0 },
   {
     name: "two mutations",
     size: 2,
-    isOf: ({ bugs, part }) => bugs.length === 0 && part.of === "simulation",
+    accepts: ({ bugs, part }) => bugs.length === 0 && part.of === "simulation",
   },
-  { name: "three known bugs", size: 3, isOf: ({ bugs }) => bugs.length > 0 },
+  { name: "three known bugs", size: 3, accepts: ({ bugs }) => bugs.length > 0 },
 ];
 
 /** `part`: some of the changes explain everything that was seen, because the others don't show or hide each other. */
@@ -58,7 +58,7 @@ process.exitCode = wronglyProven > 0 ? 1 : 0;
 
 async function measured(lab: Lab, kind: Kind): Promise<string> {
   const runs = await ChangedRuns.of(lab);
-  const pool = (await layoutMutationsOf(lab)).filter(kind.isOf);
+  const pool = (await layoutMutationsOf(lab)).filter(kind.accepts);
   const right = new Map<string, Seen>();
   for (const one of listedScenarios(lab)) {
     right.set(one.id, await seenOf(scenarioOfSuite(lab, one).start()));
@@ -68,7 +68,7 @@ async function measured(lab: Lab, kind: Kind): Promise<string> {
   const draws = new Draws({ hi: 0, lo: 1 });
   for (let made = 0; made < count; ) {
     const members = drawn(pool, kind.size, draws);
-    if (!runs.isPossible(members.map(({ part }) => part))) continue;
+    if (!runs.canCombine(members.map(({ part }) => part))) continue;
     const evidence = await evidenceOf(lab, runs, members, right);
     if (evidence === null) continue;
     made++;

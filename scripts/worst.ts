@@ -64,7 +64,7 @@ for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
     AT_ONCE_MB,
   );
 }
-for (const { name, requests, memory_mb, isLeft } of CROWDS) {
+for (const { name, requests, memory_mb, clientsDisconnect: isLeft } of CROWDS) {
   if (name.includes(wanted)) await show(name, requests, memory_mb, isLeft);
 }
 await stopKept();

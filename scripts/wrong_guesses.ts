@@ -79,7 +79,7 @@ for (const [kind, draw] of Object.entries(KINDS)) {
     const { binary, doubts } = await compareBinary(
       files,
       kindOfFiles(files, {}).binary,
-      { fields: [] },
+      { ignoredPaths: [] },
       undefined,
     );
     if (doubts.length > 0) suggested++;

@@ -25,8 +25,8 @@ interface Change {
   readonly layout?: Edit;
   readonly forgotten: string;
   /** The expected output for the forgotten port, from `--cross` and from the team's own oracle. */
-  readonly crossSays: RegExp;
-  readonly oracleSays: RegExp;
+  readonly crossOutput: RegExp;
+  readonly oracleOutput: RegExp;
 }
 
 const insertion = (file: string, from: string, added: string): Edit => ({
@@ -55,8 +55,8 @@ const CHANGES: readonly Change[] = [
     },
     layout: insertion("layout.ksy", "- id: last_zxid\n", "- {id: weight, type: u4}\n      "),
     forgotten: "cpp",
-    crossSays: /rust and go agree; cpp differs at 0x19: 4 bytes are missing/,
-    oracleSays: /nodes\[0?\]\.weight/,
+    crossOutput: /rust and go agree; cpp differs at 0x19: 4 bytes are missing/,
+    oracleOutput: /nodes\[0?\]\.weight/,
   },
   {
     name: "a timer",
@@ -68,8 +68,8 @@ const CHANGES: readonly Change[] = [
       cpp: longerTimer("src/zab/node.cpp"),
     },
     forgotten: "rust",
-    crossSays: /go and cpp agree; rust differs/,
-    oracleSays: /^ +hint /m,
+    crossOutput: /go and cpp agree; rust differs/,
+    oracleOutput: /^ +hint /m,
   },
 ];
 
@@ -114,7 +114,7 @@ async function play(tally: Tally, change: Change, folder: string): Promise<void>
 
   const suite = ["--lab=zab", `--suite=${change.suite}`];
   const cross = ["exam", "--cross", ...suite, `--names=${names}`];
-  await assay([...cross, ...updated.with(forgotten, old).map(option)], 1, change.crossSays);
+  await assay([...cross, ...updated.with(forgotten, old).map(option)], 1, change.crossOutput);
   await assay([...cross, ...updated.map(option)], 0, /differs from the/);
 
   const lab = join(folder, OWN_LAB.id);
@@ -135,7 +135,7 @@ async function play(tally: Tally, change: Change, folder: string): Promise<void>
         `./${basename(program)}`,
         "",
       );
-      const isCorrect = program === old ? code === 1 && change.oracleSays.test(log) : code === 0;
+      const isCorrect = program === old ? code === 1 && change.oracleOutput.test(log) : code === 0;
       check(`the curl job with ${program}`, isCorrect, log);
     }
   } finally {

@@ -106,12 +106,12 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   );
   scenarios.forEach((scenario, i) => {
     progress(`${lab.id}: listed scenario ${i + 1} of ${scenarios.length}`);
-    const made = kept.of(scenario.flags, () => {
+    const made = kept.getOrCompute(scenario.flags, () => {
       const examined = new Examined(scenario, mutations);
       const numbers = Array.from({ length: mutations.count }, (_, index) => index + 1);
       return {
         mutants: numbers.map((number) => examined.mutant(number)),
-        bugs: bugs.map(({ bug }) => examined.bug(bug).signature),
+        bugs: bugs.map(({ bug }) => examined.runBug(bug).signature),
       };
     });
     for (const [index, { outcome, signature }] of made.mutants.entries()) {
@@ -138,9 +138,9 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     );
     if (i % 20 === 0)
       progress(`${lab.id}: random scenario ${i} of ${random}, ${open.length} mutants open`);
-    const { outcomes } = sights.of(scenario.flags, () => {
+    const { outcomes } = sights.getOrCompute(scenario.flags, () => {
       const examined = new Examined(scenario, mutations);
-      return { outcomes: open.map((number) => examined.sight(number)) };
+      return { outcomes: open.map((number) => examined.outcomeOf(number)) };
     });
     for (const [index, number] of open.entries()) {
       records[number]?.outcomes.add(outcomes[index] as Outcome);
@@ -156,7 +156,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
       progress(`${lab.id}: random scenario ${looked} of ${random}, ${groups.size} mutants unseen`);
     const examined = new Examined(randoms.next().value, mutations);
     for (const number of groups.shownBy(examined)) {
-      records[number]?.outcomes.add(examined.sight(number));
+      records[number]?.outcomes.add(examined.outcomeOf(number));
     }
   }
 

@@ -11,13 +11,13 @@ type Scene = Pick<Examined, "isSeen">;
  */
 export class GroupedSights {
   private groups: readonly Group[];
-  private readonly mutations: Pick<Mutations, "areApart">;
+  private readonly mutations: Pick<Mutations, "areCompatible">;
   /** How many groups there were after they were last merged. */
-  private min = 1;
+  private countAfterMerge = 1;
 
-  constructor(numbers: Group, mutations: Pick<Mutations, "areApart">) {
+  constructor(numbers: Group, mutations: Pick<Mutations, "areCompatible">) {
     this.mutations = mutations;
-    this.groups = this.together(
+    this.groups = this.merge(
       numbers.map((number) => [number]),
       () => false,
     );
@@ -32,20 +32,20 @@ export class GroupedSights {
     const before = this.groups.flat();
     this.groups = this.groups.flatMap((group) => unseen(group, scene));
     const left = new Set(this.groups.flat());
-    if (this.groups.length >= 2 * this.min) {
-      this.groups = this.together(this.groups, (numbers) => scene.isSeen(numbers));
-      this.min = this.groups.length;
+    if (this.groups.length >= 2 * this.countAfterMerge) {
+      this.groups = this.merge(this.groups, (numbers) => scene.isSeen(numbers));
+      this.countAfterMerge = this.groups.length;
     }
     return before.filter((number) => !left.has(number));
   }
 
   /** Merges groups, trying each pair once. */
-  private together(groups: readonly Group[], isSeen: Scene["isSeen"]): Group[] {
+  private merge(groups: readonly Group[], isSeen: Scene["isSeen"]): Group[] {
     const made: Group[] = [];
     for (const group of groups.toSorted((a, b) => b.length - a.length)) {
       const at = made.findIndex((other) => {
         const both = [...other, ...group];
-        return this.mutations.areApart(both) && !isSeen(both);
+        return this.mutations.areCompatible(both) && !isSeen(both);
       });
       if (at < 0) made.push(group);
       else made[at] = [...(made[at] ?? []), ...group];

@@ -83,7 +83,7 @@ interface Measured {
   readonly elapsed: number;
   /** The time in which the Worker neither ran nor waited for a core. */
   readonly idle: number;
-  readonly answers: readonly { kind: Kind; latency: number }[];
+  readonly responses: readonly { kind: Kind; latency: number }[];
 }
 
 let serial = 0;
@@ -116,10 +116,10 @@ async function measure(
   const [start, busyBefore] = [performance.now(), busy()];
   await Promise.all(Array.from({ length: clients }, client));
   const elapsed = performance.now() - start;
-  return { elapsed, idle: Math.max(0, elapsed - (busy() - busyBefore)), answers };
+  return { elapsed, idle: Math.max(0, elapsed - (busy() - busyBefore)), responses: answers };
 }
 
-function medianOf(kind: Kind, { answers }: Measured): number {
+function medianOf(kind: Kind, { responses: answers }: Measured): number {
   const latencies = answers.filter((one) => one.kind === kind).map(({ latency }) => latency);
   return latencies.sort((a, b) => a - b)[latencies.length >> 1] ?? 0;
 }

@@ -43,7 +43,7 @@ export class Examined {
 
   mutant(number: number): Made {
     if (!this.reach.mutations.has(number)) return SAME;
-    return this.made(() => this.start(number));
+    return this.compareRun(() => this.start(number));
   }
 
   private start(...numbers: readonly number[]): Run {
@@ -68,7 +68,7 @@ export class Examined {
   }
 
   /** The outcome of a mutation. Faster than {@link runMutation}, because it computes no signature. */
-  sight(number: number): Outcome {
+  outcomeOf(number: number): Outcome {
     if (!this.reach.mutations.has(number)) return "same";
     let isListed = true;
     try {
@@ -95,12 +95,12 @@ export class Examined {
     return letterOf(createHash("sha256").update(run.dump()).digest("hex"));
   }
 
-  bug(bug: BugVariant): Made {
+  runBug(bug: BugVariant): Made {
     const message_limit = TIMES * this.reach.messages + BESIDES;
-    return this.made(() => this.scenario.start({ bugs: [bug], message_limit }));
+    return this.compareRun(() => this.scenario.start({ bugs: [bug], message_limit }));
   }
 
-  private made(start: () => Run): Made {
+  private compareRun(start: () => Run): Made {
     let hash = 0x811c9dc5;
     let isListed = true;
     try {

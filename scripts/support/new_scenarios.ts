@@ -27,25 +27,25 @@ export function withNewScenarios(
   // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its
   // fuel is spent.
   const isStillBroken = (key: string): boolean =>
-    examined.every((one) => !["dump", "listing"].includes(one.sight(numberOf(key))));
+    examined.every((one) => !["dump", "listing"].includes(one.outcomeOf(numberOf(key))));
   const ofBugs = protocolVariants(lab).map(({ bug, variant }) => ({
     name: `${bug}:${variant}`,
-    signature: signatureOf(examined.map((one) => one.bug({ bug, variant }))),
+    signature: signatureOf(examined.map((one) => one.runBug({ bug, variant }))),
   }));
 
   /** Splits a class if the new scenarios tell its members apart. */
   const split = ({ members, outcomes, bugs }: MutationClassRow): MutationClassRow[] => {
-    const groups = new Map<string, { made: readonly Made[]; members: string[] }>();
+    const groups = new Map<string, { results: readonly Made[]; members: string[] }>();
     for (const key of members) {
       const made = madeOf(key);
       const signature = signatureOf(made);
-      const group = groups.get(signature) ?? { made, members: [] };
+      const group = groups.get(signature) ?? { results: made, members: [] };
       group.members.push(key);
       groups.set(signature, group);
     }
     return [...groups].map(([signature, group]) => {
       const first = numberOf(group.members[0] as string);
-      const letters = group.made.map(({ outcome }, i) =>
+      const letters = group.results.map(({ outcome }, i) =>
         outcome === "dump" ? (examined[i] as Examined).letterOfDump(first) : LETTERS[outcome],
       );
       const letterIn = (id: string): string =>

@@ -44,16 +44,16 @@ export class Engine {
   private readonly cache = new FileCache<readonly Claim[]>(`claims/${keyOfFolders(ENGINE)}.json`);
 
   /** The explanations for the wrong output of one scenario, best first. */
-  ofAnswer(answer: WrongAnswer): Promise<readonly Claim[]> {
+  explainOutput(answer: WrongAnswer): Promise<readonly Claim[]> {
     const { scenario, dump, listing } = answer;
     const of = [dump, listing].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
-    return this.cache.of(keyOf([scenario.command, ...of]), () => claimsOfAnswer(answer));
+    return this.cache.getOrCompute(keyOf([scenario.command, ...of]), () => claimsOfAnswer(answer));
   }
 
   /** The explanations for a program, by its output for the lab's suites and then for new scenarios. */
-  ofProgram(lab: Lab, built: Built, cases: readonly SeenCase[]): Promise<readonly Claim[]> {
+  explainProgram(lab: Lab, built: Built, cases: readonly SeenCase[]): Promise<readonly Claim[]> {
     const key = keyOf([lab.id, built.key, ...cases.map(({ scenario }) => scenario.command)]);
-    return this.cache.of(key, () => claimsOfProgram(lab, built, cases));
+    return this.cache.getOrCompute(key, () => claimsOfProgram(lab, built, cases));
   }
 
   save(): void {

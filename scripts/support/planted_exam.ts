@@ -31,9 +31,9 @@ export type Sight = "dump" | "listing" | "nothing";
 export interface Examined {
   readonly plant: Plant;
   /** How each group of scenarios detects the bug, keyed by group name. */
-  readonly sights: ReadonlyMap<string, Sight>;
+  readonly detections: ReadonlyMap<string, Sight>;
   /** Whether any scenario detected the bug. */
-  readonly shows: boolean;
+  readonly isDetected: boolean;
   /** The engine's first explanation for the first wrong scenario, if there is one. */
   readonly first: Claim | null;
   /** The engine's first explanation for all output in the suites. */
@@ -71,14 +71,14 @@ export async function examine(
     wrong ??= cases.find((one) => sightOf(one) !== "nothing") ?? null;
   }
   // Only explain the first failing scenario: explaining all would take longer than the runs, and a single scenario proves nothing.
-  const said = wrong === null ? [] : await engine.ofAnswer(await answerIn(built, wrong));
+  const said = wrong === null ? [] : await engine.explainOutput(await answerIn(built, wrong));
   const shows = [...sights.values()].some((sight) => sight !== "nothing");
   // There is no second diagnosis from final hashes alone, because they can't prove a cause.
-  const concluded = shows ? await engine.ofProgram(lab, built, suites) : [];
+  const concluded = shows ? await engine.explainProgram(lab, built, suites) : [];
   return {
     plant,
-    sights,
-    shows,
+    detections: sights,
+    isDetected: shows,
     first: said[0] ?? null,
     concluded: concluded[0] ?? null,
     wronglyProven: [
@@ -103,7 +103,10 @@ async function casesOfSuite(
   const listings = await printedBy(built, scenarios, "listing");
   for (const [i, scenario] of scenarios.entries()) {
     const printed = { hash: hashes[i] as string, listing: listings[i] as string };
-    const [hash, listing] = [await right.of(scenario, "hash"), await right.of(scenario, "listing")];
+    const [hash, listing] = [
+      await right.get(scenario, "hash"),
+      await right.get(scenario, "listing"),
+    ];
     cases.push({ scenario, printed, expected: { hash, listing } });
   }
   return cases;
@@ -120,7 +123,7 @@ async function firstWrong(
       const some = scenarios.slice(from, from + AT_ONCE);
       const printed = await printedBy(built, some, what);
       for (const [i, scenario] of some.entries()) {
-        const expected = await right.of(scenario, what);
+        const expected = await right.get(scenario, what);
         const actual = printed[i] as string;
         if (actual === expected) continue;
         const only = (value: string): Printed =>

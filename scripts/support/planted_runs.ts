@@ -42,7 +42,7 @@ export class FileCache<T> {
     return Object.hasOwn(this.values, key);
   }
 
-  async of(key: string, make: () => T | Promise<T>): Promise<T> {
+  async getOrCompute(key: string, make: () => T | Promise<T>): Promise<T> {
     if (!Object.hasOwn(this.values, key)) {
       this.values[key] = await make();
       this.isChanged = true;
@@ -71,7 +71,7 @@ export async function printedBy(
   const found = new Map(left.map((flags, i) => [flags, printed[i] as string]));
   const hashes: string[] = [];
   for (const { flags } of scenarios) {
-    hashes.push(await cache.of(flags, () => found.get(flags) as string));
+    hashes.push(await cache.getOrCompute(flags, () => found.get(flags) as string));
   }
   cache.save();
   return hashes;
@@ -148,8 +148,8 @@ export class Right {
     `right/${keyOfFolders(["src/base", "src/formats/dump", "src/labs"])}.json`,
   );
 
-  of(scenario: Scenario, what: keyof Printed): Promise<string> {
-    return this.cache.of(`${scenario.command} ${what}`, () => {
+  get(scenario: Scenario, what: keyof Printed): Promise<string> {
+    return this.cache.getOrCompute(`${scenario.command} ${what}`, () => {
       const listing = createHash("sha256");
       const run = scenario.start();
       for (let step = 0; step < run.steps; step++) {

@@ -45,17 +45,17 @@ function of({ id }: Lab, all: readonly Examined[]): readonly Examined[] {
 
 /** The groups of scenarios that every planted bug of a lab ran in. */
 function groupsOf([first]: readonly Examined[]): string[] {
-  const names = [...(first?.sights.keys() ?? [])];
+  const names = [...(first?.detections.keys() ?? [])];
   return names.slice(0, names.indexOf(RANDOM_GROUP) + 1);
 }
 
 const CELLS: Readonly<Record<Sight, string>> = { dump: "dump", listing: "listing", nothing: "·" };
 
 function cells(groups: readonly string[], one: Examined): string[] {
-  const { plant, shows, first, concluded } = one;
+  const { plant, isDetected: shows, first, concluded } = one;
   const said = [first, concluded].map((claim) => saidOf(plant, claim));
   return [
-    ...groups.map((group) => CELLS[one.sights.get(group) ?? "nothing"]),
+    ...groups.map((group) => CELLS[one.detections.get(group) ?? "nothing"]),
     ...(shows ? said : ["not seen", ""]),
   ];
 }
@@ -76,10 +76,13 @@ function nameOf({ certainty, bugs, places }: Claim): string {
 function figures(all: readonly Examined[]): (readonly [what: string, count: number])[] {
   const count = (isCounted: (one: Examined) => boolean): number => all.filter(isCounted).length;
   const detected = groupsOf(all).flatMap((group): (readonly [string, number])[] => [
-    [`detected by ${group}, by final hash`, count(({ sights }) => sights.get(group) === "dump")],
+    [
+      `detected by ${group}, by final hash`,
+      count(({ detections: sights }) => sights.get(group) === "dump"),
+    ],
     [
       `detected by ${group}, by hash or listing`,
-      count(({ sights }) => sights.get(group) !== "nothing"),
+      count(({ detections: sights }) => sights.get(group) !== "nothing"),
     ],
   ]);
   const saying = (when: string, of: (one: Examined) => Claim | null) => {
@@ -95,12 +98,12 @@ function figures(all: readonly Examined[]): (readonly [what: string, count: numb
       [`${when}: reproduced by what it is`, having(["reproduces"], true)],
       [`${when}: reproduced by something else`, having(["reproduces"], false)],
       [`${when}: consistent, or likely`, having(["consistent", "likely"], null)],
-      [`${when}: nothing`, count((one) => one.shows && of(one) === null)],
+      [`${when}: nothing`, count((one) => one.isDetected && of(one) === null)],
     ] as const;
   };
   return [
     ["all", all.length],
-    ["shown by some scenario that was tried", count(({ shows }) => shows)],
+    ["shown by some scenario that was tried", count(({ isDetected: shows }) => shows)],
     ...detected,
     ...saying("said first", ({ first }) => first),
     ...saying("said of the suites", ({ concluded }) => concluded),

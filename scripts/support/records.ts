@@ -36,7 +36,7 @@ export class Records<T extends object> {
   }
 
   /** The cached result for these flags. On a miss, calls `find` and stores its result. */
-  of(flags: string, find: () => T): T {
+  getOrCompute(flags: string, find: () => T): T {
     const known = this.known.get(flags);
     if (known !== undefined) return known;
     const found = find();

@@ -67,7 +67,7 @@ export function searchThorough(
   const byListing = new Set<number>();
   options.base.forEach((scenario, i) => {
     options.progress(`${lab.id}: scenario ${i + 1} of ${options.base.length} of the other suites`);
-    const shown = records.of(scenario.flags, () =>
+    const shown = records.getOrCompute(scenario.flags, () =>
       shownIn(
         scenario,
         mutations,
@@ -86,7 +86,7 @@ export function searchThorough(
   const draws = new Draws({ hi: 0, lo: options.seed });
   for (let i = 0; i < options.candidates && performance.now() < end; i++) {
     const scenario = candidateOf(lab, draws, i, options.base);
-    const shown = records.of(scenario.flags, () =>
+    const shown = records.getOrCompute(scenario.flags, () =>
       shownIn(
         scenario,
         mutations,
@@ -186,7 +186,7 @@ function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
 
 function shownIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {
   const examined = new Examined(scenario, mutations);
-  const sights = numbers.map((number) => [number, examined.sight(number)] as const);
+  const sights = numbers.map((number) => [number, examined.outcomeOf(number)] as const);
   const having = (what: string): number[] =>
     sights.flatMap(([number, sight]) => (sight === what ? [number] : []));
   return { dump: having("dump"), listing: having("listing") };

@@ -15,11 +15,11 @@ import { withNewScenarios } from "./new_scenarios.ts";
 /** A mutation that isn't in the table yet, and its results in the listed scenarios. */
 interface New {
   readonly number: number;
-  readonly made: Made[];
+  readonly results: Made[];
   /** The same results in the table's form. */
   outcomes: string;
   /** Its outcomes in random scenarios. */
-  readonly sights: Set<Outcome>;
+  readonly randomOutcomes: Set<Outcome>;
 }
 
 /**
@@ -56,14 +56,14 @@ export function updated(
   for (const key of known) numbers.delete(key);
 
   const fresh = [...numbers.values()].map(
-    (number): New => ({ number, made: [], outcomes: "", sights: new Set() }),
+    (number): New => ({ number, results: [], outcomes: "", randomOutcomes: new Set() }),
   );
   progress(`${lab.id}: ${fresh.length} changes are new`);
   for (const id of table.scenarios) {
     const examined = new Examined(scenarioById(lab, id), mutations);
     for (const one of fresh) {
       const result = examined.mutant(one.number);
-      one.made.push(result);
+      one.results.push(result);
       one.outcomes +=
         result.outcome === "dump" ? examined.letterOfDump(one.number) : LETTERS[result.outcome];
     }
@@ -76,7 +76,7 @@ export function updated(
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
     const examined = new Examined(scenario, mutations);
-    for (const { number, sights } of open) sights.add(examined.sight(number));
+    for (const { number, randomOutcomes: sights } of open) sights.add(examined.outcomeOf(number));
   }
 
   const keysOf = (list: readonly New[]): string[] =>
@@ -95,7 +95,7 @@ export function updated(
   const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf));
   // Keyed by the class itself: its first member changes when a new one sorts before it.
   const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
-  for (const { number, made, outcomes } of seen) {
+  for (const { number, results: made, outcomes } of seen) {
     const key = keyOf(mutations.idOf(number));
     const signature = signatureOf(made);
     // Outcomes in random scenarios alone don't show which mutations are equivalent.
@@ -122,7 +122,7 @@ export function updated(
   };
 }
 
-function outcomesOf({ made, sights }: New): Outcome[] {
+function outcomesOf({ results: made, randomOutcomes: sights }: New): Outcome[] {
   return [...made.map(({ outcome }) => outcome), ...sights];
 }
 
@@ -149,14 +149,14 @@ function bugsIn(
   mutations: Mutations,
   { scenarios }: MutationTable,
 ): { bug: BugVariant; outcomes: string; signature: string }[] {
-  const bugs = protocolVariants(lab).map((bug) => ({ bug, made: [] as Made[] }));
+  const bugs = protocolVariants(lab).map((bug) => ({ bug, results: [] as Made[] }));
   for (const id of scenarios) {
     const examined = new Examined(scenarioById(lab, id), mutations);
-    for (const { bug, made } of bugs) made.push(examined.bug(bug));
+    for (const { bug, results: made } of bugs) made.push(examined.runBug(bug));
   }
   return bugs
-    .filter(({ made }) => made.some(({ outcome }) => outcome !== "same"))
-    .map(({ bug, made }) => ({
+    .filter(({ results: made }) => made.some(({ outcome }) => outcome !== "same"))
+    .map(({ bug, results: made }) => ({
       bug,
       outcomes: made.map(({ outcome }) => LETTERS[outcome]).join(""),
       signature: signatureOf(made),

@@ -13,7 +13,9 @@ export async function wrongDumps(
   const { id = "", sha256 = "" } = scenario.listed ?? {};
   const { bugs, changes } = await hypothesesOf(scenario.lab);
   const all =
-    kind === "known bug" ? bugs : changes.filter((one) => (one.tabled(id) ?? "d") === "d");
+    kind === "known bug"
+      ? bugs
+      : changes.filter((one) => (one.precomputedOutcome(id) ?? "d") === "d");
   const stride = Math.ceil(all.length / max) || 1;
   const correct = runOf(scenario);
   const dumps = new Map<string, Uint8Array>();

@@ -64,7 +64,7 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
     const [cpu, start] = [cpuOf(pid), performance.now()];
     others.begin();
     const statuses = await Promise.all(
-      requests.flatMap((one, i) => (rows[i]?.isSmall ? [] : [send(one, rows[i]?.leaves_ms)])),
+      requests.flatMap((one, i) => (rows[i]?.isSmall ? [] : [send(one, rows[i]?.disconnect_ms)])),
     );
     const seconds = (performance.now() - start) / 1000;
     const latency = await others.end();
@@ -90,7 +90,7 @@ export async function heldBy(rows: readonly Row[]): Promise<number> {
     const endWatching = watching(async () => {
       max = Math.max(max, await inspector.held());
     }, 5);
-    await Promise.all(requests.map((one, i) => send(one, rows[i]?.leaves_ms)));
+    await Promise.all(requests.map((one, i) => send(one, rows[i]?.disconnect_ms)));
     await endWatching();
     inspector.close();
     return max - idle;

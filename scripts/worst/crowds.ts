@@ -12,7 +12,7 @@ export interface Crowd {
   readonly requests: readonly Row[];
   readonly memory_mb: number;
   /** Whether the clients disconnect, so that no response is expected. */
-  readonly isLeft?: boolean;
+  readonly clientsDisconnect?: boolean;
 }
 
 const named = (text: string): Row => LAB_ROWS.find(({ name }) => name.startsWith(text)) as Row;
@@ -81,9 +81,9 @@ export const CROWDS: readonly Crowd[] = [
     name: "32 clients that leave within half a second",
     requests: times(32, (i) => ({
       ...seeded(named("kv expected, the dump of a million keys"), i),
-      leaves_ms: 20 * i,
+      disconnect_ms: 20 * i,
     })),
     memory_mb: AT_ONCE_MB,
-    isLeft: true,
+    clientsDisconnect: true,
   },
 ];

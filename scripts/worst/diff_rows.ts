@@ -17,7 +17,7 @@ function rowOfDiff(name: string, make: () => TwoFiles): Row {
     path: "/v1/diff",
     body: () => formOf(make()),
     memory_mb: MEMORY_MB,
-    leavesNothing: true,
+    isStateless: true,
   };
 }
 

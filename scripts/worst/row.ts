@@ -7,11 +7,11 @@ export interface Row {
   /** A memory limit for this request alone, if it is lower than the general one. */
   readonly memory_mb?: number;
   /** Set if the request leaves nothing in the oracle's memory, so that the next row may reuse the oracle. */
-  readonly leavesNothing?: true;
+  readonly isStateless?: true;
   /** Whether it is a small request, whose waiting time counts. */
   readonly isSmall?: true;
   /** The client disconnects after this time. */
-  readonly leaves_ms?: number;
+  readonly disconnect_ms?: number;
 }
 
 /** Makes `count` requests from their indexes. */

@@ -30,7 +30,7 @@ export async function withOracle<T>(
   rows: readonly Row[],
   use: (oracle: StartedOracle) => Promise<T>,
 ): Promise<T> {
-  const leavesNothing = rows.every((row) => row.leavesNothing);
+  const leavesNothing = rows.every((row) => row.isStateless);
   if (!leavesNothing) await stopKept();
   const oracle = cached.get(isInspected) ?? (await started(isInspected));
   cached.delete(isInspected);

@@ -41,12 +41,12 @@ function handlerOf(endpoint: Endpoint, registry: Registry) {
   const access = accessOf(endpoint.path);
   return logged(endpoint.operationId, registry, async (c) => {
     const isPost = c.req.method === "POST";
-    const cached = isPost ? await hot.getTo(c) : c.req.method === "GET" ? hot.get(c) : null;
+    const cached = isPost ? await hot.getByBody(c) : c.req.method === "GET" ? hot.get(c) : null;
     if (cached !== null) return cached;
     requireUrl(c.req.url);
     if (isPost) allowReaders(c, access);
     if (isExpensive(endpoint)) await admit(c);
-    const response = await endpoint.answer(c, registry);
+    const response = await endpoint.respond(c, registry);
     return hot.keep(c, withHeaders(c, response));
   });
 }

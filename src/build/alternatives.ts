@@ -11,7 +11,7 @@ export interface Alternative {
   /** For the initial value of a constant or field: the mutated number and the original. */
   readonly values?: readonly [own: string, right: string];
   /** Whether it exchanges `===` and `!==`. Like a negated condition, that is a rare mistake. */
-  readonly isTurned?: boolean;
+  readonly negatesEquality?: boolean;
 }
 
 /** The context of an expression, which determines its possible mutations. */
@@ -183,7 +183,7 @@ function ofBinary(node: Node, place: MutationSite): Alternative[] {
     const fitting = isOrdered ? relations : relations.slice(0, 1);
     return fitting.map((other) => ({
       ...instead("comparison", node, withOperator(node, other, place), place),
-      isTurned: TURNED.includes(operator) && TURNED.includes(other),
+      negatesEquality: TURNED.includes(operator) && TURNED.includes(other),
     }));
   }
   if (isCoercion(node)) {

@@ -154,7 +154,7 @@ function typeOf(node: Node, text: string): string | null {
 export class Instrumenter {
   private readonly file: SimulationFile;
   private readonly source: Source;
-  private readonly found: Found;
+  private readonly state: Found;
   private readonly ancestors: Node[] = [];
   /** Additional alternatives that depend on an expression's position, such as being a condition. */
   private readonly extra = new Map<Node, (place: MutationSite) => Alternative[]>();
@@ -162,14 +162,14 @@ export class Instrumenter {
   private scope: Scope;
   private region: Region = EVERYWHERE;
   /** Mutated function copies to emit after the current function. */
-  private changed = "";
-  private off = 0;
+  private pendingCopies = "";
+  private disabledDepth = 0;
   private inConstant = false;
 
   constructor(file: SimulationFile, source: Source, found: Found) {
     this.file = file;
     this.source = source;
-    this.found = found;
+    this.state = found;
     this.scope = { name: "", section: null, fields: NO_TYPES, parameters: NO_TYPES };
   }
 
@@ -195,23 +195,23 @@ export class Instrumenter {
 
   /** Wraps constants that have mutations in a function, which recomputes them when a mutation is switched. */
   private constants(declaration: Node): string {
-    const before = this.found.mutations.length;
+    const before = this.state.mutations.length;
     this.inConstant = true;
     const made = (declaration["declarations"] as Node[]).map((declarator) =>
-      this.named(declarator["id"].name, declaration, () => ({
+      this.inScope(declarator["id"].name, declaration, () => ({
         name: declarator["id"].name as string,
         value: this.within(declarator, () => this.emit(declarator["init"])),
       })),
     );
     this.inConstant = false;
-    if (this.found.mutations.length === before) return this.slice(declaration);
+    if (this.state.mutations.length === before) return this.slice(declaration);
     const names = made.map(({ name }) => name).join(", ");
     const values = made.map(({ name, value }) => `${name} = (${value});`).join(" ");
     return `let ${names};\n$.constant(() => { ${values} });`;
   }
 
   /** Writes code inside a function, class or constant with the name `own`. */
-  private named<T>(own: string, node: Node, write: () => T, change: Partial<Scope> = {}): T {
+  private inScope<T>(own: string, node: Node, write: () => T, change: Partial<Scope> = {}): T {
     const { names, scope } = this;
     const name = nameInLab(asPublished(own));
     this.names = [...names, name];
@@ -221,7 +221,7 @@ export class Instrumenter {
       name,
       section: this.sectionOf(name, node) ?? scope.section,
     };
-    const written = this.found.except.has(name) ? this.untouched(write) : write();
+    const written = this.state.except.has(name) ? this.withoutMutations(write) : write();
     this.names = names;
     this.scope = scope;
     return written;
@@ -235,12 +235,15 @@ export class Instrumenter {
       ({ end }) => this.names.length === 1 && end <= (first?.start ?? 0),
     );
     const cited = [...commentsBefore(this.source, node), ...head.map((one) => this.slice(one))];
-    return this.found.specification.sectionOf(name, cited);
+    return this.state.specification.sectionOf(name, cited);
   }
 
-  private isWanted(): boolean {
+  private canMutate(): boolean {
     const { only } = this.file;
-    return this.off === 0 && (only === undefined || this.names.some((name) => only.includes(name)));
+    return (
+      this.disabledDepth === 0 &&
+      (only === undefined || this.names.some((name) => only.includes(name)))
+    );
   }
 
   // Nodes
@@ -260,37 +263,37 @@ export class Instrumenter {
     return {
       source: this.source.text,
       ancestors: this.ancestors,
-      signatures: this.found.signatures,
+      signatures: this.state.signatures,
       fields: this.scope.fields,
       parameters: this.scope.parameters,
-      rules: this.found.rules,
+      rules: this.state.rules,
     };
   }
 
   private emit(node: Node): string {
     if (/^(Import|TS\w*Declaration)/.test(node.type)) return this.slice(node);
-    const offers = this.isWanted()
+    const offers = this.canMutate()
       ? [...(this.extra.get(node)?.(this.place()) ?? []), ...alternatives(node, this.place())]
       : [];
-    const text = this.within(node, () => this.written(node));
+    const text = this.within(node, () => this.emitByType(node));
     return this.site(node, text, offers);
   }
 
-  private written(node: Node): string {
+  private emitByType(node: Node): string {
     switch (node.type) {
       case "ClassDeclaration":
-        return this.named(node["id"].name, node, () => this.inner(node), {
+        return this.inScope(node["id"].name, node, () => this.emitChildren(node), {
           fields: this.typesOfFields(node),
         });
       case "PropertyDefinition":
-        return this.found.beside.has(asPublished(nameOf(node["key"]) ?? ""))
-          ? this.untouched(() => this.inner(node))
-          : this.named(nameOf(node["key"]) ?? "", node, () => this.inner(node));
+        return this.state.beside.has(asPublished(nameOf(node["key"]) ?? ""))
+          ? this.withoutMutations(() => this.emitChildren(node))
+          : this.inScope(nameOf(node["key"]) ?? "", node, () => this.emitChildren(node));
       case "MethodDefinition":
         return this.method(node);
       case "FunctionDeclaration":
-        return this.withChanged(() =>
-          this.named(node["id"].name, node, () => this.inner(node), {
+        return this.withMutatedCopy(() =>
+          this.inScope(node["id"].name, node, () => this.emitChildren(node), {
             parameters: this.parametersOf(node),
           }),
         );
@@ -319,12 +322,12 @@ export class Instrumenter {
       case "NewExpression":
         return this.construction(node);
       default:
-        return this.inner(node);
+        return this.emitChildren(node);
     }
   }
 
   /** The text of a node, with its children rewritten. */
-  private inner(node: Node): string {
+  private emitChildren(node: Node): string {
     return this.pieces(node, children(node), (child) =>
       isStatement(child) ? this.statement(child) : this.emit(child),
     );
@@ -341,10 +344,10 @@ export class Instrumenter {
   }
 
   /** Emits code without mutations. Its loops and arrays still use up fuel, the budget that stops runaway mutants. */
-  private untouched<T>(write: () => T): T {
-    this.off++;
+  private withoutMutations<T>(write: () => T): T {
+    this.disabledDepth++;
     const written = write();
-    this.off--;
+    this.disabledDepth--;
     return written;
   }
 
@@ -353,19 +356,19 @@ export class Instrumenter {
   private method(node: Node): string {
     const key = nameOf(node["key"]) ?? "";
     const name = key === "constructor" ? (this.names.at(-1) as string) : key;
-    return this.withChanged(() =>
-      this.named(name, node, () => this.inner(node), {
+    return this.withMutatedCopy(() =>
+      this.inScope(name, node, () => this.emitChildren(node), {
         parameters: this.parametersOf(node["value"]),
       }),
     );
   }
 
   /** Emits a function, followed by its mutated copy, if any. */
-  private withChanged(write: () => string): string {
-    const outer = this.changed;
-    this.changed = "";
-    const text = write() + this.changed;
-    this.changed = outer;
+  private withMutatedCopy(write: () => string): string {
+    const outer = this.pendingCopies;
+    this.pendingCopies = "";
+    const text = write() + this.pendingCopies;
+    this.pendingCopies = outer;
     return text;
   }
 
@@ -374,7 +377,7 @@ export class Instrumenter {
     for (const member of body.body as Node[]) {
       const name = member.type === "PropertyDefinition" ? nameOf(member["key"]) : null;
       const type = typeOf(member, this.source.text);
-      if (name === null || type === null || this.found.beside.has(asPublished(name))) continue;
+      if (name === null || type === null || this.state.beside.has(asPublished(name))) continue;
       types.set(name, type);
     }
     return types;
@@ -392,7 +395,7 @@ export class Instrumenter {
 
   private arrow(node: Node): string {
     const { body } = node;
-    if (body.type === "BlockStatement") return this.inner(node);
+    if (body.type === "BlockStatement") return this.emitChildren(node);
     return this.pieces(node, children(node), (child) =>
       child === body ? `(${this.arm(body)})` : this.emit(child),
     );
@@ -408,12 +411,12 @@ export class Instrumenter {
     const write = () => this.statements(statements, isEmptied ? around : null);
     const isNamed = around.type === "FunctionDeclaration" || owner?.type === "MethodDefinition";
     return isNamed && !isConstructor
-      ? this.twice(statements, write, this.changedOf(around, owner))
+      ? this.emitBothVersions(statements, write, this.mutatedCopyOf(around, owner))
       : write();
   }
 
   /** The signature and call of a function's mutated copy; null for generators and for parameters that can't be forwarded by name. */
-  private changedOf(around: Node, owner: Node | undefined): Changed | null {
+  private mutatedCopyOf(around: Node, owner: Node | undefined): Changed | null {
     const names = (around["params"] as Node[]).map(
       (one): string | undefined => one["name"] ?? one["left"]?.name,
     );
@@ -433,19 +436,23 @@ export class Instrumenter {
    * Checks in every expression would double its run time, and cause recompilation for each mutation elsewhere. If possible, the
    * mutated version becomes a separate function, because engines only inline short functions.
    */
-  private twice(statements: readonly Node[], write: () => string, apart: Changed | null): string {
-    const { mutations } = this.found;
+  private emitBothVersions(
+    statements: readonly Node[],
+    write: () => string,
+    apart: Changed | null,
+  ): string {
+    const { mutations } = this.state;
     const first = mutations.length;
     const changed = write();
     const own = mutations.slice(first);
     // An inner function that was emitted twice checks for its own mutations.
     if (own.length === 0 || own.some(({ body }) => body !== 0)) return changed;
-    const body = ++this.found.bodies;
+    const body = ++this.state.bodies;
     for (const mutant of own) mutant.body = body;
-    const plain = this.untouched(() => this.statements(statements));
+    const plain = this.withoutMutations(() => this.statements(statements));
     const unchanged = `if ($.b[${body}] === 0) {${plain}\nreturn;}\n`;
     if (apart === null) return unchanged + changed;
-    this.changed += `\n${apart.head} {${changed}}`;
+    this.pendingCopies += `\n${apart.head} {${changed}}`;
     return `${unchanged}return ${apart.call};`;
   }
 
@@ -504,7 +511,7 @@ export class Instrumenter {
   private exchange(first: Node, second: Node): number | null {
     const movable = (statement: Node): boolean =>
       /^(ExpressionStatement|IfStatement|ForOfStatement)$/.test(statement.type) &&
-      !this.isBeside(statement) &&
+      !this.isBookkeeping(statement) &&
       !mayLeave(statement) &&
       // The moved copy isn't instrumented, so its loops would cost no fuel.
       !some(statement, ({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
@@ -523,37 +530,37 @@ export class Instrumenter {
   }
 
   /** Whether a statement has nothing to do with the rules of the simulation. */
-  private isBeside(statement: Node): boolean {
-    const { beside } = this.found;
+  private isBookkeeping(statement: Node): boolean {
+    const { beside } = this.state;
     const mentions = (node: Node): boolean =>
       some(node, ({ type, name }) => type === "Identifier" && beside.has(asPublished(name)));
     switch (statement.type) {
       case "ThrowStatement":
         return true;
       case "BlockStatement":
-        return (statement["body"] as Node[]).every((one) => this.isBeside(one));
+        return (statement["body"] as Node[]).every((one) => this.isBookkeeping(one));
       case "IfStatement": {
         const { test, consequent, alternate } = statement as unknown as Record<string, Node | null>;
         if (mentions(test as Node)) return true;
         return (
-          this.isBeside(consequent as Node) &&
-          (alternate === null || this.isBeside(alternate as Node))
+          this.isBookkeeping(consequent as Node) &&
+          (alternate === null || this.isBookkeeping(alternate as Node))
         );
       }
       case "ForStatement":
       case "ForOfStatement":
       case "WhileStatement":
-        return this.isBeside(statement["body"]);
+        return this.isBookkeeping(statement["body"]);
       default:
         return mentions(statement);
     }
   }
 
   private statement(node: Node): string {
-    if (this.isBeside(node)) return this.untouched(() => this.emit(node));
+    if (this.isBookkeeping(node)) return this.withoutMutations(() => this.emit(node));
     const isLeft =
       node.type === "ExpressionStatement" ||
-      (/^(Return|Break|Continue)Statement$/.test(node.type) && this.isOneOfSeveral(node));
+      (/^(Return|Break|Continue)Statement$/.test(node.type) && this.hasSiblings(node));
     if (!isLeft || (node.type === "ReturnStatement" && node["argument"] !== null))
       return this.emit(node);
     const number = this.register(node, {
@@ -566,7 +573,7 @@ export class Instrumenter {
   }
 
   /** Whether the statement has siblings. Omitting the only `return` in an `if` would duplicate a mutation of the condition. */
-  private isOneOfSeveral(node: Node): boolean {
+  private hasSiblings(node: Node): boolean {
     const around = this.ancestors.at(-1);
     const list: Node[] | undefined = around?.["body"] ?? around?.["consequent"];
     return Array.isArray(list) && list.length > 1 && list.includes(node);
@@ -671,7 +678,7 @@ export class Instrumenter {
   private construction(node: Node): string {
     const name = nameOf(node["callee"]) ?? "";
     const args = node["arguments"] as Node[];
-    if (!name.endsWith("Array") || args.length !== 1) return this.inner(node);
+    if (!name.endsWith("Array") || args.length !== 1) return this.emitChildren(node);
     return `$.array(${name}, ${this.emit(args[0] as Node)})`;
   }
 
@@ -689,7 +696,7 @@ export class Instrumenter {
     if (chosen.length === 0) return text;
     const first = chosen[0]?.[0] as number;
     for (const [number] of chosen)
-      (this.found.mutations[number - 1] as InstrumentedMutation).slot = first;
+      (this.state.mutations[number - 1] as InstrumentedMutation).slot = first;
     const others = chosen
       .slice(0, -1)
       .map(([number, other]) => `$.s[${first}] === ${number} ? (${other}) : `)
@@ -700,10 +707,10 @@ export class Instrumenter {
   /** Records a mutation and returns its number; null if mutations are disabled here. */
   private register(
     node: Node,
-    { mutator, text, what, values, isTurned = false }: Alternative,
+    { mutator, text, what, values, negatesEquality: isTurned = false }: Alternative,
   ): number | null {
-    if (!this.isWanted()) return null;
-    const { found, scope } = this;
+    if (!this.canMutate()) return null;
+    const { state: found, scope } = this;
     if (this.region.id === null) this.region.id = ++found.regions;
     const number = found.mutations.length + 1;
     const file = this.file.path;
@@ -749,7 +756,7 @@ export class Instrumenter {
     words: Phrase,
     values: Alternative["values"],
   ): BrokenRule {
-    const { places, specification, rulesIn } = this.found;
+    const { places, specification, rulesIn } = this.state;
     const module = this.file.path.replace(/^.*\//, "");
     const property = this.ancestors.findLast(({ type }) => type === "Property");
     const rule =
@@ -776,7 +783,7 @@ export class Instrumenter {
 
   private sentence(where: string, { words, code }: Phrase): string {
     const text = words.map((part, i) => part + (code[i] ?? "")).join("");
-    if (where === this.found.rulesIn) return `The rule ${text}.`;
+    if (where === this.state.rulesIn) return `The rule ${text}.`;
     const beginsWithName = words[0] === "" && code[0] === `\`${where}\``;
     return beginsWithName ? `${text}.` : `${where}: ${text}.`;
   }
@@ -790,9 +797,9 @@ export class Instrumenter {
       .join("\n");
     const id = `${nameInLab(module)}.${this.names.join(".")}:${mutator}:${shortHash(context)}`;
     let unique = id;
-    for (let i = 2; this.found.ids.has(unique); i++) unique = `${id}-${i}`;
-    this.found.ids.add(unique);
-    return this.found.publishedIds[unique] ?? unique;
+    for (let i = 2; this.state.ids.has(unique); i++) unique = `${id}-${i}`;
+    this.state.ids.add(unique);
+    return this.state.publishedIds[unique] ?? unique;
   }
 }
 

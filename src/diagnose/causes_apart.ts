@@ -90,7 +90,7 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
 /** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
 function recorded({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
   if ("reading" in one.part && isKnownToPass(suites, id, one.part.reading)) return SURVIVES;
-  return one.dumpIn?.(id) ?? null;
+  return one.dumpLetterIn?.(id) ?? null;
 }
 
 async function letterOfRun(

@@ -21,14 +21,14 @@ interface Made {
 /** Finds mutations that reproduce a wrong dump. Results are cached with the expected dump, for later submissions. */
 export class ChangedDumps {
   private readonly expected: Expected;
-  private readonly made = new Map<Hypothesis, Made>();
+  private readonly results = new Map<Hypothesis, Made>();
 
   constructor(expected: Expected) {
     this.expected = expected;
   }
 
   /** `correctRun` must be finished. It is null if the run is too large to repeat for each mutation. */
-  async giving(
+  async findMatches(
     sha256: string,
     right: Run | null,
     runContext?: RunContext,
@@ -52,8 +52,9 @@ export class ChangedDumps {
         if (work < workOf(right)) return ended("more-changes", "work-spent");
         if (bytes < 0) return ended("more-changes", "bytes-spent");
         // Count the work of earlier results too, so that a submission always gets the same answer.
-        const made = this.made.get(change) ?? (await this.make(change, right, runContext));
-        this.made.set(change, made);
+        const made =
+          this.results.get(change) ?? (await this.runMutation(change, right, runContext));
+        this.results.set(change, made);
         work -= made.work;
         bytes -= made.bytes;
         if (made.sha256 === sha256) found.push(change);
@@ -65,29 +66,29 @@ export class ChangedDumps {
 
   /** The hash of the wrong dump that a change gives; null if it gives none. */
   async hashOf(change: Hypothesis, right: Run): Promise<string | null> {
-    const outcome = this.tabled === null ? null : change.tabled(this.tabled);
+    const outcome = this.tableId === null ? null : change.precomputedOutcome(this.tableId);
     if (outcome !== null && outcome !== "d") return null;
-    return (await this.make(change, right, undefined)).sha256;
+    return (await this.runMutation(change, right, undefined)).sha256;
   }
 
   /** The scenario's id in the precomputed tables; null if they don't cover this dump. */
-  private get tabled(): string | null {
+  private get tableId(): string | null {
     const { listed, after } = this.expected.scenario;
     return after === null ? (listed?.id ?? null) : null;
   }
 
   private mayGive(change: Hypothesis, sha256: string): boolean {
-    return this.tabled === null || (change.mayGive?.(this.tabled, sha256) ?? true);
+    return this.tableId === null || (change.mayGive?.(this.tableId, sha256) ?? true);
   }
 
-  private async make(
+  private async runMutation(
     change: Hypothesis,
     right: Run,
     runContext: RunContext | undefined,
   ): Promise<Made> {
     // Many mutations keep a cluster from settling, so it sends dozens of times as many messages. Only the few that are known to end
     // in a wrong dump get a higher limit.
-    const isKnown = this.tabled !== null && change.tabled(this.tabled) === "d";
+    const isKnown = this.tableId !== null && change.precomputedOutcome(this.tableId) === "d";
     const limits = isKnown ? { message_limit: LIMITS.changed_work } : undefined;
     const { dump, work } = await dumpOfHypothesis(
       change,

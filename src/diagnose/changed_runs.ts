@@ -33,8 +33,8 @@ export type ChangedPart =
  * Limits on the messages and loop iterations (fuel) of a changed run: `factor` times the correct run's count, plus `extra` for small
  * runs. The option `patience` multiplies them.
  */
-const MESSAGES = { times: 4, besides: 2_000 };
-const FUEL = { times: 8, besides: 20_000 };
+const MESSAGES = { factor: 4, extra: 2_000 };
+const FUEL = { factor: 8, extra: 20_000 };
 /** Multiplies the limits for the few runs whose changes have already explained some evidence. */
 export const PATIENT = 10;
 
@@ -50,7 +50,7 @@ export interface ChangedRunOptions extends RunOptions {
 
 /** The limits of a changed run, scaled from the `work` of the correct run. */
 export function limitedBy(work: number, patience: number): ChangedRunOptions {
-  const messages = patience * (MESSAGES.times * work + MESSAGES.besides);
+  const messages = patience * (MESSAGES.factor * work + MESSAGES.extra);
   return { patience, message_limit: Math.min(LIMITS.messages, messages) };
 }
 
@@ -60,9 +60,9 @@ const known = new WeakMap<Lab, ChangedRuns>();
 export class ChangedRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
-  private readonly names: NamedChanges;
+  private readonly bugMatcher: NamedChanges;
   /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
-  private named: ReadonlyMap<string, ByteChange> | null = null;
+  private changesByBug: ReadonlyMap<string, ByteChange> | null = null;
   private readonly layouts = new Map<string, Encoding | null>();
   /** The mutation sites that each scenario's correct run executes, and its fuel; null if the run is too large. */
   private readonly reaches = new WeakMap<Scenario, Reach | null>();
@@ -70,7 +70,7 @@ export class ChangedRuns {
   private constructor(lab: Lab, mutations: Mutations | null) {
     this.lab = lab;
     this.mutations = mutations;
-    this.names = new NamedChanges(lab);
+    this.bugMatcher = new NamedChanges(lab);
   }
 
   static async of(lab: Lab): Promise<ChangedRuns> {
@@ -81,9 +81,9 @@ export class ChangedRuns {
   }
 
   /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
-  isPossible(parts: readonly ChangedPart[]): boolean {
+  canCombine(parts: readonly ChangedPart[]): boolean {
     const numbers = numbersOf(parts);
-    if (numbers.length > 1 && this.mutations?.areApart(numbers) === false) return false;
+    if (numbers.length > 1 && this.mutations?.areCompatible(numbers) === false) return false;
     const names = parts.flatMap(placeOf);
     if (new Set(names).size < names.length) return false;
     return !parts.some(isWriting) || this.encodingOf(parts) !== null;
@@ -119,14 +119,17 @@ export class ChangedRuns {
   /** Caches which mutation sites a scenario executes. Works in time slices, so that the first mutated run doesn't block. */
   async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {
     if (this.mutations === null || this.reaches.has(scenario)) return;
-    this.reaches.set(scenario, await runInSlices(this.mutations.reaching(scenario), runContext));
+    this.reaches.set(
+      scenario,
+      await runInSlices(this.mutations.reachInSlices(scenario), runContext),
+    );
   }
 
   /**
    * The mutations whose code a run with these changes executes before step `until`. No other mutation can have an effect by then.
    * Null if the lab has no mutations.
    */
-  passed(
+  reachedMutations(
     parts: readonly ChangedPart[],
     scenario: Scenario,
     until: number,
@@ -134,10 +137,10 @@ export class ChangedRuns {
   ): ReadonlySet<number> | null {
     if (this.mutations === null) return null;
     const asked = this.scenarioOf(parts, scenario);
-    const range = { from: 0, until: Math.min(until, asked.steps), isBegun: true };
+    const range = { from: 0, until: Math.min(until, asked.steps), includesStart: true };
     const fuel = this.fuelOf(scenario, PATIENT);
     const changed = { ...options, ...changedRules(parts), fuel };
-    return this.mutations.passed(asked, numbersOf(parts), range, changed);
+    return this.mutations.coveredInSteps(asked, numbersOf(parts), range, changed);
   }
 
   private scenarioOf(parts: readonly ChangedPart[], scenario: Scenario): Scenario {
@@ -149,18 +152,18 @@ export class ChangedRuns {
   }
 
   private fuelOf(scenario: Scenario, patience: number): number {
-    return patience * (FUEL.times * (this.reachOf(scenario)?.fuel ?? 0) + FUEL.besides);
+    return patience * (FUEL.factor * (this.reachOf(scenario)?.fuel ?? 0) + FUEL.extra);
   }
 
   private reachOf(scenario: Scenario): Reach | null {
     const cached = this.reaches.get(scenario);
     if (cached !== undefined) return cached;
-    const reach = this.reachNow(scenario);
+    const reach = this.computeReach(scenario);
     this.reaches.set(scenario, reach);
     return reach;
   }
 
-  private reachNow(scenario: Scenario): Reach | null {
+  private computeReach(scenario: Scenario): Reach | null {
     try {
       return this.mutations?.reach(scenario) ?? null;
     } catch (error) {
@@ -171,7 +174,7 @@ export class ChangedRuns {
 
   /** The known encoding bug that is equivalent to a layout mutation, or null. The first call simulates a few scenarios. */
   bugOf(change: ByteChange): Bug | null {
-    return this.names.bugOf(change);
+    return this.bugMatcher.bugOf(change);
   }
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
@@ -189,8 +192,8 @@ export class ChangedRuns {
   }
 
   private makeEncoding(parts: readonly ChangedPart[]): Encoding | null {
-    this.named ??= this.namedChanges();
-    const { named, lab } = this;
+    this.changesByBug ??= this.mapBugsToChanges();
+    const { changesByBug: named, lab } = this;
     // A part with its own layout comes first. The mutations are then applied to it.
     const rankOf = (part: ChangedPart): number => {
       if (part.of === "encoding") return named.has(part.reading.bug) ? 1 : 0;
@@ -198,11 +201,12 @@ export class ChangedRuns {
     };
     const [first, ...others] = parts.toSorted((a, b) => rankOf(a) - rankOf(b));
     let encoding: Encoding | null = ownEncoding(first as ChangedPart);
-    for (const part of others) encoding = encoding && this.changed(this.layoutOf(encoding), part);
+    for (const part of others)
+      encoding = encoding && this.applyToLayout(this.layoutOf(encoding), part);
     return encoding;
   }
 
-  private namedChanges(): Map<string, ByteChange> {
+  private mapBugsToChanges(): Map<string, ByteChange> {
     return new Map(
       layoutChangesOf(this.lab).flatMap((change) => {
         const bug = this.bugOf(change);
@@ -215,12 +219,12 @@ export class ChangedRuns {
     return "layout" in encoding ? encoding.layout : this.lab.encodedLayout(encoding);
   }
 
-  private changed(layout: Layout<never>, part: ChangedPart): ByteChange | null {
+  private applyToLayout(layout: Layout<never>, part: ChangedPart): ByteChange | null {
     const change =
       part.of === "layout"
         ? part.change
         : part.of === "encoding"
-          ? this.named?.get(part.reading.bug)
+          ? this.changesByBug?.get(part.reading.bug)
           : undefined;
     if (change === undefined) return null;
     return byteChangesOf(layout).find(({ id }) => id === change.id) ?? null;
@@ -363,7 +367,7 @@ class CarriedRun extends WrittenRun {
 
   override digestInput(): Uint8Array {
     const state = this.run.digestInput();
-    return this.transportBug.isOfStates ? this.carry(state) : state;
+    return this.transportBug.affectsDigests ? this.carry(state) : state;
   }
 
   /** Returns the same array for the same input, so that it is hashed only once. */

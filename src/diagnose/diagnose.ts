@@ -109,8 +109,8 @@ class Diagnosing {
   private readonly leftOut = new Set<LeftOut>();
   private readonly suspects: Suspects;
   /** The kinds of transport corruption that could have produced the submission. */
-  private ways: readonly TransportCorruption[] = [];
-  private readonly reproducing: Named[] = [];
+  private corruptions: readonly TransportCorruption[] = [];
+  private readonly bugMatches: Named[] = [];
   private readonly changes: Hypothesis[] = [];
   private hasTriedAllSteps = false;
   private readonly tried = { bugs: 0, changes: 0, pairs: 0, scenarios: 0, steps: 0 };
@@ -139,46 +139,47 @@ class Diagnosing {
   }
 
   async run(indexed: SingleCauses | null): Promise<Diagnosis> {
-    const foreign = await this.foreign(indexed !== null);
-    if (foreign !== null) return this.concluded([foreign], []);
-    this.ways = this.arrived === null ? [] : await waysOf(this.arrived, this.registry);
-    const trial = this.trial();
-    if (trial === null) this.recogniseWays();
+    const foreign = await this.detectOtherLab(indexed !== null);
+    if (foreign !== null) return this.buildDiagnosis([foreign], []);
+    this.corruptions = this.arrived === null ? [] : await waysOf(this.arrived, this.registry);
+    const trial = this.createMatcher();
+    if (trial === null) this.detectCorruption();
     else {
-      const isSubmitted = (dump: Uint8Array) => this.isOf(trial, dump);
+      const isSubmitted = (dump: Uint8Array) => this.matchesSubmission(trial, dump);
       const { suspects, mismatch, runContext } = this;
-      await this.damage(trial);
-      await this.singles(
+      await this.tryTransportBugs(trial);
+      await this.trySingleCauses(
         trial,
         indexed ?? searchedCauses(suspects, mismatch.sha256, isSubmitted, runContext),
       );
       if (this.isUnexplained) await this.pairs(trial);
     }
     const classes = classesOf(
-      this.reproducing.flatMap(({ bugs }) => (bugs.length === 1 ? bugs : [])),
+      this.bugMatches.flatMap(({ bugs }) => (bugs.length === 1 ? bugs : [])),
       this.changes,
     );
-    const findings = await this.reproduced(classes, trial);
+    const findings = await this.exactFindings(classes, trial);
     if (this.isUnexplained) {
-      if (trial !== null && !this.isOnlyShape) findings.push(...(await this.consistent()));
-      const wrapped = this.wrapped();
-      findings.push(...(wrapped.length > 0 ? wrapped : this.likely()));
+      if (trial !== null && !this.isExplainedByShape)
+        findings.push(...(await this.partialFindings()));
+      const wrapped = this.corruptionFindings();
+      findings.push(...(wrapped.length > 0 ? wrapped : this.likelyFindings()));
     }
-    const diagnosis = await this.concluded(findings, classes);
+    const diagnosis = await this.buildDiagnosis(findings, classes);
     const { bytes } = this.mismatch;
     const unreadable = this.isUnexplained && bytes && dumpParseError(this.lab.field_map, bytes);
     return unreadable ? { ...diagnosis, unreadable } : diagnosis;
   }
 
-  private async concluded(
+  private async buildDiagnosis(
     findings: readonly Finding[],
     classes: readonly ChangeClass[],
   ): Promise<Diagnosis> {
-    const best = await this.deciding(classes);
+    const best = await this.findDecidingScenario(classes);
     return {
       findings,
       shared: sharedOf(classes),
-      told_apart_by: this.tellingApart(),
+      told_apart_by: this.distinguishingScenarios(),
       decided_by: best ?? undefined,
       foretold: null,
       next: this.next(best),
@@ -188,8 +189,8 @@ class Diagnosing {
   }
 
   /** A scenario that distinguishes the candidate causes. For known bugs alone, it can usually be looked up. */
-  private async deciding(classes: readonly ChangeClass[]): Promise<string | null> {
-    const [known = null] = this.tellingApart();
+  private async findDecidingScenario(classes: readonly ChangeClass[]): Promise<string | null> {
+    const [known = null] = this.distinguishingScenarios();
     if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
     const { listed } = this.expected.scenario;
     const { bugs: variants } = await hypothesesOf(this.lab);
@@ -205,7 +206,7 @@ class Diagnosing {
   }
 
   /** Detects a dump of another lab, which no bug of this lab can explain. */
-  private async foreign(isIndexed: boolean): Promise<Finding | null> {
+  private async detectOtherLab(isIndexed: boolean): Promise<Finding | null> {
     if (this.arrived === null) return null;
     const begun = labBegunIn(this.registry, this.arrived);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
@@ -216,41 +217,41 @@ class Diagnosing {
     this.tried.scenarios++;
     const other = { bugs: [WRONG_LAB], changes: [], changes_total: 0, confirm: [] };
     if (is_right && scenario !== null) {
-      this.reproduce([WRONG_LAB], { kind: "listed-hash", lab, scenario });
+      this.addMatch([WRONG_LAB], { kind: "listed-hash", lab, scenario });
       return { certainty: "reproduces", ...other, support: { kind: "listed-hash", lab, scenario } };
     }
     return { certainty: "likely", ...other, support: { kind: "other-magic", lab, scenario } };
   }
 
   /** Whether the dump was damaged in transport. Then the program isn't the cause. */
-  private get isOnItsWay(): boolean {
+  private get isTransportCorruption(): boolean {
     const elsewhere = [WRONG_SCENARIO, WRONG_LAB, WRONG_STEP];
-    return this.reproducing.some(
+    return this.bugMatches.some(
       ({ bugs: [bug] }) => bug?.kind === "transport" && !elsewhere.includes(bug),
     );
   }
 
   /** Whether another order or one impossible number explains every difference. Then a bug that explains only a part would mislead. */
-  private get isOnlyShape(): boolean {
+  private get isExplainedByShape(): boolean {
     const { shape } = this.mismatch;
     return shape?.kind === "impossible" || (shape?.kind === "other-order" && shape.isAll);
   }
 
   private get isUnexplained(): boolean {
-    return this.reproducing.length === 0 && this.changes.length === 0;
+    return this.bugMatches.length === 0 && this.changes.length === 0;
   }
 
   /** Findings for the bugs that give the submission, and then for unnamed changes, the likeliest first. */
-  private async reproduced(
+  private async exactFindings(
     classes: readonly ChangeClass[],
     trial: Trial | null,
   ): Promise<Finding[]> {
     const findings: Finding[] = [];
-    for (const { bugs, support } of this.reproducing) {
+    for (const { bugs, support } of this.bugMatches) {
       const [bug, other] = bugs as readonly [Bug, Bug?];
       const own = classes.find((one) => other === undefined && one.bugs.includes(bug));
       const changes = await describeClass(own ?? { bugs, hypotheses: [] });
-      const confirm = other === undefined ? this.confirming(bug) : [];
+      const confirm = other === undefined ? this.confirmingScenarios(bug) : [];
       findings.push({ certainty: "reproduces", bugs, ...changes, support, confirm });
     }
     const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
@@ -273,55 +274,55 @@ class Diagnosing {
   }
 
   /** Prepares the comparison with suspects. Returns null if the submission is too large, and records that. */
-  private trial(): Trial | null {
+  private createMatcher(): Trial | null {
     const { bytes, isHash, sha256 } = this.mismatch;
     if (this.expected.dump.length > LIMITS.diagnosed_dump_bytes) {
       this.budget.skip("every-bug", "untriable-dump");
       return null;
     }
     if (isHash) return new HashTrial(sha256, this.budget);
-    if (bytes !== null) return new DumpTrial(bytes, this.ways, this.budget);
+    if (bytes !== null) return new DumpTrial(bytes, this.corruptions, this.budget);
     this.budget.skip("every-bug", "unkept-submission");
     return null;
   }
 
   /** Checks whether the submission is the expected dump, corrupted in transport. */
-  private async damage(trial: Trial): Promise<void> {
-    this.recognise();
+  private async tryTransportBugs(trial: Trial): Promise<void> {
+    this.detectEmptyOrTruncated();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
     for (const bug of await this.transportBugs(trial, dump))
-      this.reproduceDamage(bug, trial.support);
+      this.addTransportMatch(bug, trial.support);
     const printed = this.mismatch.isHash ? printedByPowerShell(dump) : null;
-    if (printed !== null && (await this.isOf(trial, printed))) {
-      this.reproduce([POWERSHELL], trial.support);
+    if (printed !== null && (await this.matchesSubmission(trial, printed))) {
+      this.addMatch([POWERSHELL], trial.support);
     }
   }
 
-  private async singles(trial: Trial, causes: SingleCauses): Promise<void> {
-    for (const bug of this.counted("bugs", await causes.bugs()))
-      this.reproduce([bug], trial.support);
+  private async trySingleCauses(trial: Trial, causes: SingleCauses): Promise<void> {
+    for (const bug of this.recordSearch("bugs", await causes.bugs()))
+      this.addMatch([bug], trial.support);
     await this.recogniseByHash();
-    const found = this.counted("scenarios", await causes.scenarios());
-    if (found.length > 0) this.reproduce([WRONG_SCENARIO], { kind: "other-scenarios", found });
-    this.otherSteps(await causes.nearSteps());
-    this.hasTriedAllSteps = this.reproducing.length === 0;
-    if (this.hasTriedAllSteps) this.otherSteps(await causes.allSteps());
-    if (this.isOnItsWay || !this.triesChanges) return;
-    this.changes.push(...this.counted("changes", await causes.mutations()));
+    const found = this.recordSearch("scenarios", await causes.scenarios());
+    if (found.length > 0) this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", found });
+    this.addStepMatches(await causes.nearSteps());
+    this.hasTriedAllSteps = this.bugMatches.length === 0;
+    if (this.hasTriedAllSteps) this.addStepMatches(await causes.allSteps());
+    if (this.isTransportCorruption || !this.triesChanges) return;
+    this.changes.push(...this.recordSearch("changes", await causes.mutations()));
   }
 
   /** Records what was tried and what was left out. */
-  private counted<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
+  private recordSearch<T>(kind: keyof Diagnosis["tried"], matches: Matches<T>): readonly T[] {
     this.tried[kind] += matches.tried;
     for (const one of matches.leftOut) this.leftOut.add(one);
     return matches.found;
   }
 
-  private async isOf(trial: Trial, bytes: Uint8Array): Promise<boolean> {
+  private async matchesSubmission(trial: Trial, bytes: Uint8Array): Promise<boolean> {
     if (this.runContext?.counter.shouldYieldAfter(unitsOfDump(bytes.length)))
       await this.runContext.pause();
-    return trial.isOf(bytes);
+    return trial.matches(bytes);
   }
 
   private async transportBugs(trial: Trial, bytes: Uint8Array): Promise<Bug[]> {
@@ -331,51 +332,51 @@ class Diagnosing {
   }
 
   private encodings(): Promise<readonly Suspect[]> {
-    return this.use(this.suspects.encodings());
+    return this.loadSuspects(this.suspects.encodings());
   }
 
   private protocols(): Promise<readonly Suspect[]> {
-    return this.use(this.suspects.protocols());
+    return this.loadSuspects(this.suspects.protocols());
   }
 
   /** Gets suspects, and records which ones are left out. */
-  private async use<T>(work: Work<Lineup<T>>): Promise<readonly T[]> {
+  private async loadSuspects<T>(work: Work<Lineup<T>>): Promise<readonly T[]> {
     const { suspects, leftOut } = await runInSlices(work, this.runContext);
     for (const one of leftOut) this.leftOut.add(one);
     return suspects;
   }
 
   /** Recognises bugs by the submission alone. */
-  private recognise(): void {
+  private detectEmptyOrTruncated(): void {
     const { bytes, sha256 } = this.mismatch;
     const { dump } = this.expected;
-    if (bytes?.length === 0) this.reproduce([EMPTY], { kind: "empty" });
-    else if (sha256 === HASH_OF_NOTHING) this.reproduce([EMPTY], { kind: "empty-hash" });
+    if (bytes?.length === 0) this.addMatch([EMPTY], { kind: "empty" });
+    else if (sha256 === HASH_OF_NOTHING) this.addMatch([EMPTY], { kind: "empty-hash" });
     else if (bytes !== null && isPrefix(bytes, dump)) {
       const [size_bytes, of_bytes] = [bytes.length, dump.length];
-      this.reproduce([TRUNCATED], { kind: "prefix", size_bytes, of_bytes });
+      this.addMatch([TRUNCATED], { kind: "prefix", size_bytes, of_bytes });
     }
   }
 
   /** Checks only for transport corruption, when a dump is too large for a full diagnosis. */
-  private recogniseWays(): void {
+  private detectCorruption(): void {
     if (this.arrived === null) return;
     const support = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
-    for (const { bug, isOf } of this.ways) {
-      if (isOf(this.expected.dump)) this.reproduceDamage(bug, support);
+    for (const { bug, matches: isOf } of this.corruptions) {
+      if (isOf(this.expected.dump)) this.addTransportMatch(bug, support);
     }
-    this.tried.bugs += this.ways.length;
+    this.tried.bugs += this.corruptions.length;
   }
 
   /** Detects a dump that is both wrong and corrupted in transport: with the corruption undone, it begins with the magic. */
-  private wrapped(): Finding[] {
+  private corruptionFindings(): Finding[] {
     const { dump } = this.expected;
     const [magic] = this.lab.field_map.leaves;
     const size = magic?.type === "bytes" ? (magic.size ?? 0) : 0;
     const isDump = (bytes: Uint8Array | null): boolean =>
       size > 0 && bytes !== null && firstDifference(bytes, dump) >= size;
-    return this.ways
-      .filter(({ undone }) => isDump(undone))
+    return this.corruptions
+      .filter(({ restored: undone }) => isDump(undone))
       .map(({ bug }) => {
         const support = { kind: "undone", bug } as const;
         const nothing = { bugs: [], changes: [], changes_total: 0, confirm: [] };
@@ -397,40 +398,40 @@ class Diagnosing {
         this.tried.scenarios++;
         if (other.sha256 !== sha256) continue;
         const bug = lab === scenario.lab ? WRONG_SCENARIO : WRONG_LAB;
-        this.reproduce([bug], { kind: "listed-hash", lab, scenario: other });
+        this.addMatch([bug], { kind: "listed-hash", lab, scenario: other });
       }
     }
   }
 
-  private otherSteps(matches: Matches<number>): void {
-    const found = this.counted("steps", matches);
+  private addStepMatches(matches: Matches<number>): void {
+    const found = this.recordSearch("steps", matches);
     if (found.length === 0) return;
     const total = this.expected.scenario.steps;
-    this.reproduce([WRONG_STEP], { kind: "other-steps", found, total });
+    this.addMatch([WRONG_STEP], { kind: "other-steps", found, total });
   }
 
   private async pairs(trial: Trial): Promise<void> {
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
       this.tried.pairs++;
       for (const transportBug of await this.transportBugs(trial, bytes)) {
-        this.reproduce([...bugs, transportBug], trial.support);
+        this.addMatch([...bugs, transportBug], trial.support);
       }
     }
     // A correct dump may be corrupted twice in transport.
     for (const { bug, bytes } of carriedDumps(this.expected.dump)) {
       this.tried.pairs++;
       for (const second of await this.transportBugs(trial, bytes.slice())) {
-        if (second !== bug) this.reproduce([bug, second], trial.support);
+        if (second !== bug) this.addMatch([bug, second], trial.support);
       }
     }
-    for (const { bugs, bytes } of await this.use(this.suspects.pairs())) {
+    for (const { bugs, bytes } of await this.loadSuspects(this.suspects.pairs())) {
       this.tried.pairs++;
-      if (await this.isOf(trial, bytes)) this.reproduce(bugs, trial.support);
+      if (await this.matchesSubmission(trial, bytes)) this.addMatch(bugs, trial.support);
     }
   }
 
   /** Bugs that explain most of the submission, the best first. */
-  private async consistent(): Promise<Finding[]> {
+  private async partialFindings(): Promise<Finding[]> {
     const { bytes } = this.mismatch;
     if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
     const { field_map } = this.lab;
@@ -441,7 +442,7 @@ class Diagnosing {
       const units = WEIGHING * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
-      const found = scales.weigh(map, suspect.bytes);
+      const found = scales.score(map, suspect.bytes);
       if (found !== null) weighed.push({ suspect, found });
     }
     weighed.sort((a, b) => a.found.differing - b.found.differing);
@@ -454,7 +455,7 @@ class Diagnosing {
   }
 
   /** Findings from the pattern of the differences and from the runbook. */
-  private likely(): Finding[] {
+  private likelyFindings(): Finding[] {
     const { row, shape } = this.mismatch;
     const likely = {
       certainty: "likely",
@@ -466,7 +467,7 @@ class Diagnosing {
     return [
       ...(shape === null ? [] : [{ ...likely, support: { kind: "shape", shape } as const }]),
       // If a byte is damaged or an element is moved, the first wrong field means nothing.
-      ...(row === null || shape?.kind === "damaged-byte" || this.isOnlyShape
+      ...(row === null || shape?.kind === "damaged-byte" || this.isExplainedByShape
         ? []
         : [{ ...likely, support: { kind: "runbook", row } as const }]),
     ];
@@ -477,37 +478,37 @@ class Diagnosing {
   }
 
   /** The scenarios that tell apart the bugs that give the submission. */
-  private tellingApart(): string[] {
-    const bugs = this.reproducing.map(({ bugs: [first] }) => (first as Bug).id);
+  private distinguishingScenarios(): string[] {
+    const bugs = this.bugMatches.map(({ bugs: [first] }) => (first as Bug).id);
     if (bugs.length < 2) return [];
     return bySmallSuites(this.lab.suites, (suite) => tellingApart(suite, bugs));
   }
 
   /** The other scenarios that detect this bug. */
-  private confirming(bug: Bug): string[] {
+  private confirmingScenarios(bug: Bug): string[] {
     const { listed } = this.expected.scenario;
     return failedBy(this.lab, bug).filter((other) => other !== listed?.id);
   }
 
   /** Records a transport bug that turns the expected dump into the submission. */
-  private reproduceDamage(bug: Bug, support: Support): void {
+  private addTransportMatch(bug: Bug, support: Support): void {
     const isIntact = support.kind === "same-bytes" && LOSSLESS_BUGS.includes(bug);
-    this.reproduce([bug], isIntact ? { ...support, isIntact } : support);
+    this.addMatch([bug], isIntact ? { ...support, isIntact } : support);
   }
 
-  private reproduce(bugs: readonly Bug[], support: Support): void {
-    const isKnown = this.reproducing.some(
+  private addMatch(bugs: readonly Bug[], support: Support): void {
+    const isKnown = this.bugMatches.some(
       (known) => known.bugs[0] === bugs[0] && known.bugs[1] === bugs[1],
     );
     // Two variants of a bug may give the same bytes.
-    if (!isKnown) this.reproducing.push({ bugs, support });
+    if (!isKnown) this.bugMatches.push({ bugs, support });
   }
 
   /** The next step: usually the digests, which cover every state and not only the last. */
   private next(best: string | null): NextObservation | null {
-    if (this.isUnexplained || this.isOnItsWay) return null;
+    if (this.isUnexplained || this.isTransportCorruption) return null;
     // If the program belongs to another lab, more states don't help.
-    if (this.reproducing.some(({ bugs: [bug] }) => bug === WRONG_LAB)) return null;
+    if (this.bugMatches.some(({ bugs: [bug] }) => bug === WRONG_LAB)) return null;
     const { steps, after } = this.expected.scenario;
     if (steps > 0 && after === null) return { kind: "listing" };
     return best === null ? null : { kind: "scenario", id: best };

@@ -57,7 +57,7 @@ export async function diagnoseEvents(
   let [found, best]: [Hypothesis[], number] = [[], seen.wrong + 1];
   for (const hypothesis of [...bugs, ...changes]) {
     if (work < 0) break;
-    if (isWriting(hypothesis.part) || hypothesis.isOfMemory) continue;
+    if (isWriting(hypothesis.part) || hypothesis.isMemoryOnly) continue;
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
     for (const one of each) await one.prepare?.(scenario, runContext);

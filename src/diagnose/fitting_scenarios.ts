@@ -37,7 +37,7 @@ export async function fittingScenarios(
   const found: SuiteScenario[] = [];
   for (const hypothesesIn of kinds) {
     for (const listed of scenarios.filter((one) => !found.includes(one))) {
-      if (await search.isGiven(scenarioOfSuite(lab, listed), hypothesesIn(listed))) {
+      if (await search.isReproduced(scenarioOfSuite(lab, listed), hypothesesIn(listed))) {
         found.push(listed);
       }
     }
@@ -49,26 +49,26 @@ export async function fittingScenarios(
 class Search {
   private readonly dump: Uint8Array;
   private readonly runContext: RunContext | undefined;
-  private left: number = LIMITS.recognition_work;
+  private remainingWork: number = LIMITS.recognition_work;
 
   constructor(dump: Uint8Array, runContext: RunContext | undefined) {
     this.dump = dump;
     this.runContext = runContext;
   }
 
-  async isGiven(scenario: Scenario, hypotheses: readonly Hypothesis[]): Promise<boolean> {
-    if (this.left <= 0 || hypotheses.length === 0) return false;
+  async isReproduced(scenario: Scenario, hypotheses: readonly Hypothesis[]): Promise<boolean> {
+    if (this.remainingWork <= 0 || hypotheses.length === 0) return false;
     const right = await runInSlices(runScenario(scenario), this.runContext);
     try {
-      this.left -= workOf(right);
+      this.remainingWork -= workOf(right);
       for (const one of hypotheses) {
-        if (this.left <= 0) return false;
+        if (this.remainingWork <= 0) return false;
         const { dump, work } = await dumpOfHypothesis(one, scenario, right, this.runContext);
-        this.left -= one.part.of === "simulation" ? DEARER * work : work;
+        this.remainingWork -= one.part.of === "simulation" ? DEARER * work : work;
         if (dump === null) continue;
         if (areEqual(dump, this.dump)) return true;
         const units = unitsOfDump(dump.length);
-        this.left -= units;
+        this.remainingWork -= units;
         if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       }
       return false;

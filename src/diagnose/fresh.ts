@@ -199,7 +199,8 @@ async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
   if (one === undefined || second !== undefined) return [];
   const { changes } = await hypothesesOf(lab);
   const ids = listedScenarios(lab).map(({ id }) => id);
-  const outcomes = (of: Hypothesis): (string | null)[] => ids.map((id) => of.tabled(id));
+  const outcomes = (of: Hypothesis): (string | null)[] =>
+    ids.map((id) => of.precomputedOutcome(id));
   const isSame = (other: Hypothesis): boolean =>
     other.id === one.id || other.bugs.some((bug) => one.bugs.includes(bug));
   const tabled = changes.filter(({ part }) => part.of === "simulation");

@@ -90,7 +90,7 @@ export class Guide {
   }
 
   /** Whether states before the last were seen, so that the first difference can be located. */
-  get isGuiding(): boolean {
+  get hasIntermediateStates(): boolean {
     return this.checkpoints.length > 1;
   }
 
@@ -102,27 +102,27 @@ export class Guide {
   /** Compares a run with these changes up to the first state that differs. */
   async profile(parts: readonly ChangedPart[]): Promise<Profile> {
     const fingerprints: number[] = [];
-    const { agreeing, total, step } = await this.follow(parts, null, fingerprints);
+    const { agreeing, total, step } = await this.compareRun(parts, null, fingerprints);
     return { agreeing, total, step, fingerprints };
   }
 
   /** Like `profile`, but returns null unless the run matches more states than `base`. Stops at the first mismatch. */
-  longer(parts: readonly ChangedPart[], base: Profile): Promise<Agreement | null> {
-    return this.follow(parts, base, null).then((found) =>
+  improvementOver(parts: readonly ChangedPart[], base: Profile): Promise<Agreement | null> {
+    return this.compareRun(parts, base, null).then((found) =>
       found.agreeing > base.agreeing ? found : null,
     );
   }
 
   /** Whether a run with these changes reproduces all observations. */
-  async gives(parts: readonly ChangedPart[]): Promise<boolean> {
-    return (await this.follow(parts, null, null)).step === null;
+  async reproduces(parts: readonly ChangedPart[]): Promise<boolean> {
+    return (await this.compareRun(parts, null, null)).step === null;
   }
 
   /**
    * Returns the `encodings` that, together with `parts`, reproduce the first state that `base` gets wrong. Returns none if `parts`
    * leave that state as in `base`, because they then contribute nothing.
    */
-  async writings(
+  async matchingEncodings(
     parts: readonly ChangedPart[],
     ways: readonly ChangedPart[],
     base: Profile,
@@ -134,7 +134,7 @@ export class Guide {
     try {
       const acting = parts.filter((part) => !isWriting(part));
       run = this.start(acting);
-      if (!(await this.reach(run, checkpoint))) return [];
+      if (!(await this.advanceTo(run, checkpoint))) return [];
       const written = (way: ChangedPart | null): Uint8Array => {
         const encoding = this.runs.encodingOf(way === null ? parts : [...parts, way]) ?? undefined;
         const state = run as Run;
@@ -142,9 +142,9 @@ export class Guide {
       };
       if (fingerprint(written(null)) === base.fingerprints[base.agreeing]) return [];
       for (const way of ways) {
-        if (!this.runs.isPossible([...parts, way])) continue;
+        if (!this.runs.canCombine([...parts, way])) continue;
         const state = written(way);
-        units += await this.written(state);
+        units += await this.stateCost(state);
         if ((await sha256Hex(state)) === checkpoint.sha256) found.push(way);
       }
     } catch (error) {
@@ -155,7 +155,7 @@ export class Guide {
     return found;
   }
 
-  private async follow(
+  private async compareRun(
     parts: readonly ChangedPart[],
     base: Profile | null,
     fingerprints: number[] | null,
@@ -169,9 +169,9 @@ export class Guide {
       run = this.start(parts);
       for (const checkpoint of this.checkpoints) {
         const { step, of, sha256 } = checkpoint;
-        if (!(await this.reach(run, checkpoint))) return lost(step);
+        if (!(await this.advanceTo(run, checkpoint))) return lost(step);
         const state = of === "dump" ? run.dump() : run.digestInput();
-        units += await this.written(state);
+        units += await this.stateCost(state);
         const known = base?.fingerprints[agreeing];
         if (known !== undefined || fingerprints !== null) {
           const own = fingerprint(state);
@@ -216,7 +216,7 @@ export class Guide {
   }
 
   /** The work of writing and hashing a state. */
-  private async written(state: Uint8Array): Promise<number> {
+  private async stateCost(state: Uint8Array): Promise<number> {
     const units = unitsOfDump(state.length);
     if (this.runContext?.counter.shouldYieldAfter(Math.ceil(units / STATES_FOR_ONE)))
       await this.runContext.pause();
@@ -224,7 +224,7 @@ export class Guide {
   }
 
   /** Runs up to a checkpoint. Returns false if the run ends before it: changes can make a run shorter. */
-  private async reach(run: Run, { step, isEnd }: Checkpoint): Promise<boolean> {
+  private async advanceTo(run: Run, { step, isEnd }: Checkpoint): Promise<boolean> {
     if (!isEnd && step >= run.steps) return false;
     const until = isEnd ? run.steps : step + 1;
     if (until - run.step_index === 1) run.step();

@@ -47,9 +47,9 @@ export interface Hypothesis {
    * The precomputed outcome in a listed scenario: `d` wrong dump, `l` only wrong digests, `e` never ends, `c` crashes, `.` no
    * difference; null if unknown. Only used to skip runs.
    */
-  tabled(scenario: string): string | null;
+  precomputedOutcome(scenario: string): string | null;
   /** The precomputed letter for the final dump in a listed scenario: `.` for the expected dump; null if unknown. */
-  dumpIn?(scenario: string): string | null;
+  dumpLetterIn?(scenario: string): string | null;
   /** Whether the precomputed outcome in a listed scenario is compatible with this hash. Absent if nothing is precomputed. */
   mayGive?(scenario: string, sha256: string): boolean;
   /** Prepares a run in time slices. Otherwise `start` prepares it without pausing. */
@@ -57,7 +57,7 @@ export interface Hypothesis {
   /** Starts a run with only this change; null if it has no effect here. The run throws a MutantEnded if it can't continue. */
   start(scenario: Scenario, options?: ChangedRunOptions): Run | null;
   /** Whether the mutation only affects the memory management of Assay's simulation. Other programs can't have such a bug. */
-  readonly isOfMemory?: boolean;
+  readonly isMemoryOnly?: boolean;
   /** Describes the mutations that this hypothesis represents. */
   describe(): Promise<readonly MutationDescription[]>;
   /** The individual mutations of a class. Scenarios outside the suites may distinguish them. */
@@ -105,7 +105,7 @@ export async function layoutMutationsOf(
       { bugs: [transportBug.bug] },
     ),
   );
-  const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isOfMemory);
+  const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isMemoryOnly);
   return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...carrying, ...unnamed];
 }
 
@@ -147,7 +147,7 @@ function hypothesis(
     bugs,
     changes: change === undefined ? 0 : 1,
     part,
-    tabled: () => null,
+    precomputedOutcome: () => null,
     start: (scenario, options) => startAlone(runs, part, scenario, options),
     describe: async () => (change === undefined ? [] : [change]),
   };
@@ -245,7 +245,7 @@ class SimulationChange implements Hypothesis {
     this.rank = Math.min(...of.members.map((number) => mutations.rankOf(number)));
   }
 
-  get isOfMemory(): boolean {
+  get isMemoryOnly(): boolean {
     return this.of.members.every((number) => this.mutations.isOfOurs(number, "memory"));
   }
 
@@ -262,12 +262,12 @@ class SimulationChange implements Hypothesis {
     };
   }
 
-  tabled(scenario: string): string | null {
+  precomputedOutcome(scenario: string): string | null {
     const letter = this.of.outcomeIn(scenario);
     return letter !== null && isOtherDump(letter) ? "d" : letter;
   }
 
-  dumpIn(scenario: string): string | null {
+  dumpLetterIn(scenario: string): string | null {
     const letter = this.of.outcomeIn(scenario);
     return letter === "l" ? "." : letter;
   }
@@ -279,7 +279,7 @@ class SimulationChange implements Hypothesis {
 
   /** A recorded wrong dump means that the run ends. */
   private isKnownToEnd({ listed, after }: Scenario): boolean {
-    return listed !== null && after === null && this.tabled(listed.id) === "d";
+    return listed !== null && after === null && this.precomputedOutcome(listed.id) === "d";
   }
 
   async prepare(scenario: Scenario, runContext: RunContext | undefined): Promise<void> {

@@ -27,7 +27,7 @@ export class NamedChanges {
   private readonly readings: readonly EncodingVariant[];
   private readonly scenarios: readonly Scenario[];
   private readonly states: State[] = [];
-  private readonly names = new Map<ByteChange, Bug | null>();
+  private readonly bugsByChange = new Map<ByteChange, Bug | null>();
 
   constructor(lab: Lab) {
     this.readings = bugsOf(lab.bugs, "encoding").flatMap((bug) =>
@@ -41,10 +41,10 @@ export class NamedChanges {
 
   /** The known bug that is equivalent to a layout mutation; null if there is none. */
   bugOf(change: ByteChange): Bug | null {
-    const known = this.names.get(change);
+    const known = this.bugsByChange.get(change);
     if (known !== undefined) return known;
     const bug = this.find(change);
-    this.names.set(change, bug);
+    this.bugsByChange.set(change, bug);
     return bug;
   }
 

@@ -169,7 +169,7 @@ function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
 /** The possible originals of a dump that arrived as text or compressed. */
 async function sentAs(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
   if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
-  return (await waysOf(arrived, registry)).flatMap((way) => way.undone ?? []);
+  return (await waysOf(arrived, registry)).flatMap((way) => way.restored ?? []);
 }
 
 async function inLab(

@@ -114,7 +114,7 @@ class Reproducer {
     }
     const { bugs, changes } = await hypothesesOf(this.evidence.lab);
     const timers = await timerHypotheses(this.evidence.lab, this.evidence.timer_fits ?? []);
-    const cases = await this.weighed();
+    const cases = await this.sortCases();
     const found: Hypothesis[] = [];
     const tried = { bugs: new Set<string>(), changes: 0 };
     let on = this.evidence;
@@ -123,7 +123,7 @@ class Reproducer {
     const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
     for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
-      const giving = await this.givingAll(hypothesis, cases);
+      const giving = await this.matchAllCases(hypothesis, cases);
       const isSpent = giving !== null && giving.cases < cases.length;
       if (isSpent) {
         this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });
@@ -140,7 +140,7 @@ class Reproducer {
       if (giving !== null) found.push(giving.hypothesis);
       if (isSpent) break;
     }
-    const byEvents = await this.withEvents(found, cases);
+    const byEvents = await this.filterByEvents(found, cases);
     // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
     const listed = byEvents.found.filter((one) => !timers.includes(one));
     return {
@@ -156,7 +156,7 @@ class Reproducer {
    * Keeps the hypotheses that also reproduce the program's events, or all of them if none does. If the budget runs out, unchecked
    * hypotheses stay, and `messages` is "unseen".
    */
-  private async withEvents(
+  private async filterByEvents(
     found: readonly Hypothesis[],
     cases: readonly Weighed[],
   ): Promise<Pick<Reproduction, "found" | "messages">> {
@@ -170,7 +170,7 @@ class Reproducer {
       const left: Hypothesis[] = [];
       // One member must give the events of all runs. To save time, the others are only compared in the wrong runs.
       for (const member of each) {
-        const given = await this.givesEventsOf(member, left.length === 0 ? listed : wrong);
+        const given = await this.matchesEvents(member, left.length === 0 ? listed : wrong);
         isSpent ||= given === null;
         if (given !== false) left.push(member);
       }
@@ -182,7 +182,7 @@ class Reproducer {
   }
 
   /** Null if the budget is spent before all cases have been compared. */
-  private async givesEventsOf(
+  private async matchesEvents(
     hypothesis: Hypothesis,
     cases: readonly Weighed[],
   ): Promise<boolean | null> {
@@ -192,7 +192,7 @@ class Reproducer {
       const key = `${hypothesis.id} events`;
       const isKnown = this.memory.get(seen)?.has(key) === true;
       if (!isKnown && this.work < OBSERVED * work) return null;
-      const isGiven = await this.remembered(seen, key, async () => {
+      const isGiven = await this.memoise(seen, key, async () => {
         this.work -= OBSERVED * work;
         return givesEvents(start, seen, this.runContext);
       });
@@ -201,7 +201,7 @@ class Reproducer {
     return true;
   }
 
-  private async remembered(
+  private async memoise(
     seen: CaseEvidence,
     key: string,
     find: () => Promise<boolean>,
@@ -217,7 +217,7 @@ class Reproducer {
    * Sorts the cases. Listed scenarios come first, because there one run covers a whole class of mutations. Failed cases precede
    * passed ones, and cheap cases precede expensive ones, because the first case rules out most hypotheses.
    */
-  private async weighed(): Promise<Weighed[]> {
+  private async sortCases(): Promise<Weighed[]> {
     const cases: Weighed[] = [];
     for (const seen of this.evidence.cases) {
       cases.push({ seen, work: await workOfRight(seen.scenario, this.runContext) });
@@ -234,7 +234,7 @@ class Reproducer {
   }
 
   /** Narrows a hypothesis to the mutations that reproduce every case that the budget allows; null if none does. */
-  private async givingAll(
+  private async matchAllCases(
     hypothesis: Hypothesis,
     cases: readonly Weighed[],
   ): Promise<Giving | null> {
@@ -243,7 +243,7 @@ class Reproducer {
     for (const [index, one] of cases.entries()) {
       // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
       const { listed } = one.seen.scenario;
-      const isTabled = listed !== null && left.tabled(listed.id) !== null;
+      const isTabled = listed !== null && left.precomputedOutcome(listed.id) !== null;
       const members = isTabled ? undefined : left.members;
       const giving: Hypothesis[] = [];
       for (const member of members?.each ?? [left]) {
@@ -251,8 +251,8 @@ class Reproducer {
         // A hypothesis gets higher limits once it has reproduced a case.
         const patience = index === 0 ? 1 : PATIENT;
         const key = `${member.id} ${patience}`;
-        const find = () => this.gives(member, one, patience);
-        if (await this.remembered(one.seen, key, find)) giving.push(member);
+        const find = () => this.matchesCase(member, one, patience);
+        if (await this.memoise(one.seen, key, find)) giving.push(member);
       }
       if (giving.length === 0) return null;
       if (members !== undefined && giving.length < members.each.length) left = members.only(giving);
@@ -261,7 +261,7 @@ class Reproducer {
   }
 
   /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
-  private async gives(
+  private async matchesCase(
     hypothesis: Hypothesis,
     { seen, work }: Weighed,
     patience: number,
@@ -269,12 +269,12 @@ class Reproducer {
     const first = firstWrong(seen);
     const options = limitedBy(work, patience);
     for (const part of first === null ? [seen] : [first, seen]) {
-      if (!(await this.givesPart(hypothesis, part, options))) return false;
+      if (!(await this.matchesPart(hypothesis, part, options))) return false;
     }
     return true;
   }
 
-  private async givesPart(
+  private async matchesPart(
     hypothesis: Hypothesis,
     part: CaseEvidence,
     options: ChangedRunOptions,
@@ -283,7 +283,7 @@ class Reproducer {
     let run: Run | null = null;
     try {
       run = hypothesis.start(part.scenario, options);
-      return run === null ? !isWrong(part) : await this.shows(run, part);
+      return run === null ? !isWrong(part) : await this.matchesHashes(run, part);
     } catch (error) {
       // The simulated run crashed or hung, but the program did neither.
       if (isEnded(error)) return false;
@@ -296,7 +296,7 @@ class Reproducer {
     }
   }
 
-  private async shows(
+  private async matchesHashes(
     run: Run,
     { scenario, states, final, listing }: CaseEvidence,
   ): Promise<boolean> {
@@ -333,7 +333,7 @@ class Reproducer {
 /** Whether the precomputed outcomes already rule out a hypothesis for this case. */
 function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   const { listed, after } = seen.scenario;
-  const known = listed === null ? null : hypothesis.tabled(listed.id);
+  const known = listed === null ? null : hypothesis.precomputedOutcome(listed.id);
   if (known === null) return false;
   const { final, listing, states } = seen;
   // The hypothesis makes no difference in this scenario.

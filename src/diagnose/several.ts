@@ -97,12 +97,12 @@ interface Node {
   /** The share of matching states in thousandths, summed over the sampled cases. */
   score: number;
   /** A case that the set doesn't reproduce, if one is known. */
-  fails: Guide | null;
+  unexplainedCase: Guide | null;
 }
 
 function nodeOf(members: Candidate): Node {
   const parts = members.map(({ part }) => part);
-  return { members, parts, agreements: new Map(), score: 0, fails: null };
+  return { members, parts, agreements: new Map(), score: 0, unexplainedCase: null };
 }
 
 class SetSearch {
@@ -120,7 +120,7 @@ class SetSearch {
   private readonly found = new Map<string, Node>();
   private readonly expanded = new Set<string>();
   /** One matcher per case: failing cases first, then by cost. */
-  private guides: readonly Guide[] = [];
+  private matchers: readonly Guide[] = [];
   private sample: Guide[] = [];
   private best: Node | null = null;
   private size: number;
@@ -158,9 +158,9 @@ class SetSearch {
       if (this.isSpent()) break;
       await this.expand(next);
     }
-    const minimal = await this.minimal();
-    for (const one of minimal.length === 1 ? minimal : []) await this.lookBeside(one);
-    if (this.found.size > 1) await this.minimal();
+    const minimal = await this.keepMinimalSets();
+    for (const one of minimal.length === 1 ? minimal : []) await this.findAlternatives(one);
+    if (this.found.size > 1) await this.keepMinimalSets();
     const all = [...this.found.values()].filter(({ members }) => members.length === this.size);
     const sets: FoundSet[] = [];
     for (const { members } of all) sets.push(await this.foundSet(members, all.length === 1));
@@ -178,13 +178,13 @@ class SetSearch {
   private async foundSet(members: Candidate, is_alone: boolean): Promise<FoundSet> {
     const { evidence } = this;
     const foretold = await predictionsOf(evidence, members, this.runContext);
-    const messages = await this.messagesOf(members);
+    const messages = await this.compareEvents(members);
     const left_out = [...this.untried, ...this.leftOut];
     const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
     return { certainty, foretold, members };
   }
 
-  private async messagesOf(members: Candidate): Promise<Messages> {
+  private async compareEvents(members: Candidate): Promise<Messages> {
     const parts = members.map(({ part }) => part);
     const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
     for (const seen of listed) {
@@ -196,34 +196,34 @@ class SetSearch {
 
   private async prepare(root: Node): Promise<void> {
     const { runs, budget, runContext } = this;
-    const made: { guide: Guide; cost: number }[] = [];
+    const made: { matcher: Guide; cost: number }[] = [];
     for (const seen of this.evidence.cases) {
       const work = await this.workOf(seen);
       const guide = new Guide(seen, work, { runs, budget, runContext });
       if (!guide.isWrong) {
-        made.push({ guide, cost: Number.MAX_SAFE_INTEGER / 2 + work });
+        made.push({ matcher: guide, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
       }
       const cost = costOf(guide, await this.agreementOf(root, guide));
-      made.push({ guide, cost });
+      made.push({ matcher: guide, cost });
     }
-    this.guides = made.toSorted((a, b) => a.cost - b.cost).map(({ guide }) => guide);
-    this.sample = this.guides.filter((guide) => guide.isWrong).slice(0, SAMPLE);
+    this.matchers = made.toSorted((a, b) => a.cost - b.cost).map(({ matcher: guide }) => guide);
+    this.sample = this.matchers.filter((guide) => guide.isWrong).slice(0, SAMPLE);
   }
 
   /**
    * Extends the sample with the cheapest failing cases that the set doesn't reproduce. This is needed when the sample shows only one
    * of the bugs, such as a wrongly encoded field.
    */
-  private async sampleBeyond(node: Node): Promise<void> {
-    const open: { guide: Guide; cost: number }[] = [];
-    for (const guide of this.guides) {
+  private async extendSample(node: Node): Promise<void> {
+    const open: { matcher: Guide; cost: number }[] = [];
+    for (const guide of this.matchers) {
       if (!guide.isWrong || this.sample.includes(guide)) continue;
       const agreement = await this.agreementOf(node, guide);
-      if (agreement.step !== null) open.push({ guide, cost: costOf(guide, agreement) });
+      if (agreement.step !== null) open.push({ matcher: guide, cost: costOf(guide, agreement) });
     }
     const cheapest = open.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE);
-    this.sample.push(...cheapest.map(({ guide }) => guide));
+    this.sample.push(...cheapest.map(({ matcher: guide }) => guide));
   }
 
   private async workOf({ scenario }: CaseEvidence): Promise<number> {
@@ -258,15 +258,15 @@ class SetSearch {
   private async expand(node: Node): Promise<void> {
     this.expanded.add(keyOf(node.members));
     const kept = new Set<Hypothesis>();
-    for (const guide of await this.open(node)) {
+    for (const guide of await this.unexplainedCases(node)) {
       const base = await guide.profile(node.parts);
-      const passed = this.passed(node, guide, base);
+      const passed = this.reachedMutations(node, guide, base);
       for (const one of this.singles) {
         if (kept.has(one) || !this.isWorthTrying(node, one, guide, passed)) continue;
         if (this.isSpent()) return;
         this.sets++;
         const parts = [...node.parts, one.part];
-        if ((await guide.longer(parts, base)) === null) continue;
+        if ((await guide.improvementOver(parts, base)) === null) continue;
         kept.add(one);
         await this.accept([...node.members, one]);
       }
@@ -279,16 +279,16 @@ class SetSearch {
    * from the first state on, and so hides other changes.
    */
   private async expandByTwo(node: Node): Promise<void> {
-    const [guide] = await this.open(node);
+    const [guide] = await this.unexplainedCases(node);
     if (guide === undefined) return;
     const base = await guide.profile(node.parts);
-    const passed = this.passed(node, guide, base);
+    const passed = this.reachedMutations(node, guide, base);
     const ways = this.singles.filter(({ part }) => isWriting(part));
     for (const one of this.singles) {
       if (!this.isWorthTrying(node, one, guide, passed)) continue;
       if (this.isSpent()) return;
       const parts = [...node.parts, one.part];
-      const fit = await guide.writings(
+      const fit = await guide.matchingEncodings(
         parts,
         ways.filter((way) => !isSameBug(one, way)).map(({ part }) => part),
         base,
@@ -300,10 +300,10 @@ class SetSearch {
     }
   }
 
-  private passed(node: Node, guide: Guide, base: Profile): ReadonlySet<number> | null {
+  private reachedMutations(node: Node, guide: Guide, base: Profile): ReadonlySet<number> | null {
     const until = (base.step ?? guide.scenario.steps - 1) + 1;
     this.budget.left -= Math.ceil((guide.work * until) / Math.max(1, guide.scenario.steps));
-    return this.runs.passed(node.parts, guide.scenario, until);
+    return this.runs.reachedMutations(node.parts, guide.scenario, until);
   }
 
   private isWorthTrying(
@@ -316,20 +316,21 @@ class SetSearch {
     const { part } = one;
     if (part.of === "simulation") {
       if (passed?.has(part.number) === false) return false;
-      const known = listed === null || members.length > 0 ? null : one.tabled(listed.id);
+      const known =
+        listed === null || members.length > 0 ? null : one.precomputedOutcome(listed.id);
       if (known === ".") return false;
     }
-    return members.length === 0 || this.runs.isPossible([...parts, part]);
+    return members.length === 0 || this.runs.canCombine([...parts, part]);
   }
 
   /** Picks a few cases that the set doesn't reproduce yet, for testing its extensions. */
-  private async open(node: Node): Promise<readonly Guide[]> {
+  private async unexplainedCases(node: Node): Promise<readonly Guide[]> {
     const open: Guide[] = [];
     for (const guide of this.sample) {
       if ((await this.agreementOf(node, guide)).step !== null) open.push(guide);
       if (open.length === TRIED_IN) break;
     }
-    return open.length > 0 || node.fails === null ? open : [node.fails];
+    return open.length > 0 || node.unexplainedCase === null ? open : [node.unexplainedCase];
   }
 
   /** Cached without the fingerprints to save memory, because many sets are accepted. */
@@ -350,13 +351,13 @@ class SetSearch {
     this.accepted++;
     const node = nodeOf(members);
     let isGiven = await this.rate(node);
-    if (isGiven) node.fails = await this.failing(node.parts);
-    if (node.fails?.isWrong) {
-      await this.sampleBeyond(node);
+    if (isGiven) node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
+    if (node.unexplainedCase?.isWrong) {
+      await this.extendSample(node);
       isGiven = await this.rate(node);
     }
     if (this.best === null || this.isBefore(node, this.best)) this.best = node;
-    if (!isGiven || node.fails !== null) {
+    if (!isGiven || node.unexplainedCase !== null) {
       if (members.length < this.max) this.queue.push(node);
       return;
     }
@@ -378,13 +379,13 @@ class SetSearch {
   }
 
   /** The first case that a set doesn't reproduce; null if there is none. */
-  private async failing(parts: readonly ChangedPart[]): Promise<Guide | null> {
-    for (const guide of this.guides) if (!(await guide.gives(parts))) return guide;
+  private async firstUnexplainedCase(parts: readonly ChangedPart[]): Promise<Guide | null> {
+    for (const guide of this.matchers) if (!(await guide.reproduces(parts))) return guide;
     return null;
   }
 
   /** Forgets the sets that are too large or have a change that isn't needed, and returns the others. */
-  private async minimal(): Promise<readonly Node[]> {
+  private async keepMinimalSets(): Promise<readonly Node[]> {
     for (const [name, node] of this.found) {
       if (node.members.length > this.size) this.found.delete(name);
       else if (!(await this.isMinimal(node))) this.found.delete(name);
@@ -396,19 +397,19 @@ class SetSearch {
     if (parts.length < 2) return true;
     for (const part of parts) {
       const rest = parts.filter((one) => one !== part);
-      if ((await this.failing(rest)) === null) return false;
+      if ((await this.firstUnexplainedCase(rest)) === null) return false;
     }
     return true;
   }
 
   /** Replaces each change of a set by every other, if the search hasn't done so. This finds other sets that explain everything. */
-  private async lookBeside({ members }: Node): Promise<void> {
+  private async findAlternatives({ members }: Node): Promise<void> {
     for (const member of members) {
       const rest = members.filter((one) => one !== member);
       if (this.expanded.has(keyOf(rest))) continue;
       const node = nodeOf(rest);
-      node.fails = await this.failing(node.parts);
-      if (node.fails === null || this.isSpent()) return;
+      node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
+      if (node.unexplainedCase === null || this.isSpent()) return;
       await this.expand(node);
     }
   }
@@ -418,10 +419,10 @@ class SetSearch {
     if (best === null) return null;
     const seen = this.sample.flatMap((guide) => {
       const agreement = best.agreements.get(guide);
-      return agreement === undefined ? [] : [{ guide, agreement }];
+      return agreement === undefined ? [] : [{ matcher: guide, agreement }];
     });
     const open = seen.find(({ agreement }) => agreement.step !== null);
-    const scenario = open?.guide.scenario ?? best.fails?.scenario;
+    const scenario = open?.matcher.scenario ?? best.unexplainedCase?.scenario;
     if (scenario === undefined) return null;
     const { agreeing = 0, total = 0, step = null } = open?.agreement ?? {};
     const given = seen.filter(({ agreement }) => agreement.step === null).length;
@@ -439,7 +440,7 @@ class SetSearch {
 
 /** The cost of adding a change to a set in a case: the run up to where the set differs. */
 function costOf(guide: Guide, { step }: Agreement): number {
-  const { work, scenario, isGuiding } = guide;
+  const { work, scenario, hasIntermediateStates: isGuiding } = guide;
   const until = Math.ceil((work * ((step ?? 0) + 1)) / Math.max(1, scenario.steps));
   // Prefer cases with intermediate states, because they show where a run diverges.
   return until * (isGuiding ? 1 : 8) + (isTelling(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4);

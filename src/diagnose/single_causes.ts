@@ -48,17 +48,21 @@ export function searchedCauses(
       const kinds = [await matches(suspects.encodings()), await matches(suspects.protocols())];
       return {
         found: kinds.flatMap(({ found }) => found.flatMap(({ bugs }) => bugs)),
-        tried: suspects.ran.size,
+        tried: suspects.triedBugs.size,
         leftOut: kinds.flatMap(({ leftOut }) => leftOut),
       };
     },
     async scenarios() {
-      const others = await matches(suspects.mistaken());
+      const others = await matches(suspects.relatedDumps());
       return { ...others, found: others.found.map(({ bytes: _, ...other }) => other) };
     },
     nearSteps: () => steps(suspects.neighbours()),
     allSteps: () => steps(suspects.states()),
     mutations: async () =>
-      suspects.changed.giving(sha256, await runInSlices(suspects.right(), runContext), runContext),
+      suspects.changed.findMatches(
+        sha256,
+        await runInSlices(suspects.right(), runContext),
+        runContext,
+      ),
   };
 }

@@ -68,11 +68,11 @@ export function giveBackSuspects(expected: Expected, suspects: Suspects): void {
 export class Suspects {
   private readonly expected: Expected;
   private readonly budget: Budget;
-  private readonly lineups = new Map<string, Lineup<unknown>>();
+  private readonly groups = new Map<string, Lineup<unknown>>();
   /** The dumps that the lab's mutations give. */
   readonly changed: ChangedDumps;
   /** The known bugs of which at least one variant was tried. */
-  readonly ran = new Set<Bug>();
+  readonly triedBugs = new Set<Bug>();
   private rightRun: Run | null = null;
   private readonly counter = new YieldCounter();
   /** Messages and steps of the retained runs. */
@@ -87,7 +87,7 @@ export class Suspects {
 
   /** The correct final state, written with each encoding bug. */
   encodings(): Work<Lineup<Suspect>> {
-    return this.lineup("encodings", () => this.encodedRight());
+    return this.cacheGroup("encodings", () => this.encodedRight());
   }
 
   /** The final dumps of runs with each protocol bug. */
@@ -98,37 +98,37 @@ export class Suspects {
   /** The final state of each protocol bug, written with each encoding bug. */
   *pairs(): Work<Lineup<Suspect>> {
     const { suspects } = yield* this.buggyRuns();
-    return yield* this.lineup("pairs", () => this.encodedOf(suspects));
+    return yield* this.cacheGroup("pairs", () => this.encodeBuggyRuns(suspects));
   }
 
   /** The expected dumps of scenarios that are easily confused with this one. */
-  mistaken(): Work<Lineup<Mistaken>> {
-    return this.lineup("mistaken", () => this.dumpsOfRelatives());
+  relatedDumps(): Work<Lineup<Mistaken>> {
+    return this.cacheGroup("mistaken", () => this.dumpsOfRelatives());
   }
 
   /** The correct states one step before and one step after the expected one. */
   neighbours(): Work<Lineup<State>> {
     const { after, steps } = this.expected.scenario;
     const step = after ?? steps - 1;
-    return this.lineup("neighbours", () => this.statesAfter(step - 1, step + 1));
+    return this.cacheGroup("neighbours", () => this.statesAfter(step - 1, step + 1));
   }
 
   /** The correct states before the first step, after each one, and after one too many. */
   states(): Work<Lineup<State>> {
-    return this.lineup("states", () => this.allStates());
+    return this.cacheGroup("states", () => this.allStates());
   }
 
   private *encodedRight(): Work<Suspect[]> {
     const run = yield* this.right();
-    return run === null ? [] : yield* this.encoded(run, [], this.expected.dump);
+    return run === null ? [] : yield* this.applyEncodingBugs(run, [], this.expected.dump);
   }
 
-  private *encodedOf(suspects: readonly BuggyRun[]): Work<Suspect[]> {
+  private *encodeBuggyRuns(suspects: readonly BuggyRun[]): Work<Suspect[]> {
     const found: Suspect[] = [];
     if (yield* this.isLarge()) this.budget.skip("pairs", "large-dump");
     for (const { bugs, run, bytes } of suspects) {
       if (run === null) continue;
-      found.push(...(yield* this.encoded(run, bugs, bytes)));
+      found.push(...(yield* this.applyEncodingBugs(run, bugs, bytes)));
       run.release?.();
     }
     return found;
@@ -182,7 +182,7 @@ export class Suspects {
   }
 
   private buggyRuns(): Work<Lineup<BuggyRun>> {
-    return this.lineup("protocols", () => this.runsWithBugs());
+    return this.cacheGroup("protocols", () => this.runsWithBugs());
   }
 
   private *runsWithBugs(): Work<BuggyRun[]> {
@@ -200,13 +200,13 @@ export class Suspects {
       const what = { bugs: [bug.id], reading: bug.variants === 1 ? null : variant };
       const bugVariant = { bug: bug.id, variant };
       if (this.isKnownToPass(bugVariant)) {
-        this.ran.add(bug);
+        this.triedBugs.add(bug);
         continue;
       }
       const options = { bugs: [bugVariant] };
       const run = yield* this.run(what, this.expected.scenario, options);
       const bytes = run && this.attempt(what, () => run.dump());
-      if (bytes !== null) this.ran.add(bug);
+      if (bytes !== null) this.triedBugs.add(bug);
       if (run === null || bytes === null || areEqual(bytes, this.expected.dump)) continue;
       if (!this.budget.spendBytes(bytes.length, what)) continue;
       const isKept = !(yield* this.isLarge()) && this.keeps(workOf(run));
@@ -233,7 +233,7 @@ export class Suspects {
     return false;
   }
 
-  private *encoded(run: Run, bugs: readonly Bug[], plain: Uint8Array): Work<Suspect[]> {
+  private *applyEncodingBugs(run: Run, bugs: readonly Bug[], plain: Uint8Array): Work<Suspect[]> {
     const found: Suspect[] = [];
     for (const bug of bugsOf(this.expected.scenario.lab.bugs, "encoding")) {
       const both = [...bugs, bug];
@@ -243,7 +243,7 @@ export class Suspects {
         const what = { bugs: both.map(({ id }) => id), reading: null };
         const bytes = this.attempt(what, () => run.dump(encoding));
         if (this.counter.shouldYieldAfter(unitsOfDump(plain.length))) yield;
-        if (bytes !== null) this.ran.add(bug);
+        if (bytes !== null) this.triedBugs.add(bug);
         if (bytes !== null && !areEqual(bytes, plain))
           found.push({ bugs: both, variant, encoding, bytes });
       }
@@ -304,13 +304,13 @@ export class Suspects {
     this.budget.skip(what, "beyond-limit");
   }
 
-  private *lineup<T>(name: string, make: () => Work<T[]>): Work<Lineup<T>> {
-    const cached = this.lineups.get(name) as Lineup<T> | undefined;
+  private *cacheGroup<T>(name: string, make: () => Work<T[]>): Work<Lineup<T>> {
+    const cached = this.groups.get(name) as Lineup<T> | undefined;
     if (cached !== undefined) return cached;
     const before = this.budget.leftOut.length;
     const suspects = yield* make();
     const lineup = { suspects, leftOut: this.budget.leftOut.slice(before) };
-    this.lineups.set(name, lineup);
+    this.groups.set(name, lineup);
     return lineup;
   }
 }

@@ -13,9 +13,9 @@ import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 export interface TransportCorruption {
   readonly bug: Bug;
   /** Whether the damage turns `dump` into exactly the received bytes. */
-  isOf(dump: Uint8Array): boolean;
+  matches(dump: Uint8Array): boolean;
   /** The original bytes if they can be restored; otherwise null. They help even if the program is also wrong. */
-  readonly undone: Uint8Array | null;
+  readonly restored: Uint8Array | null;
 }
 
 const [NUL, LINE_FEED, CARRIAGE_RETURN, END_OF_TEXT] = [0x00, 0x0a, 0x0d, 0x1a];
@@ -32,19 +32,19 @@ export async function waysOf(
   const ways: TransportCorruption[] = [
     {
       bug: FORM,
-      isOf: (dump) => [false, true].some((isOlder) => isStripped(dump, arrived, isOlder)),
-      undone: null,
+      matches: (dump) => [false, true].some((isOlder) => isStripped(dump, arrived, isOlder)),
+      restored: null,
     },
-    { bug: TEXT_MODE, isOf: (dump) => isCopiedAsText(dump, arrived), undone: null },
+    { bug: TEXT_MODE, matches: (dump) => isCopiedAsText(dump, arrived), restored: null },
     {
       bug: STRAY_TEXT,
-      isOf: strayTextMatcher(arrived),
-      undone: withoutLeadingText(arrived, magics),
+      matches: strayTextMatcher(arrived),
+      restored: withoutLeadingText(arrived, magics),
     },
   ];
   const undone = (by: Bug, bytes: Uint8Array | null): void => {
     if (bytes !== null && bytes.length > 0) {
-      ways.push({ bug: by, isOf: (dump) => areEqual(dump, bytes), undone: bytes });
+      ways.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
     }
   };
   undone(GZIP, await inflated(arrived));
@@ -55,8 +55,9 @@ export async function waysOf(
   for (const { bug, bytes } of printedDumps(text)) undone(bug, bytes);
   const given = { text, isWide };
   const printed = isWide ? asPrinted(text) : null;
-  ways.push({ bug: POWERSHELL, isOf: (dump) => isPrinted(given, dump), undone: printed });
-  if (!isWide) ways.push({ bug: REENCODED, isOf: (dump) => isEncoded(given, dump), undone: null });
+  ways.push({ bug: POWERSHELL, matches: (dump) => isPrinted(given, dump), restored: printed });
+  if (!isWide)
+    ways.push({ bug: REENCODED, matches: (dump) => isEncoded(given, dump), restored: null });
   return ways;
 }
 

@@ -224,7 +224,7 @@ export interface TransportBug {
   readonly bug: Bug;
   readonly carry: (dump: Uint8Array) => Uint8Array;
   /** Whether the bug also affects the digest of every step, and not only the final dump. */
-  readonly isOfStates: boolean;
+  readonly affectsDigests: boolean;
 }
 
 /** All transport bugs that can occur inside a program. The id includes the variant. */
@@ -235,7 +235,7 @@ export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = carried.flatMap(
         id: `${bug.id}/${variant}${isOfStates ? "/states" : ""}`,
         bug,
         carry,
-        isOfStates,
+        affectsDigests: isOfStates,
       })),
     ),
 );

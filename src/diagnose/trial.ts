@@ -10,7 +10,7 @@ import { carriedDumps, hashedInstead } from "./transports.ts";
 /** Compares candidate dumps with a submitted dump or hash. */
 export interface Trial {
   /** Whether these bytes or their hash were submitted. */
-  isOf(dump: Uint8Array): Promise<boolean>;
+  matches(dump: Uint8Array): Promise<boolean>;
   /** The transport bugs that turn this dump into the submission. */
   transportBugs(dump: Uint8Array): Promise<Bug[]>;
   /** The evidence to report for a match. */
@@ -25,21 +25,21 @@ export class DumpTrial implements Trial {
   readonly support: Support;
   private readonly submitted: Uint8Array;
   private readonly budget: Budget;
-  private readonly ways: readonly TransportCorruption[];
+  private readonly corruptions: readonly TransportCorruption[];
 
   constructor(submitted: Uint8Array, ways: readonly TransportCorruption[], budget: Budget) {
-    this.ways = ways;
+    this.corruptions = ways;
     this.submitted = submitted;
     this.budget = budget;
     this.support = { kind: "same-bytes", size_bytes: submitted.length };
   }
 
-  async isOf(dump: Uint8Array): Promise<boolean> {
+  async matches(dump: Uint8Array): Promise<boolean> {
     return areEqual(dump, this.submitted);
   }
 
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {
-    const found = this.ways.filter((way) => way.isOf(dump)).map(({ bug }) => bug);
+    const found = this.corruptions.filter((way) => way.matches(dump)).map(({ bug }) => bug);
     // The bugs below never make a dump shorter.
     if (
       this.submitted.length < dump.length ||
@@ -64,7 +64,7 @@ export class HashTrial implements Trial {
     this.budget = budget;
   }
 
-  async isOf(dump: Uint8Array): Promise<boolean> {
+  async matches(dump: Uint8Array): Promise<boolean> {
     const isAffordable = this.budget.spendBytes(dump.length, "more-hashes");
     return isAffordable && hex(await sha256(dump)) === this.submitted;
   }
@@ -72,10 +72,10 @@ export class HashTrial implements Trial {
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {
     const found: Bug[] = [];
     for (const { bug, bytes } of hashedInstead(dump, await sha256(dump))) {
-      if (await this.isOf(bytes)) found.push(bug);
+      if (await this.matches(bytes)) found.push(bug);
     }
     for (const { bug, bytes } of carriedDumps(dump)) {
-      if (await this.isOf(bytes)) found.push(bug);
+      if (await this.matches(bytes)) found.push(bug);
     }
     return distinct(found);
   }

@@ -51,7 +51,7 @@ export class DumpScorer {
   }
 
   /** `map` is the field map of the suspected dump's encoding. Returns null if the dump explains too little. */
-  weigh(map: FieldMap, suspected: Uint8Array): Explanation | null {
+  score(map: FieldMap, suspected: Uint8Array): Explanation | null {
     const agreeing = firstDifference(suspected, this.submission);
     if (agreeing <= this.divergence) return null;
     if (agreeing === this.submission.length) return { agreeing, differing: 0, first: null };

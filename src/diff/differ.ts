@@ -265,7 +265,8 @@ class Differ {
     const { scope } = pair;
     const partners = yield* expected.partnersIn(actual, this.counter);
     const paired = pairedMembers(pair, expected, actual, partners, !isRising(partners));
-    const counted = paired.isMoved && (yield* expected.compared(partners, scope, this.counter));
+    const counted =
+      paired.isMoved && (yield* expected.withoutIgnored(partners, scope, this.counter));
     const isReported = counted && !scope.isOnly && !isRising(counted);
     const order = isReported
       ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
@@ -497,7 +498,14 @@ class Differ {
       const areSorted =
         looksSorted(this.expected, one, expected.parts, expected.from + i, key) &&
         looksSorted(this.actual, other, actual.parts, actual.from + j, key);
-      listed = { of, count: actual.parts.length, isWhole: false, key, areSorted, parting };
+      listed = {
+        of,
+        count: actual.parts.length,
+        isWhole: false,
+        key,
+        areSorted,
+        divergence: parting,
+      };
       return listed;
     };
     const finding = {

@@ -41,7 +41,7 @@ export interface Difference {
   /** For missing or added elements: the paths of further occurrences, up to the `listed` limit. */
   readonly others: readonly Path[];
   /** If the path leads through exactly one list, its size; otherwise null. */
-  readonly among: Among | null;
+  readonly listSize: Among | null;
   /** null unless "moved". */
   readonly order: Order | null;
   /**
@@ -68,7 +68,7 @@ export interface Order {
   /** Whether numeric names are protobuf field numbers. */
   readonly hasFieldNumbers?: boolean;
   /** The element or member name that each file has where the two orders first diverge. */
-  readonly parting: readonly [expected: Side, actual: Side];
+  readonly divergence: readonly [expected: Side, actual: Side];
 }
 
 /** A difference that the options or the format allow. */
@@ -102,7 +102,7 @@ export interface Diff {
   /** The number of places at which a value is wrong, missing or added. */
   readonly wrong: number;
   /** How many of `total` concern only an order or a form, which `wrong` doesn't count. */
-  readonly otherwise: number;
+  readonly orderOrFormCount: number;
   readonly ignored: readonly Ignored[];
   /** The floats that count as different; null if there are none. */
   readonly floats: FloatSummary | null;
@@ -119,7 +119,7 @@ export const NO_DIFF: Diff = {
   differences: [],
   total: 0,
   wrong: 0,
-  otherwise: 0,
+  orderOrFormCount: 0,
   ignored: [],
   floats: null,
   tolerated: null,

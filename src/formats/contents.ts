@@ -14,7 +14,7 @@ export interface Content {
   /** The first bytes of the file, which show its encoding. */
   readonly head: Uint8Array;
   /** Maps an offset in {@link bytes} to the offset in the original file. */
-  readonly inFile: (offset: number) => number;
+  readonly fileOffset: (offset: number) => number;
 }
 
 /** Both are text, or both are binary. */
@@ -29,7 +29,7 @@ export function contentsOf(files: Files, areTexts?: boolean): Contents {
     encoding: null,
     hasMark: false,
     head: headOf(bytes),
-    inFile: (at) => at,
+    fileOffset: (at) => at,
   });
   const read = areTexts === false ? null : textsOf(files, areTexts === true);
   return read ?? [binary(files[0]), binary(files[1])];
@@ -63,7 +63,7 @@ function narrowText(bytes: Uint8Array): Content {
     encoding: "UTF-8",
     hasMark,
     head: headOf(bytes),
-    inFile: (at) => mark + at,
+    fileOffset: (at) => mark + at,
   };
 }
 
@@ -83,7 +83,7 @@ function wideText(bytes: Uint8Array): Content | null {
   const { bytes: text, hasMark } = narrowText(utf8);
   // Offsets are mostly requested in order, so resume counting from the previous one.
   let [counted, units] = [0, 0];
-  const inFile = (at: number) => {
+  const fileOffset = (at: number) => {
     units += charactersOf(text.subarray(counted, at)) - charactersOf(text.subarray(at, counted));
     counted = at;
     return 2 * (units + Number(hasMark));
@@ -93,7 +93,7 @@ function wideText(bytes: Uint8Array): Content | null {
     encoding: name === "utf-16le" ? "UTF-16LE" : "UTF-16BE",
     hasMark,
     head: headOf(bytes),
-    inFile,
+    fileOffset,
   };
 }
 

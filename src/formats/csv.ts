@@ -289,7 +289,8 @@ class CsvTree implements Tree {
     const forms = texts.flatMap((text, i) =>
       values.forms(values.read(text), values.read(otherTexts[i] ?? text)),
     );
-    if (this.marksOf(expected.node) !== actualTree.marksOf(actual.node)) forms.push(VALUE_SPELLING);
+    if (this.quotingOf(expected.node) !== actualTree.quotingOf(actual.node))
+      forms.push(VALUE_SPELLING);
     if (endsOf(one) !== endsOf(other)) forms.push(LINE_ENDS);
     return [...new Set(forms)];
   }
@@ -327,7 +328,7 @@ class CsvTree implements Tree {
   }
 
   /** How cells are quoted and separated. */
-  private marksOf(node: number): string {
+  private quotingOf(node: number): string {
     const separator = String.fromCharCode(this.dialect.separator);
     return this.cellsOf(node)
       .map((cell) => (unquoted(cell) === cell ? "plain" : "quoted"))

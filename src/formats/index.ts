@@ -11,7 +11,7 @@ export interface FormatRow {
   /** Whether the format is line-based. If so, masks such as `timestamps` and `pid=` apply, and the first divergence is a line. */
   readonly hasLines: boolean;
   /** The file extensions that indicate this format. */
-  readonly endings?: RegExp;
+  readonly extensions?: RegExp;
   /** A cheap check of one file. If either file passes, the reader decides. */
   mayBe(bytes: Uint8Array): boolean;
   load(): Promise<Format>;
@@ -36,7 +36,7 @@ export const FORMATS: readonly FormatRow[] = [
   {
     name: "csv",
     hasLines: true,
-    endings: /\.[ct]sv$/i,
+    extensions: /\.[ct]sv$/i,
     mayBe: (bytes) => dialectOf(bytes).isEvident,
     load: () => import("./csv.ts").then(({ CSV }) => CSV),
   },
@@ -50,7 +50,7 @@ export interface BinaryRow {
   /** Bytes that hardly any other file begins with. */
   readonly magic?: RegExp;
   /** The file extensions that indicate this format. */
-  readonly endings?: RegExp;
+  readonly extensions?: RegExp;
   /** Files that begin with these bytes get a trial parse. */
   readonly trial?: RegExp;
   /** Ordinary texts may begin with its magic. */
@@ -66,26 +66,26 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
   {
     name: "cbor",
     magic: /^d9d9f7/,
-    endings: /\.cbor$/i,
+    extensions: /\.cbor$/i,
     trial: /^[89a-d]/,
     load: () => import("./binary/cbor.ts").then(({ CBOR }) => CBOR),
   },
   {
     name: "msgpack",
-    endings: /\.(msgpack|mpk)$/i,
+    extensions: /\.(msgpack|mpk)$/i,
     trial: /^([89]|d[c-f])/,
     load: () => import("./binary/msgpack.ts").then(({ MSGPACK }) => MSGPACK),
   },
   {
     name: "protobuf",
-    endings: /\.(pb|binpb|protobuf)$/i,
+    extensions: /\.(pb|binpb|protobuf)$/i,
     // The tag of a field from 1 to 127.
     trial: /^(0[89abd]|[1-7][0-3589abd]|[89a-f][0-3589abd]0[1-7])/,
     load: () => import("./binary/protobuf.ts").then(({ PROTOBUF }) => PROTOBUF),
   },
   {
     name: "der",
-    endings: /\.(der|ber|cer|crt|crl|csr|p7[bcms]|p8|pk8|p12|pfx|ts[qr])$/i,
+    extensions: /\.(der|ber|cer|crt|crl|csr|p7[bcms]|p8|pk8|p12|pfx|ts[qr])$/i,
     trial: /^30/,
     load: () => import("./binary/der.ts").then(({ DER }) => DER),
   },
@@ -93,13 +93,13 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
     name: "tar",
     // "ustar" at byte 257.
     magic: /^.{514}7573746172/,
-    endings: /\.tar$/i,
+    extensions: /\.tar$/i,
     load: () => import("./binary/tar.ts").then(({ TAR }) => TAR),
   },
   {
     name: "zip",
     magic: /^504b(0304|0506)/,
-    endings: /\.(zip|[jw]ar|apk|whl)$/i,
+    extensions: /\.(zip|[jw]ar|apk|whl)$/i,
     load: () => import("./binary/zip.ts").then(({ ZIP }) => ZIP),
   },
   {
@@ -120,7 +120,7 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
     name: "zlib",
     magic: /^78(01|5e|9c|da)/,
     hasWeakMagic: true,
-    endings: /\.(zz|zlib)$/i,
+    extensions: /\.(zz|zlib)$/i,
     load: () => import("./binary/gzip.ts").then(({ ZLIB }) => ZLIB),
   },
 ];
@@ -168,10 +168,10 @@ export function kindOfFiles(
 
 /** Whether any of the file names has an extension of this format. */
 export function isPromised(
-  { endings }: FormatRow | BinaryRow,
+  { extensions }: FormatRow | BinaryRow,
   fileNames: readonly string[],
 ): boolean {
-  return fileNames.some((name) => endings?.test(name));
+  return fileNames.some((name) => extensions?.test(name));
 }
 
 /** The number of leading bytes searched for a magic number. */

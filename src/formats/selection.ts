@@ -138,7 +138,7 @@ export class Scope {
   readonly only: readonly Reached[];
   private readonly steps: readonly Step[];
   /** Caches child scopes by the set of steps that match. */
-  private readonly known = new Map<string, Scope>();
+  private readonly childScopes = new Map<string, Scope>();
 
   constructor(
     ignored: readonly Reached[],
@@ -195,14 +195,14 @@ export class Scope {
   private follow(fits: (step: Step) => boolean): Scope {
     let key = "";
     for (let i = 0; i < this.steps.length; i++) if (fits(this.steps[i] as Step)) key += `${i} `;
-    const known = this.known.get(key);
+    const known = this.childScopes.get(key);
     if (known !== undefined) return known;
     const next = (all: readonly Reached[]) =>
       all
         .filter(({ rest }) => fits(rest[0] as Step))
         .map(({ rule, rest }) => ({ rule, rest: rest.slice(1) }));
     const scope = scopeOf(next(this.ignored), next(this.only), this.isOnly);
-    this.known.set(key, scope);
+    this.childScopes.set(key, scope);
     return scope;
   }
 }

@@ -25,7 +25,7 @@ export async function checkRecorded(
   name: string,
   reproduce: Report["reproduce"],
   runContext?: RunContext,
-  settings: CompareSettings = { fields: [], spans: [] },
+  settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<Report> {
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.

@@ -29,11 +29,11 @@ export function ignoringOf(
 ): CompareSettings {
   const named = formatIn(as);
   const format = named === undefined ? {} : { as: named };
-  const fields: string[] = [];
+  const ignoredPaths: string[] = [];
   const spans: ByteSpan[] = [];
   for (const text of ignore) {
     const span = readSpan(text);
-    if (span === null) fields.push(text);
+    if (span === null) ignoredPaths.push(text);
     else if (span.from <= span.until) spans.push(span);
     else refuse("ignore", text, "ends before it begins; expected FROM..TO");
   }
@@ -41,15 +41,15 @@ export function ignoringOf(
     const fault = nameError(option, text, namedBy, hasFormat);
     if (fault !== null) refuse(option, text, rangeError(option, text) ?? fault);
   };
-  for (const text of fields) check("ignore", text);
+  for (const text of ignoredPaths) check("ignore", text);
   for (const text of only) check("only", text);
   const [first] = only;
-  const hidden = selectionOf({ fields, only }).hidden;
+  const hidden = selectionOf({ ignoredPaths, only }).hidden;
   if (first !== undefined && hidden.length === only.length) {
     refuse("only", first, "is also ignored, so nothing would be compared; expected another name");
   }
   const bounds = tolerance.length > 0 && { tolerance: toleranceOf(tolerance, namedBy, hasFormat) };
-  return { fields, only, spans, ...bounds, ...format };
+  return { ignoredPaths, only, spans, ...bounds, ...format };
 }
 
 /** The format that `as` names, if any, without an encoding. Throws an OptionError. */
@@ -144,7 +144,7 @@ export async function absentMembers(
     const start = line === undefined ? {} : { start: { line, offset: 0 } };
     only = await absentNames(
       bytes,
-      { fields: [], only, fileNames: [name, name], ...start },
+      { ignoredPaths: [], only, fileNames: [name, name], ...start },
       runContext,
     );
     if (only.length === 0) break;
@@ -159,7 +159,7 @@ export class OnlyNames {
   private readonly given: readonly string[];
   /** The names not yet found in any file. */
   private absent: readonly string[];
-  private hasHidden = false;
+  private hasHiddenDifference = false;
 
   constructor(only: readonly string[], hasLayout: boolean) {
     this.given = hasLayout || only.length < 2 ? [] : only;
@@ -177,7 +177,7 @@ export class OnlyNames {
     notes?: readonly FormatNote[],
   ): Promise<void> {
     if (verdict !== "match" || this.absent.length === 0) return;
-    this.hasHidden ||= expected.sha256 !== actual.sha256;
+    this.hasHiddenDifference ||= expected.sha256 !== actual.sha256;
     this.absent =
       notes === undefined
         ? await absentMembers(this.absent, parts, runContext)
@@ -190,7 +190,7 @@ export class OnlyNames {
   get mistyped(): string | null {
     // If no name was found, the files are plain text, and all their lines were compared.
     const hasNames = this.absent.length < this.given.length;
-    return this.hasHidden && hasNames ? (this.absent[0] ?? null) : null;
+    return this.hasHiddenDifference && hasNames ? (this.absent[0] ?? null) : null;
   }
 }
 

@@ -26,7 +26,7 @@ export async function compareBytes(
 ) {
   const damage = await damageOf(dumps);
   // Compare a corrupted file as raw bytes: parsing it would report meaningless values.
-  const { fields, only = [], as } = settings;
+  const { ignoredPaths: fields, only = [], as } = settings;
   const isAsText = FORMATS.some(({ name }) => name === as);
   const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
   const parts = { ...settings, fileNames: names, ...(isPlain && { as: "bytes" }) };

@@ -71,7 +71,7 @@ export async function compareLong(
     }
     const { only = [] } = settings;
     if (
-      comparer.hasPassedOver &&
+      comparer.hasSkippedBlock &&
       (await absentMembers(only, partsOfLong(a))).length === only.length
     ) {
       throw new NothingCompared(only);
@@ -84,7 +84,7 @@ export async function compareLong(
 
 class BlockComparer {
   /** Whether a block was skipped because `only` selected nothing in it. */
-  hasPassedOver = false;
+  hasSkippedBlock = false;
   /** The ignored differences so far, as a map from path to reason. */
   private readonly ignored = new Map<string, string>();
   private readonly files: readonly [TextLines, TextLines];
@@ -105,7 +105,7 @@ class BlockComparer {
       for (const { path, reason } of ignored) this.ignored.set(path, reason);
     } catch (error) {
       if (!(error instanceof NothingCompared) || block[0].length !== block[1].length) throw error;
-      this.hasPassedOver = true;
+      this.hasSkippedBlock = true;
     }
     return true;
   }
@@ -141,7 +141,7 @@ class BlockComparer {
   /** Throws if the difference may be an artefact of streaming: a block has no CSV header, and lines are paired by position. */
   private async confirmDifference(block: Block): Promise<void> {
     const { text } = await this.check(block);
-    const { fields, only = [], as } = this.settings;
+    const { ignoredPaths: fields, only = [], as } = this.settings;
     const limit = `text above ${LIMITS.file_bytes / 2 ** 20} MiB is compared line by line`;
     const isTable = as === "csv" || this.files.some(({ name }) => /\.[ct]sv$/i.test(name));
     if (isTable && text?.notes.some(isUnappliedName))

@@ -28,7 +28,7 @@ export async function changedBetween(
   layout: LayoutFile | null,
   dump: Uint8Array,
   again: Uint8Array,
-  settings: CompareSettings = { fields: [], spans: [] },
+  settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<ChangeOfRuns | null> {
   if (agree(layout, dump, again)) return null;
   const findings = await compareLabDumps([dump, again], layout, settings);

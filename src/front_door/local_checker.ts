@@ -13,7 +13,7 @@ import { verify } from "./verify.ts";
 
 /** The oracle's engine in this process, without a server or a network. */
 export class LocalChecker {
-  private readonly known = new WeakMap<Scenario, Promise<Expected>>();
+  private readonly cache = new WeakMap<Scenario, Promise<Expected>>();
   private readonly assay: string | undefined;
   private readonly runContext: RunContext | undefined;
 
@@ -44,8 +44,8 @@ export class LocalChecker {
 
   /** The expected dump of a scenario, cached per scenario object. */
   expected(scenario: Scenario): Promise<Expected> {
-    const known = this.known.get(scenario) ?? expected(scenario);
-    this.known.set(scenario, known);
+    const known = this.cache.get(scenario) ?? expected(scenario);
+    this.cache.set(scenario, known);
     return known;
   }
 

@@ -232,12 +232,12 @@ export function besideOf(
   dumps: readonly {
     readonly scenario: string | null;
     readonly sha256: string;
-    readonly isRight: boolean;
+    readonly isCorrect: boolean;
   }[],
 ): string | null {
   const listed = dumps.filter(({ scenario }) => scenario !== null);
   return (
-    listed.map((one) => (one.isRight ? one.scenario : `${one.scenario}:${one.sha256}`)).join() ||
+    listed.map((one) => (one.isCorrect ? one.scenario : `${one.scenario}:${one.sha256}`)).join() ||
     null
   );
 }

@@ -25,7 +25,7 @@ class Observer {
     }
   }
 
-  wholeOf({ flags }: Scenario): Observation | null {
+  fullObservation({ flags }: Scenario): Observation | null {
     return this.seen.get(flags) ?? null;
   }
 }

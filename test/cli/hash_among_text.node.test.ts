@@ -11,5 +11,5 @@ test.each([
   [`${sha256}\n${"cd".repeat(32)}`, null],
 ])("the output %j is invalid, and its intended hash is %j", async (output, meant) => {
   const read = await readPrintedHash(published(kv, "A"), Buffer.from(output));
-  expect(read).toMatchObject({ kind: "bad-output", meant });
+  expect(read).toMatchObject({ kind: "bad-output", intended: meant });
 });

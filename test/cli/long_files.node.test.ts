@@ -118,7 +118,7 @@ test("a member is found in any line of a long file", async () => {
 
 test("a missing file is named", async () => {
   const texts = [longText(join(folder, "none")), longText(join(folder, "other"))] as const;
-  await expect(compareLong(texts, { fields: [], spans: [] }, "assay")).rejects.toThrow(
+  await expect(compareLong(texts, { ignoredPaths: [], spans: [] }, "assay")).rejects.toThrow(
     /none: no such file$/,
   );
 });

@@ -13,7 +13,9 @@ test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
   const expected = await expectedOf(scenario);
   const dumps = new ChangedDumps(expected);
   const { changes } = await hypothesesOf(lab);
-  const shown = changes.filter((one) => one.tabled("A") === "d").filter((_, i) => i % 12 === 0);
+  const shown = changes
+    .filter((one) => one.precomputedOutcome("A") === "d")
+    .filter((_, i) => i % 12 === 0);
   expect(shown.length).toBeGreaterThan(5);
   const total = changes.reduce((sum, one) => sum + one.changes, 0);
   for (const change of shown) {
@@ -22,9 +24,9 @@ test.each(LABS)("mutations of $id are found by their dumps", async (lab) => {
     const sha256 = await sha256Hex(run?.dump() ?? new Uint8Array());
     // Some changes don't affect the final dump.
     if (sha256 === expected.sha256) continue;
-    const giving = await dumps.giving(sha256, right);
+    const giving = await dumps.findMatches(sha256, right);
     expect(giving).toMatchObject({ tried: total, leftOut: [] });
     expect(giving.found.map(({ id }) => id)).toContain(change.id);
   }
-  expect((await dumps.giving("0".repeat(64), right)).found).toEqual([]);
+  expect((await dumps.findMatches("0".repeat(64), right)).found).toEqual([]);
 });

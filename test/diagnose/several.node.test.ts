@@ -163,7 +163,7 @@ describe("several changes in one run", () => {
     const mutations = await mutationsOf(lab);
     const texts = (await mutations?.describe()) ?? [];
     const pairs = texts.slice(1).map(({ number }) => [number - 1, number]);
-    const isApart = pairs.map((pair) => mutations?.areApart(pair));
+    const isApart = pairs.map((pair) => mutations?.areCompatible(pair));
     expect(new Set(isApart)).toEqual(new Set([true, false]));
   });
 

@@ -110,7 +110,7 @@ const dumps = fc
   .map((some) => concatenated([bytes("DSEZAB01\0\0\r\n\n\0\x82\r\r\n"), Uint8Array.from(some)]));
 
 const foundIn = async (arrived: Uint8Array, dump: Uint8Array): Promise<string[]> =>
-  (await waysOf(arrived)).filter((way) => way.isOf(dump)).map(({ bug }) => bug.id);
+  (await waysOf(arrived)).filter((way) => way.matches(dump)).map(({ bug }) => bug.id);
 
 describe("damage in transport is recognised by the received bytes", () => {
   test.each(CARRIED)("%s %s", async (id, _, carry) => {

@@ -35,7 +35,7 @@ test("indexes and counts include the equal ends that were skipped", () => {
       path: [{ index: 2000 }, { name: "hp" }],
       count: 2,
       isUniform: false,
-      among: { elements: 5000 },
+      listSize: { elements: 5000 },
     },
   ]);
 });
@@ -100,14 +100,14 @@ describe("a printed path is accepted as input", () => {
   ])("%s and %s", (expected, actual) => {
     const paths = jsonDiff(expected, actual).differences.map(({ path }) => pathText(path));
     expect(paths).not.toEqual([]);
-    expect(found(expected, actual, { fields: paths })).toEqual([]);
+    expect(found(expected, actual, { ignoredPaths: paths })).toEqual([]);
     for (const path of paths) expect(found(expected, actual, { only: [path] })).toHaveLength(1);
   });
 });
 
 test.each([
-  [{ only: ["a"], fields: [".a"] }, ["a"]],
-  [{ only: ["u[0].hp"], fields: ["u[]"] }, ["u[0].hp"]],
+  [{ only: ["a"], ignoredPaths: [".a"] }, ["a"]],
+  [{ only: ["u[0].hp"], ignoredPaths: ["u[]"] }, ["u[0].hp"]],
   [{ only: ["b"] }, ["b"]],
   [{ only: ["a", "b", "u[id=100]"] }, ["b"]],
 ])("the selection %j knows that %j compares nothing", (names, idle) => {
@@ -122,8 +122,8 @@ test("an index selects by position, even if an earlier element is missing", () =
 });
 
 test("ignoring all elements doesn't hide a different element count", () => {
-  expect(found("[1,2]", "[3,4]", { fields: ["[]"] })).toEqual([]);
-  expect(found("[1,2]", "[3]", { fields: ["[]"] })).toEqual(["missing [1]"]);
+  expect(found("[1,2]", "[3,4]", { ignoredPaths: ["[]"] })).toEqual([]);
+  expect(found("[1,2]", "[3]", { ignoredPaths: ["[]"] })).toEqual(["missing [1]"]);
 });
 
 test.each([
@@ -142,12 +142,12 @@ describe("lines of text among JSON lines", () => {
     [`starting:\n${later}`, ["added line[1]"]],
     [later.replace("\n", '\n{"t":\n'), ["added line[2]"]],
   ])("don't stop names from working: %j", (actual, differences) => {
-    expect(found(LINES, actual, { fields: ["line[].t"] })).toEqual(differences);
+    expect(found(LINES, actual, { ignoredPaths: ["line[].t"] })).toEqual(differences);
   });
 });
 
 test("a lone string is JSON if its spelling may differ", () => {
-  expect(jsonDiff('"\\u0061"', '"a"', { fields: ["value spelling"] }).isSame).toBe(true);
+  expect(jsonDiff('"\\u0061"', '"a"', { ignoredPaths: ["value spelling"] }).isSame).toBe(true);
 });
 
 describe("floats", () => {

@@ -177,6 +177,6 @@ seq: [{id: v, type: u1, repeat: expr, repeat-expr: 500}, {id: t, type: u1}]`;
       return { name, next: () => lines.shift() ?? null, close() {} };
     };
     const files = both.map((text) => ({ name, open: () => open(text) }));
-    await expectNoVerdict(compareLong(files, { fields: [field], spans: [] }, ""), "256 MiB");
+    await expectNoVerdict(compareLong(files, { ignoredPaths: [field], spans: [] }, ""), "256 MiB");
   });
 });

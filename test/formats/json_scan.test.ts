@@ -24,11 +24,11 @@ test.each([
         (at, added, lost) => {
           const other = text.slice(0, at) + added + text.slice(at + lost);
           const [quick, whole] = [scanOf(other, twin), scanOf(other)].map(
-            ({ texts, cache, others, unfit }) => ({
+            ({ texts, cache, textLines: others, firstError: unfit }) => ({
               texts: `${texts}`,
               cache: [...cache].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
-              others,
-              unfit,
+              textLines: others,
+              firstError: unfit,
             }),
           );
           expect(quick).toEqual(whole);

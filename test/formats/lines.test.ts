@@ -103,7 +103,7 @@ test("the changes turn the expected text into the actual one", async () => {
       const texts = given.map(([lines, isEnded]) => lines.join("\n") + (isEnded ? "\n" : ""));
       const [expected, actual] = texts.map((one) => Buffer.from(one)) as [Buffer, Buffer];
       const { text: found } = await compareFiles([expected, actual], null, {
-        fields: [],
+        ignoredPaths: [],
         spans: [],
       });
       expect(found === null).toBe(expected.equals(actual));

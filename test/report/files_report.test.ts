@@ -21,7 +21,7 @@ types:
   ship: { seq: [{ id: hull, type: ${hull} }, { id: name, type: str, encoding: ASCII, size: 4 }] }
 `;
   const layout = readLayout("fleet.ksy", text, () => null);
-  const settings = { fields: [], spans: [] };
+  const settings = { ignoredPaths: [], spans: [] };
   const findings = await compareFiles([RIGHT, RIGHT.with(9, 90)], layout, settings);
   const names = { expected: "a.bin", actual: "b.bin", layout: { name: "fleet", sha256: "" } };
   return filesSentence(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
@@ -68,7 +68,7 @@ test.each([
     new DataView(bytes.buffer).setBigInt64(0, value, true);
     return bytes.subarray(0, Number(type[1]));
   }) as [Uint8Array, Uint8Array];
-  const findings = await compareFiles([right, wrong], layout, { fields: [], spans: [] });
+  const findings = await compareFiles([right, wrong], layout, { ignoredPaths: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   const reported = filesSentence(reportOfFiles(findings, names, ""));
   expect(reported.replace(/^b, byte \d: /, "")).toBe(sentence);
@@ -77,7 +77,7 @@ test.each([
 test("a line of text is quoted to its end, also where the other is longer", async () => {
   const files = ["tick 5 rng 77", "tick 6 \n"].map((text) => new TextEncoder().encode(text));
   const [right, wrong] = files as [Uint8Array, Uint8Array];
-  const findings = await compareFiles([right, wrong], null, { fields: [], spans: [] });
+  const findings = await compareFiles([right, wrong], null, { ignoredPaths: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   expect(filesSentence(reportOfFiles(findings, names, ""))).toBe(
     'b, byte 5: line[1] is "tick 6 ", expected "tick 5 rng 77"',
@@ -107,7 +107,7 @@ test.each([
   const text = "{meta: {id: t}, seq: [{id: a, type: s1}, {id: b, type: s1}]}";
   const layout = readLayout("t.ksy", text, () => null);
   const both = [Uint8Array.from(right), Uint8Array.from(wrong)] as const;
-  const findings = await compareFiles(both, layout, { fields: [], spans: [] });
+  const findings = await compareFiles(both, layout, { ignoredPaths: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: { name: "t", sha256: "" } };
   const printed = renderText(reportOfFiles(findings, names, "assay diff a.bin b.bin"));
   if (hint === null) expect(printed).not.toContain("hint");
@@ -155,7 +155,7 @@ test("a list without a key is among the reordered ones if only its order differs
     ...RIGHT.subarray(0, 6),
   );
   const layout = readLayout("fleet.ksy", text, () => null);
-  const findings = await compareFiles([RIGHT, actual], layout, { fields: [], spans: [] });
+  const findings = await compareFiles([RIGHT, actual], layout, { ignoredPaths: [], spans: [] });
   const { files } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
   expect(files?.elements).toMatchObject({ total: 0, reordered: ["ships"] });
 });

@@ -12,7 +12,8 @@ export async function changedDump(
   const right = dumpWith(scenario);
   for (const change of (await hypothesesOf(scenario.lab)).changes) {
     if (change.part.of !== of || change.bugs.length > 0) continue;
-    if (of === "simulation" && change.tabled(scenario.listed?.id ?? "") !== "d") continue;
+    if (of === "simulation" && change.precomputedOutcome(scenario.listed?.id ?? "") !== "d")
+      continue;
     if (!(await change.describe()).some((one) => sentence.test(one.sentence))) continue;
     const run = change.start(scenario);
     if (run === null) continue;

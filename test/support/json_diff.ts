@@ -10,7 +10,7 @@ export function jsonTrees(expected: string, actual: string, names: Partial<Named
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;
   const reading = {
-    selection: selectionOf({ fields: [], ...names }),
+    selection: selectionOf({ ignoredPaths: [], ...names }),
     masks: [],
     counter: new YieldCounter(),
   };

@@ -14,7 +14,7 @@ export async function reported(
   );
   const [expectedBytes, actualBytes] = texts as [Uint8Array, Uint8Array];
   const findings = await compareFiles([expectedBytes, actualBytes], null, {
-    fields: [],
+    ignoredPaths: [],
     spans: [],
     ...names,
   });

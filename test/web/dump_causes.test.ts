@@ -126,7 +126,7 @@ testRows(1, [
     const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
     expect(causesOf(diagnosis).length).toBeGreaterThan(1);
     expect(answerOf(both.report).causes.map(({ id }) => id)).toEqual([bug]);
-    expect(both.ofSet).toContain("all 2 dumps, and judged them together");
+    expect(both.dumpSetNote).toContain("all 2 dumps, and judged them together");
   },
 );
 
@@ -134,7 +134,7 @@ test("no cause is certain if another dump in the set contradicts it", async () =
   const dump = dumpWith(scenario, { bug: "append-no-reset", variant: 0 });
   const given = { subject, submission: { dump, sha256: null }, origin: null };
   const labelWith = async (beside: string) => {
-    const { report, ofSet } = await HANDLERS.explain({ ...given, beside });
+    const { report, dumpSetNote: ofSet } = await HANDLERS.explain({ ...given, beside });
     return [surenessOf(answerOf(report).causes[0]), ofSet];
   };
   // A link may name scenarios that the lab doesn't have.
@@ -177,7 +177,7 @@ test("the state of a distant step ranks below every other cause, and no cause is
   const of = { ...subject, scenario: "E" };
   const dump = simulate({ ...scenarioById(scenario.lab, "E"), after: 800 });
   const given = { subject: of, submission: { dump, sha256: null }, origin: null };
-  const { report, elsewhere } = await HANDLERS.explain(given);
+  const { report, otherMatches: elsewhere } = await HANDLERS.explain(given);
   const { causes } = answerOf(report);
   expect(causes.map(({ id }) => id).indexOf("wrong-step")).toBe(causes.length - 1);
   expect(causes.length).toBeGreaterThan(2);

@@ -18,10 +18,10 @@ function departure(lab: string, scenario: string, bug: string) {
 }
 
 /** Both runs at their divergence, each with its description. */
-async function parting(lab: string, scenario: string, bug: string) {
-  const { parting } = await departure(lab, scenario, bug);
-  if (parting === null) throw new Error(`${bug} doesn't show`);
-  return { ...parting, said: parting.sides.map(({ sentence }) => sentence) };
+async function divergence(lab: string, scenario: string, bug: string) {
+  const { divergence } = await departure(lab, scenario, bug);
+  if (divergence === null) throw new Error(`${bug} doesn't show`);
+  return { ...divergence, said: divergence.sides.map(({ sentence }) => sentence) };
 }
 
 /** A scenario that every variant of a bug fails. */
@@ -44,13 +44,17 @@ describe("where two runs diverge", () => {
   ])(
     "each run describes its event, or else its value: %s %s %s",
     async (lab, id, bug, right, wrong) => {
-      const { said } = await parting(lab, id, bug);
+      const { said } = await divergence(lab, id, bug);
       expect(said).toEqual([expect.stringMatching(right), expect.stringMatching(wrong)]);
     },
   );
 
   test("the pictures stop at the wrong commit, before later messages of the tick", async () => {
-    const { sides, isWithin, handled, section } = await parting("raft", "K03", "commit-any-term");
+    const { sides, isWithin, handled, section } = await divergence(
+      "raft",
+      "K03",
+      "commit-any-term",
+    );
     expect([isWithin, handled?.type, section]).toEqual([
       true,
       "AppendReply",
@@ -80,7 +84,7 @@ describe("where two runs diverge", () => {
       for (const { id } of bugsOf(lab.bugs, "protocol")) {
         const scenario = failedBy(lab, id);
         if (scenario === undefined) continue;
-        const { said, sides, cause } = await parting(lab.id, scenario, id);
+        const { said, sides, cause } = await divergence(lab.id, scenario, id);
         expect(said[0], id).not.toBe(said[1]);
         expect([cause, ...said].join(" "), id).not.toMatch(/undefined|NaN|\?/);
         for (const [node, log] of sides[0].logs.entries()) {
@@ -99,7 +103,7 @@ describe("where two runs diverge", () => {
   test("a mutation is drawn with its logs and its own timers", async () => {
     const changes = (await (await mutationsOf(findLab("raft")))?.describe()) ?? [];
     const { id } = changes.find(({ sentence }) => sentence.includes("`id` is left out of `seed"));
-    const { sides } = await parting("raft", "A", id);
+    const { sides } = await divergence("raft", "A", id);
     const deadlines = sides.map(
       ({ timers }) => new Set(timers.map(({ values }) => values[0])).size,
     );
@@ -160,13 +164,13 @@ describe("a mutation that gives values impossible in a real program", () => {
     ["zab", "K03", "history.HistoryTree.append:statement-left-out:077j0zg"],
     ["zab", "K02", "node.Node.isTimerExpired:comparison:0jxlqt7"],
   ])("is described without them: %s %s %s", async (lab, scenario, bug) => {
-    const { said, sides } = await parting(lab, scenario, bug);
+    const { said, sides } = await divergence(lab, scenario, bug);
     const shown = [said, sides.map(({ values, logs }) => [values, logs])];
     expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|\d{9}/);
   });
 
   test("has a question mark in their place", async () => {
-    const { said } = await parting(
+    const { said } = await divergence(
       "paxos",
       "T08",
       "pvalues.PValues.choose:statement-left-out:06zl5d4",

@@ -11,7 +11,7 @@ type Take = (chunk: Uint8Array) => void | Promise<void>;
 /** A body's encoding and digests, as declared in the request headers. */
 export interface BodyPlan {
   readonly isGzip: boolean;
-  readonly promised: readonly PromisedDigest[];
+  readonly declaredDigests: readonly PromisedDigest[];
 }
 
 /**
@@ -22,7 +22,7 @@ export function planBody(headers: Headers): BodyPlan {
   const header = headers.get("Content-Digest");
   return {
     isGzip: isGzipped(headers.get("Content-Encoding")),
-    promised: header === null ? [] : parseContentDigest(header),
+    declaredDigests: header === null ? [] : parseContentDigest(header),
   };
 }
 
@@ -35,7 +35,7 @@ export function planBody(headers: Headers): BodyPlan {
  */
 export async function readBody(
   request: Request,
-  { isGzip, promised }: BodyPlan,
+  { isGzip, declaredDigests: promised }: BodyPlan,
   limit: number,
   sink: Take,
 ): Promise<void> {
@@ -63,10 +63,10 @@ async function inflationInto(intake: Intake) {
   return {
     async push(input: Uint8Array): Promise<void> {
       for (const chunk of decompressor.push(input)) await intake.take(chunk);
-      if (decompressor.isDamaged) throw intake.broken();
+      if (decompressor.isDamaged) throw intake.readError();
     },
     finish(): void {
-      if (!decompressor.isComplete) throw intake.broken();
+      if (!decompressor.isComplete) throw intake.readError();
     },
   };
 }
@@ -108,7 +108,7 @@ class Intake {
   private readonly limit: number;
   private readonly sink: Take;
   private total = 0;
-  private pause = BYTES_AT_ONCE;
+  private nextPauseAt = BYTES_AT_ONCE;
 
   constructor(kind: StreamKind, limit: number, sink: Take) {
     this.kind = kind;
@@ -125,19 +125,19 @@ class Intake {
       throw new Problem("body-too-large", [{ detail, offset: limit }]);
     }
     await this.sink(chunk);
-    if (this.total < this.pause) return;
-    this.pause = this.total + BYTES_AT_ONCE;
+    if (this.total < this.nextPauseAt) return;
+    this.nextPauseAt = this.total + BYTES_AT_ONCE;
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
 
   /** Awaits a read, and turns a failure into a Problem with the current offset. */
-  unbroken<T>(promise: Promise<T>): Promise<T> {
+  guardRead<T>(promise: Promise<T>): Promise<T> {
     return promise.catch(() => {
-      throw this.broken();
+      throw this.readError();
     });
   }
 
-  broken(): Problem {
+  readError(): Problem {
     return new Problem("invalid-body", [{ detail: this.kind.broken, offset: this.total }]);
   }
 }
@@ -148,7 +148,7 @@ async function readAll(stream: ReadableStream<Uint8Array>, intake: Intake): Prom
   let buffer = new Uint8Array(CHUNK_BYTES);
   try {
     for (;;) {
-      const { value, done } = await intake.unbroken(reader.readAtLeast(CHUNK_BYTES, buffer));
+      const { value, done } = await intake.guardRead(reader.readAtLeast(CHUNK_BYTES, buffer));
       if (value !== undefined) await intake.take(value);
       if (done || value === undefined) return;
       buffer = new Uint8Array(value.buffer, 0, CHUNK_BYTES);
@@ -167,5 +167,5 @@ function isSmall({ headers }: Request): boolean {
 
 /** Reads a small body in one call. A reader would take longer than all checks of the body together. */
 async function readAtOnce(request: Request, intake: Intake): Promise<void> {
-  await intake.take(new Uint8Array(await intake.unbroken(request.arrayBuffer())));
+  await intake.take(new Uint8Array(await intake.guardRead(request.arrayBuffer())));
 }

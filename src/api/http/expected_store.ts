@@ -49,7 +49,7 @@ export async function expectedOf(
   const sha256 = await sha256Of(dump, runContext);
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares this dump, so free it after the response.
-    runContext.whenAnswered(() => release(dump));
+    runContext.onEnd(() => release(dump));
     return { expected: sealed(scenario, dump, sha256), origin: "computed" };
   }
   const expected = hold(key, sealed(scenario, dump, sha256));

@@ -13,7 +13,7 @@ interface CachedResponse {
   readonly headers: Headers;
   readonly body: ArrayBuffer;
   readonly bytes: number;
-  readonly to: SubmittedDump | null;
+  readonly submitted: SubmittedDump | null;
 }
 
 /** The request body that a cached response belongs to, and its Content-Type. */
@@ -33,7 +33,7 @@ const MAX_BODIES = 16;
  */
 export class HotAnswers {
   /** The responses for each key, most recently used first. */
-  private readonly answers = new RecentlyUsed<readonly CachedResponse[]>(KEPT_BYTES);
+  private readonly entries = new RecentlyUsed<readonly CachedResponse[]>(KEPT_BYTES);
   /** Responses marked as cacheable, each with its submitted dump, if any. */
   private readonly keepable = new WeakMap<Response, Uint8Array | null>();
 
@@ -41,21 +41,21 @@ export class HotAnswers {
   get(c: Context): Response | null {
     const { raw } = c.req;
     const key = keyOf(raw);
-    const [answer] = this.answers.peek(key) ?? [];
+    const [answer] = this.entries.peek(key) ?? [];
     if (answer === undefined || raw.headers.has("If-None-Match")) return null;
-    return this.given(key, answer);
+    return this.serve(key, answer);
   }
 
   /**
    * The cached response to a request with a body, or null. Reads the body to compare it, and restores it on a miss. Large or
    * compressed bodies, bodies with a Content-Digest and other media types always miss.
    */
-  async getTo(c: Context): Promise<Response | null> {
+  async getByBody(c: Context): Promise<Response | null> {
     const { raw } = c.req;
     const { headers } = raw;
     const key = keyOf(raw);
-    const candidates = (this.answers.peek(key) ?? []).filter(
-      ({ to }) =>
+    const candidates = (this.entries.peek(key) ?? []).filter(
+      ({ submitted: to }) =>
         to !== null &&
         headers.get("Content-Length") === String(to.dump.length) &&
         headers.get("Content-Type") === to.contentType,
@@ -70,8 +70,10 @@ export class HotAnswers {
     const body = await raw.arrayBuffer().catch(() => null);
     // Reading the body failed. The handler will fail too, and report the error.
     if (body === null) return null;
-    const answer = candidates.find(({ to }) => to && areEqual(new Uint8Array(body), to.dump));
-    if (answer !== undefined) return this.given(key, answer);
+    const answer = candidates.find(
+      ({ submitted: to }) => to && areEqual(new Uint8Array(body), to.dump),
+    );
+    if (answer !== undefined) return this.serve(key, answer);
     const { url, method, signal } = raw;
     c.req.raw = new Request(url, { method, headers, body, signal });
     return null;
@@ -79,15 +81,15 @@ export class HotAnswers {
 
   /** Moves a response to the front of its key's list, replacing any entry for the same request body. */
   private use(key: string, answer: CachedResponse): void {
-    const others = (this.answers.peek(key) ?? []).filter(
-      ({ to }) => to && answer.to && !areEqual(to.dump, answer.to.dump),
+    const others = (this.entries.peek(key) ?? []).filter(
+      ({ submitted: to }) => to && answer.submitted && !areEqual(to.dump, answer.submitted.dump),
     );
     const kept = [answer, ...others].slice(0, MAX_BODIES);
     const bytes = kept.reduce((sum, one) => sum + one.bytes, 0);
-    this.answers.use(key, kept, bytes);
+    this.entries.use(key, kept, bytes);
   }
 
-  private given(key: string, answer: CachedResponse): Response {
+  private serve(key: string, answer: CachedResponse): Response {
     this.use(key, answer);
     const { status, headers, body } = answer;
     return new Response(body, { status, headers });
@@ -113,7 +115,7 @@ export class HotAnswers {
     const to = dump === null ? null : { dump: dump.slice(), contentType };
     const size = body.byteLength + (dump?.length ?? 0);
     const bytes = size + 2 * (key.length + (contentType?.length ?? 0)) + HEADERS_BYTES;
-    const answer = { status, headers: new Headers(headers), body, bytes, to };
+    const answer = { status, headers: new Headers(headers), body, bytes, submitted: to };
     if (bytes <= LARGEST_KEPT) this.use(key, answer);
     return new Response(body, { status, headers });
   }

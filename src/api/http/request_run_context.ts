@@ -39,10 +39,10 @@ export class RequestRunContext implements RunContext {
   readonly diagnosis_work: number | undefined;
   readonly readIndex: RunContext["readIndex"];
   /** How many time slices have ended. */
-  worked = 0;
+  sliceCount = 0;
   private readonly signal: AbortSignal;
   private readonly task = new Task();
-  private readonly endings: (() => void)[] = [];
+  private readonly cleanups: (() => void)[] = [];
   private isHeavy = false;
   private isSending = false;
 
@@ -54,12 +54,12 @@ export class RequestRunContext implements RunContext {
     signal.addEventListener("abort", () => scheduler.leave(this.task));
   }
 
-  arrive(): Promise<void> {
+  waitForFirstTurn(): Promise<void> {
     return this.turn(null);
   }
 
   /** Declares the request's maximum memory in bytes and its minimum number of simulated steps. */
-  weigh(bytes: number, steps = 0): void {
+  declareCost(bytes: number, steps = 0): void {
     this.isHeavy ||= bytes > LIGHT_BYTES || steps > LIGHT_STEPS;
   }
 
@@ -81,8 +81,8 @@ export class RequestRunContext implements RunContext {
   }
 
   pause(): Promise<void> {
-    this.worked++;
-    return this.turn(this.isHeavy || this.worked > LIGHT_SLICES ? MUCH_MEMORY : null);
+    this.sliceCount++;
+    return this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? MUCH_MEMORY : null);
   }
 
   /** Yields without acquiring HEAVY_LOCK. For work with constant memory, such as hashing a streamed body. */
@@ -95,11 +95,11 @@ export class RequestRunContext implements RunContext {
     if (bytes <= SMALL_BODY) return read();
     await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODIES : BODIES, amount: bytes });
     const { promise: tooSlow, reject } = Promise.withResolvers<never>();
-    this.task.expectBack(TRANSFER_MS, () => reject(busy("your request arrived too slowly")));
+    this.task.keepAlive(TRANSFER_MS, () => reject(busy("your request arrived too slowly")));
     try {
       return await Promise.race([read(), tooSlow]);
     } finally {
-      this.task.expectBack();
+      this.task.keepAlive();
     }
   }
 
@@ -107,10 +107,10 @@ export class RequestRunContext implements RunContext {
    * Holds the request's memory while its response is streamed. Call the returned function when everything has been sent. Calls
    * `abort` if the client is too slow while other requests wait.
    */
-  sending(breakOff: () => void): () => void {
+  beginStreaming(breakOff: () => void): () => void {
     this.isSending = true;
     scheduler.hold(this.task, MUCH_MEMORY);
-    this.task.expectBack(TRANSFER_MS, breakOff);
+    this.task.keepAlive(TRANSFER_MS, breakOff);
     return () => this.end(true);
   }
 
@@ -120,8 +120,8 @@ export class RequestRunContext implements RunContext {
   }
 
   /** Registers a callback for the end of the request, for example to free memory. */
-  whenAnswered(ending: () => void): void {
-    this.endings.push(ending);
+  onEnd(ending: () => void): void {
+    this.cleanups.push(ending);
   }
 
   /** Ends the request. If the response is still being streamed, only gives up the turn. */
@@ -131,7 +131,7 @@ export class RequestRunContext implements RunContext {
       return;
     }
     this.isSending = false;
-    for (const ending of this.endings.splice(0)) ending();
+    for (const ending of this.cleanups.splice(0)) ending();
     scheduler.leave(this.task);
   }
 

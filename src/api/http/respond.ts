@@ -100,7 +100,7 @@ function streamed(
     stream?.error(new Error("the client took this answer too slowly while others waited"));
     whenSent();
   };
-  const whenSent = size > LARGE_BODY ? runContext.sending(breakOff) : () => {};
+  const whenSent = size > LARGE_BODY ? runContext.beginStreaming(breakOff) : () => {};
   const chunks = new ReadableStream<Uint8Array>({
     start(controller) {
       stream = controller;

@@ -48,7 +48,7 @@ export class Task {
   private readonly silentMs = new Map<Task, number>();
 
   /** Marks the task as alive. It becomes overdue after `milliseconds` without another call. */
-  expectBack(milliseconds = SILENT_MS, onOverdue: (() => void) | null = null): void {
+  keepAlive(milliseconds = SILENT_MS, onOverdue: (() => void) | null = null): void {
     this.isOverdue = false;
     this.silentMs.clear();
     this.maxSilentMs = milliseconds;
@@ -88,7 +88,7 @@ export class Scheduler {
   private readonly holders = new Set<Task>();
   /** The wait that was granted the current turn. */
   private running: Wait | null = null;
-  private asked = 0;
+  private turnsRequested = 0;
 
   /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false after `timeoutMs`. */
   async turn(task: Task, claim: Claim | null, patienceMs: number): Promise<boolean> {
@@ -99,7 +99,7 @@ export class Scheduler {
       isGranted: null,
       wake() {},
     };
-    this.standInLine(wait);
+    this.enqueue(wait);
     const heartbeat = this.startHeartbeat(wait, patienceMs);
     while (wait.isGranted === null) {
       await new Promise<void>((resolve) => {
@@ -139,8 +139,8 @@ export class Scheduler {
     if (this.running === null) this.waiting.values().next().value?.wake();
   }
 
-  private standInLine(wait: Wait): void {
-    wait.task.expectBack();
+  private enqueue(wait: Wait): void {
+    wait.task.keepAlive();
     this.waiting.set(wait.task, wait);
     this.dispatch();
   }
@@ -154,7 +154,7 @@ export class Scheduler {
       if (lastSeen !== null && lastSeen === this.running) void this.endTurnIfKilled(lastSeen);
       if (claim !== null)
         for (const holder of this.holdersOf(claim.pool)) holder.countSilence(task);
-      this.standInLine(wait);
+      this.enqueue(wait);
       lastSeen = this.running;
       if (Date.now() >= giveUpAt) this.endWait(task, false);
     }, HEARTBEAT_MS);
@@ -173,10 +173,10 @@ export class Scheduler {
   }
 
   private rankOf({ turns, isCostly, rank }: Task): number {
-    this.asked++;
-    if (isCostly) return this.asked + MAX_TURNS_GIVEN;
+    this.turnsRequested++;
+    if (isCostly) return this.turnsRequested + MAX_TURNS_GIVEN;
     if (turns > 0 && turns < TURNS_IN_PLACE) return rank;
-    return this.asked + Math.min(turns, MAX_TURNS_GIVEN);
+    return this.turnsRequested + Math.min(turns, MAX_TURNS_GIVEN);
   }
 
   private endTurn(turn: Wait): void {
@@ -192,7 +192,7 @@ export class Scheduler {
     const line = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
     for (const wait of line) {
       const { claim } = wait;
-      if (claim !== null && (full.has(claim.pool) || !this.makeRoom(claim))) full.add(claim.pool);
+      if (claim !== null && (full.has(claim.pool) || !this.tryFit(claim))) full.add(claim.pool);
       else {
         this.grant(wait);
         return;
@@ -201,7 +201,7 @@ export class Scheduler {
   }
 
   /** Whether the claim fits. If it doesn't, overdue tasks lose their part of the pool. */
-  private makeRoom({ pool, amount }: Claim): boolean {
+  private tryFit({ pool, amount }: Claim): boolean {
     const holders = this.holdersOf(pool);
     const fits = (): boolean => {
       const used = holders.reduce((sum, { held }) => sum + (held.get(pool) ?? 0), 0);

@@ -26,7 +26,7 @@ export async function readWhole(
   const isKnown = !plan.isGzip && announced <= max;
   return runContext.reading(isKnown ? announced : max, async () => {
     let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
-    runContext.whenAnswered(() => releaseLarge(whole));
+    runContext.onEnd(() => releaseLarge(whole));
     let length = 0;
     const take = (chunk: Uint8Array): void => {
       const needed = length + chunk.length;

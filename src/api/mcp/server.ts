@@ -84,7 +84,7 @@ async function resultOf(
 async function answered(tool: Tool, given: Arguments, askApi: AskApi): Promise<Content> {
   try {
     checkArgument(tool.input, given);
-    const response = await askApi(tool.ask(given));
+    const response = await askApi(tool.toRequest(given));
     const text = await textOf(response);
     if (text === null) {
       return failure(

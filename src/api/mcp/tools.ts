@@ -22,7 +22,7 @@ export interface Tool {
   readonly description: string;
   readonly input: ArgumentSchema;
   /** Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments contradict each other. */
-  ask(given: Arguments): Ask;
+  toRequest(given: Arguments): Ask;
 }
 
 const HEX_64 = "^[0-9A-Fa-f]{64}$";
@@ -57,7 +57,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       description:
         "Lists the labs. With lab, shows that lab's parameters and their bounds, scenarios with hashes, dump layout and invariants.",
       input: objectOf({ lab }, []),
-      ask: ({ lab }) => ({ path: lab === undefined ? "/v1/labs" : `/v1/labs/${lab}` }),
+      toRequest: ({ lab }) => ({ path: lab === undefined ? "/v1/labs" : `/v1/labs/${lab}` }),
     },
     {
       name: "expected",
@@ -73,7 +73,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
-      ask: (given) => {
+      toRequest: (given) => {
         const resource = given["as"] === "annotated" ? "expected/annotated" : "expected";
         return { path: pathOf(resource, given, ["after"]) };
       },
@@ -106,7 +106,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
-      ask: verifying,
+      toRequest: verifying,
     },
     {
       name: "diff",
@@ -122,7 +122,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["expected_base64", "actual_base64"],
       ),
-      ask: comparing,
+      toRequest: comparing,
     },
     {
       name: "explain",
@@ -159,7 +159,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab", "observations"],
       ),
-      ask: ({ lab, observations, format, details }) => ({
+      toRequest: ({ lab, observations, format, details }) => ({
         path: `/v1/labs/${lab}/explain?format=${format ?? "text"}${details ? "&details=1" : ""}`,
         type: "application/json",
         body: JSON.stringify({ observations: (observations as Arguments[]).map(observationOf) }),
@@ -181,7 +181,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
-      ask: ({ events, all, ...given }) => {
+      toRequest: ({ events, all, ...given }) => {
         const switches = { changes: all ? undefined : 1, events: events ? 1 : undefined };
         const names = ["from", "until", "changes", "events"];
         return { path: pathOf("trace", { ...given, ...switches }, names) };

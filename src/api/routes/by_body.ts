@@ -48,8 +48,8 @@ export function byBody(endpoint: Endpoint): Endpoint {
   };
   return {
     ...doc,
-    answer: (c, registry) =>
-      endpoint.answer(c, registry, async (runContext) => {
+    respond: (c, registry) =>
+      endpoint.respond(c, registry, async (runContext) => {
         const bodyType = requireMediaType(c.req.header("Content-Type"), CONTENT);
         const { text } = await readText(c.req.raw, LIMITS.scenario_body_bytes, runContext);
         return bodyType === JSON_TYPE ? ofJson(text) : new URLSearchParams(text.trim());

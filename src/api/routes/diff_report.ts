@@ -24,7 +24,7 @@ export async function reportOnTwo(
   const { options } = form;
   const [a, b] = [form.expected.bytes, form.actual.bytes];
   // Equal dumps need no extra memory and little time, so they don't count as heavy.
-  if (!areEqual(a, b)) runContext.weigh(HELD_BY_A_BYTE * (a.length + b.length));
+  if (!areEqual(a, b)) runContext.declareCost(HELD_BY_A_BYTE * (a.length + b.length));
   await runContext.begin();
   const { layout = [], proto = [] } = options;
   await runContext.beginReading([...layout, ...proto].map(({ text }) => text).join(""));

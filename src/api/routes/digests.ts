@@ -54,7 +54,7 @@ export const getDigests = defineEndpoint({
   }),
   async handle({ scenario, query }) {
     const { format } = query;
-    return scenario.tagged(
+    return scenario.withCaching(
       ["digests", format, query.from ?? 0, query.until, query.stride ?? 1],
       async () => {
         // Make all lines before sending the first, so that an exceeded limit can still be an error.

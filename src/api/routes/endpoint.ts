@@ -75,7 +75,7 @@ export type ReadScenario = (runContext: RequestRunContext) => Promise<URLSearchP
 
 /** An endpoint as the app registers it. */
 export interface Endpoint extends EndpointDoc {
-  answer(c: Context, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
+  respond(c: Context, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
 }
 
 /** Defines an endpoint. Its declaration gives the query values their types; undeclared parameters are refused. */
@@ -93,12 +93,12 @@ export function defineEndpoint<
   const { isForAnyLab } = doc;
   return {
     ...doc,
-    async answer(c, registry, readScenario) {
+    async respond(c, registry, readScenario) {
       const runContext = new RequestRunContext(c.req.raw.signal, diagnosisWorkOf(c), (path) =>
         readIndexFile(c, path),
       );
       try {
-        await runContext.arrive();
+        await runContext.waitForFirstTurn();
         const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, runContext);
         if (!isForAnyLab && lab?.simulation === null) throw needsSimulation(lab, doc);
         const { run, ...given } = await read(c, lab, doc, runContext, readScenario);
@@ -110,7 +110,7 @@ export function defineEndpoint<
       } finally {
         // The body of a response to HEAD is never read, so don't wait for it to be sent.
         runContext.end(c.req.method === "HEAD");
-        c.set(PIECES, runContext.worked);
+        c.set(PIECES, runContext.sliceCount);
       }
     },
   };
@@ -168,6 +168,6 @@ async function read(
     format: values["format"] ?? negotiate(c.req.header("Accept"), offers),
   };
   const scenario = run?.simulation;
-  if (scenario) runContext.weigh(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
+  if (scenario) runContext.declareCost(scenario.weight, (scenario.after ?? scenario.steps - 1) + 1);
   return { run, query: { ...values, ...format }, bodyType };
 }

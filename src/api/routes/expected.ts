@@ -58,7 +58,7 @@ export const getExpected = defineEndpoint({
   async handle(call) {
     const { scenario, query, runContext } = call;
     const format = OTHER_NAMES[query.format] ?? (query.format as Format);
-    const about = await scenario.about();
+    const about = await scenario.metadata();
     return answer(call, format, (right) => expectedResponse(format, about, right, runContext));
   },
 });
@@ -110,7 +110,7 @@ function answer(
   variant: string,
   render: (right: RightDump) => Response,
 ): Promise<Response> {
-  return scenario.tagged([variant], async () => {
+  return scenario.withCaching([variant], async () => {
     const { origin, ...right } = await scenario.dump();
     const response = render(right);
     response.headers.set("Assay-Provenance", right.provenance);

@@ -84,7 +84,7 @@ export const explainProgram = defineEndpoint({
     const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
     const seen = observationsOf(lab, observations);
     checkTimerFits(lab, timer_fits);
-    runContext.weigh(Math.max(0, ...seen.map(({ scenario }) => scenario.weight)));
+    runContext.declareCost(Math.max(0, ...seen.map(({ scenario }) => scenario.weight)));
     const limits = {
       work: LIMITS.messages,
       steps: LIMITS.rounds,

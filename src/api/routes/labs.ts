@@ -45,7 +45,7 @@ export const getLab = defineEndpoint({
   takes: "lab",
   isForAnyLab: true,
   responses: { 200: { description: "The lab", content: json(labSchema) } },
-  handle: ({ lab }) => lab.tagged(["lab"], async () => jsonResponse(await lab.document())),
+  handle: ({ lab }) => lab.withCaching(["lab"], async () => jsonResponse(await lab.document())),
 });
 
 export const listScenarios = defineEndpoint({
@@ -59,7 +59,7 @@ export const listScenarios = defineEndpoint({
   isForAnyLab: true,
   responses: { 200: { description: "The scenarios", content: json(scenariosSchema) } },
   handle: ({ lab }) =>
-    lab.tagged(["scenarios"], async () => jsonResponse({ scenarios: lab.scenarios() })),
+    lab.withCaching(["scenarios"], async () => jsonResponse({ scenarios: lab.scenarios() })),
 });
 
 export const getScenario = defineEndpoint({
@@ -74,7 +74,7 @@ export const getScenario = defineEndpoint({
   responses: { 200: { description: "The scenario", content: json(scenarioSchema) } },
   handle({ c, lab }) {
     const id = c.req.param("id") ?? "";
-    return lab.tagged(["scenario", id], async () => jsonResponse(lab.scenario(id)));
+    return lab.withCaching(["scenario", id], async () => jsonResponse(lab.scenario(id)));
   },
 });
 

@@ -109,7 +109,7 @@ export async function offerRecorded(
   return {
     id,
     simulation: null,
-    tagged: (facts, make) => tagged(c, lab, facts, make),
+    withCaching: (facts, make) => tagged(c, lab, facts, make),
     document: () => usable(id, recordedLabDocument(lab)),
     scenarios: () => allScenarios(lab),
     scenario: (name) => find(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
@@ -193,8 +193,8 @@ function recordedRun(
     simulation: null,
     annotate: annotating(lab.layout),
     ignored,
-    tagged: (facts, make) => tagged(c, lab, [...facts, one.name], make),
-    about: async () => ({
+    withCaching: (facts, make) => tagged(c, lab, [...facts, one.name], make),
+    metadata: async () => ({
       ...{ lab: id, scenario: one.name, parameters: {}, after: null },
       ...(ignored.length > 0 && { ignored: [...ignored] }),
       ...{ command, versions: recordedVersions(lab) },
@@ -215,7 +215,11 @@ function recordedRun(
         expected_dump: `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
         page: null,
       };
-      const answer = (report: Report) => ({ report, command: reproduce.program, lasting: null });
+      const answer = (report: Report) => ({
+        report,
+        command: reproduce.program,
+        cacheableDump: null,
+      });
       if (isHash) {
         const sha256 = await readHash(c.req.raw, runContext);
         return answer(checkRecordedHash(lab, one, await dump(), sha256, reproduce));

@@ -36,7 +36,7 @@ export function offerSimulated(
   return {
     id: lab.id,
     simulation: lab,
-    async tagged(_, make) {
+    async withCaching(_, make) {
       const response = await make();
       response.headers.set("Cache-Control", DOCUMENT_CACHE["Cache-Control"]);
       return response;
@@ -75,8 +75,8 @@ function simulatedRun(
     simulation: scenario,
     annotate: (dump) => [annotate(lab.field_map, dump)],
     ignored: [],
-    tagged: (facts, make) => conditional(c, lab, [...facts, scenario.query, after], make),
-    async about() {
+    withCaching: (facts, make) => conditional(c, lab, [...facts, scenario.query, after], make),
+    async metadata() {
       const subject = { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
       return { ...subject, after, command, versions: await versionsOf(lab) };
     },
@@ -104,7 +104,7 @@ function simulatedRun(
       // cause index may have failed to load, and a retry could find more.
       const { diagnosis } = report;
       const isFinal = diagnosis !== null && isReproduced(diagnosis) && diagnosis.tried.changes > 0;
-      return { report, command, lasting: isFinal || bytes === expected.dump ? bytes : null };
+      return { report, command, cacheableDump: isFinal || bytes === expected.dump ? bytes : null };
     },
     async checkDigests(range, diagnoses) {
       const part = rangeOf(scenario, range);

@@ -20,7 +20,7 @@ export interface OfferedLab {
   readonly id: string;
   /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
-  readonly tagged: Tagging;
+  readonly withCaching: Tagging;
   document(): Promise<LabDocument>;
   /** The published scenarios. */
   scenarios(): ScenarioDocument[];
@@ -39,8 +39,8 @@ export interface OfferedLab {
 /** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */
 export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
   readonly simulation: Scenario | null;
-  readonly tagged: Tagging;
-  about(): Promise<AboutCase>;
+  readonly withCaching: Tagging;
+  metadata(): Promise<AboutCase>;
   /** `origin` is missing if the dump needn't be computed. */
   dump(): Promise<RightDump & { readonly origin?: Origin }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
@@ -48,7 +48,7 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   check(
     isHash: boolean,
     until: Stage,
-  ): Promise<{ report: Report; command: string; lasting: Uint8Array | null }>;
+  ): Promise<{ report: Report; command: string; cacheableDump: Uint8Array | null }>;
   /** Checks the digests in the request body. */
   checkDigests(
     range: RangeQuery,

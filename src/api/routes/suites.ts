@@ -35,7 +35,9 @@ export const listSuites = defineEndpoint({
   isForAnyLab: true,
   responses: { 200: { description: "The suites", content: json(suitesSchema) } },
   handle: ({ lab }) =>
-    lab.tagged(["suites"], async () => jsonResponse({ lab: lab.id, suites: await lab.suites() })),
+    lab.withCaching(["suites"], async () =>
+      jsonResponse({ lab: lab.id, suites: await lab.suites() }),
+    ),
 });
 
 export const getSuite = defineEndpoint({
@@ -68,7 +70,7 @@ export const getSuite = defineEndpoint({
       throw new Problem("invalid-parameters", [{ parameter: "format", detail }]);
     }
     const headers = variesBy(c);
-    return lab.tagged([summary.id, format], async () => {
+    return lab.withCaching([summary.id, format], async () => {
       if (format === "json")
         return jsonResponse({ lab: lab.id, ...summary, scenarios }, 200, headers);
       if (format === "job") return textResponse(renderJob(lab, summary.scenarios), 200, headers);

@@ -63,7 +63,11 @@ export const verify = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ registry, scenario, query, bodyType }) {
     const until = DEPTHS[query.diagnosis ?? "1"];
-    const { report, command, lasting } = await scenario.check(bodyType === JSON_TYPE, until);
+    const {
+      report,
+      command,
+      cacheableDump: lasting,
+    } = await scenario.check(bodyType === JSON_TYPE, until);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
     if (lasting !== null) hotAnswersOf(registry).mayKeep(response, lasting);
@@ -96,7 +100,7 @@ export const verifyAny = defineEndpoint({
         ? await recogniseHash(sha256 ?? "", registry)
         : await recognise(dump, registry, runContext);
     const { lab, scenario, guess } = known(found, dump);
-    runContext.weigh(scenario.weight, scenario.steps);
+    runContext.declareCost(scenario.weight, scenario.steps);
     const { expected } = await expectedOf(c, scenario, runContext);
     runContext.release();
     const report = await verifyDump(expected, dump ?? sha256 ?? "", {

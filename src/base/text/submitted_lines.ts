@@ -54,7 +54,7 @@ export class SubmittedLines {
   /** Ends the text. The last line may lack its LF. */
   async finish(): Promise<void> {
     if (this.head !== null) await this.begin(this.head);
-    const words = this.length === 0 ? null : this.words();
+    const words = this.length === 0 ? null : this.currentLine();
     if (words !== null) await this.take(words);
   }
 
@@ -80,7 +80,7 @@ export class SubmittedLines {
       const end = chunk.indexOf(LINE_FEED, start);
       this.keep(chunk.subarray(start, end < 0 ? chunk.length : end));
       if (end < 0) return;
-      const words = this.words();
+      const words = this.currentLine();
       if (words !== null) await this.take(words);
       this.endLine();
       start = end + 1;
@@ -99,7 +99,7 @@ export class SubmittedLines {
   }
 
   /** The current line without surrounding white space; null if it is empty or a comment. */
-  private words(): Uint8Array | null {
+  private currentLine(): Uint8Array | null {
     const line = this.pending.subarray(0, this.length);
     if (this.isExact && line.at(-1) === CARRIAGE_RETURN) throw this.malformed("ends with CR LF");
     const words = this.isExact ? line : trimmed(line);

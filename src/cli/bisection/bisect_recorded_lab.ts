@@ -35,7 +35,7 @@ export function bisectRecordedLab(
   one: RecordedCase,
 ): Promise<ReportedCase> {
   const steps = wholeNumber(asked.line, "steps", null, 1, 2 ** 40);
-  return asked.right.reference === null
+  return asked.expectedDumps.reference === null
     ? byRecordedDigests(asked, program, one)
     : bisect(new StepsOfReference(asked, program, one, steps));
 }
@@ -46,7 +46,7 @@ async function byRecordedDigests(
   program: OwnProgram,
   one: RecordedCase,
 ): Promise<ReportedCase> {
-  const { line, lab, right } = asked;
+  const { line, lab, expectedDumps: right } = asked;
   const known = lab.manifest?.program ?? "";
   const example = known === "" ? "" : `, such as ${shellWord(known)}`;
   const refuse = (why: string): never => {
@@ -98,7 +98,7 @@ async function byRecordedDigests(
 
 /** The expected and the actual state after a step. */
 interface BothStates {
-  readonly right: RightDump;
+  readonly expected: RightDump;
   readonly dump: Uint8Array;
 }
 
@@ -106,15 +106,15 @@ interface BothStates {
 class StepsOfReference implements SteppedCase {
   readonly command: string;
   readonly step_name = "step";
-  private readonly asked: FolderLine;
+  private readonly context: FolderLine;
   private readonly program: OwnProgram;
   private readonly one: RecordedCase;
   /** The number of steps that the user gives; null to take it from the digests. */
   private readonly steps: number | null;
   /** Whether a difference in formatting alone makes a state wrong. */
-  private countsForm = false;
+  private comparesFormatting = false;
   /** Whether some step had equal values but different formatting. */
-  private hasOtherForm = false;
+  private hasFormatDifference = false;
   /** The last pair of states that differed. After a search, they belong to the step that it found. */
   private wrong: BothStates | null = null;
   /** The comparison of the digests, if both programs make them in the same way. */
@@ -124,16 +124,16 @@ class StepsOfReference implements SteppedCase {
 
   constructor(asked: FolderLine, program: OwnProgram, one: RecordedCase, steps: number | null) {
     this.command = program.dumpCommand(one);
-    this.asked = asked;
+    this.context = asked;
     this.program = program;
     this.one = one;
     this.steps = steps;
   }
 
   async begin() {
-    const { asked, program, one } = this;
-    const expected = await asked.right.digestsOf(one);
-    const failure = asked.right.digestsFailure(one);
+    const { context: asked, program, one } = this;
+    const expected = await asked.expectedDumps.digestsOf(one);
+    const failure = asked.expectedDumps.digestsFailure(one);
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
     const printed = await new ProgramDigests(program).of(one);
     if (printed !== null && "kind" in printed && printed.kind === "bad-output") {
@@ -145,11 +145,11 @@ class StepsOfReference implements SteppedCase {
     const isAlike =
       ignoresNothing(asked.settings) && check && areComparable(expected, actual, check);
     if (isAlike) this.digests = { listing: check };
-    if (isAlike && (await this.bearOut(run, check.first_step))) {
+    if (isAlike && (await this.dumpsConfirm(run, check.first_step))) {
       this.remark = ", by --digests";
       return { ...run, byDigests: { step: check.first_step, isComplete: true } };
     }
-    const doubt = await this.doubtIn(run, expected);
+    const doubt = await this.checkDumpAfterSupport(run, expected);
     if (doubt !== null) this.remark = `. But ${doubt}`;
     return { ...run, byDigests: null };
   }
@@ -165,22 +165,22 @@ class StepsOfReference implements SteppedCase {
     return { ...(await this.reportOn(step, `${place}${this.remark}`)), ...this.digests };
   }
 
-  async otherForm(run: Steps): Promise<ReportedCase | null> {
-    this.countsForm = true;
-    const step = this.hasOtherForm ? (await searchDumps(this, run)).step : null;
+  async findFormatDifference(run: Steps): Promise<ReportedCase | null> {
+    this.comparesFormatting = true;
+    const step = this.hasFormatDifference ? (await searchDumps(this, run)).step : null;
     const note = `all values are right, but from step ${step} on they are written in another way`;
     return step === null ? null : this.reportOn(step, note);
   }
 
   async checkEnd() {
-    const { asked, program, one, digests } = this;
+    const { context: asked, program, one, digests } = this;
     const dump = await program.dump(one);
     if (!Buffer.isBuffer(dump)) throw new ProgramFailure(dump);
     const report = await checkRecordedDump(
       asked,
       program,
       one,
-      await asked.right.dumpOf(one),
+      await asked.expectedDumps.dumpOf(one),
       dump,
     );
     const isOther = digests.listing?.verdict === "mismatch";
@@ -196,7 +196,7 @@ class StepsOfReference implements SteppedCase {
   }
 
   /** Whether the dumps confirm the step that the digests found. Digests may cover more or less state than dumps. */
-  private async bearOut({ first, steps }: Steps, step: number | null): Promise<boolean> {
+  private async dumpsConfirm({ first, steps }: Steps, step: number | null): Promise<boolean> {
     if (step === null) return !(await this.isWrongAfter(first + steps - 1));
     return (
       (await this.isWrongAfter(step)) && (step === first || !(await this.isWrongAfter(step - 1)))
@@ -204,8 +204,8 @@ class StepsOfReference implements SteppedCase {
   }
 
   private async reportOn(step: number, note: string): Promise<ReportedCase> {
-    const { asked, program, one } = this;
-    const { right, dump } = this.wrong as BothStates;
+    const { context: asked, program, one } = this;
+    const { expected: right, dump } = this.wrong as BothStates;
     const difference = await stateDifference(asked, right.dump, dump);
     const { only = [], line = null } = difference ?? {};
     const settings = { ...asked.settings, only };
@@ -219,13 +219,13 @@ class StepsOfReference implements SteppedCase {
    * Detects a program that ignores --dump-after and writes its final state for every step. Throws if the reference does so, or a
    * program whose final state is correct. Otherwise a state that never changes may be the bug, so this only returns a warning.
    */
-  private async doubtIn(
+  private async checkDumpAfterSupport(
     { first, steps }: Steps,
     expected: DigestList | null,
   ): Promise<string | null> {
     const last = first + steps - 1;
     const agree = async (one: Uint8Array, other: Uint8Array) =>
-      (await stateDifference(this.asked, one, other)) === null;
+      (await stateDifference(this.context, one, other)) === null;
     // Compares with two steps: a state that alternates is the same after every second step.
     const others = [...new Set([last, Math.min(first + 1, last)])].filter((step) => step !== first);
     if (others.length === 0) return null;
@@ -234,7 +234,7 @@ class StepsOfReference implements SteppedCase {
     let end = start;
     for (const step of others) {
       const states = await this.statesAfter(step);
-      isRightStill &&= await agree(start.right.dump, states.right.dump);
+      isRightStill &&= await agree(start.expected.dump, states.expected.dump);
       isStill &&= await agree(start.dump, states.dump);
       if (step === last) end = states;
       if (!isRightStill && !isStill) return null;
@@ -252,19 +252,19 @@ class StepsOfReference implements SteppedCase {
   }
 
   private async statesAfter(step: number): Promise<BothStates> {
-    const { asked, one, program } = this;
+    const { context: asked, one, program } = this;
     const [right, dump] = await Promise.all([
-      asked.right.dumpOf(one, step),
+      asked.expectedDumps.dumpOf(one, step),
       program.dump(one, step),
     ]);
-    if (Buffer.isBuffer(dump)) return { right, dump };
+    if (Buffer.isBuffer(dump)) return { expected: right, dump };
     throw faultWith(outputFlag(step), dump);
   }
 
   private async isWrong(states: BothStates): Promise<boolean> {
-    const found = await stateDifference(this.asked, states.right.dump, states.dump);
-    if (found?.kind === "form") this.hasOtherForm = true;
-    const isWrong = found !== null && (this.countsForm || found.kind === "values");
+    const found = await stateDifference(this.context, states.expected.dump, states.dump);
+    if (found?.kind === "form") this.hasFormatDifference = true;
+    const isWrong = found !== null && (this.comparesFormatting || found.kind === "values");
     if (isWrong) this.wrong = states;
     return isWrong;
   }

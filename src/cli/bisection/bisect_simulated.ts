@@ -45,7 +45,7 @@ interface WrongState {
 export class SimulatedSteps implements SteppedCase {
   readonly step_name: string;
   readonly command: string;
-  private readonly examined: Examined;
+  private readonly target: Examined;
   private readonly scenario: Scenario;
   /** How many times the program has been run. */
   private runs = 0;
@@ -59,7 +59,7 @@ export class SimulatedSteps implements SteppedCase {
   constructor(examined: Examined, scenario: Scenario) {
     this.step_name = scenario.lab.step_name;
     this.command = commandOf(examined.program, scenario);
-    this.examined = examined;
+    this.target = examined;
     this.scenario = scenario;
   }
 
@@ -75,7 +75,7 @@ export class SimulatedSteps implements SteppedCase {
 
   async isWrongAfter(step: number): Promise<boolean> {
     this.known.push({ step, sha256: await sha256Hex(await this.ask(`--dump-after ${step}`)) });
-    const answer = await this.examined.oracle.onDumps(this.scenario, this.known);
+    const answer = await this.target.oracle.onDumps(this.scenario, this.known);
     const { first_divergence: first, diagnosis } = answer;
     const account = answer.account as StepSummary;
     this.wrong = first && {
@@ -102,7 +102,7 @@ export class SimulatedSteps implements SteppedCase {
         note: `${place}; the program gave no dump of it`,
       };
     }
-    const report = await this.reportOnClaim(step, wrong, dumped);
+    const report = await this.reportOnWrongDigest(step, wrong, dumped);
     const diagnosis = diagnosedBy(wrong.diagnosis, report, await this.reportOnHash());
     const remark = isComplete
       ? wrong.remark
@@ -124,20 +124,20 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   private reportOnHash(): Promise<Report> {
-    return this.examined.checker.onHash(this.scenario, this.hash, "bugs");
+    return this.target.checker.onHash(this.scenario, this.hash, "bugs");
   }
 
   private async ask(output: string): Promise<Buffer> {
     this.runs++;
     const flags = `${this.scenario.flags} ${output}`.trimEnd();
-    const result = await runProgram(this.examined, flags);
+    const result = await runProgram(this.target, flags);
     if (result.kind === "output") return result.stdout;
     throw faultWith(output === "" ? "the hash" : output, result.trouble);
   }
 
   /** Returns null if the program refuses --digests. */
   private async byDigests(): Promise<SearchedStep | null> {
-    const { scenario, step_name, examined } = this;
+    const { scenario, step_name, target: examined } = this;
     const { steps, flags } = scenario;
     let report: DigestsReport;
     try {
@@ -188,9 +188,9 @@ export class SimulatedSteps implements SteppedCase {
 
   /** Checks the program's dump after a step. */
   private async reportAfter(scenario: Scenario, step: number): Promise<Report> {
-    const { program, checker } = this.examined;
+    const { program, checker } = this.target;
     const flags = `${scenario.flags} --dump-after ${step}`;
-    const dumped = await runProgram(this.examined, flags);
+    const dumped = await runProgram(this.target, flags);
     if (dumped.kind === "trouble") throw new ProgramFailure(dumped.trouble);
     const report = await checker.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
     return ofProgram(report, commandOf(program, scenario));
@@ -200,7 +200,7 @@ export class SimulatedSteps implements SteppedCase {
    * Finds the dump behind a wrong digest: the scenario's own, or, if that is correct and the digest covers several dumps, the first
    * wrong one of the others. Throws if the dumps contradict the digest.
    */
-  private async reportOnClaim(
+  private async reportOnWrongDigest(
     step: number,
     { flag, sha256 }: WrongState,
     own: Report,

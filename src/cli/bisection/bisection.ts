@@ -21,7 +21,7 @@ export interface SteppedCase {
   /** Reports on the wrong state that was found. */
   divergence(step: number, isComplete: boolean): Promise<ReportedCase>;
   /** Searches again, for correct values with different formatting. Applies only to text dumps. */
-  otherForm?(run: Steps): Promise<ReportedCase | null>;
+  findFormatDifference?(run: Steps): Promise<ReportedCase | null>;
   /** Checks the final output, which may be wrong even if every state is correct. */
   checkEnd(): Promise<FinalOutput>;
 }
@@ -59,7 +59,9 @@ export async function bisect(stepped: SteppedCase): Promise<ReportedCase> {
     const { byDigests, ...run } = await stepped.begin();
     const { step, isComplete } = byDigests ?? (await searchDumps(stepped, run));
     if (step !== null) return await stepped.divergence(step, isComplete);
-    return (await stepped.otherForm?.(run)) ?? (await agreement(stepped, run, isComplete));
+    return (
+      (await stepped.findFormatDifference?.(run)) ?? (await agreement(stepped, run, isComplete))
+    );
   } catch (error) {
     return failedRunVerdict(stepped.command, runFailureOf(error));
   }

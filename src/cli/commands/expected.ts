@@ -31,7 +31,7 @@ export async function run(call: Invocation): Promise<number> {
   const { caseOfLine, readFolderLine, stepOfLine } = await import("../lab_folder/folder_line.ts");
   const asked = await readFolderLine(folder, call, takes, usual);
   checkOutputs(asked.line, FORMATS);
-  return print(asked.line, asked.right, caseOfLine(asked), stepOfLine(asked.line));
+  return print(asked.line, asked.expectedDumps, caseOfLine(asked), stepOfLine(asked.line));
 }
 
 async function print<Case>(

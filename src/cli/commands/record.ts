@@ -87,7 +87,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   const asked = await folderLineOf(line, folder, lab);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (other: RecordedCase) => updated.some(({ one }) => one === other);
-  const recorder = { asked, golden, program, mayChange };
+  const recorder = { context: asked, golden, program, mayChange };
   const selected = select(all, { scenario: line.text("scenario") });
   let done = 0;
   const recorded = await inParallel(selected, jobsOf(line), async ({ one, name }) => {

@@ -49,7 +49,7 @@ export async function crossRandomFlags(
   plan: Omit<RandomPlan, "reference" | "programs">,
   interruption: Interruption,
 ): Promise<number> {
-  const { asked, count, jobs } = plan;
+  const { context: asked, count, jobs } = plan;
   const examiner = new CrossExaminer<DrawnCase>(folderCrossLab(asked), asked.line);
   const caseOf = (drawn: DrawnFlags) => ({
     ...folderCase(asked.lab, caseOfFlags(flagText(drawn))),

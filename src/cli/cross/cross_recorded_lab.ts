@@ -65,7 +65,9 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
 
     async baselineOf({ one }, outputs) {
       const recorded =
-        asked.isGiven || one.isRejected ? null : await asked.right.of(one).catch(unlessUnrecorded);
+        asked.isAdHocCase || one.isRejected
+          ? null
+          : await asked.expectedDumps.of(one).catch(unlessUnrecorded);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {

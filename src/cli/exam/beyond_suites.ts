@@ -21,14 +21,14 @@ export interface Beyond {
  */
 export async function lookBeyondSuites(
   lab: Lab,
-  observer: Pick<ProgramObserver, "observe" | "wholeOf">,
+  observer: Pick<ProgramObserver, "observe" | "fullObservation">,
   jobs: number,
   mayGoOn: () => boolean,
 ): Promise<Beyond> {
   if (lab.large !== undefined && mayGoOn()) {
     const large = lab.scenario(lab.large);
     await observer.observe([large], jobs);
-    const seen = observer.wholeOf(large);
+    const seen = observer.fullObservation(large);
     if (seen !== null && (await isWrong(seen))) return { scenarios: 1, wrong: [large] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
@@ -43,7 +43,7 @@ export async function lookBeyondSuites(
     await observer.observe(some, jobs);
     const wrong: Scenario[] = [];
     for (const scenario of some) {
-      const seen = observer.wholeOf(scenario);
+      const seen = observer.fullObservation(scenario);
       if (seen === null) continue;
       scenarios++;
       if (await isWrong(seen)) wrong.push(scenario);

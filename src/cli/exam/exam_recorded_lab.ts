@@ -42,7 +42,7 @@ export async function examRecordedLab(
   const asked = await readFolderLine(folder, call, [...takes, ...OF_DUMPS], {
     repeated: ["program"],
   });
-  const { line, lab, right } = asked;
+  const { line, lab, expectedDumps: right } = asked;
   checkOutputs(line);
   const suite = line.text("suite") ?? "published";
   const own = (command: string) => new OwnProgram(command, timeoutOf(line));
@@ -59,7 +59,7 @@ export async function examRecordedLab(
           `${folder} has no recorded dumps; run assay record, or give --reference CMD`,
         );
       }
-      const isAll = !asked.isGiven && suite === "published";
+      const isAll = !asked.isAdHocCase && suite === "published";
       if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const rightOf = keeping(jobsOf(line), (one) => right.of(one));
@@ -86,31 +86,31 @@ function keeping<T>(
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   readonly digests: ProgramDigests;
   private readonly program: OwnProgram;
-  private readonly asked: FolderLine;
-  private readonly rightOf: (one: RecordedCase) => Promise<RightCase>;
+  private readonly context: FolderLine;
+  private readonly expectedOf: (one: RecordedCase) => Promise<RightCase>;
 
   constructor(
     asked: FolderLine,
     program: OwnProgram,
-    rightOf = (one: RecordedCase) => asked.right.of(one),
+    rightOf = (one: RecordedCase) => asked.expectedDumps.of(one),
   ) {
     this.program = program;
     this.digests = new ProgramDigests(program);
-    this.asked = asked;
-    this.rightOf = rightOf;
+    this.context = asked;
+    this.expectedOf = rightOf;
   }
 
   /** Examines the program on one case, outside an exam. */
   async examine(one: RecordedCase): Promise<Case> {
-    return (await examineCase(this, folderCase(this.asked.lab, one))).result;
+    return (await examineCase(this, folderCase(this.context.lab, one))).result;
   }
 
   async run({ one }: FolderCase) {
-    const { asked, program } = this;
+    const { context: asked, program } = this;
     const command = program.dumpCommand(one);
     let right: RightCase | null;
     try {
-      right = one.isRejected ? null : await this.rightOf(one);
+      right = one.isRejected ? null : await this.expectedOf(one);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       const trouble = { kind: "oracle", message: error.message, stderr: "" } as const;
@@ -126,7 +126,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
       const isCovered = right.digests !== null && !ignoresNothing(asked.settings);
       const obstacle = isCovered
         ? "digests also cover what may differ"
-        : asked.right.digestsFailure(one);
+        : asked.expectedDumps.digestsFailure(one);
       const compared =
         obstacle === null
           ? await this.digests.compare(one, right.digests, dump)
@@ -148,7 +148,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     results: readonly Examined<FolderCase>[],
     interruption: Interruption,
   ): Promise<ExamFindings> {
-    const { asked, program } = this;
+    const { context: asked, program } = this;
     const facts = { versions: recordedVersions(asked.lab), lacks: this.digests.lacks };
     const folder = (lacks_steps: boolean) => ({ ...folderOf(asked), lacks_steps });
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
@@ -157,7 +157,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     const random = await randomIn(asked, program, one, failed.result);
     const isCounted =
       interruption.isOver ||
-      (await asked.right.digestsOf(one)) !== null ||
+      (await asked.expectedDumps.digestsOf(one)) !== null ||
       (await digestsOfProgram(program, one)) !== null;
     const hasSteps = isCounted || (await this.showsEarlierState(one));
     return {
@@ -170,7 +170,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   /** Whether the program has --dump-after, and doesn't just ignore it. */
   private async showsEarlierState(one: RecordedCase): Promise<boolean> {
     if (one.input !== undefined) return false;
-    const { asked, program } = this;
+    const { context: asked, program } = this;
     const [first, last] = [await program.dump(one, 0), await program.dump(one)];
     if (!Buffer.isBuffer(first) || !Buffer.isBuffer(last)) return false;
     return (await changedBetween(asked.lab.layout, first, last, asked.settings)) !== null;

@@ -141,7 +141,7 @@ async function causeOfFailures(
   const options = { ...LOCAL_BUDGET, runContext: interruption.runContext, memory: new WeakMap() };
   const seen = evidenceOfExam(lab, results);
   const diagnose = (evidence: Evidence) =>
-    interruption.unlessOver(async () => {
+    interruption.unlessInterrupted(async () => {
       const found = await diagnoseAndConfirm(evidence, asked, options);
       return found && withEffectsIn(evidence, found, interruption.runContext);
     });
@@ -151,18 +151,18 @@ async function causeOfFailures(
   const faults = new Faults(examination, observer.lacks);
   if (!isKnownBug(diagnosis)) {
     const wrong = wrongRunsIn(examination, results);
-    await faults.look(wrong, { jobs, mayGoOn: () => !isOver() });
+    await faults.search(wrong, { jobs, shouldContinue: () => !isOver() });
   }
   // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
   const { timer_fits } = faults;
   const isSettled = isSuiteSeen(seen) && diagnosis?.findings.some(isReproducing);
   if (timer_fits.length > 0 && !isSettled) {
-    observer = observer.another();
+    observer = observer.fork();
     giveSeconds(SECONDS);
     diagnosis = (await diagnose({ ...seen, timer_fits })) ?? diagnosis;
   }
   const cases = results.map(({ result }) => result);
-  return conclusionOf(lab, cases, diagnosis, faults.known[0]);
+  return conclusionOf(lab, cases, diagnosis, faults.divergences[0]);
 }
 
 /** The failed runs with their known results, so that they needn't run again. */

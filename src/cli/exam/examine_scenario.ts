@@ -177,7 +177,7 @@ async function askForDump(
 async function misprinted(
   checker: Checker,
   scenario: Scenario,
-  { message, meant }: Exclude<PrintedHash, { kind: "hash" }>,
+  { message, intended: meant }: Exclude<PrintedHash, { kind: "hash" }>,
 ): Promise<string> {
   if (meant === null) return message;
   const { verdict } = await checker.onHash(scenario, meant.sha256, "place");

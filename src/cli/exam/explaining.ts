@@ -63,13 +63,13 @@ export class Explaining {
   private hasTimeForProof = false;
   private smallest: ExplainReport["smallest"] = null;
   /** The first mismatch in the smallest scenario; null if it isn't known. */
-  private shown: Pick<ExplainAnswer, "first_wrong" | "page"> | null = null;
+  private smallestMismatch: Pick<ExplainAnswer, "first_wrong" | "page"> | null = null;
   /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
   private faults: Faults | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
-  private beyond: number | null = null;
+  private extraScenarioCount: number | null = null;
   /** How many scenarios were run after the last answer, with no time left to use them. */
   private unweighed = 0;
 
@@ -115,21 +115,21 @@ export class Explaining {
     const random = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
     if (random !== undefined) {
       const differing_runs = { message: random.message ?? "", command: random.command };
-      return { ...facts, ...(await this.lookAtRandomRuns(observer, lacks)), differing_runs };
+      return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
     }
     this.faults = new Faults(examination, lacks);
     // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
     // long list of outages.
-    const answer = { ...(await this.findCause(observer)), ...this.shown };
+    const answer = { ...(await this.findCause(observer)), ...this.smallestMismatch };
     if (answer.status === "right") await this.lookForWrongEvents(observer);
     const { differing_runs } = this;
     if (differing_runs !== null) {
-      return { ...facts, ...(await this.lookAtRandomRuns(observer, lacks)), differing_runs };
+      return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
     }
     // For a program that passes all suites the result is complete, even if time ran out for random scenarios.
     const is_ended = interruption.isOver || (answer.status !== "right" && this.isOver);
     const { smallest } = this;
-    const faults = [...this.faults.known];
+    const faults = [...this.faults.divergences];
     const first_event = firstEventOf(faults);
     const rules = quotedSections(faults, answer);
     const trouble = observer.trouble.map(({ flags, trouble: { message } }) => ({
@@ -153,8 +153,8 @@ export class Explaining {
       spent_budget: is_ended && !interruption.isOver ? this.input.seconds : null,
       trouble,
       differing_runs,
-      crash: await this.lookAtCrashes(observer),
-      beyond_suites: this.beyond ?? 0,
+      crash: await this.reportCrashes(observer),
+      beyond_suites: this.extraScenarioCount ?? 0,
       unweighed: this.unweighed,
       faults,
       rules,
@@ -174,31 +174,33 @@ export class Explaining {
     if (scenarios.length === 0) return;
     const { interruption, seconds, jobs } = this.input;
     say("looks for what goes wrong first");
-    const mayGoOn = interruption.allow(seconds / SHARE_OF_FAULTS);
-    const wrong = scenarios.map((one) => observer.wholeOf(one)).filter((one) => one !== null);
+    const mayGoOn = interruption.startTimeLimit(seconds / SHARE_OF_FAULTS);
+    const wrong = scenarios
+      .map((one) => observer.fullObservation(one))
+      .filter((one) => one !== null);
     const onNew = (sentence: string): void => say(`wrong: ${sentence}`);
-    await this.faults?.look(wrong.map(wrongRunOf), { jobs, mayGoOn, onNew });
+    await this.faults?.search(wrong.map(wrongRunOf), { jobs, shouldContinue: mayGoOn, onNew });
   }
 
   /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
-  private async isRandomIn(wrong: readonly Scenario[]): Promise<boolean> {
+  private async isNondeterministic(wrong: readonly Scenario[]): Promise<boolean> {
     const { examination, interruption } = this.input;
     this.differing_runs = await differingRunsAmong(examination, wrong, REPEATED, interruption);
     return this.differing_runs !== null;
   }
 
   /** Reports on a nondeterministic program. The divergences and the dump of single runs hint at what varies. */
-  private async lookAtRandomRuns(observer: ProgramObserver, lacks: readonly string[]) {
+  private async reportNondeterminism(observer: ProgramObserver, lacks: readonly string[]) {
     const { lab, examination, interruption } = this.input;
     await observer.observe([contractScenario(lab)], 1);
     const wrong = wrongObservations(observer)
       .slice(0, REPEATED)
-      .flatMap(({ scenario }) => observer.wholeOf(scenario) ?? []);
+      .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
     const faults = new Faults(examination, lacks);
     const mayGoOn = (): boolean => !interruption.isOver;
-    await faults.look(wrong.map(wrongRunOf), { jobs: 1, mayGoOn });
+    await faults.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue: mayGoOn });
     const dump = await this.diagnoseDump(observer, lacks);
-    return { is_ended: false, trouble: [], ...NOTHING, faults: [...faults.known], ...dump };
+    return { is_ended: false, trouble: [], ...NOTHING, faults: [...faults.divergences], ...dump };
   }
 
   /** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */
@@ -219,11 +221,11 @@ export class Explaining {
   }
 
   /** Describes the program's crashes, if any, with the smallest command that shows one. */
-  private async lookAtCrashes(observer: ProgramObserver): Promise<ExplainReport["crash"]> {
+  private async reportCrashes(observer: ProgramObserver): Promise<ExplainReport["crash"]> {
     const { examination, interruption, seconds } = this.input;
     if (!observer.trouble.some(isCrash)) return null;
     say("looks for the smallest scenario in which the program crashes");
-    return crashOf(examination, observer, interruption.allow(seconds / SHARE_OF_FAULTS));
+    return crashOf(examination, observer, interruption.startTimeLimit(seconds / SHARE_OF_FAULTS));
   }
 
   /** Asks the oracle. If it fails after the program was found wrong, the built-in engine goes on, so that the verdict isn't lost. */
@@ -233,13 +235,13 @@ export class Explaining {
   ): Promise<ExplainAnswer | null> {
     const { lab, oracle } = this.input;
     try {
-      return await (this.fallback ?? oracle).ask(lab, observations, this.asking());
+      return await (this.fallback ?? oracle).ask(lab, observations, this.queryOptions());
     } catch (error) {
       if (!(error instanceof NoAnswerError && observer.observations.some(isWrongBySuite)))
         throw error;
       say(`goes on with the built-in engine: ${error.message}`);
       this.fallback = explainOracleOf(undefined);
-      return this.fallback.ask(lab, observations, this.asking());
+      return this.fallback.ask(lab, observations, this.queryOptions());
     }
   }
 
@@ -254,7 +256,7 @@ export class Explaining {
       if (answer.explanations.length > 0) this.giveTimeForProof();
       if (isOver()) break;
       if (next === null) {
-        if (answer.status !== "right" || !(await this.lookBeyond(observer))) break;
+        if (answer.status !== "right" || !(await this.tryExtraScenarios(observer))) break;
         answer = (await this.ask(observer, observer.observations)) ?? answer;
         continue;
       }
@@ -271,11 +273,11 @@ export class Explaining {
       if (observer.observations.length === before && !hasShown) break;
       if (this.deadline === Number.POSITIVE_INFINITY) {
         const wrong = observer.observations.filter(isWrongBySuite).map((one) => one.scenario);
-        wrong.push(...(await this.ownIfWrong(observer)));
-        if (await this.isRandomIn(wrong)) break;
+        wrong.push(...(await this.failingUserScenario(observer)));
+        if (await this.isNondeterministic(wrong)) break;
         await this.lookForFaults(observer, wrong);
         // A defect in the simulation's foundations may cause all other divergences.
-        if (this.faults?.known[0]?.is_foundation) break;
+        if (this.faults?.divergences[0]?.is_foundation) break;
         this.deadline = performance.now() + 1000 * this.input.seconds;
         await this.shrink(observer, wrong);
         // Send the digests of several scenarios: in a single scenario, one bug may hide another.
@@ -299,12 +301,12 @@ export class Explaining {
   }
 
   /** The user's scenario, if the program is wrong in it and no suite has it. */
-  private async ownIfWrong(observer: ProgramObserver): Promise<Scenario[]> {
+  private async failingUserScenario(observer: ProgramObserver): Promise<Scenario[]> {
     const { own, jobs } = this.input;
-    if (own === null || observer.wholeOf(own) !== null) return [];
+    if (own === null || observer.fullObservation(own) !== null) return [];
     say(`runs the program with ${own.flags}`);
     await observer.observe([own], jobs);
-    const seen = observer.wholeOf(own);
+    const seen = observer.fullObservation(own);
     if (seen !== null && (await isWrong(seen))) return [own];
     if (seen !== null) {
       const isLong = own.steps > LIMITS.kept_lines;
@@ -324,7 +326,7 @@ export class Explaining {
   /** Looks for the shortest scenario with correct states but a wrong event. */
   private async lookForWrongEvents(observer: ProgramObserver): Promise<void> {
     const { interruption, seconds } = this.input;
-    const mayGoOn = interruption.allow(seconds / SHARE_OF_FAULTS);
+    const mayGoOn = interruption.startTimeLimit(seconds / SHARE_OF_FAULTS);
     for (const seen of observer.observations.toSorted(
       (a, b) => a.scenario.steps - b.scenario.steps,
     )) {
@@ -335,7 +337,7 @@ export class Explaining {
     }
   }
 
-  private asking(): Asking {
+  private queryOptions(): Asking {
     return {
       timer_fits: this.faults?.timer_fits,
       isOver: () => this.isOver,
@@ -377,17 +379,17 @@ export class Explaining {
    * Runs a program that passes all suites on other scenarios. Returns whether it fails some; these are then among the
    * observations.
    */
-  private async lookBeyond(observer: ProgramObserver): Promise<boolean> {
+  private async tryExtraScenarios(observer: ProgramObserver): Promise<boolean> {
     // A program with a run failure hasn't passed all suites.
-    if (this.beyond !== null || observer.trouble.length > 0) return false;
+    if (this.extraScenarioCount !== null || observer.trouble.length > 0) return false;
     const { lab, interruption, jobs, seconds } = this.input;
     say("all suites pass: tries random scenarios");
-    const isInTime = interruption.allow(seconds / 2);
-    const other = observer.another();
+    const isInTime = interruption.startTimeLimit(seconds / 2);
+    const other = observer.fork();
     const mayGoOn = (): boolean => isInTime() && observer.trouble.length === 0;
     const { scenarios, wrong } = await lookBeyondSuites(lab, other, jobs, mayGoOn);
-    this.beyond = scenarios;
-    if (wrong.length === 0 || (await this.isRandomIn(wrong))) return false;
+    this.extraScenarioCount = scenarios;
+    if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);
     observer.showListings(wrong);
     await this.lookForFaults(observer, wrong);
@@ -405,7 +407,7 @@ export class Explaining {
     const isLong = scenario.steps > LIMITS.kept_lines;
     const examination = isLong || listings === undefined ? others : this.input.examination;
     say("shrinks the smallest failing scenario");
-    const isInTime = interruption.allow(seconds / 4);
+    const isInTime = interruption.startTimeLimit(seconds / 4);
     // A run without steps has no first wrong step.
     const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
     const original = { name: lab.id, scenario };
@@ -423,7 +425,8 @@ export class Explaining {
     const seen = observer.observations.find(({ scenario: one }) => one.flags === flags);
     if (seen !== undefined) {
       const answer = await this.ask(observer, [seen]);
-      if (answer?.first_wrong) this.shown = { first_wrong: answer.first_wrong, page: answer.page };
+      if (answer?.first_wrong)
+        this.smallestMismatch = { first_wrong: answer.first_wrong, page: answer.page };
     }
     if (found !== original) await this.lookForFaults(observer, [found.scenario]);
   }

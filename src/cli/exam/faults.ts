@@ -36,7 +36,7 @@ import { shrink } from "./shrink.ts";
 interface Looking {
   /** How many programs run at a time. */
   readonly jobs: number;
-  readonly mayGoOn: () => boolean;
+  readonly shouldContinue: () => boolean;
   readonly onNew?: (sentence: string) => void;
 }
 
@@ -85,7 +85,7 @@ export class Faults {
   }
 
   /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
-  get known(): readonly RunDivergence[] {
+  get divergences(): readonly RunDivergence[] {
     const found = [...this.found.values()];
     // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
     const isRetimed = found.some(({ timer }) => timer?.constants);
@@ -132,7 +132,10 @@ export class Faults {
   }
 
   /** Searches failing scenarios, the shortest first. Calls `onNew` for each new kind of divergence. */
-  async look(wrong: readonly WrongRun[], { jobs, mayGoOn, onNew }: Looking): Promise<void> {
+  async search(
+    wrong: readonly WrongRun[],
+    { jobs, shouldContinue: mayGoOn, onNew }: Looking,
+  ): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
     await inParallel(sorted, jobs, async (one) => {
       if (!mayGoOn()) return;
@@ -177,7 +180,7 @@ export class Faults {
     }
     if (event?.foundation) return shown;
     if (event !== null && (step === null || event.tick <= step)) {
-      const behind = event.tick === step ? await this.stateBehind(scenario, event) : null;
+      const behind = event.tick === step ? await this.stateCausingEvent(scenario, event) : null;
       return behind === null ? shown : [behind, ...shown];
     }
     const state =
@@ -188,43 +191,47 @@ export class Faults {
   }
 
   /** The node's wrong state, if the wrong event of the same tick only follows from it. */
-  private async stateBehind(
+  private async stateCausingEvent(
     scenario: Scenario,
     event: EventDifferenceDocument,
   ): Promise<Shown | null> {
     const field = fieldBehind(scenario, event);
     if (field === null || this.lacks.has("--dump-after")) return null;
     const step = String(event.tick);
-    return this.dumped(afterStep(scenario, step), `--dump-after ${step}`, "", field);
+    return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
   }
 
   /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
-  private behind(scenario: Scenario, report: Report): BehindState {
+  private stateContext(scenario: Scenario, report: Report): BehindState {
     return behindState(scenario, report, this.lacks.has("--events"));
   }
 
   private finalState(scenario: Scenario, report: Report): Shown | null {
-    const fault = stateDivergence(scenario.lab, report, "", this.behind(scenario, report));
+    const fault = stateDivergence(scenario.lab, report, "", this.stateContext(scenario, report));
     const command = `${commandOf(this.examination.program, scenario)} --dump`;
     return fault && { fault, command };
   }
 
   private async wrongState(scenario: Scenario, step: number | null): Promise<Shown | null> {
     if (this.lacks.has(step === null ? "--dump" : "--dump-after")) return null;
-    if (step === null) return this.dumped(scenario, "--dump", "");
+    if (step === null) return this.checkDump(scenario, "--dump", "");
     // A digest may cover several dumps.
     for (const one of dumpsOfDigest(scenario, step)) {
       const { row_name } = scenario.lab.scope;
       const of = one.parameters[row_name];
       const place = typeof of === "number" ? `${row_name} ${of}` : "";
-      const found = await this.dumped(afterStep(one, String(step)), `--dump-after ${step}`, place);
+      const found = await this.checkDump(
+        afterStep(one, String(step)),
+        `--dump-after ${step}`,
+        place,
+      );
       if (found !== null) return found;
     }
     return null;
   }
 
   /** The first wrong field of a dump; or, with `field`, the first that passes this test. */
-  private async dumped(
+  private async checkDump(
     scenario: Scenario,
     flag: string,
     place: string,
@@ -238,7 +245,7 @@ export class Faults {
       const whole = await checker.onDump(scenario, printed.stdout, until);
       const report = field === undefined ? whole : reportOnField(whole, field);
       const fault =
-        report && stateDivergence(scenario.lab, report, place, this.behind(scenario, report));
+        report && stateDivergence(scenario.lab, report, place, this.stateContext(scenario, report));
       return fault && { fault, command };
     };
     try {

@@ -26,7 +26,7 @@ export async function firstLook(
   { lab, examination, interruption, jobs }: Looking,
   observer: ProgramObserver,
 ): Promise<string[]> {
-  const isInTime = interruption.allow(SECONDS);
+  const isInTime = interruption.startTimeLimit(SECONDS);
   const mayGoOn = (): boolean => isInTime() && observer.trouble.length === 0;
   const small = listedScenarios(lab)
     .map((one) => scenarioOfSuite(lab, one))
@@ -35,14 +35,17 @@ export async function firstLook(
     const some = small.slice(i, i + jobs);
     await observer.observe(some, jobs);
     const wrong = some
-      .map((one) => observer.wholeOf(one))
+      .map((one) => observer.fullObservation(one))
       .find((one) => one !== null && isWrongBySuite(one));
     if (!wrong) continue;
     if ((await differingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
       return [];
     const faults = new Faults(examination, []);
-    await faults.look([wrongRunOf(wrong)], { jobs: 1, mayGoOn: () => !interruption.isOver });
-    const [fault] = faults.known;
+    await faults.search([wrongRunOf(wrong)], {
+      jobs: 1,
+      shouldContinue: () => !interruption.isOver,
+    });
+    const [fault] = faults.divergences;
     // Only name the rule here: the final report quotes it, even after Ctrl-C.
     const named = block("rule", fault?.rule?.place);
     return linesOf([block("wrong", fault?.sentence), named, block("rerun", fault?.command)]);

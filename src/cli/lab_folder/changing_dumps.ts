@@ -12,7 +12,7 @@ import { digestsOfProgram } from "./program_digests.ts";
  * is the program's failed case.
  */
 export async function randomIn(
-  { lab, right, settings }: FolderLine,
+  { lab, expectedDumps: right, settings }: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
   result: Case,

@@ -33,9 +33,9 @@ export interface FolderLine {
   readonly line: CommandLine;
   readonly folder: string;
   /** Whether the case was given as flags after `--`, and isn't in the lab. */
-  readonly isGiven: boolean;
+  readonly isAdHocCase: boolean;
   readonly lab: RecordedLab;
-  readonly right: RightDumps;
+  readonly expectedDumps: RightDumps;
   /** The differences to tolerate, in addition to the fields that the layout ignores. */
   readonly settings: CompareSettings;
 }
@@ -74,7 +74,7 @@ export async function folderLineOf(
   await inFolder(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
   const settings = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
-  return { line, folder, isGiven, lab, right, settings };
+  return { line, folder, isAdHocCase: isGiven, lab, expectedDumps: right, settings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
@@ -127,16 +127,21 @@ export function caseOfFlags(flags: string): RecordedCase {
 }
 
 /** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */
-export function ignoresNothing({ fields, only = [], spans, tolerance }: CompareSettings): boolean {
-  return fields.length + only.length + spans.length === 0 && tolerance === undefined;
+export function ignoresNothing({
+  ignoredPaths,
+  only = [],
+  spans,
+  tolerance,
+}: CompareSettings): boolean {
+  return ignoredPaths.length + only.length + spans.length === 0 && tolerance === undefined;
 }
 
 /** The lab's path and options, from which reports build follow-up commands. */
 export function folderOf({
   folder,
-  isGiven,
+  isAdHocCase: isGiven,
   lab,
-  right,
+  expectedDumps: right,
   line,
 }: FolderLine): NonNullable<Exam["folder"]> {
   const ignored = line.texts("ignore");

@@ -20,14 +20,15 @@ export async function withFolderLock<T>(
 ): Promise<T> {
   const file = join(folder, FILE);
   const own = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
-  let known = { sign: "", since: 0, isReported: false };
+  let known = { heartbeat: "", since: 0, isReported: false };
   for (;;) {
     const created = create(file, own);
     if (created === "unwritable") return work();
     if (created === "new") break;
     const owner = ownerIn(file);
     if (owner === null) continue;
-    if (owner.sign !== known.sign) known = { ...known, sign: owner.sign, since: performance.now() };
+    if (owner.heartbeat !== known.heartbeat)
+      known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
     const isSilent = performance.now() - known.since > silence;
     if (isSilent || isDead(owner.text)) {
       remove(file, owner.text);
@@ -69,10 +70,10 @@ function create(file: string, text: string): "new" | "known" | "unwritable" {
 }
 
 /** The lock file's content, and a value that changes with each heartbeat; null if there is no file. */
-function ownerIn(file: string): { readonly text: string; readonly sign: string } | null {
+function ownerIn(file: string): { readonly text: string; readonly heartbeat: string } | null {
   try {
     const text = readFileSync(file, "utf8");
-    return { text, sign: `${text} ${statSync(file).mtimeMs}` };
+    return { text, heartbeat: `${text} ${statSync(file).mtimeMs}` };
   } catch {
     return null;
   }

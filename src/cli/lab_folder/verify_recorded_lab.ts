@@ -13,7 +13,7 @@ import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
   const takes = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
   const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
-  const { line, lab, right } = asked;
+  const { line, lab, expectedDumps: right } = asked;
   checkOutputs(line);
   const one = caseOfLine(asked);
   const after = stepOfLine(line);

@@ -35,7 +35,7 @@ const SEVERAL_WORK = 50 * LIMITS.several_work;
 class LocalExplainOracle implements ExplainOracle {
   readonly maxListings = 16;
   /** Cached results stay valid between calls, because each instance serves one program. */
-  private readonly memory: ExplainMemory = { observed: new Map(), given: new WeakMap() };
+  private readonly memory: ExplainMemory = { observed: new Map(), reproductions: new WeakMap() };
 
   async ask(
     lab: Lab,

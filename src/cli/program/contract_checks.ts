@@ -37,7 +37,7 @@ export async function contractChecks(
     await checkEvents(examined);
   }
   for (const { id, promise, args } of refusals(scenario)) {
-    examined.note(id, promise, args, refused(await examined.ask(args)));
+    examined.addCheck(id, promise, args, refused(await examined.run(args)));
   }
   return examined.checks;
 }
@@ -54,12 +54,12 @@ class Examined {
   }
 
   /** Runs the program. With `onChunk`, the output is streamed instead of buffered, and may have any length. */
-  ask(args: string, look?: (chunk: Buffer) => void): Promise<ProgramResult> {
+  run(args: string, look?: (chunk: Buffer) => void): Promise<ProgramResult> {
     const sink = look && (async (chunk: Buffer): Promise<void> => look(chunk));
     return runProgram(this.timed, args, sink);
   }
 
-  note(id: string, promise: string, args: string, finding: Finding): void {
+  addCheck(id: string, promise: string, args: string, finding: Finding): void {
     this.checks.push({ id, promise, ...finding, command: `${this.timed.program} ${args}` });
   }
 }
@@ -75,13 +75,13 @@ async function checkHash(examined: Examined): Promise<Printed | null> {
   const { scenario } = examined;
   const { flags } = scenario;
   const promise = "64 lower-case hex digits and nothing else on standard output";
-  const plain = await examined.ask(flags);
+  const plain = await examined.run(flags);
   if (plain.kind === "trouble") {
-    examined.note("hash", promise, flags, troubled(plain));
+    examined.addCheck("hash", promise, flags, troubled(plain));
     return null;
   }
   const hash = await readPrintedHash(scenario, plain.stdout);
-  examined.note("hash", promise, flags, hash.kind === "hash" ? KEPT : broken(hash.message));
+  examined.addCheck("hash", promise, flags, hash.kind === "hash" ? KEPT : broken(hash.message));
   return { plain: plain.stdout, sha256: hash.kind === "hash" ? hash.sha256 : digitsOf(hash) };
 }
 
@@ -90,17 +90,17 @@ async function checkRuns(examined: Examined): Promise<boolean> {
   const { timed, scenario, checks } = examined;
   const differing = await differingRuns(timed, scenario);
   const [id, promise] = ["deterministic", "several runs of a command print the same"];
-  if (differing === null) examined.note(id, promise, scenario.flags, KEPT);
+  if (differing === null) examined.addCheck(id, promise, scenario.flags, KEPT);
   else checks.unshift({ id, promise, outcome: "broken", ...differing });
   return differing === null;
 }
 
 async function checkOrder(examined: Examined, plain: Buffer): Promise<void> {
   const turned = turnedFlags(examined.scenario);
-  const result = await examined.ask(turned);
+  const result = await examined.run(turned);
   const isSame = result.kind === "output" && Buffer.compare(result.stdout, plain) === 0;
   const finding = isSame ? KEPT : broken("standard output differs");
-  examined.note(
+  examined.addCheck(
     "any-order",
     "the order of the flags makes no difference",
     turned,
@@ -125,13 +125,13 @@ async function checkDumps(
   };
   const dumpFlags = `${flags} --dump`;
   const dumpPromise = "the hash is the SHA-256 of what --dump prints";
-  const dump = await examined.ask(dumpFlags);
-  examined.note("dump", dumpPromise, dumpFlags, await agreesWithHash(dump));
+  const dump = await examined.run(dumpFlags);
+  examined.addCheck("dump", dumpPromise, dumpFlags, await agreesWithHash(dump));
 
   const last = `${flags} --dump-after ${steps - 1}`;
-  const lastDump = await examined.ask(last);
+  const lastDump = await examined.run(last);
   const hasDumpAfter = !isRefusal(lastDump);
-  examined.note(
+  examined.addCheck(
     "dump-after",
     `--dump-after T prints the state after ${lab.step_name} T; after the last, that is the final dump`,
     last,
@@ -140,7 +140,7 @@ async function checkDumps(
   if (!hasDumpAfter) return false;
   const beyond = `${flags} --dump-after ${steps}`;
   const promise = `--dump-after ${steps} is refused: the ${lab.step_name}s are 0 .. ${steps - 1}`;
-  examined.note("dump-after-range", promise, beyond, refused(await examined.ask(beyond)));
+  examined.addCheck("dump-after-range", promise, beyond, refused(await examined.run(beyond)));
   return true;
 }
 
@@ -152,21 +152,21 @@ async function checkDigests(examined: Examined, hasDumpAfter: boolean): Promise<
   const formPromise = `--digests prints a line for each ${lab.step_name}, its number from 0, a space and 64 hex digits`;
   const [middle, last] = [Math.floor((steps - 1) / 2), steps - 1];
   const form = new ListingForm([middle, last]);
-  const digests = await examined.ask(listing, (chunk) => form.push(chunk));
+  const digests = await examined.run(listing, (chunk) => form.push(chunk));
   if (digests.kind === "trouble") {
     const finding = isRefusal(digests) ? absent("--digests") : troubled(digests);
-    examined.note("digests", formPromise, listing, finding);
+    examined.addCheck("digests", formPromise, listing, finding);
     return;
   }
   const fault = form.fault ?? lengthError(form, steps);
-  examined.note("digests", formPromise, listing, fault === null ? KEPT : broken(fault));
+  examined.addCheck("digests", formPromise, listing, fault === null ? KEPT : broken(fault));
   if (fault !== null || !hasDumpAfter) return;
   for (const [step, digest] of form.digests) {
     const parts = dumpsOfDigest(scenario, step);
     if (!(await isOrdered(parts, step))) continue;
-    const finding = await agreesWithDigest(parts, step, digest, (args) => examined.ask(args));
+    const finding = await agreesWithDigest(parts, step, digest, (args) => examined.run(args));
     const promise = `--digests and --dump-after agree after ${lab.step_name} ${step}`;
-    examined.note(`digest-of-${step === last ? "last" : "middle"}`, promise, listing, finding);
+    examined.addCheck(`digest-of-${step === last ? "last" : "middle"}`, promise, listing, finding);
   }
 }
 
@@ -178,20 +178,20 @@ async function checkEvents(examined: Examined): Promise<void> {
   const promise = `--events prints a line of JSON for each event, in the order of their ${lab.step_name}s`;
   const range = { from: Math.floor(steps / 2), until: Math.ceil((steps * 3) / 4) };
   const form = new EventsForm(scenario, range);
-  const printed = await examined.ask(args, (chunk) => form.push(chunk));
+  const printed = await examined.run(args, (chunk) => form.push(chunk));
   if (printed.kind === "trouble") {
     const finding = isRefusal(printed) ? absent("--events") : troubled(printed);
-    examined.note("events", promise, args, finding);
+    examined.addCheck("events", promise, args, finding);
     return;
   }
   const { fault } = form;
-  examined.note("events", promise, args, fault === null ? KEPT : broken(fault));
+  examined.addCheck("events", promise, args, fault === null ? KEPT : broken(fault));
   if (fault !== null) return;
   const partArgs = `${flags} ${eventFlags(scenario, range)}`;
   const hash = createHash("sha256");
-  const part = await examined.ask(partArgs, (chunk) => void hash.update(chunk));
+  const part = await examined.run(partArgs, (chunk) => void hash.update(chunk));
   const isSame = hash.digest("hex") === form.hashOfRange();
-  examined.note(
+  examined.addCheck(
     "events-of-a-part",
     "--events-from and --events-until select lines of --events",
     partArgs,
@@ -205,8 +205,8 @@ async function checkEvents(examined: Examined): Promise<void> {
 
 /** The hash, if it was printed in a wrong form; else null. */
 function digitsOf(printed: PrintedHash): string | null {
-  if (printed.kind !== "bad-output" || printed.meant?.as !== "digits") return null;
-  return printed.meant.sha256;
+  if (printed.kind !== "bad-output" || printed.intended?.as !== "digits") return null;
+  return printed.intended.sha256;
 }
 
 function isRefusal(result: ProgramResult): boolean {

@@ -141,7 +141,7 @@ class Expected {
   readonly ending = new Awaited<ProcessEnd>();
   readonly streams = [new Awaited<Socket>(), new Awaited<Socket>()] as const;
 
-  hear(news: News): void {
+  handleEvent(news: News): void {
     if ("pid" in news) this.group.resolve(news.pid);
     else if ("error" in news) this.group.reject(new Error(news.error));
     else this.ending.resolve(news);
@@ -202,11 +202,11 @@ export class StartedProgram {
 class Launcher {
   private readonly child: ChildProcess;
   private readonly pipes: NamedPipes;
-  private readonly expected = new Map<number, Expected>();
+  private readonly pending = new Map<number, Expected>();
   private readonly programs = new Map<number, StartedProgram>();
-  private last = 0;
+  private lastId = 0;
   /** Programs up to this id have to end, even if they are still starting. */
-  private lastUnwanted = 0;
+  private lastCancelledId = 0;
 
   constructor() {
     const folder = mkdtempSync(
@@ -227,7 +227,7 @@ class Launcher {
       detached: true,
       env,
     });
-    this.child.on("message", (news: News) => this.expected.get(news.id)?.hear(news));
+    this.child.on("message", (news: News) => this.pending.get(news.id)?.handleEvent(news));
     this.child.on("error", (error) => this.end(error));
     this.child.on("exit", () => this.end(new Error("the process that starts programs has ended")));
     this.child.unref();
@@ -240,16 +240,16 @@ class Launcher {
     cwd: string,
     stdin?: string,
   ): Promise<StartedProgram> {
-    const id = ++this.last;
+    const id = ++this.lastId;
     const expected = new Expected();
-    this.expected.set(id, expected);
+    this.pending.set(id, expected);
     // Otherwise nothing would keep this process running until the program has ended.
     this.child.channel?.ref();
     const forget = (): void => {
-      this.expected.delete(id);
+      this.pending.delete(id);
       this.programs.delete(id);
       this.child.send({ ended: id });
-      if (this.expected.size === 0) this.child.channel?.unref();
+      if (this.pending.size === 0) this.child.channel?.unref();
     };
     const unread: (NamedPipe | null)[] = [];
     try {
@@ -266,7 +266,7 @@ class Launcher {
       const streams = [await stdout.promise, await stderr.promise] as const;
       const program = new StartedProgram(group, streams, expected.ending.promise, forget);
       this.programs.set(id, program);
-      if (id <= this.lastUnwanted) program.kill();
+      if (id <= this.lastCancelledId) program.kill();
       return program;
     } catch (error) {
       for (const pipe of unread) pipe?.discard();
@@ -276,7 +276,7 @@ class Launcher {
   }
 
   killAll(): void {
-    this.lastUnwanted = this.last;
+    this.lastCancelledId = this.lastId;
     for (const program of this.programs.values()) program.kill();
   }
 
@@ -286,7 +286,7 @@ class Launcher {
       if (header === null) return;
       socket.off("readable", read);
       const [id, stream] = header.toString("latin1").trim().split(" ").map(Number);
-      this.expected.get(id as number)?.streams[stream === 1 ? 0 : 1].resolve(socket);
+      this.pending.get(id as number)?.streams[stream === 1 ? 0 : 1].resolve(socket);
     };
     socket.on("readable", read);
     socket.on("error", () => {});
@@ -296,7 +296,7 @@ class Launcher {
     if (current === this) current = null;
     // Without the launcher, the programs' exits would never be reported.
     this.killAll();
-    for (const { group, ending } of this.expected.values()) {
+    for (const { group, ending } of this.pending.values()) {
       group.reject(error);
       ending.resolve({ code: null, signal: "SIGKILL" });
     }

@@ -63,9 +63,9 @@ export function lengthError({ lines }: ListingForm, steps: number): string | nul
 export class EventsForm {
   private readonly scenario: Scenario;
   private readonly range: EventRange;
-  private readonly ofRange = createHash("sha256");
+  private readonly rangeHash = createHash("sha256");
   private readonly printed = new PrintedLines((line, index) => this.take(line, index));
-  private before = 0;
+  private previousTick = 0;
   private wrong: string | null = null;
 
   constructor(scenario: Scenario, range: EventRange) {
@@ -84,22 +84,22 @@ export class EventsForm {
 
   /** SHA-256 of the lines of the range. Can be called only once. */
   hashOfRange(): string {
-    return this.ofRange.digest("hex");
+    return this.rangeHash.digest("hex");
   }
 
   private take(line: string, index: number): void {
     if (this.wrong !== null) return;
     const tick = this.tickOf(line, index);
     if (tick === null) return;
-    this.before = tick;
+    this.previousTick = tick;
     const { from, until } = this.range;
-    if (tick >= from && tick < until) this.ofRange.update(`${line}\n`, "latin1");
+    if (tick >= from && tick < until) this.rangeHash.update(`${line}\n`, "latin1");
   }
 
   /** The step of a line. For an invalid line, stores the error and returns null. */
   private tickOf(line: string, index: number): number | null {
     const { lab, steps } = this.scenario;
-    const { before } = this;
+    const { previousTick: before } = this;
     const refuse = (what: string): null => {
       this.wrong = `line ${index + 1} ${what}`;
       return null;

@@ -14,7 +14,7 @@ export type PrintedHash =
        * The intended hash, so that it can still be checked: the digits in the output, or the hash of a printed dump. null if there
        * is neither.
        */
-      readonly meant: { readonly sha256: string; readonly as: "digits" | "dump" } | null;
+      readonly intended: { readonly sha256: string; readonly as: "digits" | "dump" } | null;
     };
 
 const EXPECTED = "expected exactly 64 lower-case hex digits";
@@ -37,29 +37,29 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
     ];
     const message = `the program printed ${faults.join(", and ")}; ${EXPECTED}`;
     const meant = { sha256: digits.toLowerCase(), as: "digits" } as const;
-    return { kind: "bad-output", message, meant };
+    return { kind: "bad-output", message, intended: meant };
   }
   if (text === "") {
     const message = `the program printed nothing to standard output; ${EXPECTED}`;
-    return { kind: "bad-output", message, meant: null };
+    return { kind: "bad-output", message, intended: null };
   }
   const shown = JSON.stringify(text.slice(0, 80));
   const printed = `the program printed ${stdout.length} bytes`;
   const meant = { sha256: await sha256Hex(stdout), as: "dump" } as const;
   if (isDump(scenario, stdout)) {
     const message = `${printed} that read as a dump; ${EXPECTED}, the SHA-256 of the dump: the dump itself is for --dump`;
-    return { kind: "bad-output", message, meant };
+    return { kind: "bad-output", message, intended: meant };
   }
   const [hashLine, secondHashLine] = text.match(/^[0-9a-f]{64}$/gm) ?? [];
   if (hashLine !== undefined && secondHashLine === undefined && hashLine !== text.trim()) {
     const debugText = JSON.stringify(text.replace(hashLine, "").trim().slice(0, 80));
     const message = `the program printed debug text beside its hash (${debugText}), which belongs on standard error; ${EXPECTED}`;
-    return { kind: "bad-output", message, meant: { sha256: hashLine, as: "digits" } };
+    return { kind: "bad-output", message, intended: { sha256: hashLine, as: "digits" } };
   }
   return {
     kind: "bad-output",
     message: `${printed} beginning with ${shown}; ${EXPECTED}`,
-    meant: null,
+    intended: null,
   };
 }
 

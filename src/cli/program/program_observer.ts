@@ -60,12 +60,12 @@ export class ProgramObserver {
   }
 
   /** Makes a new observer of the same program, with observations of its own. Both share their lists of runs and crashes. */
-  another(): ProgramObserver {
+  fork(): ProgramObserver {
     return new ProgramObserver(this.timed, this.lacksDigests, this.isOver, this);
   }
 
   /** The observation of a scenario, including any digests that the oracle hasn't asked for. */
-  wholeOf({ flags }: Scenario): Observation | null {
+  fullObservation({ flags }: Scenario): Observation | null {
     const { printed = null, ...seen } = this.seen.get(flags) ?? {};
     return "scenario" in seen ? { ...seen, digests: printed } : null;
   }
@@ -74,7 +74,7 @@ export class ProgramObserver {
   async observe(scenarios: readonly Scenario[], jobs: number): Promise<void> {
     const fresh = scenarios.filter(({ flags }) => !this.seen.has(flags));
     await inParallel(fresh, jobs, async (scenario) => {
-      const seen = this.isOver() ? null : await this.look(scenario);
+      const seen = this.isOver() ? null : await this.runScenario(scenario);
       if (seen !== null && !this.isOver()) this.seen.set(scenario.flags, seen);
     });
   }
@@ -91,7 +91,7 @@ export class ProgramObserver {
     return hasShown;
   }
 
-  private async look(scenario: Scenario): Promise<Seen> {
+  private async runScenario(scenario: Scenario): Promise<Seen> {
     const { flags, steps } = scenario;
     this.run.add(flags);
     const nothing = { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
@@ -161,7 +161,7 @@ async function printedEvents(
   if (lines.length > LIMITS.verified_events) return null;
   const form = new Form(lab);
   try {
-    const text = lines.map((line) => `${form.of(line)}\n`).join("");
+    const text = lines.map((line) => `${form.normalise(line)}\n`).join("");
     return await sha256Hex(Buffer.from(text, "latin1"));
   } catch (error) {
     if (!(error instanceof LineParseError)) throw error;
@@ -172,17 +172,17 @@ async function printedEvents(
 /** Normalises events to the contract's format. Most lines already conform, so a shape that conformed once isn't parsed again. */
 class Form {
   private readonly lab: Lab;
-  private readonly right = new Set<string>();
+  private readonly conformingShapes = new Set<string>();
 
   constructor(lab: Lab) {
     this.lab = lab;
   }
 
-  of(line: string): string {
+  normalise(line: string): string {
     const shape = line.replace(/\d+/g, "0");
-    if (this.right.has(shape)) return line;
+    if (this.conformingShapes.has(shape)) return line;
     const written = JSON.stringify(readEvent(this.lab, line));
-    if (written === line) this.right.add(shape);
+    if (written === line) this.conformingShapes.add(shape);
     return written;
   }
 }

@@ -24,9 +24,9 @@ export async function examOfRuns(
   index: number,
   seed: string,
 ): Promise<Exam> {
-  const { asked } = plan;
+  const { context: asked } = plan;
   const program = plan.programs[index] as OwnProgram;
-  const { ways, agreed, both_failed, failure } = programs[index] as ProgramRuns;
+  const { groups: ways, agreed, both_failed, failure } = programs[index] as ProgramRuns;
   const examined = new RecordedLabProgram(asked, program);
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
@@ -70,14 +70,14 @@ export async function examOfRuns(
 function smallestFlags(
   plan: RandomPlan,
   program: OwnProgram,
-  { way, place, flags }: FoundWay,
+  { signature: way, place, flags }: FoundWay,
 ): Promise<DrawnFlags> {
   return shrinkFlags(flags, plan.jobs, async (candidate) => {
     if (plan.isInterrupted()) return false;
     const [comparison] = await compareRun(plan, [program], candidate);
     return (
       comparison?.kind === "differ" &&
-      comparison.way === way &&
+      comparison.signature === way &&
       (place === undefined || comparison.place === place)
     );
   });

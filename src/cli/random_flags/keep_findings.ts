@@ -14,7 +14,7 @@ import type { RandomPlan } from "./random_runs.ts";
  * flags. Flags for which the reference gives no dump can't be a case.
  */
 export async function keepFindings(
-  { asked, reference }: RandomPlan,
+  { context: asked, reference }: RandomPlan,
   exams: readonly Exam[],
 ): Promise<ReadonlyMap<string, string>> {
   const { folder } = asked;
@@ -29,7 +29,7 @@ export async function keepFindings(
   if (added.length === 0) return names;
   addLines(join(folder, CASES), added);
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
-  const recorder = { asked, golden, program: reference, mayChange: () => false };
+  const recorder = { context: asked, golden, program: reference, mayChange: () => false };
   for (const one of added) {
     const recording = await recordCase(recorder, one);
     if (recording.kind === "trouble") {

@@ -53,8 +53,8 @@ export async function randomRecordedLab(
   const programs = programsOf(line);
   const asked = await askedOf(folder, line);
   const plan = {
-    asked,
-    reference: asked.right.reference as OwnProgram,
+    context: asked,
+    reference: asked.expectedDumps.reference as OwnProgram,
     programs: programs.map(({ command }) => new OwnProgram(command, timeoutOf(line))),
     pattern,
     draws,

@@ -16,7 +16,7 @@ import type { FlagPattern } from "./flag_pattern.ts";
 
 /** Runs that fail in the same way, with the flags of the first one. */
 export interface FoundWay {
-  readonly way: string;
+  readonly signature: string;
   /** The first wrong byte or line, if that distinguishes this group from others. */
   readonly place?: string | undefined;
   readonly flags: DrawnFlags;
@@ -25,7 +25,7 @@ export interface FoundWay {
 
 /** The results of one program. */
 export interface ProgramRuns {
-  readonly ways: FoundWay[];
+  readonly groups: FoundWay[];
   agreed: number;
   /** Runs that the reference and the program both refused, or in which both crashed. */
   both_failed: number;
@@ -41,7 +41,7 @@ export interface RandomRuns {
 }
 
 export interface RandomPlan {
-  readonly asked: FolderLine;
+  readonly context: FolderLine;
   readonly reference: OwnProgram;
   readonly programs: readonly OwnProgram[];
   readonly pattern: FlagPattern;
@@ -62,7 +62,7 @@ const MAX_REPEATS = 1_000;
 export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
   const { programs, count, jobs, isOver } = plan;
   const results = programs.map(
-    (): ProgramRuns => ({ ways: [], agreed: 0, both_failed: 0, failure: null }),
+    (): ProgramRuns => ({ groups: [], agreed: 0, both_failed: 0, failure: null }),
   );
   const known = new Set<string>();
   let runs = 0;
@@ -86,7 +86,7 @@ export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
   return {
     runs,
     isWhole,
-    programs: results.map((one) => ({ ...one, ways: mergePlaces(one.ways) })),
+    programs: results.map((one) => ({ ...one, groups: mergePlaces(one.groups) })),
   };
 }
 
@@ -95,7 +95,7 @@ const MAX_PLACES = 5;
 
 /** Without a layout, failures are grouped by position. Merges those groups if there are too many positions. */
 function mergePlaces(ways: readonly FoundWay[]): FoundWay[] {
-  return [...Map.groupBy(ways, ({ way }) => way).values()].flatMap((group) => {
+  return [...Map.groupBy(ways, ({ signature: way }) => way).values()].flatMap((group) => {
     if (group.length > 1 && group.length <= MAX_PLACES) return group;
     const runs = group.reduce((sum, one) => sum + one.runs, 0);
     return { ...(group[0] as FoundWay), place: undefined, runs };
@@ -122,7 +122,7 @@ export function newFlags(
 
 /** Compares each program with the reference, for one set of flags. */
 export async function compareRun(
-  { asked, reference }: RandomPlan,
+  { context: asked, reference }: RandomPlan,
   programs: readonly OwnProgram[],
   drawn: DrawnFlags,
 ): Promise<ComparedRun[]> {
@@ -144,9 +144,9 @@ function enter(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags):
     result.both_failed++;
     result.failure ??= lastWords(stderr) || message;
   } else {
-    const { way, place } = comparison;
-    const known = result.ways.find((one) => one.way === way && one.place === place);
-    if (known === undefined) result.ways.push({ way, place, flags, runs: 1 });
+    const { signature: way, place } = comparison;
+    const known = result.groups.find((one) => one.signature === way && one.place === place);
+    if (known === undefined) result.groups.push({ signature: way, place, flags, runs: 1 });
     else known.runs++;
   }
 }
@@ -160,7 +160,7 @@ type ComparedRun =
   /** Both programs refused the flags or crashed, so there was nothing to compare. */
   | { readonly kind: "both-failed"; readonly trouble: RunFailure }
   /** `signature` is the same for all runs that differ in the same field, or fail in the same way. */
-  | { readonly kind: "differ"; readonly way: string; readonly place?: string };
+  | { readonly kind: "differ"; readonly signature: string; readonly place?: string };
 
 const AGREE: ComparedRun = { kind: "agree" };
 
@@ -182,17 +182,17 @@ async function compareEndings(
 ): Promise<ComparedRun> {
   if (!Buffer.isBuffer(right)) {
     return Buffer.isBuffer(actual)
-      ? { kind: "differ", way: `reference ${right.kind}` }
+      ? { kind: "differ", signature: `reference ${right.kind}` }
       : { kind: "both-failed", trouble: actual };
   }
-  if (!Buffer.isBuffer(actual)) return { kind: "differ", way: `program ${actual.kind}` };
+  if (!Buffer.isBuffer(actual)) return { kind: "differ", signature: `program ${actual.kind}` };
   if (areEqual(right, actual)) return AGREE;
   const golden = { dump: right, sha256: await sha256Hex(right), provenance: "reference" } as const;
   const report = await checkRecordedDump(asked, program, one, golden, actual);
   if (report.verdict === "match") return AGREE;
   const field = report.first_divergence?.field ?? "";
   const [unnamed] = /^(@0x|line )/.exec(field) ?? [];
-  if (unnamed !== undefined) return { kind: "differ", way: unnamed, place: field };
+  if (unnamed !== undefined) return { kind: "differ", signature: unnamed, place: field };
   // trees[3].height and trees[5].height are the same field.
-  return { kind: "differ", way: `field ${field.replaceAll(/\d+/g, "#")}` };
+  return { kind: "differ", signature: `field ${field.replaceAll(/\d+/g, "#")}` };
 }

@@ -57,7 +57,7 @@ export function structFromText(text: string, name: string): TextAnswer {
 /** Where a type is used. */
 interface Use {
   /** gdb's expression for the member, used to query an anonymous type. */
-  readonly way: string;
+  readonly expression: string;
   readonly isNeeded: boolean;
   readonly typedefs: number;
 }
@@ -139,10 +139,10 @@ class TextReader {
       name === ""
         ? outerWay.replace(/\.$/, "")
         : `${outerWay}${name}${"[0]".repeat(counts.length)}`;
-    const use = { way, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
+    const use = { expression: way, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
     const type = shaped(declared, size, (one) => {
-      if (inner === null) return this.named(declared.type, one, use);
-      return this.described(
+      if (inner === null) return this.resolveName(declared.type, one, use);
+      return this.resolveStruct(
         inner,
         "",
         one,
@@ -154,7 +154,7 @@ class TextReader {
     return { name, offsetBits, widthBits: bit === null ? null : bitsOf(declaration), type };
   }
 
-  private named(name: string, size: number, use: Use): DataType {
+  private resolveName(name: string, size: number, use: Use): DataType {
     const plain = plainName(name);
     const known = numberOf(plain, size) ?? this.libraryType(plain, size, use);
     if (known !== null) return known;
@@ -162,7 +162,9 @@ class TextReader {
     if (/^[(&*]|::\*$/.test(plain)) return { kind: "opaque", size, what: `of type ${plain}` };
     const isUnnamed = plain === "{...}";
     const text =
-      use.typedefs < MAX_TYPEDEFS ? this.lookUp(isUnnamed ? use.way : name, use.isNeeded) : null;
+      use.typedefs < MAX_TYPEDEFS
+        ? this.lookUp(isUnnamed ? use.expression : name, use.isNeeded)
+        : null;
     if (text === null)
       return { kind: "opaque", size, what: `of type ${plain}, which gdb's text doesn't describe` };
     if (text.kind === "enum") return this.enumOf(text, isUnnamed ? "" : plain, size, use);
@@ -171,16 +173,16 @@ class TextReader {
       if (plainName(other.type) === plain && !other.isPointer)
         return { kind: "opaque", size, what: `of type ${plain}` };
       return shaped(other, size, (one) =>
-        this.named(other.type, one, { ...use, typedefs: use.typedefs + 1 }),
+        this.resolveName(other.type, one, { ...use, typedefs: use.typedefs + 1 }),
       );
     }
     // A typedef of a pointer or an array: `struct unit {...} *`.
     return shaped(readInnerName(text.declarator), size, (one) =>
-      this.described(text, isUnnamed ? "" : plain, one, use, 0),
+      this.resolveStruct(text, isUnnamed ? "" : plain, one, use, 0),
     );
   }
 
-  private described(
+  private resolveStruct(
     text: StructText,
     name: string,
     size: number,
@@ -203,7 +205,7 @@ class TextReader {
         what: `of type ${known || "struct"}, for which gdb's text has no offsets`,
       };
     }
-    const outer = use.way.endsWith("->") ? use.way : `${use.way}.`;
+    const outer = use.expression.endsWith("->") ? use.expression : `${use.expression}.`;
     const isNeeded = use.isNeeded && !LIBRARY.test(known);
     return this.structOf(text, name, known === "" ? outer : wayInto(text, name), start, isNeeded);
   }
@@ -212,7 +214,7 @@ class TextReader {
   private libraryType(name: string, size: number, use: Use): DataType | null {
     if (isLibraryPointer(name, size)) return { kind: "pointer", size };
     const array = arrayOf(name);
-    return array && shaped(array, size, (one) => this.named(array.type, one, use));
+    return array && shaped(array, size, (one) => this.resolveName(array.type, one, use));
   }
 
   private enumOf(text: EnumText, name: string, size: number, { isNeeded }: Use): DataType {
@@ -295,6 +297,6 @@ function wayInto({ name }: StructText, other: string): string {
 }
 
 /** Replaces a template parameter with its argument. */
-function withGivenTypes(declaration: string, { given }: StructText): string {
+function withGivenTypes(declaration: string, { templateArguments: given }: StructText): string {
   return declaration.replace(/^\w+(?=[\s*&])/, (name) => given.get(name) ?? name);
 }

@@ -18,7 +18,7 @@ export interface StructText {
   readonly name: string;
   readonly bases: readonly { readonly name: string; readonly isVirtual: boolean }[];
   /** The parameters of a template: `T = double`. */
-  readonly given: ReadonlyMap<string, string>;
+  readonly templateArguments: ReadonlyMap<string, string>;
   readonly members: readonly StructMember[];
   /** null if gdb printed none. */
   readonly size: number | null;
@@ -162,7 +162,7 @@ function readStruct(start: string, lines: Lines): ReadStruct {
       name: base.replace(/^(?:(?:public|private|protected|virtual)\s+)+/, ""),
       isVirtual: /^(?:\w+ )?virtual /.test(base),
     })),
-    given: new Map(listed(given).map((part) => part.split(" = ") as [string, string])),
+    templateArguments: new Map(listed(given).map((part) => part.split(" = ") as [string, string])),
     members,
     size,
     holeBits: gapBits.hole,

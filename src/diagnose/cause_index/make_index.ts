@@ -14,7 +14,7 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
   const suspects = new Suspects(await seal(scenario, correct.dump()));
   // These calls share one budget, so they must be in the same order as in the search.
   const bugs = [finished(suspects.encodings()), finished(suspects.protocols())];
-  const related = finished(suspects.mistaken());
+  const related = finished(suspects.relatedDumps());
   const near = finished(suspects.neighbours());
   const all = finished(suspects.states());
 
@@ -43,7 +43,7 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
   const mutations = changes.reduce((sum, one) => sum + one.changes, 0);
   const header: IndexHeader = [
     await fingerprintOf(scenario),
-    extent(suspects.ran.size, skippedBugs),
+    extent(suspects.triedBugs.size, skippedBugs),
     extent(related.suspects.length, related.leftOut),
     extent(near.suspects.length, near.leftOut),
     extent(all.suspects.length, all.leftOut),

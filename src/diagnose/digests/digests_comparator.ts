@@ -128,7 +128,7 @@ export class DigestsComparator {
   /** All lines so far for steps of the run, and whether each is correct; null beyond LIMITS.kept_lines. */
   checked: CheckedLine[] | null = [];
   /** A line that is yet to be compared with the step after it. */
-  private open: Line | null = null;
+  private pending: Line | null = null;
 
   /** `part` has exactly the steps that the digests must contain. */
   constructor(
@@ -158,7 +158,7 @@ export class DigestsComparator {
   /** The result, after all bytes have been pushed. */
   async finish(): Promise<DigestsComparison> {
     await this.submitted.finish();
-    await this.settle();
+    await this.comparePending();
     const { from, until, stride } = this.part;
     const next = this.last === null ? from : this.last + this.stride;
     const missing_from = this.extra === 0 && next < until ? next : null;
@@ -274,7 +274,7 @@ export class DigestsComparator {
     }
     this.lines++;
     this.lastOfRun = line.step;
-    await this.settle();
+    await this.comparePending();
     const before = await this.digests.of(line.step - 1);
     const expected = await this.digests.of(line.step);
     const agrees = line.sha256 === expected;
@@ -290,7 +290,7 @@ export class DigestsComparator {
       this.isAllEarlier = false;
       this.isNumberedFromOne = false;
     }
-    if (this.isLater) this.open = line;
+    if (this.isLater) this.pending = line;
     this.last = line.step;
   }
 
@@ -303,9 +303,9 @@ export class DigestsComparator {
   }
 
   /** Compares the previous line with the step after its own. The run's last step has none, so its line decides nothing. */
-  private async settle(): Promise<void> {
-    const { open } = this;
-    this.open = null;
+  private async comparePending(): Promise<void> {
+    const { pending: open } = this;
+    this.pending = null;
     if (open === null || open.step + 1 >= this.scenario.steps) return;
     if (open.sha256 !== (await this.digests.of(open.step + 1))) this.isLater = false;
   }

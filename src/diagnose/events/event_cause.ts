@@ -28,7 +28,7 @@ export function isArrival({ kind }: EventRecord): boolean {
 export class CauseFollower {
   private readonly lab: Lab;
   /** The event that made the current node act, and that node. */
-  private beginning: EventRecord | null = null;
+  private trigger: EventRecord | null = null;
   private node: unknown = null;
   /** Whether the node acts in its tick without a timer. */
   private isTick = false;
@@ -41,32 +41,32 @@ export class CauseFollower {
   follow(event: EventRecord): void {
     const { kind } = event;
     if (kind === "sent") {
-      if (!this.isOfTick(event) || this.isGoingOn(event, event["from"])) return;
+      if (!this.isTickMessage(event) || this.isAlreadyActing(event, event["from"])) return;
       this.begin(event, event["from"], true);
     } else if (isArrival(event)) this.begin(event, event["to"], false);
-    else if (kind === "timer" || this.isBeginning(kind)) this.begin(event, event["node"], false);
+    else if (kind === "timer" || this.isCommand(kind)) this.begin(event, event["node"], false);
   }
 
   /** Whether a node begins to act with this event. */
   isAction({ kind }: EventRecord): boolean {
-    return kind === "delivered" || kind === "timer" || this.isBeginning(kind);
+    return kind === "delivered" || kind === "timer" || this.isCommand(kind);
   }
 
   /** The cause of `event`, which must be the next one. */
   causeOf(event: EventRecord): EventCause {
-    const { lab, beginning } = this;
+    const { lab, trigger: beginning } = this;
     const { kind } = event;
     if (isArrival(event)) {
       return { by: "arrival", section: lab.event_rules.arrival, event: null };
     }
     const tick: EventCause = { by: "tick", section: lab.event_rules.tick, event: null };
     if (kind === "timer") return tick;
-    if (this.isBeginning(kind)) {
+    if (this.isCommand(kind)) {
       return { by: "command", section: this.sectionOfKind(kind), event: null };
     }
     const node = kind === "sent" ? event["from"] : event["node"];
     const isOther = beginning === null || beginning["tick"] !== event["tick"] || node !== this.node;
-    if (isOther || this.isTick || (this.isOfTick(event) && beginning["kind"] !== "timer")) {
+    if (isOther || this.isTick || (this.isTickMessage(event) && beginning["kind"] !== "timer")) {
       return tick;
     }
     if (beginning["kind"] === "timer")
@@ -96,27 +96,27 @@ export class CauseFollower {
   }
 
   private begin(event: EventRecord, node: unknown, isTick: boolean): void {
-    this.beginning = event;
+    this.trigger = event;
     this.node = node;
     this.isTick = isTick;
   }
 
   /** Whether the node has already begun its periodic work or handled a timer in this tick. */
-  private isGoingOn(event: EventRecord, node: unknown): boolean {
-    const { beginning } = this;
+  private isAlreadyActing(event: EventRecord, node: unknown): boolean {
+    const { trigger: beginning } = this;
     if (beginning === null || beginning["tick"] !== event["tick"] || this.node !== node)
       return false;
     return this.isTick || beginning["kind"] === "timer";
   }
 
-  private isBeginning(kind: unknown): boolean {
+  private isCommand(kind: unknown): boolean {
     return this.lab.events.some((one) => one.kind === kind && one.begins === true);
   }
 
-  private isOfTick({ kind, type }: EventRecord): boolean {
+  private isTickMessage({ kind, type }: EventRecord): boolean {
     return (
       kind === "sent" &&
-      (this.lab.messages ?? []).some((one) => one.name === type && one.isOfTick === true)
+      (this.lab.messages ?? []).some((one) => one.name === type && one.isSentOnTick === true)
     );
   }
 

@@ -89,7 +89,7 @@ export function reactionsOfStep(
   };
   observeAll(run, (event) => {
     if (isSending(event)) {
-      const isOfTick = lab.messages?.find(({ name }) => name === event.type)?.isOfTick;
+      const isOfTick = lab.messages?.find(({ name }) => name === event.type)?.isSentOnTick;
       const isAnswering = open.trigger !== null && !isTimer(open.trigger);
       if (isOfTick && (isAnswering || open.node !== event.from)) begin(event.from, null);
       events.push(event);

@@ -20,8 +20,8 @@ export class RemainingEvents {
   /** The index of the next expected event in the current step, while its lines are in the correct order. */
   private at: number;
   /** Once a line is out of order: the step's remaining events, and how often each occurs. */
-  private left: Map<string, number> | null = null;
-  private leftCount = 0;
+  private unmatched: Map<string, number> | null = null;
+  private unmatchedCount = 0;
   private differing = 0;
   private missing = 0;
   private again: EventsAfter["agrees_again"] = null;
@@ -36,10 +36,10 @@ export class RemainingEvents {
   /** Takes a line. `read` parses it, and is only called if the line isn't the expected one. */
   async take(line: number, read: () => EventRecord, text: string): Promise<void> {
     const { right } = this;
-    while (this.left === null && this.at === right.events.length && !right.isEnded) {
+    while (this.unmatched === null && this.at === right.events.length && !right.isEnded) {
       await this.close();
     }
-    if (this.left === null && text === right.events[this.at]?.line) {
+    if (this.unmatched === null && text === right.events[this.at]?.line) {
       this.agree(line);
       return;
     }
@@ -53,7 +53,7 @@ export class RemainingEvents {
       return;
     }
     const canonical = JSON.stringify(event);
-    if (this.left === null && canonical === right.events[this.at]?.line) this.agree(line);
+    if (this.unmatched === null && canonical === right.events[this.at]?.line) this.agree(line);
     else this.takeInAnyOrder(canonical);
   }
 
@@ -70,7 +70,7 @@ export class RemainingEvents {
   }
 
   private takeInAnyOrder(line: string): void {
-    const left = this.left ?? this.leave();
+    const left = this.unmatched ?? this.collectUnmatched();
     this.again = null;
     const count = left.get(line) ?? 0;
     if (count === 0) {
@@ -78,27 +78,28 @@ export class RemainingEvents {
       return;
     }
     left.set(line, count - 1);
-    this.leftCount--;
+    this.unmatchedCount--;
   }
 
-  private leave(): Map<string, number> {
+  private collectUnmatched(): Map<string, number> {
     const left = new Map<string, number>();
     const { events } = this.right;
     for (let i = this.at; i < events.length; i++) {
       const { line } = events[i] as { line: string };
       left.set(line, (left.get(line) ?? 0) + 1);
     }
-    this.leftCount = events.length - this.at;
-    this.left = left;
+    this.unmatchedCount = events.length - this.at;
+    this.unmatched = left;
     return left;
   }
 
   /** Ends the current step. */
   private async close(): Promise<void> {
-    const missing = this.left === null ? this.right.events.length - this.at : this.leftCount;
+    const missing =
+      this.unmatched === null ? this.right.events.length - this.at : this.unmatchedCount;
     this.missing += missing;
     if (missing > 0) this.again = null;
-    this.left = null;
+    this.unmatched = null;
     this.at = 0;
     await this.right.next();
   }

@@ -43,12 +43,12 @@ export class RightEvents {
   /** Moves on to the next step with events, or sets `isEnded`. Throws a WorkLimitError if the run exceeds a limit. */
   async next(): Promise<void> {
     this.events = [];
-    await runInSlices(this.stepping(), this.runContext);
+    await runInSlices(this.advanceToEvents(), this.runContext);
     this.step = this.run.step_index - 1;
     this.isEnded = this.events.length === 0;
   }
 
-  private *stepping(): Work<void> {
+  private *advanceToEvents(): Work<void> {
     const { run, range, counter } = this;
     if (!this.isBegun) {
       this.isBegun = true;

@@ -43,7 +43,7 @@ class Confirmation {
   private readonly evidence: Evidence;
   private readonly program: AskedProgram;
   private readonly options: ReproductionOptions;
-  private readonly observing = new Observing(undefined, UNLIMITED);
+  private readonly checker = new Observing(undefined, UNLIMITED);
   private readonly cases: Map<string, CaseEvidence>;
 
   constructor(evidence: Evidence, program: AskedProgram, options: ReproductionOptions = {}) {
@@ -55,12 +55,12 @@ class Confirmation {
 
   async run(): Promise<EvidenceDiagnosis | null> {
     const { evidence, program } = this;
-    let diagnosis = await this.diagnosed();
+    let diagnosis = await this.diagnose();
     if (diagnosis === null || diagnosis.candidates.length === 0 || program.isOver()) {
       return diagnosis;
     }
     const isProvable = isSuiteSeen(evidence);
-    if (await this.seeWhole(isProvable)) diagnosis = await this.diagnosed();
+    if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();
     if (!isProvable) return diagnosis;
     const runs = await ChangedRuns.of(evidence.lab);
     const asked = new Set<string>();
@@ -70,9 +70,9 @@ class Confirmation {
       const telling = await tellingAlikeApart(runs, diagnosis, { seen: asked, of });
       const drawn = await freshScenarios(this.seen, candidates, runs, { asked });
       const fresh = telling === null ? drawn : [telling.scenario, ...drawn];
-      if (fresh.length === 0 || !(await this.see(fresh))) break;
+      if (fresh.length === 0 || !(await this.observe(fresh))) break;
       for (const { flags } of fresh) asked.add(flags);
-      diagnosis = await this.diagnosed();
+      diagnosis = await this.diagnose();
     }
     return diagnosis;
   }
@@ -81,15 +81,15 @@ class Confirmation {
     return { ...this.evidence, cases: [...this.cases.values()] };
   }
 
-  private diagnosed(): Promise<EvidenceDiagnosis | null> {
+  private diagnose(): Promise<EvidenceDiagnosis | null> {
     return checkProgram(this.seen, this.options);
   }
 
   /** Runs scenarios. Returns false if the program gave no answer in any. */
-  private async see(scenarios: readonly Scenario[]): Promise<boolean> {
+  private async observe(scenarios: readonly Scenario[]): Promise<boolean> {
     const observations = await this.program.observe(scenarios);
     for (const one of observations) {
-      this.cases.set(one.scenario.flags, (await this.observing.of(one)).seen);
+      this.cases.set(one.scenario.flags, (await this.checker.of(one)).seen);
     }
     return observations.length > 0;
   }
@@ -98,18 +98,18 @@ class Confirmation {
    * Reruns the scenarios with incomplete evidence: an exam collects no events, and states only for the first few wrong runs. The
    * first rerun shows whether the program prints more at all.
    */
-  private async seeWhole(isAll: boolean): Promise<boolean> {
+  private async completeEvidence(isAll: boolean): Promise<boolean> {
     const rank = (one: CaseEvidence): number => (isWhole(one) ? 2 : 0) + (isWrong(one) ? 0 : 1);
     const [first, ...others] = [...this.cases.values()]
       .filter((one) => !isSeenWhole(one) && one.scenario.steps > 0)
       .toSorted((a, b) => rank(a) - rank(b) || a.scenario.steps - b.scenario.steps);
-    if (first === undefined || !(await this.see([first.scenario]))) return false;
+    if (first === undefined || !(await this.observe([first.scenario]))) return false;
     const now = this.cases.get(first.scenario.flags) as CaseEvidence;
     const hasEvents = (now.events ?? null) !== null;
     if (!hasEvents && isWhole(now) === isWhole(first)) return false;
     const open = hasEvents ? others : others.filter((one) => !isWhole(one));
     const more = open.slice(0, isAll ? undefined : LISTED).map(({ scenario }) => scenario);
-    if (more.length > 0) await this.see(more);
+    if (more.length > 0) await this.observe(more);
     return true;
   }
 }

@@ -87,7 +87,7 @@ function pathsOfLabEvent(
     const isReached = paths.some((path) => path.steps.length > 0) || steps.length === 0;
     return isReached ? paths : pathOf(steps);
   }
-  const isOfEveryCall = lab.events.some((one) => one.kind === kind && one.isOfEveryCall);
+  const isOfEveryCall = lab.events.some((one) => one.kind === kind && one.occursOnEveryCall);
   return paths.map((path) => withInputs(lab, isOfEveryCall ? upToCall(path) : path));
 }
 

@@ -57,7 +57,7 @@ export function* alignBytesInSlices(
   else {
     const steps = yield* searchWay(from, to, costs, limits, meter);
     if (steps === null) return null;
-    changes.follow(steps, from, to);
+    changes.addSteps(steps, from, to);
   }
   return changes.list;
 }
@@ -183,7 +183,7 @@ export class ChangeList {
   }
 
   /** Adds the changes for the steps of {@link findEditSteps}. `from` and `to` are the dumps' bytes from this list's start offset. */
-  follow(steps: readonly number[], from: Uint8Array, to: Uint8Array): void {
+  addSteps(steps: readonly number[], from: Uint8Array, to: Uint8Array): void {
     for (const step of steps) {
       const extendsGap = step === STEP.extendInsertion || step === STEP.extendRemoval;
       if (!extendsGap) this.skipEqual(from, to);

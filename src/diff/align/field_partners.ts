@@ -52,21 +52,21 @@ class FieldPartners {
   private readonly expected: DumpTree;
   private readonly actual: DumpTree;
   /** For each named field: PAIRED, or, if it is unmatched, the number of paired elements that enclose it. */
-  private readonly alone: readonly [expected: Int32Array, actual: Int32Array];
+  private readonly unmatchedDepths: readonly [expected: Int32Array, actual: Int32Array];
   /** The fields after the last pair. */
   private next = { expected: 0, actual: 0 };
 
   constructor(expected: DumpTree, actual: DumpTree) {
     this.expected = expected;
     this.actual = actual;
-    this.alone = [
+    this.unmatchedDepths = [
       new Int32Array(expected.size).fill(PAIRED),
       new Int32Array(actual.size).fill(PAIRED),
     ];
   }
 
   take({ what, expected, actual }: Found): void {
-    const { expected: inExpected, actual: inActual, alone } = this;
+    const { expected: inExpected, actual: inActual, unmatchedDepths: alone } = this;
     const isPair = expected !== NONE && actual !== NONE;
     const areValues =
       isPair && inExpected.shape(expected) === "value" && inActual.shape(actual) === "value";
@@ -82,7 +82,7 @@ class FieldPartners {
   }
 
   *finish(): Work<PairedFields> {
-    const { expected, actual, alone } = this;
+    const { expected, actual, unmatchedDepths: alone } = this;
     const counter = new YieldCounter();
     const partners = new Int32Array(expected.numbers.at(-1) as number).fill(-1);
     const depths = new Int32Array(actual.numbers.at(-1) as number).fill(UNNAMED);

@@ -27,7 +27,7 @@ export interface LeafRange {
 /** Neighbours that are swapped in the whole dump. */
 export interface FoundSwap extends Siblings {
   /** The first field of the first neighbour, for each place where the two hold different bytes. */
-  readonly showing: readonly number[];
+  readonly visibleAt: readonly number[];
   /** How often this pair occurs in the dump. */
   readonly total: number;
 }
@@ -206,5 +206,5 @@ function findSwap(
   }
   if (showing.length === 0) return null;
   for (const [start, end] of places) undone.set(table.dump.subarray(start, end), start + shift);
-  return { first, second, showing, total: places.length };
+  return { first, second, visibleAt: showing, total: places.length };
 }

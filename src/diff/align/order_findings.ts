@@ -80,7 +80,7 @@ function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
 }
 
 export function swapsOf(table: FieldTable, found: readonly FoundSwap[]): Swap[] {
-  return found.map(({ first, second, showing, total }) => {
+  return found.map(({ first, second, visibleAt: showing, total }) => {
     const group = first.kind.slice(0, Math.max(0, first.kind.lastIndexOf(".")));
     const field = showing[0] as number;
     const inGroup = table.leaf(field).kind.length - group.length;

@@ -61,7 +61,7 @@ export function* findShift(
   // A small dump may parse by chance. If it parses, accept only a gap that leaves no wrong value.
   const mustBeExact = isReadable(map, actual);
   if (mustBeExact && (!isSmall || actual.length === expected.length)) return null;
-  const all = yield* new GapSearch(dumps).fits(isSmall && !mustBeExact);
+  const all = yield* new GapSearch(dumps).findFits(isSmall && !mustBeExact);
   const fits = all.filter(({ wrong }) => !mustBeExact || wrong.size === 0);
   const fewest = Math.min(...fits.map(({ wrong }) => wrong.size));
   const closest = fits.filter(({ wrong }) => wrong.size === fewest);
@@ -143,7 +143,7 @@ class GapSearch {
    * Finds the gaps with which the dump parses. The size difference gives the gap's size, unless list lengths differ too. For that
    * case `mayGuess` also tries other sizes, at the cost of one walk each.
    */
-  *fits(mayGuess: boolean): Work<Fit[]> {
+  *findFits(mayGuess: boolean): Work<Fit[]> {
     const { map, expected, actual } = this.dumps;
     const totals = map.leaves.map(() => 0);
     yield* this.read(map.walk, expected, (cursor, leaf) => {

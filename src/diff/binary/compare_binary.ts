@@ -56,7 +56,7 @@ interface Shared {
   readonly inflate: Inflate;
   readonly depth: number;
   /** Entry members, such as `time`, that an enclosing archive ignores. */
-  readonly ofEntries: readonly string[];
+  readonly ignoredEntryMembers: readonly string[];
   /** A file is compared with itself, only to learn which names it has. */
   readonly isLookup?: true;
 }
@@ -75,7 +75,12 @@ export async function compareBinary(
   candidates: readonly Candidate[],
   parts: NamedParts,
   runContext: RunContext | undefined,
-  shared: Shared = { runContext, inflate: inflaterFor(runContext), depth: 0, ofEntries: [] },
+  shared: Shared = {
+    runContext,
+    inflate: inflaterFor(runContext),
+    depth: 0,
+    ignoredEntryMembers: [],
+  },
 ): Promise<BinaryFindings> {
   const { read, possible, failed } = await recognise(files, candidates, parts.reader, runContext);
   const binary = read && (await new Comparison(read, parts, shared).run());
@@ -115,8 +120,8 @@ async function compareContents(files: TwoFiles, parts: NamedParts, shared: Share
 }
 
 /** Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no note: they may apply to the wrapper. */
-function unappliedNotes({ fields, only = [] }: NamedParts): FormatNote[] {
-  const names = [...fields, ...only].filter((name) => !FORMS.includes(name));
+function unappliedNotes({ ignoredPaths, only = [] }: NamedParts): FormatNote[] {
+  const names = [...ignoredPaths, ...only].filter((name) => !FORMS.includes(name));
   return names.map((name) => ({ why: "no-names", name }));
 }
 
@@ -127,7 +132,7 @@ function lacks(notes: readonly FormatNote[], name: string): boolean {
 class Comparison {
   private readonly read: Recognised;
   private readonly trees: readonly [BinaryTree, BinaryTree];
-  private readonly parts: NamedParts;
+  private readonly settings: NamedParts;
   private readonly shared: Shared;
   private readonly wrapped: ReturnType<typeof wrappedIn>;
   private readonly selection: Selection;
@@ -143,12 +148,16 @@ class Comparison {
   constructor(read: Recognised, parts: NamedParts, shared: Shared) {
     this.read = read;
     this.trees = treesOf(read.files) as [BinaryTree, BinaryTree];
-    this.parts = parts;
+    this.settings = parts;
     this.wrapped = wrappedIn(this.trees);
     const isArchive = this.wrapped === "entries";
-    const fields = [...new Set([...parts.fields, ...(isArchive ? shared.ofEntries : [])])];
-    this.selection = selectionIn(this.trees, { ...parts, fields });
-    this.shared = isArchive ? { ...shared, ofEntries: namesOfMembers(this.selection) } : shared;
+    const ignoredPaths = [
+      ...new Set([...parts.ignoredPaths, ...(isArchive ? shared.ignoredEntryMembers : [])]),
+    ];
+    this.selection = selectionIn(this.trees, { ...parts, ignoredPaths });
+    this.shared = isArchive
+      ? { ...shared, ignoredEntryMembers: namesOfMembers(this.selection) }
+      : shared;
     this.hasSameEntries = isArchive;
     this.faults = SIDES.flatMap((file, i) => {
       const fault = this.trees[i]?.fault;
@@ -157,7 +166,7 @@ class Comparison {
   }
 
   async run(): Promise<BinaryDiff> {
-    const { trees, parts, faults, read, selection } = this;
+    const { trees, settings: parts, faults, read, selection } = this;
     const { runContext } = this.shared;
     const counter = runContext?.counter ?? new YieldCounter();
     // The differ can't wait for a promise, so it pauses until the packed files have been compared.
@@ -234,7 +243,7 @@ class Comparison {
 
   /** Records which `--only` names a packed file has, by comparing it with itself. */
   private async lookUp(file: Packed, scope: Scope): Promise<void> {
-    const { givenAs, ...parts } = this.partsInside([file, file], scope);
+    const { givenAs, ...parts } = this.innerSettings([file, file], scope);
     try {
       const bytes = await this.unpack(file);
       const { found } = await compareContents([bytes, bytes], parts, {
@@ -253,8 +262,8 @@ class Comparison {
     for (const name of names) this.comparedInside.add(name);
   }
 
-  private partsInside(packed: readonly Packed[], scope: Scope) {
-    const { parts, read } = this;
+  private innerSettings(packed: readonly Packed[], scope: Scope) {
+    const { settings: parts, read } = this;
     return { ...parts, ...namesInside(scope, parts), ...readingInside(packed, read.name, parts) };
   }
 
@@ -301,7 +310,7 @@ class Comparison {
     }
     this.hasOtherContent = true;
     this.hasSameEntries = false;
-    const { givenAs, ...inside } = this.partsInside(packed, scope);
+    const { givenAs, ...inside } = this.innerSettings(packed, scope);
     try {
       const found = await this.compareUnpacked([expected, actual], inside, givenAs, addFault);
       return {
@@ -370,7 +379,7 @@ function asBytes([expected, actual]: TwoFiles, found: Diff): Diff {
     count: 1,
     isUniform: true,
     others: [],
-    among: null,
+    listSize: null,
     order: null,
     piece: "bytes",
   };

@@ -95,16 +95,16 @@ export function withoutContent(path: Path): Path {
  * The names that apply inside a packed file: the rest of each path that leads into it, and all forms. `givenAs` maps a name back to
  * what the user wrote.
  */
-export function namesInside(scope: Scope, { fields }: NamedParts) {
+export function namesInside(scope: Scope, { ignoredPaths }: NamedParts) {
   const given = new Map<string, string>();
   const textOf = ({ rule, rest }: Reached) => {
     const text = rest.length === readPath(rule.text)?.length ? rule.text : pathText(rest);
     given.set(text, rule.text);
     return text;
   };
-  const forms = fields.filter((name) => FORMS.includes(name) || isMaskName(name));
+  const forms = ignoredPaths.filter((name) => FORMS.includes(name) || isMaskName(name));
   return {
-    fields: [...new Set([...forms, ...scope.ignored.map(textOf)])],
+    ignoredPaths: [...new Set([...forms, ...scope.ignored.map(textOf)])],
     only: scope.only.map(textOf),
     givenAs: (name: string) => given.get(name) ?? name,
   };

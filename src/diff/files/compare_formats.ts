@@ -46,11 +46,11 @@ export async function compareFormats(
   parts: NamedParts,
   runContext: RunContext | undefined,
 ): Promise<FormatDiff | null> {
-  const { fields, listed, start } = parts;
+  const { ignoredPaths, listed, start } = parts;
   const { contents } = kind;
   const counter = runContext?.counter ?? new YieldCounter();
   const both = [contents[0].bytes, contents[1].bytes] as const;
-  const masks = fields.filter(isMaskName);
+  const masks = ignoredPaths.filter(isMaskName);
   const selection = selectionOf(parts);
   const options = {
     selection,
@@ -73,7 +73,7 @@ export async function compareFormats(
   const comparing = row.hasLines ? noticeVarying(compare, masks, lineCount) : compare([]);
   const pass = await runInSlices(comparing, runContext);
   const isSavedOtherwise = !areSavedAlike(contents);
-  const hasOtherEncoding = isSavedOtherwise && !fields.includes(TEXT_ENCODING);
+  const hasOtherEncoding = isSavedOtherwise && !ignoredPaths.includes(TEXT_ENCODING);
   const ignored = [
     ...pass.diff.ignored.map((one) => (row.hasLines ? describeMask(one) : one)),
     ...(isSavedOtherwise && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
@@ -133,7 +133,7 @@ export async function compareFormats(
  * match that the other options give.
  */
 async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunContext | undefined) {
-  const parts = { ...given, fields: given.fields.filter((name) => !isMaskName(name)) };
+  const parts = { ...given, ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)) };
   if (selectionOf(parts).isEmpty) return null;
   const found = await compareFormats(files, kindOfFiles(files, parts), parts, runContext);
   return found?.isSame ? found : null;
@@ -214,7 +214,7 @@ async function linesOf(
 ) {
   const isLarge = files.some(({ length }) => length > LIMITS.ordered_bytes);
   if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
-  const options = { selection: selectionOf({ fields: [] }), masks: [], counter };
+  const options = { selection: selectionOf({ ignoredPaths: [] }), masks: [], counter };
   const opened = await runInSlices((await TEXT_ROW.load()).open(files, options), runContext);
   return runInSlices(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter), runContext);
 }
@@ -300,8 +300,8 @@ function asShown(
         order?.of === "elements" && places?.moved
           ? { ...order, firstLine: places.moved.line }
           : order,
-      offsets: [inExpected.inFile(offsets[0]), inActual.inFile(offsets[1])],
-      holder: holder === null ? null : inActual.inFile(holder),
+      offsets: [inExpected.fileOffset(offsets[0]), inActual.fileOffset(offsets[1])],
+      holder: holder === null ? null : inActual.fileOffset(holder),
       expected: expected && { ...expected, text: texts?.[0] ?? expected.text },
       actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
     };

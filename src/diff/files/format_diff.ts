@@ -23,7 +23,7 @@ export const FORMS = [MEMBER_ORDER, VALUE_SPELLING, KEY_TYPES, LINE_ENDS, TEXT_E
 /** How to parse and compare two files. */
 export interface NamedParts {
   /** The names from `--ignore`: paths, {@link FORMS} and line masks. */
-  readonly fields: readonly string[];
+  readonly ignoredPaths: readonly string[];
   /** The paths from `--only`. If empty, everything is compared. */
   readonly only?: readonly string[];
   /** How far floats may be apart. */
@@ -40,16 +40,19 @@ export interface NamedParts {
   readonly start?: { readonly line: number; readonly offset: number };
 }
 
-export function selectionOf({ fields, only = [], tolerance }: NamedParts): Selection {
-  return new Selection(fields.map(ruleOf), only.map(ruleOf), tolerance);
+export function selectionOf({ ignoredPaths, only = [], tolerance }: NamedParts): Selection {
+  return new Selection(ignoredPaths.map(ruleOf), only.map(ruleOf), tolerance);
 }
 
 /**
  * Whether two texts already match, or the options name lines. Lines would mean nothing if the texts were decoded as a binary format,
  * such as PEM.
  */
-export function isAboutLines(text: FormatDiff | null, { fields, only = [] }: NamedParts): boolean {
-  const namesLines = [...fields, ...only].some((name) => /^line(\[|$)/.test(name));
+export function isAboutLines(
+  text: FormatDiff | null,
+  { ignoredPaths, only = [] }: NamedParts,
+): boolean {
+  const namesLines = [...ignoredPaths, ...only].some((name) => /^line(\[|$)/.test(name));
   return text !== null && (text.isSame || namesLines);
 }
 

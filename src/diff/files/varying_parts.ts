@@ -56,7 +56,7 @@ function suspectsIn({ differences }: Diff): string[] {
     );
   const hasTimes = pairs.some(([a, b]) => times.differing(utf8Bytes(a), utf8Bytes(b)).size > 0);
   // Mask timestamps first, so that `time=10:00:00` doesn't also count as a varying word.
-  const read = (line: string) => wordsIn(new TextDecoder().decode(times.over(utf8Bytes(line))));
+  const read = (line: string) => wordsIn(new TextDecoder().decode(times.apply(utf8Bytes(line))));
   // After a lost line, a counter differs in every line too, but both files have its values.
   const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));
   const news = new Map<string, number>();

@@ -55,7 +55,7 @@ export function* compareByLayout(
     for (const one of [expectedFields, actualFields]) one.release();
     const [whole, nothing] = [
       { ...layout, hasIgnored: false },
-      { fields: [], spans: [] },
+      { ignoredPaths: [], spans: [] },
     ];
     const found = yield* compareByLayout([expected, actual], given, whole, nothing, limits);
     return { ...found, layout: { ...found.layout, ignores_nothing: true } };

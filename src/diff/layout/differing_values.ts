@@ -52,17 +52,17 @@ type ValueOfKind = ListedValue & { readonly kind: FieldKind };
 /** The fields of one difference with their values; null for the dump that lacks a field. */
 function* valuesIn(
   { expected: inExpected, actual: inActual }: LayoutDifferences,
-  { what, way, expected: one, actual: other }: LayoutDifference,
+  { what, ancestors, expected: one, actual: other }: LayoutDifference,
 ): Generator<ValueOfKind> {
   if (what === "missing") {
-    const around = way.map((step) => step.expected);
+    const around = ancestors.map((step) => step.expected);
     for (const field of fieldsIn(inExpected, one, around)) {
       yield { ...field, ...listedValues(inExpected.shown(field.at), null) };
     }
     return;
   }
   if (what === "added") {
-    const around = way.map((step) => step.actual);
+    const around = ancestors.map((step) => step.actual);
     for (const field of fieldsIn(inActual, other, around)) {
       yield { ...field, ...listedValues(null, inActual.shown(field.at)) };
     }
@@ -70,7 +70,7 @@ function* valuesIn(
   }
   const [i, j] = [one[0], other[0]];
   const kind = inExpected.kind(i);
-  const path = pathOf(inExpected, way, i);
+  const path = pathOf(inExpected, ancestors, i);
   const [expected, actual] = [inExpected.bytes(i), inActual.bytes(j)];
   const offset = inExpected.start(i) >>> 3;
   const leaf = inExpected.leaf(i);

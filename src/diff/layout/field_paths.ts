@@ -9,21 +9,21 @@ export interface Step {
 }
 
 /** The path of the expected dump's field `at`. */
-export function pathOf(expected: ReadFields, way: readonly Step[], at: number): string {
-  const around = way.map((step) => step.expected);
+export function pathOf(expected: ReadFields, ancestors: readonly Step[], at: number): string {
+  const around = ancestors.map((step) => step.expected);
   return expected.path(at, around);
 }
 
 /** The path with keys instead of indexes: `docks[0].ships[name=b]`. `key` is the field that names the last part. */
 export function pathByKeys(
   fields: ReadFields,
-  way: readonly Step[],
+  ancestors: readonly Step[],
   side: "expected" | "actual",
   at: number,
   key: string | null,
 ): string {
   const steps = [
-    ...way.slice(1).map((step) => [step[side], step.key] as const),
+    ...ancestors.slice(1).map((step) => [step[side], step.key] as const),
     [at, key] as const,
   ];
   return steps.map(([one, by]) => nameByKey(fields, one, by)).join(".");
@@ -44,7 +44,7 @@ export function keyInPath(fields: ReadFields, at: number, key: string | null): s
 export function keyStep(fields: ReadFields, at: number, key: string | null): Path[number] | null {
   const part = key === null ? -1 : partOf(fields, at, key);
   if (key === null || part < 0) return null;
-  return { key, value: fields.shownCut([part, fields.next(part)]) };
+  return { key, value: fields.shownTruncated([part, fields.next(part)]) };
 }
 
 /** The elements of keyed lists inside some structures, each with the structures around it and its key. */

@@ -71,7 +71,7 @@ function named(values: BothDumps, found: FieldPair): FirstDifference {
     (order === 0 &&
       one === i &&
       actual.kind(j).leaf !== null &&
-      expected.kind(i).same === actual.kind(j).same);
+      expected.kind(i).pathId === actual.kind(j).pathId);
   const other = isField ? firstLeaf(actual, j) : null;
   const equal = one === null || other === null ? 0 : equalBytes(expected, one, actual, other);
   const first = {
@@ -139,8 +139,8 @@ function verdictOf(
 /** Where a dump can't be read, only bytes are compared. */
 function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): FirstDifference {
   const isOurs = expected.isUnread(at.expected);
-  const i = isOurs ? expected.unread : expected.like(actual, actual.unread);
-  const j = isOurs ? actual.like(expected, expected.unread) : actual.unread;
+  const i = isOurs ? expected.unread : expected.correspondingRow(actual, actual.unread);
+  const j = isOurs ? actual.correspondingRow(expected, expected.unread) : actual.unread;
   // If the other dump lacks the field, its next one takes the place.
   const start = expected.start(i < 0 ? at.expected : i) >>> 3;
   const other = actual.start(j < 0 ? at.actual : j) >>> 3;
@@ -172,12 +172,12 @@ function leafAt(fields: ReadFields, from: number, offset: number): number | null
 function orderOf(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
   if (i === expected.size) return 1;
   if (j === actual.size) return -1;
-  const [way, other] = [
+  const [ancestors, other] = [
     [...expected.structuresAround(i), i],
     [...actual.structuresAround(j), j],
   ];
   for (let depth = 1; ; depth++) {
-    const [one, two] = [way[depth], other[depth]];
+    const [one, two] = [ancestors[depth], other[depth]];
     if (one === undefined || two === undefined) return 0;
     const order = orderInStructure(expected, one, actual, two);
     if (order !== 0) return order;

@@ -35,12 +35,12 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
       list.isKeyed ? [expected.kind(list.expected[0]).field?.id ?? ""] : [],
     ),
   );
-  if (!differences.areKeysTelling && reordered.size === 0) return null;
+  if (!differences.areKeysUseful && reordered.size === 0) return null;
   const found: KeyedDifference[] = [];
   const elements = new Set<unknown>();
   for (const difference of kept) {
-    const { way, key } = difference;
-    const element = way.find((step) => step.key !== null);
+    const { ancestors, key } = difference;
+    const element = ancestors.find((step) => step.key !== null);
     const all =
       element !== undefined || key !== null
         ? neighboursIn(differences, difference)
@@ -57,15 +57,15 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
 /** Elements of a keyed list that only one dump has, or fields that differ inside an element. */
 function* neighboursIn(
   differences: LayoutDifferences,
-  { what, way, key, ...spans }: LayoutDifference,
+  { what, ancestors, key, ...spans }: LayoutDifference,
 ): Generator<KeyedDifference> {
   const side = sideOf(what);
   const fields = differences[side];
-  const around = way.map((step) => step[side]);
-  const isInElement = way.some((step) => step.key !== null);
+  const around = ancestors.map((step) => step[side]);
+  const isInElement = ancestors.some((step) => step.key !== null);
   const [from, until] = spans[side];
   for (let at = from; at < until; at = fields.next(at)) {
-    const path = pathByKeys(fields, way, side, at, key);
+    const path = pathByKeys(fields, ancestors, side, at, key);
     const place = fields.path(at, around);
     if (!isInElement) yield { ...element(what, fields, at), path, place };
     else {
@@ -83,11 +83,11 @@ function* neighboursIn(
 /** Elements of keyed lists inside structures that only one dump has. */
 function* elementsInside(
   differences: LayoutDifferences,
-  { what, way, ...spans }: LayoutDifference,
+  { what, ancestors, ...spans }: LayoutDifference,
 ): Generator<KeyedDifference> {
   const side = sideOf(what);
   const fields = differences[side];
-  const outer = way.map((step) => step[side]);
+  const outer = ancestors.map((step) => step[side]);
   for (const { at, around, key } of keyedElementsIn(fields, spans[side])) {
     const all = [...outer, ...around];
     const steps = all.map((one) => ({ expected: one, actual: one, key: null }));

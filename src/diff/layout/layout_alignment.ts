@@ -145,24 +145,24 @@ function described(
   { expected, actual }: LayoutDifferences,
   difference: LayoutDifference,
 ): Pick<Edit, "site" | "detail"> {
-  const { what, way } = difference;
+  const { what, ancestors } = difference;
   const [from] = difference.expected;
   if (what === "added") return insertion(expected, actual, difference);
-  const site = siteOf(expected, way, from);
+  const site = siteOf(expected, ancestors, from);
   if (what === "different")
     return { site, detail: { what: "value-replaced", leaf: expected.leaf(from) } };
   const last = expected.neighbours(difference.expected).at(-1) ?? from;
   if (last === from) return { site, detail: { what: "missing" } };
-  return { site, detail: { what: "elements-missing", last: pathOf(expected, way, last) } };
+  return { site, detail: { what: "elements-missing", last: pathOf(expected, ancestors, last) } };
 }
 
 /** Locates an insertion relative to the next element of the same list, or else to its previous sibling. */
 function insertion(
   expected: ReadFields,
   actual: ReadFields,
-  { way, expected: [at], actual: [from, until], before }: LayoutDifference,
+  { ancestors, expected: [at], actual: [from, until], before }: LayoutDifference,
 ): Pick<Edit, "site" | "detail"> {
-  const end = expected.next(way.at(-1)?.expected ?? 0);
+  const end = expected.next(ancestors.at(-1)?.expected ?? 0);
   const isInList = at < end && expected.kind(at).field === actual.kind(from).field;
   const isBefore = isInList || before < 0;
   const isOne = actual.next(from) === until;
@@ -170,12 +170,12 @@ function insertion(
     ? [before, isInList ? at : -1].find((one) => one >= 0 && isCopy(expected, one, actual, from))
     : undefined;
   return {
-    site: siteOf(expected, way, isBefore ? at : before),
+    site: siteOf(expected, ancestors, isBefore ? at : before),
     detail: {
       what: "inserted-beside",
       relation: isBefore ? "before" : "after",
       isAtEnd: at === expected.size,
-      copied: copy === undefined ? null : pathOf(expected, way, copy),
+      copied: copy === undefined ? null : pathOf(expected, ancestors, copy),
     },
   };
 }
@@ -189,9 +189,9 @@ function isCopy(expected: ReadFields, one: number, actual: ReadFields, other: nu
   );
 }
 
-function siteOf(expected: ReadFields, way: readonly Step[], at: number): Site {
+function siteOf(expected: ReadFields, ancestors: readonly Step[], at: number): Site {
   const kind = expected.kind(at);
-  const path = pathOf(expected, way, at);
+  const path = pathOf(expected, ancestors, at);
   return {
     path,
     kind: kind.leaf?.kind ?? kind.path,

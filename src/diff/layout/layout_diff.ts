@@ -102,7 +102,7 @@ class LayoutDiff {
       this.flush();
       this.replaced = leftOut;
       const [one, other] = [this.expected.rows(leftOut.one), this.actual.rows(leftOut.other)];
-      this.found.ignore(this.wayTo(leftOut), one, other);
+      this.found.ignore(this.ancestorsOf(leftOut), one, other);
     } else if (isUnmatched) this.takeUnmatched(found);
     else if (what === "moved" && this.expected.shape(expected) === "list") this.takeOrder(found);
     else if (what === "moved") {
@@ -140,9 +140,10 @@ class LayoutDiff {
     const areLists = place.one < 0 || place.other < 0;
     const isAlike = !areLists && areComparable(expected, i, actual, j);
     if (kind.isUnused && otherKind.isUnused && !isAlike) return;
-    const way = this.wayTo(place);
-    if (ignoredBy !== null && kind.same === otherKind.same) {
-      if (!haveSameBytes(expected, i, actual, j)) this.found.ignore(way, one, other, ignoredBy);
+    const ancestors = this.ancestorsOf(place);
+    if (ignoredBy !== null && kind.pathId === otherKind.pathId) {
+      if (!haveSameBytes(expected, i, actual, j))
+        this.found.ignore(ancestors, one, other, ignoredBy);
       return;
     }
     // A field whose index is ignored in only one of the dumps is still compared.
@@ -153,14 +154,17 @@ class LayoutDiff {
     if (!isAlike || !areCompared || kind.leaf === null) this.replace(place);
     else if (kind === otherKind || !haveSameBytes(expected, i, actual, j)) {
       const { key } = place;
-      this.add({ what: "different", way, expected: one, actual: other, key, before: -1 }, place);
+      this.add(
+        { what: "different", ancestors, expected: one, actual: other, key, before: -1 },
+        place,
+      );
     }
   }
 
   /** Nodes of different types are different fields: one is missing, and the other was added. */
   private replace(place: TreePosition): void {
     const [expected, actual] = [this.expected.rows(place.one), this.actual.rows(place.other)];
-    const both = { way: this.wayTo(place), key: place.key, before: -1 };
+    const both = { ancestors: this.ancestorsOf(place), key: place.key, before: -1 };
     this.add({ ...both, what: "missing", expected, actual: [actual[0], actual[0]] }, place);
     this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
   }
@@ -186,7 +190,7 @@ class LayoutDiff {
       this.flush();
       const difference: LayoutDifference = {
         what: isMissing ? "missing" : "added",
-        way: this.wayTo(place),
+        ancestors: this.ancestorsOf(place),
         expected: isMissing ? rows : [at, at],
         actual: isMissing ? [at, at] : rows,
         key,
@@ -202,7 +206,7 @@ class LayoutDiff {
 
   private excuse(unmatched: LayoutDifference): void {
     this.found.excused.push(unmatched);
-    this.found.ignore(unmatched.way, unmatched.expected, unmatched.actual);
+    this.found.ignore(unmatched.ancestors, unmatched.expected, unmatched.actual);
   }
 
   private flush(): void {
@@ -221,7 +225,7 @@ class LayoutDiff {
     this.markChanged(place);
     const list = {
       ...{
-        way: this.wayTo(place),
+        ancestors: this.ancestorsOf(place),
         expected: expectedRows,
         actual: actualRows,
         order,
@@ -246,7 +250,7 @@ class LayoutDiff {
 
   private add(difference: LayoutDifference, place: TreePosition | null): void {
     const { found } = this;
-    const { what, way, expected, actual } = difference;
+    const { what, ancestors, expected, actual } = difference;
     const isUnmatched = what !== "different";
     if (isUnmatched && (isNothing(found.expected, expected) || isNothing(found.actual, actual)))
       return;
@@ -259,7 +263,7 @@ class LayoutDiff {
     if (isCompared) {
       found.add(difference);
       this.markChanged(place);
-    } else found.ignore(way, expected, actual);
+    } else found.ignore(ancestors, expected, actual);
   }
 
   private noteByIndex(place: TreePosition): void {
@@ -271,12 +275,12 @@ class LayoutDiff {
   }
 
   /** The structures around a place, the outermost first. */
-  private wayTo(place: TreePosition): Step[] {
-    const way: Step[] = [];
+  private ancestorsOf(place: TreePosition): Step[] {
+    const ancestors: Step[] = [];
     for (let at = place.above; at !== null; at = at.above) {
-      if (at.one >= 0) way.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
+      if (at.one >= 0) ancestors.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
     }
-    return way.reverse();
+    return ancestors.reverse();
   }
 
   /** The key that identifies an element in both dumps. A guessed key only counts if its values agree: it may itself be the wrong field. */

@@ -12,7 +12,7 @@ import { keyedElementsIn, type Step } from "./field_paths.ts";
 export interface LayoutDifference {
   readonly what: "different" | "missing" | "added";
   /** The enclosing structures, beginning with the whole dump. */
-  readonly way: readonly Step[];
+  readonly ancestors: readonly Step[];
   readonly expected: FieldRange;
   readonly actual: FieldRange;
   /** The field that names these elements if they are in a keyed list. */
@@ -23,7 +23,7 @@ export interface LayoutDifference {
 
 /** A list whose elements are in another order. */
 export interface MovedList {
-  readonly way: readonly Step[];
+  readonly ancestors: readonly Step[];
   readonly expected: FieldRange;
   readonly actual: FieldRange;
   /** The field by which the elements were paired; null if by their whole values. */
@@ -85,7 +85,7 @@ export class LayoutDifferences {
   /** Differing elements of keyed lists. */
   keyedTotal = 0;
   /** Whether keys explain more than byte edits do: the layout declares a key, or an element with a guessed key has changed. */
-  areKeysTelling = false;
+  areKeysUseful = false;
   /** Whether a difference has elements that weren't read. */
   hasSkipped = false;
   private lastKeyed = -1;
@@ -96,25 +96,30 @@ export class LayoutDifferences {
   }
 
   add(difference: LayoutDifference): void {
-    const { what, way, expected, actual, key } = difference;
+    const { what, ancestors, expected, actual, key } = difference;
     if (++this.total <= MAX_KEPT) this.kept.push(difference);
     if (what === "different") this.countChanged(expected[0], actual[0]);
     else if (what === "missing") this.countAll(this.expected, expected);
     else this.countAll(this.actual, actual);
-    const element = way.find((step) => step.key !== null)?.expected ?? -1;
+    const element = ancestors.find((step) => step.key !== null)?.expected ?? -1;
     if (element >= 0 && element !== this.lastKeyed) this.keyedTotal++;
     this.lastKeyed = element;
-    this.areKeysTelling ||= element >= 0;
+    this.areKeysUseful ||= element >= 0;
     if (element >= 0 || what === "different") return;
     const [fields, span] = what === "added" ? [this.actual, actual] : [this.expected, expected];
     const before = this.keyedTotal;
     if (key === null) for (const _ of keyedElementsIn(fields, span)) this.keyedTotal++;
     else for (let at = span[0]; at < span[1]; at = fields.next(at)) this.keyedTotal++;
     const isGuessed = key !== null && key !== fields.kind(span[0]).field?.key;
-    this.areKeysTelling ||= this.keyedTotal > before && !isGuessed;
+    this.areKeysUseful ||= this.keyedTotal > before && !isGuessed;
   }
 
-  ignore(way: readonly Step[], expected: FieldRange, actual: FieldRange, reason?: string): void {
+  ignore(
+    ancestors: readonly Step[],
+    expected: FieldRange,
+    actual: FieldRange,
+    reason?: string,
+  ): void {
     // Differences after a parse error are unknown.
     if (this.expected.isUnread(expected[1] - 1) || this.actual.isUnread(actual[1] - 1)) return;
     const size = sizeOf(this.expected, expected);
@@ -128,7 +133,7 @@ export class LayoutDifferences {
     const [fields, [at, until]] = [this[side], side === "expected" ? expected : actual];
     let inside = at;
     while (inside < until - 1 && fields.kind(inside).ignored === null) inside++;
-    const around = way.map((step) => step[side]);
+    const around = ancestors.map((step) => step[side]);
     this.ignored.push({
       path: fields.path(at, around),
       reason: reason ?? fields.kind(inside).ignored ?? "",

@@ -71,8 +71,8 @@ function* wrongSorter(
 ): Work<string | null> {
   const [from, until] = list.expected;
   const wrong = new Set<string>();
-  for (const { what, way, expected: one } of kept) {
-    const element = way.at(-1)?.expected ?? -1;
+  for (const { what, ancestors, expected: one } of kept) {
+    const element = ancestors.at(-1)?.expected ?? -1;
     const isInList = element >= from && element < until && isElement(expected, element, list);
     if (what === "different" && isInList) wrong.add(expected.kind(one[0]).field?.id ?? "");
   }
@@ -231,6 +231,6 @@ function fieldOf(fields: ReadFields, { expected: [from] }: MovedList): LayoutFie
   return fields.kind(from).field as LayoutField;
 }
 
-function pathOfList(fields: ReadFields, { way, expected: [from] }: MovedList): string {
-  return pathOf(fields, way, from).replace(/\[\d+\]$/, "");
+function pathOfList(fields: ReadFields, { ancestors, expected: [from] }: MovedList): string {
+  return pathOf(fields, ancestors, from).replace(/\[\d+\]$/, "");
 }

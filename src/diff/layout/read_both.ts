@@ -38,9 +38,9 @@ export function* readBoth(kinds: FieldKinds, files: TwoFiles, blockBytes: number
     equal = none
   ) {
     const expected = (yield* readDumpInSlices(kinds, files[0], {
-      stretches: equal[0],
+      ranges: equal[0],
     })).withoutLeftovers();
-    const same = { stretches: equal[1], runs: expected.skipped.map(({ run }) => run) };
+    const same = { ranges: equal[1], runs: expected.skipped.map(({ run }) => run) };
     const actual = (yield* readDumpInSlices(kinds, files[1], same)).withoutLeftovers();
     const isWhole = expected.skipped.length === 0;
     const isFit = fitsAlike(expected, actual);

@@ -37,7 +37,7 @@ export function reportedFields(found: LayoutDifferences, max: number): ReportedF
 
 function differenceOf(
   { expected: expectedFields, actual: actualFields }: LayoutDifferences,
-  { what, way, key, ...ranges }: LayoutDifference,
+  { what, ancestors, key, ...ranges }: LayoutDifference,
   follows: boolean,
 ): Difference {
   const side = what === "missing" ? "expected" : "actual";
@@ -51,7 +51,7 @@ function differenceOf(
   return {
     what: what === "different" ? "changed" : what,
     path: [
-      ...way.slice(1).flatMap((step) => stepsTo(fields, step[side], step.key)),
+      ...ancestors.slice(1).flatMap((step) => stepsTo(fields, step[side], step.key)),
       ...stepsTo(fields, from, key),
     ],
     expected: expected && { ...expected, text: texts.expected_value ?? "" },
@@ -66,7 +66,7 @@ function differenceOf(
     count: fields.neighbourCount(ranges[side]),
     isUniform: true,
     others: [],
-    among: null,
+    listSize: null,
     order: null,
     piece: null,
   };

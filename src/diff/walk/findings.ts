@@ -54,7 +54,7 @@ export class Findings {
   isGivenUp = false;
   isTooDeep = false;
   private total = 0;
-  private otherwise = 0;
+  private orderOrFormCount = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
   private readonly ignored = new Map<unknown, Writable<Ignored>>();
   private readonly floats: Record<"floats" | "tolerated", Writable<FloatSummary> | null> = {
@@ -90,7 +90,7 @@ export class Findings {
     const key = piece === "lead" ? `${form} of a name` : form === undefined ? what : what + form;
     const groups = this.groupsFor(finding);
     const known = groups.get(key) as Group | undefined;
-    if (known === undefined) groups.set(key, this.begin(finding));
+    if (known === undefined) groups.set(key, this.startGroup(finding));
     if (known == null) return;
     known.count++;
     if (what === "missing" || what === "added") {
@@ -104,7 +104,7 @@ export class Findings {
     const inner = withPaths(given, (path) => [...above, ...path]);
     this.total += inner.total;
     this.wrong += inner.wrong;
-    this.otherwise += inner.otherwise;
+    this.orderOrFormCount += inner.orderOrFormCount;
     this.isGivenUp ||= inner.isGivenUp;
     for (const one of inner.differences) {
       const isElement = !("name" in (one.path.at(-1) ?? {}));
@@ -161,7 +161,7 @@ export class Findings {
   }
 
   result(isRestSame: boolean, rules: readonly Rule[]): Diff {
-    const { total, wrong, otherwise, isGivenUp, isTooDeep } = this;
+    const { total, wrong, orderOrFormCount, isGivenUp, isTooDeep } = this;
     const differences = this.ranked.flat().slice(0, this.listed);
     const [first, second] = differences;
     // A wrong member of an element may be the reason for another order.
@@ -178,7 +178,7 @@ export class Findings {
       differences,
       total,
       wrong,
-      otherwise,
+      orderOrFormCount,
       ignored,
       ...this.floats,
       isGivenUp,
@@ -205,7 +205,7 @@ export class Findings {
     return this.forms;
   }
 
-  private begin(finding: Finding): Group {
+  private startGroup(finding: Finding): Group {
     const { what, place, one, other, form = null } = finding;
     const isStyled = what === "respelled" && this.expected.styles !== undefined;
     const piece = finding.piece ?? (isStyled ? ("style" as const) : null);
@@ -213,7 +213,7 @@ export class Findings {
     const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
     const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
     this.total++;
-    if (form !== null || what === "moved") this.otherwise++;
+    if (form !== null || what === "moved") this.orderOrFormCount++;
     if (ranked.length === this.listed) return null;
     const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
     const otherReading = what === "changed" ? about?.otherReading : undefined;
@@ -233,7 +233,7 @@ export class Findings {
       count: 1,
       isUniform: true,
       others: [],
-      among: place.kind.among,
+      listSize: place.kind.listSize,
       order: finding.order?.() ?? null,
       piece,
     };

@@ -50,7 +50,7 @@ export class Members {
   }
 
   /** A copy of `partners` with -1 for ignored members, whose order doesn't count. */
-  *compared(partners: Int32Array, around: Scope, counter: YieldCounter): Work<Int32Array> {
+  *withoutIgnored(partners: Int32Array, around: Scope, counter: YieldCounter): Work<Int32Array> {
     const counted = partners.slice();
     for (let i = 0; i < counted.length; i++) {
       if (reasonToDiffer(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)
@@ -84,8 +84,8 @@ export class Members {
       return partners;
     }
     const numbering = new Numbering();
-    const expected = yield* this.numbered(from, numbering, counter);
-    const actual = yield* others.numbered(from, numbering, counter);
+    const expected = yield* this.numberNames(from, numbering, counter);
+    const actual = yield* others.numberNames(from, numbering, counter);
     numbering.release();
     const gap = { from, until: size, start: from, end: otherSize };
     const same = occurrences(expected, actual, gap, numbering.size);
@@ -109,7 +109,11 @@ export class Members {
     }
   }
 
-  private *numbered(from: number, numbering: Numbering, counter: YieldCounter): Work<Int32Array> {
+  private *numberNames(
+    from: number,
+    numbering: Numbering,
+    counter: YieldCounter,
+  ): Work<Int32Array> {
     const numbers = new Int32Array(this.parts.length);
     for (let i = from; i < numbers.length; i++) {
       numbers[i] = numberOf(this.name(i), numbering);
@@ -139,6 +143,6 @@ class Repeats {
 }
 
 function numberOf(name: string, numbering: Numbering): number {
-  HASH.ofText(name);
+  HASH.hashText(name);
   return numbering.numberOf(HASH.high, HASH.low);
 }

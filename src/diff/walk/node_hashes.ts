@@ -15,20 +15,20 @@ export class Hash implements ValueSink {
   /** Whether a float was seen, whose exact value the hash leaves out. */
   hasFloat = false;
   /** Only key hashes include numbers. Others skip even integers: in text, 1 is within the tolerance of 1.0000001. */
-  private readonly isOfKeys: boolean;
+  private readonly isKeyHash: boolean;
 
   constructor(isOfKeys = false) {
-    this.isOfKeys = isOfKeys;
+    this.isKeyHash = isOfKeys;
   }
 
-  ofValue(tree: Tree, node: number, hasTolerance: boolean): void {
+  hashValue(tree: Tree, node: number, hasTolerance: boolean): void {
     this.begin();
     this.wantsNumbers = hasTolerance;
     tree.value(node, this);
     this.finish();
   }
 
-  ofText(text: string): void {
+  hashText(text: string): void {
     this.begin();
     for (let i = 0; i < text.length; i++) this.add(text.charCodeAt(i));
     this.finish();
@@ -50,10 +50,10 @@ export class Hash implements ValueSink {
   }
 
   number(value: number, type: NumberType, digits = ""): void {
-    for (let i = 0; this.isOfKeys && i < digits.length; i++) this.add(digits.charCodeAt(i));
+    for (let i = 0; this.isKeyHash && i < digits.length; i++) this.add(digits.charCodeAt(i));
     this.hasFloat ||= type !== "integer";
-    this.add(this.isOfKeys ? value | 0 : 0);
-    this.add(this.isOfKeys ? (value / 2 ** 32) | 0 : 0);
+    this.add(this.isKeyHash ? value | 0 : 0);
+    this.add(this.isKeyHash ? (value / 2 ** 32) | 0 : 0);
   }
 
   private begin(): void {
@@ -113,12 +113,12 @@ export class NodeHashes {
    */
   begin(node: number, scope: Scope, isCounted: IsCounted | null = null): boolean {
     this.isCounted = isCounted;
-    if (this.isLeftOut(node, scope)) this.leave(1, 1);
+    if (this.isLeftOut(node, scope)) this.setHash(1, 1);
     else if (this.enter(node, scope)) return this.run();
     return this.counter.shouldYieldAfter(1);
   }
 
-  *rest(): Work<void> {
+  *finish(): Work<void> {
     do yield;
     while (this.run());
   }
@@ -143,7 +143,7 @@ export class NodeHashes {
       } else if (!top.isRecord && tree.about?.(part).mayDiffer !== undefined) top.optional++;
       else if (!top.isRecord) {
         // An element that the selection leaves out still has its place.
-        this.leave(1, 1);
+        this.setHash(1, 1);
         this.addPart(top);
       }
     }
@@ -163,8 +163,8 @@ export class NodeHashes {
     const { tree, hash } = this;
     const shape = tree.shape(node);
     if (shape === "value") {
-      hash.ofValue(tree, node, this.hasTolerance || tree.about?.(node).tolerance !== undefined);
-      this.leave(hash.high, hash.low);
+      hash.hashValue(tree, node, this.hasTolerance || tree.about?.(node).tolerance !== undefined);
+      this.setHash(hash.high, hash.low);
       return false;
     }
     const scope = given.leftOutBy === null ? given : WHOLE;
@@ -172,7 +172,7 @@ export class NodeHashes {
       ? undefined
       : (this.cache.get(node) ?? this.recent.get(node % SLOTS));
     if (cache?.node === node && cache.scope === scope) {
-      this.leave(cache.high, cache.low);
+      this.setHash(cache.high, cache.low);
       return false;
     }
     const isRecord = shape === "record";
@@ -195,7 +195,7 @@ export class NodeHashes {
     const { node, scope } = top;
     const { tree, open } = this;
     open.pop();
-    this.leave(spread(top.high + 2), spread(top.low));
+    this.setHash(spread(top.high + 2), spread(top.low));
     // If all elements may be absent, so may their list.
     if (top.optional > 0 && top.optional === top.parts.length) return;
     if (!this.isFiltered()) {
@@ -220,13 +220,13 @@ export class NodeHashes {
       return;
     }
     const { hash } = this;
-    hash.ofText(whole.name);
+    hash.hashText(whole.name);
     // A sum doesn't depend on the order.
     whole.high = (whole.high + spread(turned(hash.high) ^ this.high)) | 0;
     whole.low = (whole.low + spread(turned(hash.low) ^ this.low)) | 0;
   }
 
-  private leave(high: number, low: number): void {
+  private setHash(high: number, low: number): void {
     this.high = high;
     this.low = low;
   }

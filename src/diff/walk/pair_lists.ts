@@ -49,7 +49,7 @@ export function* areKeysAbsent(
   const keyOf = ({ tree }: Elements, element: number) => {
     const part = memberOf(tree, element, key);
     if (part === NONE || tree.shape(part) !== "value") return null;
-    hash.ofValue(tree, part, false);
+    hash.hashValue(tree, part, false);
     return hash.high * 2 ** 20 + (hash.low >>> 12);
   };
   function* lacks(other: Elements, list: Elements, isUnmatched: (i: number) => boolean) {
@@ -82,7 +82,7 @@ export class ListPairer {
   private readonly counter: YieldCounter;
   /** The members that are hashed; null for all. */
   private agreeing: ReadonlySet<string> | null = null;
-  private alike: Numbered | null = null;
+  private byContent: Numbered | null = null;
 
   constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, counter: YieldCounter) {
     this.lists = lists;
@@ -93,7 +93,7 @@ export class ListPairer {
 
   *pair(): Work<ListPairing> {
     const pairing = yield* this.search();
-    releaseLarge(...(this.alike?.numbers ?? []));
+    releaseLarge(...(this.byContent?.numbers ?? []));
     return pairing;
   }
 
@@ -111,22 +111,23 @@ export class ListPairer {
     const isOneChange = expected.size === actual.size && expected.size - expected.spare <= 1;
     if (isOneChange || expected.size === 0 || actual.size === 0) return pairedByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
-    for (const name of areRecords && declared === undefined ? this.candidates() : []) {
+    for (const name of areRecords && declared === undefined ? this.candidateKeys() : []) {
       const part = memberOf(expected.tree, elementAt(expected, 0), name);
       const isCompared =
         reasonToDiffer(expected.tree, part, scopeAt(expected, 0, this.scope).member(name)) === null;
       if (isCompared && (yield* this.isKeyInPlace(name))) return pairedByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
-      if (yield* this.explainsMore(keys, isCompared)) return yield* this.pairedByKey(name, keys);
+      if (yield* this.isBetterThanByIndex(keys, isCompared))
+        return yield* this.pairByKey(name, keys);
       releaseLarge(...keys.numbers);
     }
-    const { numbers, distinct } = yield* this.numberedAlike(areRecords);
+    const { numbers, distinct } = yield* this.numberByContent(areRecords);
     const mayDiffer = areRecords || expected.tree.about?.(expected.list).areDistinctive === true;
     return { ...(yield* pairItems(...numbers, distinct, mayDiffer, counter)), key: null };
   }
 
-  private candidates(): string[] {
+  private candidateKeys(): string[] {
     const [{ tree }] = this.lists;
     const parts = tree.parts(elementAt(this.lists[0], 0));
     const names: string[] = [];
@@ -146,7 +147,7 @@ export class ListPairer {
       const { tree } = list;
       const part = memberOf(tree, elementAt(list, i), name);
       if (part === NONE || tree.shape(part) !== "value") return false;
-      hash.ofValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
+      hash.hashValue(tree, part, this.hasTolerance || tree.about?.(part).tolerance !== undefined);
       return !hash.hasFloat;
     };
     for (let i = 0; i < expected.size; i++) {
@@ -164,7 +165,7 @@ export class ListPairer {
    */
   private *keysOf(name: string, mayHaveParts = false): Work<Numbered | null> {
     const [numbering, hash] = [new Numbering(), new Hash(true)];
-    const numbers = this.rows();
+    const numbers = this.allocateNumbers();
     const seenIn = new Uint8Array(numbers[0].length + numbers[1].length);
     for (const [side, list] of this.lists.entries()) {
       const { tree, size } = list;
@@ -174,8 +175,8 @@ export class ListPairer {
         const isValue = part !== NONE && tree.shape(part) === "value";
         if (part === NONE || !(isValue || mayHaveParts)) return null;
         const hasTolerance = this.hasTolerance || tree.about?.(part).tolerance !== undefined;
-        if (isValue) hash.ofValue(tree, part, hasTolerance);
-        else if (list.hashes.begin(part, WHOLE)) yield* list.hashes.rest();
+        if (isValue) hash.hashValue(tree, part, hasTolerance);
+        else if (list.hashes.begin(part, WHOLE)) yield* list.hashes.finish();
         const { high, low } = isValue ? hash : list.hashes;
         const number = numbering.numberOf(high, low);
         if (hash.hasFloat || seenIn[number] === side + 1) return null;
@@ -188,14 +189,14 @@ export class ListPairer {
   }
 
   /** Whether pairing by key matches more elements than pairing by index, which means that some were moved, inserted or removed. */
-  private *explainsMore(keys: Numbered, isCompared: boolean): Work<boolean> {
+  private *isBetterThanByIndex(keys: Numbered, isCompared: boolean): Work<boolean> {
     const partners = partnersOf(keys);
     const i = partners.findIndex((j, at) => j >= 0 && j !== at);
     if (i < 0) return false;
     // Elements with different keys never agree, so one shifted element that agrees is enough.
     if (isCompared && !this.hasTolerance && (yield* this.areAlike(i, partners[i] as number, null)))
       return true;
-    const [expected, actual] = (yield* this.numberedAlike(true)).numbers;
+    const [expected, actual] = (yield* this.numberByContent(true)).numbers;
     const gain = partners.reduce(
       (sum, j, at) =>
         sum + Number(expected[at] === actual[j]) - Number(expected[at] === actual[at]),
@@ -206,7 +207,7 @@ export class ListPairer {
     return gain > 0 || (gain === 0 && isLikely);
   }
 
-  private *pairedByKey(key: string, keys: Numbered): Work<ListPairing> {
+  private *pairByKey(key: string, keys: Numbered): Work<ListPairing> {
     const partners = partnersOf(keys);
     releaseLarge(...keys.numbers);
     yield* this.pairChangedKeys(partners, key);
@@ -240,24 +241,24 @@ export class ListPairer {
    * Numbers the elements by content. If few records are equal, it hashes only the members that agree somewhere: one program may
    * write extra members, or write some as text.
    */
-  private *numberedAlike(areRecords: boolean): Work<Numbered> {
-    if (this.alike !== null) return this.alike;
-    this.alike = yield* this.numbered(null);
-    if (!areRecords || haveMuchInCommon(this.alike)) return this.alike;
+  private *numberByContent(areRecords: boolean): Work<Numbered> {
+    if (this.byContent !== null) return this.byContent;
+    this.byContent = yield* this.numberElements(null);
+    if (!areRecords || haveMuchInCommon(this.byContent)) return this.byContent;
     const names = yield* this.agreeingNames();
-    if (names.size === 0) return this.alike;
+    if (names.size === 0) return this.byContent;
     this.agreeing = names;
-    releaseLarge(...this.alike.numbers);
-    this.alike = yield* this.numbered((name) => names.has(name));
-    return this.alike;
+    releaseLarge(...this.byContent.numbers);
+    this.byContent = yield* this.numberElements((name) => names.has(name));
+    return this.byContent;
   }
 
-  private *numbered(isCounted: IsCounted | null): Work<Numbered> {
-    const [numbering, numbers] = [new Numbering(), this.rows()];
+  private *numberElements(isCounted: IsCounted | null): Work<Numbered> {
+    const [numbering, numbers] = [new Numbering(), this.allocateNumbers()];
     for (const [side, list] of this.lists.entries()) {
       const { hashes, size } = list;
       for (let i = 0; i < size; i++) {
-        if (this.hash(list, i, isCounted)) yield* hashes.rest();
+        if (this.hash(list, i, isCounted)) yield* hashes.finish();
         (numbers[side] as Int32Array)[i] = numbering.numberOf(hashes.high, hashes.low);
       }
     }
@@ -273,7 +274,7 @@ export class ListPairer {
         const element = elementAt(list, i);
         const parts = tree.shape(element) === "record" ? tree.parts(element) : [];
         for (let at = 0; at < Math.min(SAMPLE, parts.length); at++) {
-          if (hashes.begin(parts[at] as number, WHOLE)) yield* hashes.rest();
+          if (hashes.begin(parts[at] as number, WHOLE)) yield* hashes.finish();
           const name = tree.name(parts[at] as number);
           if (list === this.lists[0]) values.add(`${hashes.high} ${name}`);
           else if (values.has(`${hashes.high} ${name}`)) names.add(name);
@@ -285,8 +286,8 @@ export class ListPairer {
 
   private *areAlike(i: number, j: number, isCounted: IsCounted | null): Work<boolean> {
     const [expected, actual] = this.lists;
-    if (this.hash(expected, i, isCounted)) yield* expected.hashes.rest();
-    if (this.hash(actual, j, isCounted)) yield* actual.hashes.rest();
+    if (this.hash(expected, i, isCounted)) yield* expected.hashes.finish();
+    if (this.hash(actual, j, isCounted)) yield* actual.hashes.finish();
     return expected.hashes.high === actual.hashes.high;
   }
 
@@ -294,7 +295,7 @@ export class ListPairer {
     return list.hashes.begin(elementAt(list, i), scopeAt(list, i, this.scope), isCounted);
   }
 
-  private rows(): Numbered["numbers"] {
+  private allocateNumbers(): Numbered["numbers"] {
     return [new Int32Array(this.lists[0].size), new Int32Array(this.lists[1].size)];
   }
 }

@@ -8,7 +8,7 @@ export interface Among {
 
 /** Represents all paths that differ only in their indexes, such as `units[].hp`. */
 export class Kind {
-  readonly among: Among | null;
+  readonly listSize: Among | null;
   private readonly isInList: boolean;
   /** Created on demand, because most patterns have no members. */
   private parts: Map<string, Kind> | null = null;
@@ -16,8 +16,8 @@ export class Kind {
   /** The groups of differences at these paths, which the differ's collector maintains. */
   groups: Map<string, unknown> | null = null;
 
-  constructor(among: Among | null = null, isInList = false) {
-    this.among = among;
+  constructor(listSize: Among | null = null, isInList = false) {
+    this.listSize = listSize;
     this.isInList = isInList;
   }
 
@@ -29,14 +29,14 @@ export class Kind {
     this.parts ??= new Map();
     let kind = this.parts.get(key);
     if (kind === undefined) {
-      kind = new Kind(this.among, true);
+      kind = new Kind(this.listSize, true);
       this.parts.set(key, kind);
     }
     return kind;
   }
 
-  element(among: Among): Kind {
-    this.elements ??= new Kind(this.isInList ? null : among, true);
+  element(listSize: Among): Kind {
+    this.elements ??= new Kind(this.isInList ? null : listSize, true);
     return this.elements;
   }
 }

@@ -37,7 +37,7 @@ export class Entries {
   }
 
   /** Adds a member unless its value is empty. The span is empty, because the bytes may be spread over several places. */
-  describe(name: string, at: number, value: string | Uint8Array, type = METADATA): void {
+  addMetadata(name: string, at: number, value: string | Uint8Array, type = METADATA): void {
     if (value.length > 0) this.out.member(name).value(type, at, at, value);
   }
 }

@@ -35,7 +35,7 @@ export class NodeTable {
   private readonly types = new Pool<NodeType>();
   private readonly names = new Pool<string>();
   private readonly values: Value[] = [];
-  private readonly places = new IntegerRows(CONTENT + 1);
+  private readonly rows = new IntegerRows(CONTENT + 1);
   private readonly opened: number[] = [];
   private nextName = NO_NAME;
 
@@ -46,7 +46,7 @@ export class NodeTable {
   }
 
   private get size(): number {
-    return this.places.size;
+    return this.rows.size;
   }
 
   /** Names the next node, which is a member of a record. */
@@ -71,7 +71,7 @@ export class NodeTable {
     read();
     const type = this.type(row);
     this.setType(row, { ...type, style: `${type.style ?? "a value"}, ${phrase}` });
-    this.places.set(row, START, start);
+    this.rows.set(row, START, start);
   }
 
   /** Adds a value. Equal values with different bytes in their spans count as a spelling difference. */
@@ -107,8 +107,8 @@ export class NodeTable {
   /** Ends a record or list. Pass `type` to replace the one given to {@link open}, if the style is only known at the end. */
   close(end: number, type?: NodeType): void {
     const row = this.opened.pop() as number;
-    this.places.set(row, END, end);
-    this.places.set(row, CONTENT, this.size);
+    this.rows.set(row, END, end);
+    this.rows.set(row, CONTENT, this.size);
     if (type !== undefined) this.setType(row, type);
     if (row !== TOP && this.size > row + 1) this.evidence += 2;
   }
@@ -130,33 +130,33 @@ export class NodeTable {
       for (const takeBack of pools) takeBack();
       this.values.length = values;
       Object.assign(this, { evidence, nextName });
-      this.places.size = size;
+      this.rows.size = size;
       opened.length = depth;
     };
   }
 
   type(row: number): NodeType {
-    return this.types.get(this.places.get(row, TYPE) >>> 2);
+    return this.types.get(this.rows.get(row, TYPE) >>> 2);
   }
 
   start(row: number): number {
-    return this.places.get(row, START);
+    return this.rows.get(row, START);
   }
 
   end(row: number): number {
-    return this.places.get(row, END);
+    return this.rows.get(row, END);
   }
 
   /** A name, or the row of a key. */
   nameOf(row: number): string | number {
-    const name = this.places.get(row, NAME);
+    const name = this.rows.get(row, NAME);
     if (name === NO_NAME) return "";
     return name > FIRST_NAME ? name : this.names.get(FIRST_NAME - name);
   }
 
   /** null for a record or list. */
   valueOf(row: number): Value | null {
-    const content = this.places.get(row, CONTENT);
+    const content = this.rows.get(row, CONTENT);
     switch (this.storageOf(row)) {
       case IN_PLACE:
         return this.bytes.subarray(content, this.end(row));
@@ -173,32 +173,32 @@ export class NodeTable {
     const parts: number[] = [];
     const end = this.rowAfter(row);
     for (let at = row + 1; at < end && parts.length < max; at = this.rowAfter(at)) {
-      if (this.places.get(at, NAME) !== IS_KEY) parts.push(at);
+      if (this.rows.get(at, NAME) !== IS_KEY) parts.push(at);
     }
     return parts;
   }
 
   private rowAfter(row: number): number {
-    return this.storageOf(row) === HAS_PARTS ? this.places.get(row, CONTENT) : row + 1;
+    return this.storageOf(row) === HAS_PARTS ? this.rows.get(row, CONTENT) : row + 1;
   }
 
   private storageOf(row: number): number {
-    return this.places.get(row, TYPE) & 3;
+    return this.rows.get(row, TYPE) & 3;
   }
 
   private setType(row: number, type: NodeType, storage = this.storageOf(row)): void {
-    this.places.set(row, TYPE, (this.types.add(type) << 2) | storage);
+    this.rows.set(row, TYPE, (this.types.add(type) << 2) | storage);
   }
 
   private add(type: NodeType, start: number, end: number, storage: number, content: number) {
     const row = this.size;
     if (row > this.maxNodes) throw new TooLarge(start, `it has more than ${this.maxNodes} values`);
-    const { places } = this;
-    places.add();
-    places.set(row, START, start);
-    places.set(row, END, end);
-    places.set(row, NAME, this.nextName);
-    places.set(row, CONTENT, content);
+    const { rows } = this;
+    rows.add();
+    rows.set(row, START, start);
+    rows.set(row, END, end);
+    rows.set(row, NAME, this.nextName);
+    rows.set(row, CONTENT, content);
     this.setType(row, type, storage);
     this.nextName = NO_NAME;
     return row;

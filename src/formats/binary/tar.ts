@@ -43,7 +43,7 @@ export const TAR: BinaryFormat<boolean> = {
     let end = input.at;
     while (bytes[end] === 0) end++;
     const zeros = end - input.at;
-    entries.describe("bytes_after_archive", end, bytes.subarray(end));
+    entries.addMetadata("bytes_after_archive", end, bytes.subarray(end));
     const isFilled =
       areFilled && end === bytes.length && zeros >= 2 * BLOCK && zeros < 2 * BLOCK + RECORD;
     const style = isFilled
@@ -104,9 +104,9 @@ function readEntry(
   if (shared || !isLink) targets.add(fileName, shared ?? data);
   for (const [name, offset, read] of MEMBERS) {
     const [value, style = ""] = read(extended);
-    entries.describe(name, header.start + offset, value, { ...METADATA, style });
+    entries.addMetadata(name, header.start + offset, value, { ...METADATA, style });
   }
-  entries.describe("sparse_map", header.start, header.sparseMap, {});
+  entries.addMetadata("sparse_map", header.start, header.sparseMap, {});
   for (const { key, value, at } of extended.records) {
     out.member(key.startsWith("global_") ? key : `pax_${key}`).value(METADATA_TEXT, at, at, value);
   }

@@ -80,19 +80,19 @@ function* readByDirectory(
     const { at } = input;
     if (at > start) throw new Broken(central.start, "the entry overlaps the directory");
     if (i + 1 < sorted.length) {
-      entries.describe("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
+      entries.addMetadata("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
     }
     out.close(at);
     if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
   }
   out.close(bytes.length);
   const last = sorted.length === 0 ? start : input.at;
-  entries.describe("bytes_before_archive", 0, bytes.subarray(0, startOf(sorted[0])));
-  entries.describe("bytes_before_directory", last, bytes.subarray(last, start));
+  entries.addMetadata("bytes_before_archive", 0, bytes.subarray(0, startOf(sorted[0])));
+  entries.addMetadata("bytes_before_directory", last, bytes.subarray(last, start));
   out
     .member("archive_comment")
     .value(METADATA_TEXT, commentEnd - comment.length, commentEnd, comment);
-  entries.describe("bytes_after_archive", commentEnd, bytes.subarray(commentEnd));
+  entries.addMetadata("bytes_after_archive", commentEnd, bytes.subarray(commentEnd));
   const places = new Map(sorted.map((header, i) => [header, i]));
   const isSorted = listed.every((header, i) => header === sorted[i]);
   const order =
@@ -162,20 +162,20 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
     const variant = flags & IS_ENCRYPTED ? `encrypted ${methodName}` : methodName;
     out.member(CONTENT).value({ style, variant }, start, end, data);
     // The content isn't unpacked, so its size and checksum are compared rather than verified.
-    entries.describe("size", central.start, `${size}`);
-    entries.describe("checksum", central.start, `0x${checksum.toString(16)}`);
+    entries.addMetadata("size", central.start, `${size}`);
+    entries.addMetadata("checksum", central.start, `0x${checksum.toString(16)}`);
   } else out.member(CONTENT).value({ style }, start, end, packed(fileName, data, central));
   const extraAt = local.start + 30 + local.name.length;
-  entries.describe("time", local.start + 10, both("time"));
-  entries.describe("owner", extraAt, both("owner"));
-  entries.describe("extra", extraAt, both("extra"));
-  entries.describe("local_header", local.start, deviations(local, central));
+  entries.addMetadata("time", local.start + 10, both("time"));
+  entries.addMetadata("owner", extraAt, both("owner"));
+  entries.addMetadata("extra", extraAt, both("extra"));
+  entries.addMetadata("local_header", local.start, deviations(local, central));
   if (!isListed) return;
   const { type, mode } = attributesOf(central);
-  entries.describe("type", central.start + 41, type);
-  entries.describe("mode", central.start + 40, mode);
-  entries.describe("system", central.start + 5, SYSTEMS[central.system] ?? `${central.system}`);
-  entries.describe("comment", central.start + 32, central.comment, METADATA_TEXT);
+  entries.addMetadata("type", central.start + 41, type);
+  entries.addMetadata("mode", central.start + 40, mode);
+  entries.addMetadata("system", central.start + 5, SYSTEMS[central.system] ?? `${central.system}`);
+  entries.addMetadata("comment", central.start + 32, central.comment, METADATA_TEXT);
 }
 
 /** With a data descriptor, a local header may have 0 for each of these. */

@@ -65,26 +65,26 @@ class ByteChanges extends LayoutMutations {
     for (const siblings of siblingsOf(this.layout)) {
       siblings.fields.forEach((field, i) => {
         const kind = siblings.prefix + field.name;
-        this.ofField(field, kind, siblings);
+        this.addFieldChanges(field, kind, siblings);
         siblings.fields.forEach((other, j) => {
-          if (j > i) this.exchanged(field, other, siblings, j - i === 1);
+          if (j > i) this.addSwap(field, other, siblings, j - i === 1);
           // Moving a field by one position is a swap, which is added above.
-          if (j < i - 1 || j > i + 1) this.moved(i, j, siblings);
+          if (j < i - 1 || j > i + 1) this.addMove(i, j, siblings);
         });
       });
     }
-    this.ofWhole();
+    this.addGlobalChanges();
   }
 
-  private ofField(field: AnyField, kind: string, siblings: SiblingFields): void {
+  private addFieldChanges(field: AnyField, kind: string, siblings: SiblingFields): void {
     this.at(kind, "left-out", `${kind} is left out.`);
     this.at(kind, "twice", `${kind} is written twice.`, field, field);
-    if (field.kind === "integer") this.ofInteger(field, kind);
-    if (field.kind === "text") this.ofText(field, kind, siblings);
-    if (field.kind === "repeat") this.ofSequence(field, kind);
+    if (field.kind === "integer") this.addIntegerChanges(field, kind);
+    if (field.kind === "text") this.addTextChanges(field, kind, siblings);
+    if (field.kind === "repeat") this.addOrderChanges(field, kind);
   }
 
-  private ofInteger(field: IntegerField<unknown>, kind: string): void {
+  private addIntegerChanges(field: IntegerField<unknown>, kind: string): void {
     for (const type of BITS.map((bits) => withBits(field.type, bits))) {
       if (type === field.type) continue;
       const padded = sizeOfNumber(type) > sizeOfNumber(field.type) && field.type.endsWith("le");
@@ -96,7 +96,7 @@ class ByteChanges extends LayoutMutations {
       const sentence = `${kind} is written with its highest byte first.`;
       this.at(kind, "big-endian", sentence, ...bigEndian(field));
     }
-    if (field.names !== undefined) this.ofEnumeration(field, field.names, kind);
+    if (field.names !== undefined) this.addEnumChanges(field, field.names, kind);
     // Little-endian zero padding has the same bytes as a wider type, which is covered above.
     if (!field.type.endsWith("be")) return;
     for (const width of [4, 8].filter((wide) => wide > sizeOfNumber(field.type))) {
@@ -112,7 +112,7 @@ class ByteChanges extends LayoutMutations {
     }
   }
 
-  private ofEnumeration(field: AnyField, names: readonly string[], kind: string): void {
+  private addEnumChanges(field: AnyField, names: readonly string[], kind: string): void {
     const remap = (what: string, sentence: string, numbers: readonly number[]) => {
       const changed = remapped(field, (value) => numbers[value] ?? value);
       this.at(kind, what, sentence, changed);
@@ -135,7 +135,7 @@ class ByteChanges extends LayoutMutations {
     }
   }
 
-  private ofText(field: TextField<unknown>, kind: string, { prefix }: SiblingFields): void {
+  private addTextChanges(field: TextField<unknown>, kind: string, { prefix }: SiblingFields): void {
     const { length } = field;
     this.at(kind, "nul", `${kind} is followed by a NUL.`, terminated(field));
     if (typeof length === "string") {
@@ -159,7 +159,7 @@ class ByteChanges extends LayoutMutations {
     }
   }
 
-  private ofSequence(field: RepeatField<unknown>, kind: string): void {
+  private addOrderChanges(field: RepeatField<unknown>, kind: string): void {
     const order = (what: string, sentence: string, of: (items: Sequence<unknown>) => number[]) =>
       this.at(kind, what, sentence, reordered(field, of));
     order("reversed", `${kind} are in reverse order.`, (items) => indexesOf(items).reverse());
@@ -183,7 +183,7 @@ class ByteChanges extends LayoutMutations {
   }
 
   /** Swaps two fields. */
-  private exchanged(
+  private addSwap(
     first: AnyField,
     second: AnyField,
     { prefix }: SiblingFields,
@@ -196,7 +196,7 @@ class ByteChanges extends LayoutMutations {
   }
 
   /** Moves the field at index `from` to index `to`, shifting the fields in between. */
-  private moved(from: number, to: number, { prefix, fields }: SiblingFields): void {
+  private addMove(from: number, to: number, { prefix, fields }: SiblingFields): void {
     const [field, other] = [fields[from] as AnyField, fields[to] as AnyField];
     const a = prefix + field.name;
     const where = to > from ? "after" : "before";
@@ -208,7 +208,7 @@ class ByteChanges extends LayoutMutations {
   }
 
   /** Changes that affect all fields. */
-  private ofWhole(): void {
+  private addGlobalChanges(): void {
     const everywhere = (what: string, sentence: string, change: FieldChange) =>
       this.add(`all:${what}`, "", sentence, edited(this.layout, change));
     everywhere("big-endian", "Every integer is written with its highest byte first.", bigEndian);

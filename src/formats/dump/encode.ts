@@ -282,13 +282,13 @@ function reserveFor(
 const SPARE = 17 / 16;
 
 function writeAscii(writer: Writer, offset: number, text: string): number {
-  writer.roomFor(offset, text.length);
+  writer.ensureCapacity(offset, text.length);
   writeCharacters(writer.bytes, offset, text);
   return offset + text.length;
 }
 
 function writeBytes(writer: Writer, offset: number, bytes: Uint8Array): number {
-  writer.roomFor(offset, bytes.length);
+  writer.ensureCapacity(offset, bytes.length);
   writer.bytes.set(bytes, offset);
   return offset + bytes.length;
 }
@@ -297,7 +297,7 @@ function writeBytes(writer: Writer, offset: number, bytes: Uint8Array): number {
 function compileNumber<T>({ type, value }: NumberField<T>): Encode<T> {
   if (type === "u32le") {
     return (writer, offset, of) => {
-      if (offset + 4 > writer.bytes.length) writer.roomFor(offset, 4);
+      if (offset + 4 > writer.bytes.length) writer.ensureCapacity(offset, 4);
       writer.view.setUint32(offset, value(of) as number, true);
       return offset + 4;
     };
@@ -305,7 +305,7 @@ function compileNumber<T>({ type, value }: NumberField<T>): Encode<T> {
   const shape = shapeOfNumber(type);
   const { bytes } = shape;
   return (writer, offset, of) => {
-    if (offset + bytes > writer.bytes.length) writer.roomFor(offset, bytes);
+    if (offset + bytes > writer.bytes.length) writer.ensureCapacity(offset, bytes);
     return writeNumber(writer.view, offset, shape, value(of));
   };
 }

@@ -126,7 +126,7 @@ function placeElements<T>(
     offset += number < 0 ? before + value(items.at(i) as T).length : size + digitsOf(number);
     offsets[i + 1] = offset;
   }
-  writer.roomFor(start + first, offset - first);
+  writer.ensureCapacity(start + first, offset - first);
 }
 
 /** Bytes that the view writes at once. */

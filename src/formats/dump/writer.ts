@@ -25,18 +25,18 @@ export class Writer {
   readonly written = new Map<object, WrittenSequence>();
 
   /** Ensures capacity for `size` bytes from `offset`, the end of the written data. */
-  roomFor(offset: number, size: number): void {
+  ensureCapacity(offset: number, size: number): void {
     const needed = offset + size;
     if (needed <= this.bytes.length) return;
     if (needed > LIMITS.dump_bytes) {
       throw new WorkLimitError("bytes of dump", LIMITS.dump_bytes, `byte ${offset}`);
     }
-    this.moveTo(offset, Math.min(Math.max(this.bytes.length * 2, needed), LIMITS.dump_bytes));
+    this.resize(offset, Math.min(Math.max(this.bytes.length * 2, needed), LIMITS.dump_bytes));
   }
 
   /** Copies `size` written bytes from `from` to `offset`. Returns the offset after them. */
   repeat(offset: number, from: number, size: number): number {
-    this.roomFor(offset, size);
+    this.ensureCapacity(offset, size);
     this.bytes.copyWithin(offset, from, from + size);
     return offset + size;
   }
@@ -50,7 +50,7 @@ export class Writer {
     const room = this.bytes.length;
     const likely = Math.max(offset + guess, Math.ceil(room * MIN_GROWTH));
     const bounded = Math.min(likely, LIMITS.dump_bytes);
-    if (offset + guess > room && bounded > room) this.moveTo(offset, bounded);
+    if (offset + guess > room && bounded > room) this.resize(offset, bounded);
   }
 
   /** The bytes before `offset`. Nothing can be written afterwards. */
@@ -70,7 +70,7 @@ export class Writer {
     this.written.clear();
   }
 
-  private moveTo(written: number, size: number): void {
+  private resize(written: number, size: number): void {
     const larger = new Uint8Array(size);
     larger.set(this.bytes.subarray(0, written));
     release(this.bytes);

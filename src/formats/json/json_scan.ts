@@ -52,12 +52,12 @@ export class JsonScan {
   /** The start of each JSON document and each plain text line. Empty if the file isn't JSON. */
   texts: Int32Array = new Int32Array(0);
   /** Maps the start of each plain text line to its end. */
-  readonly others = new Map<number, number>();
+  readonly textLines = new Map<number, number>();
   readonly cache = new Map<number, CachedValue>();
   /** The starts of objects and arrays that are nested so deeply that they count as single values. */
   readonly deep = new Set<number>();
   /** The offsets of the first invalid token and of the document that contains it; null if the whole file is JSON. */
-  unfit: { readonly token: number; readonly text: number } | null = null;
+  firstError: { readonly token: number; readonly text: number } | null = null;
   isTooDeep = false;
   /** A stack of offsets: the documents so far, then the parts of each open value. */
   private starts = new Int32Array(64);
@@ -83,7 +83,7 @@ export class JsonScan {
     twin?: JsonScan,
   ): Work<JsonScan> {
     const scan = new JsonScan(bytes);
-    const start = twin?.unfit === null ? scan.follow(twin) : firstToken(bytes);
+    const start = twin?.firstError === null ? scan.reusePrefix(twin) : firstToken(bytes);
     if (yield* scan.readTexts(start, takesScalar, counter))
       scan.texts = scan.starts.slice(0, scan.count);
     releaseLarge(scan.starts);
@@ -91,7 +91,7 @@ export class JsonScan {
   }
 
   /** Copies the results of `twin` for the files' common prefix. Returns the start of the value at which to resume. */
-  private follow(twin: JsonScan): number {
+  private reusePrefix(twin: JsonScan): number {
     const equal = firstDifference(this.bytes, twin.bytes);
     let [parts, start] = [twin.texts, firstToken(this.bytes)];
     if ((parts[0] ?? equal) >= equal) return start;
@@ -113,13 +113,13 @@ export class JsonScan {
   }
 
   private *readTexts(from: number, takesScalar: boolean, counter: YieldCounter): Work<boolean> {
-    const { bytes, others } = this;
+    const { bytes, textLines } = this;
     for (let at = from; at < bytes.length; ) {
       // After reusing the other file's scan, the first document may already be open.
       const start = this.depth === 0 ? at : (this.open[0] as number);
       const texts = this.depth === 0 ? this.count : (this.open[1] as number) - 1;
       // After the first error, limit each document to one line. Otherwise the same bytes would be scanned repeatedly.
-      const read = this.unfit === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
+      const read = this.firstError === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
       this.at = at;
       const isScalar = !isOpening(bytes[start]);
       let end: number = isScalar && !(takesScalar && texts === 0) ? NO_JSON : PAUSED;
@@ -129,16 +129,16 @@ export class JsonScan {
         if (counter.shouldYieldAfter(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
       }
       if (end === NO_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
-        this.unfit ??= { token: this.at, text: start };
+        this.firstError ??= { token: this.at, text: start };
         [this.count, this.depth] = [texts, 0];
         this.addStart(start);
         end = lineEnd(bytes, start);
-        others.set(start, end);
-        if (this.isTooDeep || 2 * others.size > this.count + SPARE_LINES) return false;
+        textLines.set(start, end);
+        if (this.isTooDeep || 2 * textLines.size > this.count + SPARE_LINES) return false;
       }
       at = afterSpace(bytes, end);
     }
-    return 2 * others.size <= this.count;
+    return 2 * textLines.size <= this.count;
   }
 
   /** Scans until the document ends, or until byte `until`. Iterative, because nesting may be deep. */

@@ -59,7 +59,7 @@ export class JsonTree implements Tree {
    * Caches the start and end of recently scanned values, so that each level doesn't rescan the levels below it. It is large enough
    * for all values inside one that the scan didn't cache.
    */
-  private readonly passed: Int32Array;
+  private readonly endCache: Int32Array;
   private readonly opened: number[] = [];
 
   /** With `isLines`, each JSON document in the file is an element of the list `line`. */
@@ -68,8 +68,8 @@ export class JsonTree implements Tree {
     this.scan = scan;
     this.root = isLines ? FILE : (scan.texts[0] as number);
     this.linesBefore = linesBefore;
-    this.textEnds = scan.others.size === 0 ? null : new Set(scan.others.values());
-    this.passed = new Int32Array(scan.bytes.length < KEPT_BYTES ? 16 : 4 * KEPT_BYTES).fill(-1);
+    this.textEnds = scan.textLines.size === 0 ? null : new Set(scan.textLines.values());
+    this.endCache = new Int32Array(scan.bytes.length < KEPT_BYTES ? 16 : 4 * KEPT_BYTES).fill(-1);
   }
 
   shape(node: number): Shape {
@@ -84,13 +84,13 @@ export class JsonTree implements Tree {
   }
 
   end(node: number): number {
-    const { bytes, passed } = this;
+    const { bytes, endCache } = this;
     if (node < 0) return bytes.length;
-    const slot = (2 * node) & (passed.length - 1);
-    if (passed[slot] === node) return passed[slot + 1] as number;
-    if (this.isText(node)) return this.scan.others.get(node) as number;
+    const slot = (2 * node) & (endCache.length - 1);
+    if (endCache[slot] === node) return endCache[slot + 1] as number;
+    if (this.isText(node)) return this.scan.textLines.get(node) as number;
     const first = bytes[node];
-    if (isOpening(first)) return this.knownEnd(node) || this.pass(node);
+    if (isOpening(first)) return this.knownEnd(node) || this.scanToEnd(node);
     return this.remember(node, first === QUOTE ? afterString(bytes, node) : afterWord(bytes, node));
   }
 
@@ -206,7 +206,7 @@ export class JsonTree implements Tree {
   }
 
   private isText(node: number): boolean {
-    return this.scan.others.size > 0 && this.scan.others.has(node);
+    return this.scan.textLines.size > 0 && this.scan.textLines.has(node);
   }
 
   isDeep(node: number): boolean {
@@ -215,20 +215,20 @@ export class JsonTree implements Tree {
 
   /** The cached end of an object or array; 0 if it isn't cached. */
   private knownEnd(node: number): number {
-    const slot = (2 * node) & (this.passed.length - 1);
-    if (this.passed[slot] === node) return this.passed[slot + 1] as number;
+    const slot = (2 * node) & (this.endCache.length - 1);
+    if (this.endCache[slot] === node) return this.endCache[slot + 1] as number;
     return this.scan.cache.get(node)?.end ?? 0;
   }
 
   private remember(node: number, end: number): number {
-    const slot = (2 * node) & (this.passed.length - 1);
-    this.passed[slot] = node;
-    this.passed[slot + 1] = end;
+    const slot = (2 * node) & (this.endCache.length - 1);
+    this.endCache[slot] = node;
+    this.endCache[slot + 1] = end;
     return end;
   }
 
   /** Finds the end of an object or array. */
-  private pass(node: number): number {
+  private scanToEnd(node: number): number {
     const { bytes, opened } = this;
     opened.push(node);
     let at = node + 1;

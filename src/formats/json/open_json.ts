@@ -26,7 +26,7 @@ export const JSON_FORMAT: Format = {
     const mayBeEmpty = rules.some((rule) => "key" in (lineOf(rule) ?? {}));
     const isNoJson = ({ texts, bytes }: JsonScan) =>
       texts.length === 0 && !(mayBeEmpty && bytes.length === 0);
-    const [unfit, second] = scans.filter((scan) => scan.unfit !== null || isNoJson(scan));
+    const [unfit, second] = scans.filter((scan) => scan.firstError !== null || isNoJson(scan));
     const broken: BrokenJson | null =
       unfit === undefined || second !== undefined || isTooDeep
         ? null

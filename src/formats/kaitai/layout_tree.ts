@@ -29,7 +29,7 @@ export class LayoutTree implements Tree {
   /** Maps the first row of each list visited so far to the row after that list. */
   private readonly listEnds: Uint32Array;
   /** Indexed by `FieldKind.id`. */
-  private readonly abouts: About[] = [];
+  private readonly infoByKind: About[] = [];
   private readonly view: DataView;
   /** Caches the elements of long lists until `release`. */
   private readonly longLists = new Map<number, Uint32Array>();
@@ -108,7 +108,7 @@ export class LayoutTree implements Tree {
       if (kind !== others.kind(row + shift) || kind.isList || kind.field === null) return null;
       const isStruct = kind.leaf === null;
       // The bit order in a shared byte depends on the structure's fields, so they must be compared one by one.
-      if (isStruct && !(this.isOfBytes(row) && other.isOfBytes(row + shift))) return null;
+      if (isStruct && !(this.isByteAligned(row) && other.isByteAligned(row + shift))) return null;
       if (isStruct && fields.next(row) + shift !== others.next(row + shift)) return null;
       const isSame =
         haveSameBytes(fields, row, others, row + shift) &&
@@ -143,15 +143,15 @@ export class LayoutTree implements Tree {
   }
 
   show(node: number): string {
-    return this.fields.shownCut(this.rows(node));
+    return this.fields.shownTruncated(this.rows(node));
   }
 
   /** Disregards rules for specific elements, so that elements are paired as in the report from which the user took those paths. */
   about(node: number): About {
     const kind = this.fields.kind(this.firstRow(node)).origin;
     if (node < 0) return aboutList(kind);
-    this.abouts[kind.id] ??= aboutKind(kind);
-    return this.abouts[kind.id] as About;
+    this.infoByKind[kind.id] ??= aboutKind(kind);
+    return this.infoByKind[kind.id] as About;
   }
 
   index(list: number, i: number): number {
@@ -177,7 +177,7 @@ export class LayoutTree implements Tree {
     return elements;
   }
 
-  private isOfBytes(node: number): boolean {
+  private isByteAligned(node: number): boolean {
     return Number.isInteger(this.start(node)) && Number.isInteger(this.end(node));
   }
 

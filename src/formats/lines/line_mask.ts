@@ -77,7 +77,7 @@ export class LineMask {
   }
 
   /** Replaces each masked part of a line with one byte. */
-  over(line: Uint8Array): Uint8Array {
+  apply(line: Uint8Array): Uint8Array {
     const rest = new Uint8Array(line.length);
     let [from, to] = [0, 0];
     for (const { index, 0: one } of this.partsIn(line)) {

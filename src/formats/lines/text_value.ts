@@ -103,7 +103,7 @@ export class TextValues {
   }
 
   private masked(text: Uint8Array): Uint8Array {
-    return this.mask?.over(text) ?? text;
+    return this.mask?.apply(text) ?? text;
   }
 }
 

@@ -14,22 +14,22 @@ interface VoteReply {
 /** Reads candidacies from a lab's states and messages. An election's "number" is its term or ballot. */
 export interface CandidacyWords extends CandidacyTexts {
   readonly leading: string;
-  readonly seeking: string;
+  readonly candidateRole: string;
   /** The node's current number, for example `4` or `2.1`. */
   numberOf(row: Row): string;
   /** The term or ballot of a vote request; null for other messages. */
   requestIn(message: MessageArrival): string | null;
   /** Reads the reply to a vote request; null for other messages. */
-  answerIn(message: MessageArrival): VoteReply | null;
+  replyIn(message: MessageArrival): VoteReply | null;
   /** The sender's number in a message. A higher one ends the receiver's candidacy. */
   reportedIn(message: MessageArrival): string | null;
   /** Whether only leaders send this message. Absent if two candidates never share a number. */
-  isOfLeader?(message: MessageArrival): boolean;
+  isFromLeader?(message: MessageArrival): boolean;
 }
 
 /** Collects candidacies in labs whose elections have numbers: the terms of Raft, the ballots of Paxos. */
 export class Candidacies implements ElectionListener {
-  private readonly words: CandidacyWords;
+  private readonly adapter: CandidacyWords;
   private readonly context: ElectionContext;
   private readonly all: Candidacy[] = [];
   /** By node: its current candidacy. */
@@ -38,7 +38,7 @@ export class Candidacies implements ElectionListener {
   private readonly reported = new Map<number, string>();
 
   constructor(words: CandidacyWords, context: ElectionContext) {
-    this.words = words;
+    this.adapter = words;
     this.context = context;
   }
 
@@ -46,34 +46,34 @@ export class Candidacies implements ElectionListener {
     if (!isMessage(event)) return;
     const receiver = rows[event.to] ?? [];
     if (this.open.size > 0) {
-      this.request(event);
-      this.answer(event);
+      this.recordRequest(event);
+      this.recordReply(event);
     }
-    if (event.kind === "delivered") this.hear(event, receiver);
+    if (event.kind === "delivered") this.recordRival(event, receiver);
   }
 
   /** Records the message's number if it ends the receiver's candidacy or leadership. */
-  private hear(message: MessageArrival, receiver: Row): void {
-    const { words, reported } = this;
+  private recordRival(message: MessageArrival, receiver: Row): void {
+    const { adapter: words, reported } = this;
     const { to } = message;
     const role = receiver[0];
-    if ((role !== words.leading && role !== words.seeking) || reported.has(to)) return;
+    if ((role !== words.leading && role !== words.candidateRole) || reported.has(to)) return;
     const number = words.reportedIn(message);
     if (number === null) return;
     const difference = compareNumbers(number, words.numberOf(receiver));
-    const isRival = difference === 0 && words.isOfLeader?.(message) === true;
+    const isRival = difference === 0 && words.isFromLeader?.(message) === true;
     if (difference > 0 || isRival) reported.set(to, number);
   }
 
-  private request(message: MessageArrival): void {
+  private recordRequest(message: MessageArrival): void {
     const own = this.open.get(message.from);
     if (message.kind !== "lost" || own === undefined) return;
-    if (this.words.requestIn(message) === own.number) own.lostRequests++;
+    if (this.adapter.requestIn(message) === own.number) own.lostRequests++;
   }
 
-  private answer(message: MessageArrival): void {
+  private recordReply(message: MessageArrival): void {
     const own = this.open.get(message.to);
-    const answer = own && this.words.answerIn(message);
+    const answer = own && this.adapter.replyIn(message);
     if (!own || answer?.number !== own.number) return;
     if (!answer.isYes) own.refusals++;
     else if (message.kind === "lost") own.lostSupport++;
@@ -84,14 +84,14 @@ export class Candidacies implements ElectionListener {
   }
 
   step(step: number, before: Rows, rows: Rows): void {
-    const { leading, seeking } = this.words;
+    const { leading, candidateRole: seeking } = this.adapter;
     for (const [node, row] of rows.entries()) {
       const role = row[0];
       const isSeeking = role === seeking;
       const comesToLead = role === leading && before[node]?.[0] !== leading;
       let own = this.open.get(node);
       if (own === undefined && !isSeeking && !comesToLead) continue;
-      const number = this.words.numberOf(row);
+      const number = this.adapter.numberOf(row);
       if (isSeeking && own !== undefined && own.number !== number) {
         this.close(own, step, "timer");
         own = undefined;
@@ -132,6 +132,6 @@ export class Candidacies implements ElectionListener {
 
   end(steps: number): readonly Episode[] {
     for (const own of this.open.values()) own.until = steps;
-    return describeElections(this.words, this.context, this.all);
+    return describeElections(this.adapter, this.context, this.all);
   }
 }

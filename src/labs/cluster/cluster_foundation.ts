@@ -23,14 +23,14 @@ interface Sent {
 export class ClusterFoundation implements FoundationWatch {
   private readonly seed: bigint;
   private readonly rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">;
-  private readonly drawings: Drawing[] = [];
-  private readonly under_way = new Map<number, Sent>();
+  private readonly samples: Drawing[] = [];
+  private readonly in_flight = new Map<number, Sent>();
   /** By link: when its latest message arrived. */
   private readonly previous = new Map<string, number>();
   /** The nodes whose timer may have been set again. */
   private readonly reached = new Set<unknown>();
   private latest: (Arrived & { readonly tick: number }) | null = null;
-  private disorder: FoundationFault | null = null;
+  private orderDefect: FoundationFault | null = null;
 
   constructor(values: object, rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">) {
     this.seed = bigOf((values as { readonly seed: U64 }).seed);
@@ -41,7 +41,7 @@ export class ClusterFoundation implements FoundationWatch {
     const { kind } = event;
     if (kind === "sent") {
       const { tick, from, to, seq } = event as unknown as Sent & Arrived;
-      this.under_way.set(seq, { tick, from, to });
+      this.in_flight.set(seq, { tick, from, to });
     } else if (kind === "delivered" || kind === "lost") {
       this.arrive(event as unknown as Arrived & { tick: number });
       if (kind === "delivered") this.reached.add(event["to"]);
@@ -49,8 +49,8 @@ export class ClusterFoundation implements FoundationWatch {
   }
 
   fault(): FoundationFault | null {
-    const found = generatorFault(this.drawings, this.seed);
-    return found === null ? this.disorder : { kind: "generator", ...found };
+    const found = generatorFault(this.samples, this.seed);
+    return found === null ? this.orderDefect : { kind: "generator", ...found };
   }
 
   private arrive(event: Arrived & { readonly tick: number }): void {
@@ -59,17 +59,17 @@ export class ClusterFoundation implements FoundationWatch {
     const arrived = { tick, from, to, seq, type };
     this.latest = arrived;
     if (latest?.tick === tick && (latest.from - from || latest.seq - seq) > 0) {
-      this.disorder ??= { kind: "order", tick, first: latest, second: arrived };
+      this.orderDefect ??= { kind: "order", tick, first: latest, second: arrived };
     }
-    const sent = this.under_way.get(seq);
-    this.under_way.delete(seq);
+    const sent = this.in_flight.get(seq);
+    this.in_flight.delete(seq);
     const link = `${from} ${to}`;
     const before = this.previous.get(link) ?? 0;
     this.previous.set(link, tick);
     if (sent === undefined || (this.rules.linksAreFifo && before >= tick)) return;
     const key = this.rules.delayKey === "sequence" ? seq : sent.tick;
     const delay = BigInt(tick - sent.tick - 1);
-    this.draw({
+    this.addSample({
       use: "delay",
       x: this.seed ^ BigInt(from ^ to ^ key),
       fits: (random) => random % BigInt(DELAYS) === delay,
@@ -81,7 +81,7 @@ export class ClusterFoundation implements FoundationWatch {
   private expire({ tick, node }: { readonly tick: number; readonly node: number }): void {
     if (this.reached.has(node)) return;
     this.reached.add(node);
-    this.draw({
+    this.addSample({
       use: "timer",
       x: this.seed ^ BigInt(node),
       fits: (random) =>
@@ -90,7 +90,7 @@ export class ClusterFoundation implements FoundationWatch {
     });
   }
 
-  private draw(drawing: Drawing): void {
-    if (this.drawings.length < MAX_DRAWINGS) this.drawings.push(drawing);
+  private addSample(drawing: Drawing): void {
+    if (this.samples.length < MAX_DRAWINGS) this.samples.push(drawing);
   }
 }

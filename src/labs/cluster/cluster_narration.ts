@@ -54,7 +54,7 @@ export function clusterNarration(words: LeaderWords, listenTo: ListenTo): Narrat
 }
 
 class ClusterNarrator implements Narrator {
-  private readonly words: LeaderWords;
+  private readonly adapter: LeaderWords;
   private readonly tell: (episode: Episode) => void;
   private readonly elections: ElectionListener;
   private rows: Rows;
@@ -72,7 +72,7 @@ class ClusterNarrator implements Narrator {
     first: Rows,
     tell: (episode: Episode) => void,
   ) {
-    this.words = words;
+    this.adapter = words;
     this.tell = tell;
     this.rows = first;
     const nodes = first.length;
@@ -84,7 +84,7 @@ class ClusterNarrator implements Narrator {
 
   event(event: RunEvent): void {
     if (!isMessage(event) && !isTimer(event)) {
-      const command = this.words.commandIn(event);
+      const command = this.adapter.commandIn(event);
       if (command !== null) this.proposed.push({ node: event.node, command });
     }
     this.elections.event?.(event, this.rows);
@@ -93,7 +93,7 @@ class ClusterNarrator implements Narrator {
   step(step: number, rows: Rows): void {
     const { leaders } = this;
     // The role is the first column of these labs' scopes.
-    const isLeading = (node: number) => rows[node]?.[0] === this.words.leading;
+    const isLeading = (node: number) => rows[node]?.[0] === this.adapter.leading;
     for (const [node, row] of rows.entries()) {
       if (!isLeading(node)) continue;
       const leadership = leaders.get(node);
@@ -114,7 +114,7 @@ class ClusterNarrator implements Narrator {
   end(): void {
     const elections = this.elections.end(this.stepsMade);
     for (const episode of elections) this.tell(episode);
-    if (elections.length === 0 && this.stepsMade > 0) this.tell(this.quiet());
+    if (elections.length === 0 && this.stepsMade > 0) this.tell(this.quietEpisode());
     for (const node of [...this.leaders.keys()]) {
       this.endLeadership(node, this.stepsMade, "It keeps its role until the run ends.");
     }
@@ -127,19 +127,19 @@ class ClusterNarrator implements Narrator {
     if (leadership === undefined) return;
     this.leaders.delete(node);
     const { from, row, proposed } = leadership;
-    const leads = this.words.isAccepted?.(row) === false ? "tries to lead" : "leads";
+    const leads = this.adapter.isAccepted?.(row) === false ? "tries to lead" : "leads";
     this.ended.push({
       kind: "leadership",
       from,
       until,
       nodes: [node],
-      title: `Node ${node} ${leads} ${this.words.reignOf(row)}`,
+      title: `Node ${node} ${leads} ${this.adapter.reignOf(row)}`,
       sentences: [`Node ${node} proposes ${describeCommands(proposed)}.`, end],
     });
   }
 
   /** The episode for a run without candidates. */
-  private quiet(): Episode {
+  private quietEpisode(): Episode {
     const last = this.stepsMade - 1;
     return {
       kind: "quiet",

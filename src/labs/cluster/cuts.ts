@@ -113,7 +113,7 @@ function madeOf(
   if (own.length === 0) {
     // The node counts as unplugged if its remaining links are covered by other cuts.
     const ends = [...counts.keys()].filter((id) => counts.get(id) === links.length);
-    const [only, ...more] = ends.filter((id) => all.isAlone(id, nodes, from, until));
+    const [only, ...more] = ends.filter((id) => all.isIsolated(id, nodes, from, until));
     if (only !== undefined && more.length === 0) return [unplug(only)];
   }
   return [...own.map(unplug), ...apart(rest).map((some) => ({ ...group, links: some }))];
@@ -194,7 +194,7 @@ export class LinkCuts {
   }
 
   /** Whether a node is cut off from all others, both ways, in all ticks from <= tick < until. */
-  isAlone(node: number, nodes: number, from: number, until: number): boolean {
+  isIsolated(node: number, nodes: number, from: number, until: number): boolean {
     for (let other = 0; other < nodes; other++) {
       if (other === node) continue;
       if (!this.isCut(node, other, from, until) || !this.isCut(other, node, from, until)) {

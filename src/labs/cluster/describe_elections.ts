@@ -89,7 +89,7 @@ class ElectionTeller {
       return { kind: "run over", words: "the run ends before that" };
     }
     if (candidacies.every(({ lostRequests }) => lostRequests === nodes - 1)) {
-      const isAlone = candidacies.length === 1 && this.isAlone(candidacies);
+      const isAlone = candidacies.length === 1 && this.isIsolated(candidacies);
       return {
         kind: "requests",
         words: isAlone ? `node ${first.node} is cut off` : `all requests for a ${support} are lost`,
@@ -161,7 +161,7 @@ class ElectionTeller {
     const numbers = `${noun}s ${row[0]?.number} to ${row.at(-1)?.number}`;
     const who = counted("node", nodes);
     const [stands, wins] = nodes.length === 1 ? ["stands", "wins"] : ["stand", "win"];
-    const isAlone = nodes.length === 1 && this.isAlone(all);
+    const isAlone = nodes.length === 1 && this.isIsolated(all);
     const title = isAlone
       ? `${who} is cut off and stands ${all.length} times`
       : `${who} ${stands} ${all.length} times and never ${wins}`;
@@ -179,10 +179,10 @@ class ElectionTeller {
   }
 
   /** Whether the node is cut off from the first to the last of its candidacies. */
-  private isAlone(candidacies: readonly Candidacy[]): boolean {
+  private isIsolated(candidacies: readonly Candidacy[]): boolean {
     const [first, last] = [candidacies[0] as Candidacy, candidacies.at(-1) as Candidacy];
     const { cuts, nodes } = this.context;
-    return cuts.isAlone(first.node, nodes, first.from + 1, last.from + 2);
+    return cuts.isIsolated(first.node, nodes, first.from + 1, last.from + 2);
   }
 }
 

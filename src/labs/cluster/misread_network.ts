@@ -34,7 +34,7 @@ export interface NetworkVariant {
   /** Converts a random number to a delay in ticks, from 0. */
   readonly delay: Remainder;
   /** The minimum number of ticks between two arrivals on a link. */
-  readonly apart: number;
+  readonly min_gap: number;
 }
 
 /** The number of different delays. */
@@ -46,7 +46,7 @@ export const RIGHT_NETWORK: NetworkVariant = {
   loses: "arriving",
   silent: "none",
   delay: moduloU32,
-  apart: 0,
+  min_gap: 0,
 };
 
 /** A message in flight. Its lane contains no other message. */
@@ -76,7 +76,7 @@ export class MisreadNetwork extends SimulatedNetwork {
   private readonly previous = new Map<number, number>();
   private readonly halves = new Int32Array(2);
   private count = 0;
-  private under_way = 0;
+  private in_flight = 0;
   private now = 0;
   /** The tick in which the message that is being delivered was sent. */
   private told = 0;
@@ -109,15 +109,15 @@ export class MisreadNetwork extends SimulatedNetwork {
     lane.extend();
     if (this.isSilent(src, dst)) return lane;
     this.count++;
-    this.under_way++;
+    this.in_flight++;
     if (this.count > this.limit) throw new WorkLimitError("messages", this.limit, `tick ${now}`);
-    if (this.under_way > LIMITS.messages_under_way) {
+    if (this.in_flight > LIMITS.messages_under_way) {
       const what = "messages under way at once";
       throw new WorkLimitError(what, LIMITS.messages_under_way, `tick ${now}`);
     }
-    const seq = this.numbered(src, dst);
+    const seq = this.nextSeq(src, dst);
     const is_lost = variant.loses === "sent" && this.cut.loses(src, dst);
-    this.put(this.arrival(src, dst, seq), { src, dst, seq, sent: now, is_lost, lane });
+    this.put(this.arrivalTick(src, dst, seq), { src, dst, seq, sent: now, is_lost, lane });
     lane.words[RECEIVER] = dst;
     lane.words[SEQUENCE] = seq;
     lane.words[TYPE] = type;
@@ -129,14 +129,14 @@ export class MisreadNetwork extends SimulatedNetwork {
   }
 
   override deliver(receiver: Receiver, watcher: ArrivalWatcher | null): void {
-    for (const message of this.arrivals()) this.hand(message, receiver, watcher);
+    for (const message of this.arrivals()) this.deliverOne(message, receiver, watcher);
     this.arriving.delete(this.now);
   }
 
   /** Delivers the messages for one node in this tick. */
   deliverTo(dst: number, receiver: Receiver, watcher: ArrivalWatcher | null): void {
     const own = this.arrivals().filter((message) => message.dst === dst);
-    for (const message of own) this.hand(message, receiver, watcher);
+    for (const message of own) this.deliverOne(message, receiver, watcher);
     const others = this.arrivals().filter((message) => message.dst !== dst);
     this.arriving.set(this.now, others);
   }
@@ -150,10 +150,10 @@ export class MisreadNetwork extends SimulatedNetwork {
     });
   }
 
-  private hand(message: Message, receiver: Receiver, watcher: ArrivalWatcher | null): void {
+  private deliverOne(message: Message, receiver: Receiver, watcher: ArrivalWatcher | null): void {
     const { src, dst, sent, lane } = message;
     const isLost = this.variant.loses === "sent" ? message.is_lost : this.cut.loses(src, dst);
-    this.under_way--;
+    this.in_flight--;
     this.told = sent;
     watcher?.arrived(src, lane.words, 0, isLost);
     if (!isLost) receiver.receive(src, lane.words, 0);
@@ -165,7 +165,7 @@ export class MisreadNetwork extends SimulatedNetwork {
     return (silent === "all" ? this.cut : this.partition).loses(src, dst);
   }
 
-  private numbered(src: number, dst: number): number {
+  private nextSeq(src: number, dst: number): number {
     const { counts } = this.variant;
     const of = { cluster: 0, sender: src, link: src * this.size + dst }[counts];
     const seq = this.next.get(of) ?? 0;
@@ -173,15 +173,15 @@ export class MisreadNetwork extends SimulatedNetwork {
     return seq;
   }
 
-  private arrival(src: number, dst: number, seq: number): number {
+  private arrivalTick(src: number, dst: number, seq: number): number {
     const { seed, halves, now, variant, size } = this;
     const { delayKey, firstMultiplierLow, linksAreFifo } = this.rules;
     const key = delayKey === "sequence" ? seq : now;
     splitmix64(seed.hi, seed.lo ^ src ^ dst ^ key, halves, firstMultiplierLow);
     const drawn = now + 1 + variant.delay(halves[HI] as number, halves[LO] as number, DELAYS);
-    if (!linksAreFifo && variant.apart === 0) return drawn;
+    if (!linksAreFifo && variant.min_gap === 0) return drawn;
     const link = src * size + dst;
-    const at = Math.max(drawn, (this.previous.get(link) ?? 0) + variant.apart);
+    const at = Math.max(drawn, (this.previous.get(link) ?? 0) + variant.min_gap);
     this.previous.set(link, at);
     return at;
   }

@@ -12,7 +12,7 @@ const DRAWS = 3;
 class WorkloadFoundation implements FoundationWatch {
   private readonly seed: bigint;
   private readonly keys: bigint;
-  private readonly drawings: Drawing[] = [];
+  private readonly samples: Drawing[] = [];
   private readonly values: bigint[] = [];
   private operations = 0;
 
@@ -27,8 +27,8 @@ class WorkloadFoundation implements FoundationWatch {
     const at = DRAWS * this.operations++;
     const isPut = operation === "Put";
     const number = /^k(\d+)$/.exec(String(key))?.[1];
-    this.draw("kind", at, (random) => (random >> 62n !== 3n) === isPut, isPut ? 7_500 : 2_500);
-    this.draw(
+    this.addSample("kind", at, (random) => (random >> 62n !== 3n) === isPut, isPut ? 7_500 : 2_500);
+    this.addSample(
       "key",
       at + 1,
       (random) => String(random % this.keys) === number,
@@ -36,7 +36,7 @@ class WorkloadFoundation implements FoundationWatch {
     );
     if (!isPut || !/^\d+$/.test(String(value))) return;
     this.values.push(BigInt(String(value)));
-    this.draw(
+    this.addSample(
       "value",
       at + 2,
       (random) => String(random % BigInt(VALUES)) === value,
@@ -45,12 +45,12 @@ class WorkloadFoundation implements FoundationWatch {
   }
 
   fault(): FoundationFault | null {
-    const found = generatorFault(this.drawings, this.seed);
-    return found === null || this.isOnlyUse() ? null : { kind: "generator", ...found };
+    const found = generatorFault(this.samples, this.seed);
+    return found === null || this.isOnlyUsageWrong() ? null : { kind: "generator", ...found };
   }
 
-  private draw(use: string, at: number, fits: Drawing["fits"], chance: number): void {
-    this.drawings.push({ use, x: this.argument(at), fits, chance });
+  private addSample(use: string, at: number, fits: Drawing["fits"], chance: number): void {
+    this.samples.push({ use, x: this.argument(at), fits, chance });
   }
 
   /** The argument that the stateful generator passes to splitmix64 for output number `at`. */
@@ -59,7 +59,7 @@ class WorkloadFoundation implements FoundationWatch {
   }
 
   /** If the correct generator gives most of the values, in any order, the numbers are correct and their use is wrong. */
-  private isOnlyUse(): boolean {
+  private isOnlyUsageWrong(): boolean {
     const outputs = new Set<bigint>();
     for (let at = 0; at < (DRAWS + 1) * OPERATIONS; at++) {
       outputs.add(randomOf(this.argument(at)) % BigInt(VALUES));

@@ -87,7 +87,7 @@ export class InvariantChecker {
     }
     const state = this.states.of(replica);
     if (writers.size !== state.live_keys) return false;
-    return this.isOfEverySlot((slot) => state.writerOf(slot) === (writers.get(slot) ?? null));
+    return this.everySlot((slot) => state.writerOf(slot) === (writers.get(slot) ?? null));
   }
 
   private areAllEqual(): boolean {
@@ -95,14 +95,14 @@ export class InvariantChecker {
     return followers.every(
       (follower) =>
         follower.commit_index === leader.commit_index &&
-        this.isOfEverySlot(
+        this.everySlot(
           (slot) =>
             this.states.of(follower).writerOf(slot) === this.states.of(leader).writerOf(slot),
         ),
     );
   }
 
-  private isOfEverySlot(holds: (slot: number) => boolean): boolean {
+  private everySlot(holds: (slot: number) => boolean): boolean {
     for (let slot = 0; slot < this.cluster.keys.count; slot++) if (!holds(slot)) return false;
     return true;
   }

@@ -102,7 +102,7 @@ export class MisreadCluster extends Cluster {
   }
 
   private operate(): void {
-    const operation = this.failed ?? this.drawn();
+    const operation = this.failed ?? this.drawOperation();
     const { is_put, key, value } = operation;
     this.log.append(is_put, this.keys.slotOf(this.slotNumberOf(key)), value.hi, value.lo);
     const committed = this.propose();
@@ -127,7 +127,7 @@ export class MisreadCluster extends Cluster {
     return number;
   }
 
-  private drawn(): Operation {
+  private drawOperation(): Operation {
     const { draws, kind, deletes, key, value } = this.variant;
     const drawn = { kind: 0n, key: 0n, value: 0n };
     const isPut = (): boolean => !deletes(Number(kind(drawn.kind)));

@@ -24,7 +24,7 @@ interface Stretch {
 class KvNarrator implements Narrator {
   private readonly tell: (episode: Episode) => void;
   private rows: Rows;
-  private stretch: Stretch | null = null;
+  private range: Stretch | null = null;
   private committed = false;
   private cutFrom = -1;
   private stepsMade = 0;
@@ -47,17 +47,17 @@ class KvNarrator implements Narrator {
     if (cut.length > 0 && formerly.length === 0) this.cutFrom = step;
     if (cut.length === 0 && formerly.length > 0)
       this.tellCut(formerly, step, `The cut ends in operation ${step}.`);
-    const { stretch, committed } = this;
+    const { range: stretch, committed } = this;
     const isSame =
       stretch !== null && stretch.committed === committed && stretch.cut.join() === cut.join();
     if (!isSame) {
-      this.endStretch(before);
-      this.stretch = { from: step, committed, cut, count: 1 };
+      this.endRange(before);
+      this.range = { from: step, committed, cut, count: 1 };
     } else stretch.count++;
   }
 
   end(): void {
-    this.endStretch(this.rows);
+    this.endRange(this.rows);
     const cut = cutOff(this.rows);
     if (cut.length === 0) return;
     this.tellCut(cut, this.stepsMade, "The cut lasts until the run ends.");
@@ -78,9 +78,9 @@ class KvNarrator implements Narrator {
   }
 
   /** `rows` are the states after the range's last operation. */
-  private endStretch(rows: Rows): void {
-    if (this.stretch === null) return;
-    const { from, committed, cut, count } = this.stretch;
+  private endRange(rows: Rows): void {
+    if (this.range === null) return;
+    const { from, committed, cut, count } = this.range;
     const connected = rows.length - cut.length;
     const majority = Math.floor(rows.length / 2) + 1;
     const leader = rows[0];
@@ -111,7 +111,7 @@ class KvNarrator implements Narrator {
         `After the last one the leader has ${leader?.[LOG_LENGTH]} entries in its log, ${leader?.[COMMIT_INDEX]} of them committed.`,
       ],
     });
-    this.stretch = null;
+    this.range = null;
   }
 }
 
@@ -123,5 +123,5 @@ function cutOff(rows: Rows): number[] {
 export const tracking: ProposalTracking = {
   name: "entry",
   committed: "commit_index",
-  ofMessage: () => [],
+  idsInMessage: () => [],
 };

@@ -79,14 +79,14 @@ export class Mutations {
   /** Mutations are numbered 1 .. count. */
   readonly count: number;
   private readonly generated: GeneratedLab;
-  private readonly made: InstrumentedLab;
+  private readonly simulation: InstrumentedLab;
   private readonly ids: readonly string[];
   private texts: readonly Mutation[] | null = null;
   private classified: readonly MutationClass[] | null = null;
 
   constructor(generated: GeneratedLab, made: InstrumentedLab) {
     this.generated = generated;
-    this.made = made;
+    this.simulation = made;
     const { name, mutator, hash } = readColumns(made.ids);
     this.ids = ["", ...name.map((one, i) => `${one}:${mutator[i]}:${hash[i]}`)];
     this.count = name.length;
@@ -98,12 +98,12 @@ export class Mutations {
 
   /** How likely a mistake is: 0 is the likeliest. */
   rankOf(number: number): number {
-    return this.made.ranks[number] as number;
+    return this.simulation.ranks[number] as number;
   }
 
   /** Whether a mutation only changes code that other programs don't have: arithmetic on 32-bit halves, or memory offsets. */
   isOfOurs(number: number, what: "halves" | "memory"): boolean {
-    return this.made.own[what].includes(number);
+    return this.simulation.own[what].includes(number);
   }
 
   /** The number of a mutation; null if this build doesn't have it. */
@@ -132,12 +132,12 @@ export class Mutations {
 
   /** Runs the correct simulation as far as the scenario asks for, and records which mutations' code it executes. */
   reach(scenario: Scenario, options: RunOptions = {}): Reach {
-    return finished(this.reaching(scenario, options));
+    return finished(this.reachInSlices(scenario, options));
   }
 
   /** Like {@link reach}, with pauses in which other runs may take place. */
-  *reaching(scenario: Scenario, options: RunOptions = {}): Work<Reach> {
-    const { $ } = this.made;
+  *reachInSlices(scenario: Scenario, options: RunOptions = {}): Work<Reach> {
+    const { $ } = this.simulation;
     $.forget();
     $.watch(true);
     try {
@@ -159,7 +159,7 @@ export class Mutations {
       const { fuel } = run;
       run.digestInput();
       run.dump();
-      return { mutations: this.cameBy(), fuel: MAX_FUEL - fuel, messages: run.messages };
+      return { mutations: this.coveredMutations(), fuel: MAX_FUEL - fuel, messages: run.messages };
     } finally {
       $.watch(false);
     }
@@ -169,17 +169,17 @@ export class Mutations {
    * The mutations whose code a run executes in the steps `from` .. `until` - 1 and while writing the state afterwards. The run has
    * the mutations in `numbers` switched on. `includesStart` adds the code that runs before step `from`.
    */
-  passed(
+  coveredInSteps(
     scenario: Scenario,
     numbers: readonly number[],
     {
       from,
       until,
-      isBegun,
-    }: { readonly from: number; readonly until: number; readonly isBegun: boolean },
+      includesStart: isBegun,
+    }: { readonly from: number; readonly until: number; readonly includesStart: boolean },
     options: MutantOptions = {},
   ): ReadonlySet<number> {
-    const { $ } = this.made;
+    const { $ } = this.simulation;
     $.forget();
     $.watch(true);
     try {
@@ -194,11 +194,11 @@ export class Mutations {
     } finally {
       $.watch(false);
     }
-    return this.cameBy(isBegun);
+    return this.coveredMutations(isBegun);
   }
 
-  private cameBy(isBegun = true): Set<number> {
-    const { $, regions } = this.made;
+  private coveredMutations(isBegun = true): Set<number> {
+    const { $, regions } = this.simulation;
     const mutations = new Set<number>();
     for (let number = 1; number <= this.count; number++) {
       const region = regions[number] as number;
@@ -217,12 +217,14 @@ export class Mutations {
 
   /** Starts a run with several mutations. No two may change the same place ({@link areCompatible}). */
   startAll(scenario: Scenario, numbers: readonly number[], options: MutantOptions = {}): MutantRun {
-    return new MutantRun(this.made, scenario, numbers, options);
+    return new MutantRun(this.simulation, scenario, numbers, options);
   }
 
   /** Whether these mutations can be on together: no two of them change the same place. */
-  areApart(numbers: readonly number[]): boolean {
-    return new Set(numbers.map((number) => this.made.$.slotOf(number))).size === numbers.length;
+  areCompatible(numbers: readonly number[]): boolean {
+    return (
+      new Set(numbers.map((number) => this.simulation.$.slotOf(number))).size === numbers.length
+    );
   }
 }
 

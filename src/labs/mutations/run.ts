@@ -37,9 +37,9 @@ export function isEnded(error: unknown): error is MutantEnded | WorkLimitError {
 export class MutantRun implements Run {
   /** The fuel that is left for the steps. */
   fuel: number;
-  private readonly made: InstrumentedLab;
+  private readonly simulation: InstrumentedLab;
   private readonly numbers: readonly number[];
-  private readonly total: number;
+  private readonly totalFuel: number;
   private readonly run: Run;
 
   constructor(
@@ -48,11 +48,11 @@ export class MutantRun implements Run {
     numbers: readonly number[],
     { fuel = MAX_FUEL, ...options }: RunOptions & { readonly fuel?: number },
   ) {
-    this.made = made;
+    this.simulation = made;
     this.numbers = numbers;
-    this.total = fuel;
+    this.totalFuel = fuel;
     this.fuel = fuel;
-    this.run = this.within(fuel, () => made.start(made.resolve(scenario.values), options));
+    this.run = this.withFuel(fuel, () => made.start(made.resolve(scenario.values), options));
     this.fuel = made.$.f;
   }
 
@@ -82,7 +82,7 @@ export class MutantRun implements Run {
   }
 
   step(): void {
-    const { $ } = this.made;
+    const { $ } = this.simulation;
     const { run } = this;
     const before = run.step_index;
     $.f = this.fuel;
@@ -99,31 +99,31 @@ export class MutantRun implements Run {
   }
 
   dump(encoding?: Encoding): Uint8Array {
-    return this.within(this.total, () => this.run.dump(encoding));
+    return this.withFuel(this.totalFuel, () => this.run.dump(encoding));
   }
 
   digestInput(encoding?: Encoding): Uint8Array {
-    return this.within(this.total, () => this.run.digestInput(encoding));
+    return this.withFuel(this.totalFuel, () => this.run.digestInput(encoding));
   }
 
   digestParts(encoding?: Encoding): readonly DigestPart[] {
-    return this.within(this.total, () => this.run.digestParts(encoding));
+    return this.withFuel(this.totalFuel, () => this.run.digestParts(encoding));
   }
 
   scope(): readonly (readonly ScopeValue[])[] {
-    return this.within(this.total, () => this.run.scope());
+    return this.withFuel(this.totalFuel, () => this.run.scope());
   }
 
   hidden(): readonly (readonly ScopeValue[])[] {
-    return this.within(this.total, () => this.run.hidden?.() ?? []);
+    return this.withFuel(this.totalFuel, () => this.run.hidden?.() ?? []);
   }
 
   *log(node: number, last: string | null): Iterable<LogEntry> {
-    const entries = this.within(this.total, () => this.run.log?.(node, last) ?? []);
+    const entries = this.withFuel(this.totalFuel, () => this.run.log?.(node, last) ?? []);
     const reading = entries[Symbol.iterator]();
     // A mutant's log may be endless.
     for (let count = 0; count < LIMITS.messages; count++) {
-      const { done, value } = this.within(this.total, () => reading.next());
+      const { done, value } = this.withFuel(this.totalFuel, () => reading.next());
       if (done) return;
       yield value;
     }
@@ -135,8 +135,8 @@ export class MutantRun implements Run {
     return [];
   }
 
-  private within<T>(fuel: number, work: () => T): T {
-    const { $ } = this.made;
+  private withFuel<T>(fuel: number, work: () => T): T {
+    const { $ } = this.simulation;
     $.f = fuel;
     $.select(this.numbers);
     try {

@@ -112,7 +112,7 @@ export interface EventKind extends EventRule {
   readonly kind: string;
   readonly description: string;
   /** Whether it happens in every call of its procedure. If it is missing, the rule that calls the procedure is broken. */
-  readonly isOfEveryCall?: true;
+  readonly occursOnEveryCall?: true;
   /** Whether the node's next actions without a message also follow this event's rule. */
   readonly begins?: true;
   readonly members: readonly EventMember[];

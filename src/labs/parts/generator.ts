@@ -6,7 +6,7 @@ interface GeneratorVariant {
   readonly isCast?: true;
   /** What the program does. It completes "splitmix64 …". */
   readonly does: string;
-  readonly of: (x: bigint) => bigint;
+  readonly mix: (x: bigint) => bigint;
 }
 
 export const GAMMA = 0x9e37_79b9_7f4a_7c15n;
@@ -50,17 +50,20 @@ function withSign(x: bigint): bigint {
 const READINGS: readonly GeneratorVariant[] = [
   {
     does: "multiplies by its two constants in the wrong order",
-    of: mixer({ multipliers: [SECOND, FIRST] }),
+    mix: mixer({ multipliers: [SECOND, FIRST] }),
   },
   {
     does: "has Vigna's first multiplier, which ends in E5B9; the labs' ends in E7B5",
-    of: mixer({ multipliers: [VIGNA, SECOND] }),
+    mix: mixer({ multipliers: [VIGNA, SECOND] }),
   },
-  { does: "multiplies by its first constant twice", of: mixer({ multipliers: [FIRST, FIRST] }) },
-  { does: "multiplies by its second constant twice", of: mixer({ multipliers: [SECOND, SECOND] }) },
-  { does: "doesn't add gamma", of: mixer({ gamma: 0n }) },
-  { does: "adds gamma twice", of: mixer({ gamma: 2n * GAMMA }) },
-  { does: "shifts a signed number, so the sign is copied", of: withSign },
+  { does: "multiplies by its first constant twice", mix: mixer({ multipliers: [FIRST, FIRST] }) },
+  {
+    does: "multiplies by its second constant twice",
+    mix: mixer({ multipliers: [SECOND, SECOND] }),
+  },
+  { does: "doesn't add gamma", mix: mixer({ gamma: 0n }) },
+  { does: "adds gamma twice", mix: mixer({ gamma: 2n * GAMMA }) },
+  { does: "shifts a signed number, so the sign is copied", mix: withSign },
   ...(
     [
       [27n, 30n, 31n],
@@ -74,11 +77,11 @@ const READINGS: readonly GeneratorVariant[] = [
     ] as const
   ).map((shifts) => ({
     does: `shifts by ${shifts.join(", ")}, not by 30, 27, 31`,
-    of: mixer({ shifts }),
+    mix: mixer({ shifts }),
   })),
-  { does: "leaves out its last step, z ^ (z >> 31)", of: mixer({ shifts: [30n, 27n, 64n] }) },
-  { does: "keeps only the lower 32 bits", of: (x) => BigInt.asUintN(32, right(x)), isCast: true },
-  { does: "keeps only the upper 32 bits", of: (x) => right(x) >> 32n, isCast: true },
+  { does: "leaves out its last step, z ^ (z >> 31)", mix: mixer({ shifts: [30n, 27n, 64n] }) },
+  { does: "keeps only the lower 32 bits", mix: (x) => BigInt.asUintN(32, right(x)), isCast: true },
+  { does: "keeps only the upper 32 bits", mix: (x) => right(x) >> 32n, isCast: true },
 ];
 
 /** An observed use of a random number by a program. */
@@ -130,7 +133,7 @@ export function generatorFault(all: readonly Drawing[], seed: bigint): Generator
   const found =
     odds < UNLIKELY
       ? undefined
-      : variants.find(({ of }) => all.every(({ x, fits }) => fits(of(x))));
+      : variants.find(({ mix: of }) => all.every(({ x, fits }) => fits(of(x))));
   // With only one use, that use's rule may be wrong instead. Each use also needs enough samples to reveal a correct generator.
   const isSure =
     seed < LARGE_SEED &&

@@ -23,5 +23,5 @@ export interface ProposalTracking {
   /** The column of the lab's scope that says how far a node has committed. */
   readonly committed: string;
   /** The ids of the proposals in a message, each once. */
-  ofMessage(message: Pick<MessageArrival, "type" | "contents">): readonly string[];
+  idsInMessage(message: Pick<MessageArrival, "type" | "contents">): readonly string[];
 }

@@ -30,7 +30,7 @@ export interface MessageForm {
   /** The heading of the section with the receiver's rule. */
   readonly section: string;
   /** Whether nodes send it in a tick, without a message or an expired timer as the cause. */
-  readonly isOfTick?: true;
+  readonly isSentOnTick?: true;
   /** The contents by name, in the order of the event's JSON. */
   readonly contents: { readonly [member: string]: ValueForm };
 }

@@ -19,7 +19,7 @@ export const events: readonly EventKind[] = [
     kind: "campaigned",
     description: "A node becomes a candidate with a new ballot",
     section: "Node state",
-    isOfEveryCall: true,
+    occursOnEveryCall: true,
     when: "in start_election, after its step 4",
     members: [ROUND],
     words: (event) => `node ${event.node} becomes a candidate with ${ballotOf(event)}`,
@@ -50,7 +50,7 @@ export const events: readonly EventKind[] = [
     kind: "elected",
     description: "A candidate has promises from a quorum and becomes the leader",
     section: "Node state",
-    isOfEveryCall: true,
+    occursOnEveryCall: true,
     when: "in win, after its step 2",
     members: [
       ROUND,

@@ -55,7 +55,7 @@ interface Seen {
 export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly quorum: number;
-  private readonly seen: Seen[];
+  private readonly previous: Seen[];
   /** By slot and ballot: the value, and the nodes that ever accepted it. */
   private readonly accepted = new Map<number, Map<number, { value: number; by: Set<number> }>>();
   /** By slot, the first value that was learned for it. */
@@ -65,7 +65,7 @@ export class InvariantChecker {
   constructor(cluster: Cluster) {
     this.cluster = cluster;
     this.quorum = Math.floor(cluster.nodes.length / 2) + 1;
-    this.seen = cluster.nodes.map(({ accepts: watched }) => {
+    this.previous = cluster.nodes.map(({ accepts: watched }) => {
       const accepts: Seen["accepts"] = [];
       watched.watcher = (...change) => accepts.push(change);
       return {
@@ -91,12 +91,12 @@ export class InvariantChecker {
 
   private checkBallots(node: Node, found: BrokenInvariant[]): void {
     const { id, promised, my_ballot, role } = node;
-    const before = this.seen[id] as Seen;
+    const before = this.previous[id] as Seen;
     if (promised < before.promised || my_ballot < before.my_ballot) {
       const name = promised < before.promised ? "promised" : "my_ballot";
       found.push([
         "nothing-goes-down",
-        `node ${id} has gone back from ${this.named(before[name])} to ${this.named(node[name])} (${name})`,
+        `node ${id} has gone back from ${this.formatBallot(before[name])} to ${this.formatBallot(node[name])} (${name})`,
       ]);
     }
     before.promised = promised;
@@ -104,31 +104,31 @@ export class InvariantChecker {
     const isOwn = my_ballot === ZERO || this.cluster.ballots.proposer(my_ballot) === id;
     if (my_ballot > promised || !isOwn) {
       const fault = isOwn
-        ? `but has promised only ${this.named(promised)}`
+        ? `but has promised only ${this.formatBallot(promised)}`
         : "which is another node's";
-      found.push(["ballot-is-own", `node ${id} uses ${this.named(my_ballot)}, ${fault}`]);
+      found.push(["ballot-is-own", `node ${id} uses ${this.formatBallot(my_ballot)}, ${fault}`]);
     }
     if (role !== FOLLOWER && promised !== my_ballot) {
       found.push([
         "leader-promised-itself",
-        `node ${id} still uses ${this.named(my_ballot)}, though it has promised ${this.named(promised)}`,
+        `node ${id} still uses ${this.formatBallot(my_ballot)}, though it has promised ${this.formatBallot(promised)}`,
       ]);
     }
   }
 
-  private named(ballot: number): string {
+  private formatBallot(ballot: number): string {
     const { ballots } = this.cluster;
     return `ballot ${ballots.round(ballot)}.${ballots.proposer(ballot)}`;
   }
 
   private checkAccepts({ promised, id }: Node, found: BrokenInvariant[]): void {
     const { pvalues } = this.cluster;
-    const { accepts } = this.seen[id] as Seen;
+    const { accepts } = this.previous[id] as Seen;
     for (const [slot, before, pvalue] of accepts.splice(0)) {
       const ballot = pvalues.ballot(pvalue);
       const value = pvalues.value(pvalue);
       const how = (fault: string) =>
-        `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.named(ballot)}, ${fault}`;
+        `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.formatBallot(ballot)}, ${fault}`;
       if (ballot < pvalues.ballot(before))
         found.push(["nothing-goes-down", how("though it had accepted a higher ballot there")]);
       if (ballot > promised) found.push(["accepts-within-promised", how("above its promise")]);
@@ -161,7 +161,7 @@ export class InvariantChecker {
 
   private checkLearned({ id, learned }: Node, found: BrokenInvariant[]): void {
     const { pvalues, scheduled } = this.cluster;
-    const before = this.seen[id] as Seen;
+    const before = this.previous[id] as Seen;
     if (learned.changes === before.learned_changes) return;
     before.learned_changes = learned.changes;
     const now = new Int32Array(Math.max(learned.end, before.learned.length));

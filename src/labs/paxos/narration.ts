@@ -14,7 +14,7 @@ const MEMBERS: Readonly<Record<string, string>> = {
 export const tracking: ProposalTracking = {
   name: "slot",
   committed: "learned_len",
-  ofMessage({ type, contents }) {
+  idsInMessage({ type, contents }) {
     const member = MEMBERS[type];
     return member === undefined ? [] : [String((contents[member] as { slot: number }).slot)];
   },
@@ -42,12 +42,12 @@ export const narration = clusterNarration(
     new Candidacies(
       {
         leading,
-        seeking: "Candidate",
+        candidateRole: "Candidate",
         noun: "ballot",
         support: "promise",
         numberOf: ([, , my_ballot]) => String(my_ballot),
         requestIn: ({ type, contents }) => (type === "Prepare" ? text(contents["ballot"]) : null),
-        answerIn({ type, contents }) {
+        replyIn({ type, contents }) {
           const isAnswer = type === "Promise" || type === "Nack";
           return isAnswer ? { number: text(contents["ballot"]), isYes: type === "Promise" } : null;
         },

@@ -9,7 +9,7 @@ export const events: readonly EventKind[] = [
     kind: "elected",
     description: "A candidate has votes from a quorum and becomes the leader",
     section: "Node state",
-    isOfEveryCall: true,
+    occursOnEveryCall: true,
     when: "in become_leader, after its step 3",
     members: [
       { name: "term", type: "integer", description: "The term that it leads" },

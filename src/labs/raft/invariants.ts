@@ -56,7 +56,7 @@ export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly logs: LogTree;
   private readonly leaderOf = new Map<number, number>();
-  private readonly seen: Seen[];
+  private readonly previous: Seen[];
   /** By term and index, an entry that was already checked. */
   private readonly entryOf = new Map<number, EntryId>();
   private readonly known = new Set<EntryId>([ROOT]);
@@ -68,7 +68,7 @@ export class InvariantChecker {
   constructor(cluster: Cluster) {
     this.cluster = cluster;
     this.logs = cluster.logs;
-    this.seen = cluster.nodes.map(() => ({
+    this.previous = cluster.nodes.map(() => ({
       current_term: 0,
       voted_for: NONE,
       role: NONE,
@@ -82,7 +82,7 @@ export class InvariantChecker {
     const found: BrokenInvariant[] = [];
     for (const node of this.cluster.nodes) {
       this.checkEntries(node, found);
-      this.checkTwoTicks(node, found);
+      this.checkAgainstPreviousTick(node, found);
       this.checkCommitted(node, found);
     }
     for (const node of this.cluster.nodes) this.checkLeader(node, found);
@@ -118,8 +118,8 @@ export class InvariantChecker {
     }
   }
 
-  private checkTwoTicks(node: Node, found: BrokenInvariant[]): void {
-    const before = this.seen[node.id] as Seen;
+  private checkAgainstPreviousTick(node: Node, found: BrokenInvariant[]): void {
+    const before = this.previous[node.id] as Seen;
     const { current_term, voted_for, role, commit_index, last_entry } = node;
     for (const name of RISING) {
       if (node[name] >= before[name]) continue;

@@ -16,18 +16,18 @@ export const narration = clusterNarration(
     new Candidacies(
       {
         leading,
-        seeking: "Candidate",
+        candidateRole: "Candidate",
         noun: "term",
         support: "vote",
         numberOf: ([, current_term]) => String(current_term),
         requestIn: ({ type, contents }) =>
           type === "RequestVote" ? String(contents["term"]) : null,
-        answerIn: ({ type, contents }) =>
+        replyIn: ({ type, contents }) =>
           type === "RequestVoteReply"
             ? { number: String(contents["term"]), isYes: contents["granted"] === true }
             : null,
         reportedIn: ({ contents }) => String(contents["term"]),
-        isOfLeader: ({ type }) => type === "AppendEntries",
+        isFromLeader: ({ type }) => type === "AppendEntries",
       },
       context,
     ),
@@ -37,7 +37,7 @@ export const narration = clusterNarration(
 export const tracking: ProposalTracking = {
   name: "index",
   committed: "commit_index",
-  ofMessage({ type, contents }) {
+  idsInMessage({ type, contents }) {
     if (type === "AppendEntries") {
       const { index } = contents["prev"] as { index: number };
       const count = contents["entries"] as number;

@@ -65,12 +65,12 @@ class Records {
   private readonly indexes: number[] = [];
   private readonly cursor: FieldCursor;
   private readonly dump: Uint8Array;
-  private isMore: boolean;
+  private hasMore: boolean;
 
   constructor(cursor: FieldCursor, dump: Uint8Array) {
     this.cursor = cursor;
     this.dump = dump;
-    this.isMore = cursor.next();
+    this.hasMore = cursor.next();
     this.next();
   }
 
@@ -80,12 +80,12 @@ class Records {
 
   next(): void {
     this.leaves.length = 0;
-    if (!this.isMore) return;
+    if (!this.hasMore) return;
     const first = this.cursor.leaf as Leaf;
     const depth = first.repeats.length;
     for (let i = 0; i < depth; i++) this.indexes[i] = this.cursor.indexAt(i);
     do this.take();
-    while (first.keyKind !== null && this.isMore && this.isSameElement(first, depth));
+    while (first.keyKind !== null && this.hasMore && this.isSameElement(first, depth));
   }
 
   private take(): void {
@@ -96,7 +96,7 @@ class Records {
     this.leaves.push(leaf);
     this.offsets[place] = cursor.offset;
     this.sizes[place] = cursor.size;
-    this.isMore = cursor.next();
+    this.hasMore = cursor.next();
   }
 
   private isSameElement({ keyKind }: Leaf, depth: number): boolean {
@@ -112,7 +112,7 @@ class Records {
     return this.dump.subarray(offset, offset + (this.sizes[place] as number));
   }
 
-  place(place: number): RecordField {
+  fieldAt(place: number): RecordField {
     const leaf = this.leaves[place] as Leaf;
     return {
       path: () => {
@@ -179,7 +179,7 @@ function merge(
       const isOwn = own !== undefined && (other === undefined || own.index <= other.index);
       const isOther = other !== undefined && (own === undefined || other.index <= own.index);
       if (!isOwn || !isOther || before.compareBytes(i, after, j) !== 0) {
-        tell(isOwn ? before.place(i) : null, isOther ? after.place(j) : null);
+        tell(isOwn ? before.fieldAt(i) : null, isOther ? after.fieldAt(j) : null);
       }
       if (isOwn) i++;
       if (isOther) j++;

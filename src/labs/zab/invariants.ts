@@ -35,7 +35,7 @@ export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly histories: HistoryTree;
   private readonly leaderOf = new Map<number, number>();
-  private readonly seen: Seen[];
+  private readonly previous: Seen[];
   /** Transactions that are known to come after their parent. */
   private readonly inOrder = new Set<TransactionId>([ROOT]);
   /** The last transaction of the longest committed prefix so far. */
@@ -44,7 +44,7 @@ export class InvariantChecker {
   constructor(cluster: Cluster) {
     this.cluster = cluster;
     this.histories = cluster.histories;
-    this.seen = cluster.nodes.map(() => ({
+    this.previous = cluster.nodes.map(() => ({
       current_epoch: 0,
       accepted_epoch: 0,
       last_committed: ROOT,
@@ -59,7 +59,7 @@ export class InvariantChecker {
       this.checkOrder(node, found);
       this.checkHistory(node, found);
       this.checkPrefix(node, found);
-      this.checkMonotony(node, found);
+      this.checkMonotonicity(node, found);
     }
     return found;
   }
@@ -146,8 +146,8 @@ export class InvariantChecker {
     return true;
   }
 
-  private checkMonotony(node: Node, found: BrokenInvariant[]): void {
-    const before = this.seen[node.id] as Seen;
+  private checkMonotonicity(node: Node, found: BrokenInvariant[]): void {
+    const before = this.previous[node.id] as Seen;
     const isLower =
       node.current_epoch < before.current_epoch ||
       node.accepted_epoch < before.accepted_epoch ||

@@ -68,7 +68,7 @@ export const MESSAGES: readonly MessageShape<HistoryTree>[] = [
     name: "LookForLeader",
     says: "votes for node {candidate}",
     section: "LookForLeader{epoch, zxid, candidate}",
-    isOfTick: true,
+    isSentOnTick: true,
     contents: [
       ["epoch", NUMBER],
       ["zxid", ZXID],

@@ -24,7 +24,7 @@ interface Zxid {
 export const tracking: ProposalTracking = {
   name: "zxid",
   committed: "last_committed",
-  ofMessage({ type, contents }) {
+  idsInMessage({ type, contents }) {
     if (type === "Propose") return [text((contents["transaction"] as { zxid: Zxid }).zxid)];
     if (type === "Ack" || type === "Commit") return [text(contents["zxid"] as Zxid)];
     return [];

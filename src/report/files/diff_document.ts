@@ -16,7 +16,7 @@ export function diffDocument(
   more = 0,
 ): Pick<Files, "finding" | "besides" | "besides_total" | "differences" | "unlisted" | "floats"> {
   const [finding, ...besides] = reported;
-  const besides_total = Math.max(0, diff.wrong + diff.otherwise + more - 1);
+  const besides_total = Math.max(0, diff.wrong + diff.orderOrFormCount + more - 1);
   return {
     ...(finding !== undefined && { finding, besides, besides_total }),
     differences: diff.differences.map((one) => differenceDocument(one, before)),
@@ -27,7 +27,7 @@ export function diffDocument(
 
 export function differenceDocument(difference: Difference, before: number) {
   const { what, path, offsets, form, count, order } = difference;
-  const [expected, actual] = order?.parting.map(({ text }) => text) ?? textsOf(difference);
+  const [expected, actual] = order?.divergence.map(({ text }) => text) ?? textsOf(difference);
   return {
     what,
     path: pathText(path),

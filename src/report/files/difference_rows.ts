@@ -64,7 +64,7 @@ const CELL_CHARACTERS = 200;
 function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRow {
   const { what, path, count, order, isUniform } = difference;
   const [expected = "", actual = ""] =
-    order?.parting.map(({ text }) => text) ?? textsOf(difference);
+    order?.divergence.map(({ text }) => text) ?? textsOf(difference);
   const [right, wrong] = disambiguate(partsThatDiffer(expected, actual, CELL_CHARACTERS));
   const [, among] = describeLocation(difference);
   const first = order === null ? "" : " comes first";

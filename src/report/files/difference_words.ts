@@ -287,7 +287,7 @@ export function describeOrder(list: string, parts: string, count: number | null)
 /** The first two members that are out of order, as the actual file has them. They often show how each program sorts. */
 function describeFirstKeys({ order, path, count }: Difference): string {
   if (order?.of !== "members") return "";
-  const [expected = "", actual = ""] = order.parting.map(({ text }) =>
+  const [expected = "", actual = ""] = order.divergence.map(({ text }) =>
     order.hasFieldNumbers ? text.replace(/^"(\d+)"$/, "field $1") : text,
   );
   const [early, late] = disambiguate(partsThatDiffer(actual, expected, SHOWN_CHARACTERS));
@@ -302,7 +302,7 @@ function describeFirstKeys({ order, path, count }: Difference): string {
 export function describeLocation({
   path,
   count,
-  among,
+  listSize: among,
 }: Difference): [member: string, among: string] {
   const list = path.findLastIndex((step) => !("name" in step));
   const member = describePath(path.slice(list + 1));

@@ -29,10 +29,10 @@ let thread: Worker | null = null;
 let jobs = 0;
 
 /** Runs a job in the engine's thread. Rejects with an EngineError. */
-export function ask<N extends JobName>(name: N, given: Given<N>, tell?: Tell): Promise<Result<N>> {
+export function ask<N extends JobName>(name: N, input: Given<N>, tell?: Tell): Promise<Result<N>> {
   thread ??= start();
   const id = jobs++;
-  thread.postMessage({ id, name, given });
+  thread.postMessage({ id, name, input });
   return new Promise((resolve, reject) => waiting.set(id, { resolve, reject, tell }));
 }
 

@@ -36,7 +36,7 @@ export function bothRunsIn(right: Scenario, other: Scenario, shown: ShownStep): 
   const twin = snapshotIn(other, step, stops?.wrong);
   const trigger = difference?.cause.event ?? null;
   const [handled = null] = messagesIn(trigger);
-  const entries = (handled && lab.tracking?.ofMessage(handled)) ?? [];
+  const entries = (handled && lab.tracking?.idsInMessage(handled)) ?? [];
   const sideOf = (one: Snapshot, beside: Snapshot, name: "right" | "wrong"): ComparedSide => ({
     ...eventOf(lab, difference, name),
     ...pictureOf(lab, one, beside, entries.slice(-1)),

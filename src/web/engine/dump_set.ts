@@ -6,25 +6,33 @@ import { recognisedRun } from "./recognised_run.ts";
 import { labOf } from "./subject.ts";
 
 /** Finds the scenario of each file. Null unless they are dumps of one program in different scenarios of the lab. */
-export async function dumpSet(given: {
+export async function dumpSet(input: {
   readonly lab: string;
   readonly files: readonly GivenFile[];
 }): Promise<SetDump[] | null> {
-  const lab = await labOf(given.lab);
+  const lab = await labOf(input.lab);
   const listed = listedScenarios(lab);
   const found: (SetDump & { readonly possible: readonly string[] })[] = [];
-  for (const { name, bytes } of given.files) {
+  for (const { name, bytes } of input.files) {
     const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;
-    const asked = { dump: bytes, sha256: null, listing: null, likely: null };
-    const run = named === undefined ? await recognisedRun(asked) : null;
+    const submission = { dump: bytes, sha256: null, listing: null, likely: null };
+    const run = named === undefined ? await recognisedRun(submission) : null;
     if (named === undefined && run?.subject.lab !== lab.id) return null;
     const scenario =
       named ?? (run?.is_guess && !run.is_fitting ? null : run?.subject.scenario) ?? null;
     const sha256 = await sha256Hex(bytes);
-    const isRight = listed.some((one) => one.id === scenario && one.sha256 === sha256);
+    const isCorrect = listed.some((one) => one.id === scenario && one.sha256 === sha256);
     const isNamed = named !== undefined;
-    const isSure = isNamed || isRight;
-    found.push({ name, scenario, sha256, isRight, isNamed, isSure, possible: run?.possible ?? [] });
+    const isSure = isNamed || isCorrect;
+    found.push({
+      name,
+      scenario,
+      sha256,
+      isCorrect,
+      isNamed,
+      isSure,
+      possible: run?.possible ?? [],
+    });
   }
   const ids = found.flatMap(({ scenario }) => scenario ?? []);
   // Two dumps that may be from one run are meant to be compared with each other.

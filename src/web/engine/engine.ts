@@ -55,8 +55,8 @@ function withoutSureCause(report: Report): Report {
 }
 
 /** Wraps a handler so that its module loads on the first call. */
-function loaded<G, R>(load: () => Promise<(given: G, tell: Tell) => R>) {
-  return async (given: G, tell: Tell = () => {}) => (await load())(given, tell);
+function loaded<G, R>(load: () => Promise<(input: G, tell: Tell) => R>) {
+  return async (input: G, tell: Tell = () => {}) => (await load())(input, tell);
 }
 
 /** The engine's jobs, by name. Modules that the first view doesn't need are loaded on demand. */
@@ -68,36 +68,36 @@ export const HANDLERS = {
   dump_set: loaded(async () => (await import("./dump_set.ts")).dumpSet),
 
   /** The report without its diagnosis, which takes longer. */
-  async verify(given: Checked): Promise<Verified> {
+  async verify(input: Checked): Promise<Verified> {
     const [{ report, findings }, { sidesOf }] = await Promise.all([
-      verified(given, "alignment"),
+      verified(input, "alignment"),
       import("./sides.ts"),
     ]);
     const { expected, alignment } = findings;
     const map = expected.scenario.lab.field_map;
-    const sides = sidesOf(map, expected.dump, given.submission.dump, alignment);
+    const sides = sidesOf(map, expected.dump, input.submission.dump, alignment);
     const run = describeRun(expected.scenario);
     return { report, run, sides, expected: expected.dump };
   },
 
   /** The report with its diagnosis. `beside` lists the other dumps of the same submission, encoded as in a link. */
-  async explain(given: Checked & { readonly beside?: string | null }): Promise<Explained> {
+  async explain(input: Checked & { readonly beside?: string | null }): Promise<Explained> {
     let exam = null;
-    if (given.beside) {
+    if (input.beside) {
       const { examOfSet } = await import("./exam_of_set.ts");
-      const { expected, submission } = (await verified(given, "alignment")).findings;
-      exam = await examOfSet(expected.scenario, submission.sha256, given.beside);
+      const { expected, submission } = (await verified(input, "alignment")).findings;
+      exam = await examOfSet(expected.scenario, submission.sha256, input.beside);
     }
-    const { report, findings } = await verified(given, exam?.diagnosis ? "alignment" : "diagnosis");
+    const { report, findings } = await verified(input, exam?.diagnosis ? "alignment" : "diagnosis");
     if (exam?.diagnosis) {
-      const ofSet = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
-      return { report: { ...report, diagnosis: exam.diagnosis }, elsewhere: [], ofSet };
+      const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
+      return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
     }
     const { elsewhereOf } = await import("./elsewhere.ts");
-    const elsewhere = await elsewhereOf(findings, given.submission.dump);
-    if (exam === null) return { report, elsewhere, ofSet: null };
-    const ofSet = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
-    return { report: withoutSureCause(report), elsewhere, ofSet };
+    const otherMatches = await elsewhereOf(findings, input.submission.dump);
+    if (exam === null) return { report, otherMatches, dumpSetNote: null };
+    const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
+    return { report: withoutSureCause(report), otherMatches, dumpSetNote };
   },
 
   events: loaded(async () => (await import("./reported_listing.ts")).reportEventLog),
@@ -119,9 +119,9 @@ export const HANDLERS = {
 
   group: loaded(async () => (await import("./group_files.ts")).groupFiles),
 
-  async timeline(given: Suspected) {
+  async timeline(input: Suspected) {
     const { timelineOf } = await import("../model/timeline.ts");
-    return timelineOf(await scenarioOfRun(given, "simulated"));
+    return timelineOf(await scenarioOfRun(input, "simulated"));
   },
 
   departure: loaded(async () => (await import("./suspected_run.ts")).departureOfBug),
@@ -145,9 +145,9 @@ export const HANDLERS = {
 
   /** Edits the network cuts of a scenario: keeps the cuts at the indexes in `retained`, and appends `added`. */
   async recut(
-    given: WithCuts & { readonly kept: readonly number[]; readonly added: NewCut | null },
+    input: WithCuts & { readonly kept: readonly number[]; readonly added: NewCut | null },
   ) {
-    const { subject, unplugged, kept, added } = given;
+    const { subject, unplugged, kept, added } = input;
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
     return checkedRecut(scenario, cuts?.changed({ ...scenario, unplugged }, kept, added));

@@ -25,13 +25,13 @@ export async function examOfSet(
   beside: string,
 ): Promise<ExamOfSet | null> {
   const { lab } = own;
-  const given = new Map(
+  const hashes = new Map(
     beside.split(",").map((one) => one.split(":") as [string, string | undefined]),
   );
   const others = listedScenarios(lab)
-    .filter(({ id }) => given.has(id) && id !== own.listed?.id)
+    .filter(({ id }) => hashes.has(id) && id !== own.listed?.id)
     .map((listed) => {
-      const hash = given.get(listed.id) ?? listed.sha256;
+      const hash = hashes.get(listed.id) ?? listed.sha256;
       return caseOf(scenarioOfSuite(lab, listed), hash, hash === listed.sha256);
     });
   if (others.length === 0 || own.after !== null) return null;

@@ -13,11 +13,11 @@ import type { GivenFile, GroupedFiles } from "./protocol.ts";
 
 /** Compares more than two files as `assay diff A B C` does. */
 export async function groupFiles(
-  given: Omit<FileSet, "files"> & { readonly files: readonly GivenFile[] },
+  input: Omit<FileSet, "files"> & { readonly files: readonly GivenFile[] },
 ): Promise<GroupedFiles> {
-  const peers = namePeers(given.files);
+  const peers = namePeers(input.files);
   const context = { registry: REGISTRY, arePeers: true, isLenient: true };
-  const comparer = await Comparer.of({ ...given, layout: given.layouts }, context);
+  const comparer = await Comparer.of({ ...input, layout: input.layouts }, context);
   const grouping = await groupOutputs(peers, async (a, b) =>
     differenceIn(await comparePeers(comparer, a, b)),
   );

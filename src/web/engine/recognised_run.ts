@@ -14,16 +14,16 @@ interface Given extends Submitted {
 }
 
 /** The lab and the likeliest scenario of a submission; null if it fits no lab. */
-export async function recognisedRun(given: Given): Promise<RecognisedSubject | null> {
-  const found = await recognisedIn(given);
+export async function recognisedRun(input: Given): Promise<RecognisedSubject | null> {
+  const found = await recognisedIn(input);
   if (found === null) return null;
   const { lab, scenario, others = [], ...rest } = found;
   const possible = listedScenarios(lab).filter((one) => isPossible(one, found.shown));
   return {
     ...rest,
     subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
-    fault: given.dump && dumpParseError(lab.field_map, given.dump),
-    isCut: given.dump !== null && endsEarly(lab.field_map, given.dump),
+    fault: input.dump && dumpParseError(lab.field_map, input.dump),
+    isTruncated: input.dump !== null && endsEarly(lab.field_map, input.dump),
     others: others.map(({ id }) => id),
     possible: possible.map(({ id }) => id),
   };

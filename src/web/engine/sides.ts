@@ -32,7 +32,7 @@ export function sidesOf(
   const alone = actual && isReadable(map, actual) ? sidesOf(map, actual, null, null) : null;
   const own = alone && { ...alone, ...paired([map, expected], [map, alone.expected], changes) };
   const columns = columnsBy(expected, actual, own?.changes ?? changes);
-  return { expected, actual, columns, fields: fieldsOfDump(map, expected), own };
+  return { expected, actual, columns, fields: fieldsOfDump(map, expected), parsedActual: own };
 }
 
 /** Prepares any other files for display, with the fields of their layout if there is one. `ignored` holds field paths. */
@@ -56,7 +56,13 @@ export function sidesOfFiles(
   const alone = isFit ? sidesOfFiles([other.dump, null, null], [other], named) : null;
   const own = alone &&
     pairs && { ...alone, ...pairs, partners: divided.spread(expected, pairs.partners) };
-  const sides = { expected, actual, columns, own, fields: fieldsByLayout(divided, read, named) };
+  const sides = {
+    expected,
+    actual,
+    columns,
+    parsedActual: own,
+    fields: fieldsByLayout(divided, read, named),
+  };
   const differing = new Set(differencesOf(sides).map(({ field }) => field));
   const bits = bitFieldsOf(read, sides, differing);
   return { ...sides, values: { ...valuesOf(source.leaves, sides, differing), bits } };
@@ -70,7 +76,7 @@ export function sidesAround(offset: number, ...shown: Shown): Sides {
   const all = columnsBy(...shown);
   const cell = cellOf(all, "actual", offset - 1) ?? 0;
   const from = Math.max(0, cell - (cell % 16) - BEFORE);
-  return { ...inRows(shown[0], shown[1], cutColumns(all, from, from + PART)), isPart: true };
+  return { ...inRows(shown[0], shown[1], cutColumns(all, from, from + PART)), isExcerpt: true };
 }
 
 export function changesIn(alignment: Findings["alignment"]): Changes {

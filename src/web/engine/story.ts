@@ -39,13 +39,13 @@ export function storyOf(scenario: Scenario, from: number): Story {
     const { step, node, before, after } = reaction;
     const changes = differingValues(before, after);
     const touched = new Set([...changes.map((one) => one.node), node ?? []].flat());
-    const isLogged = logs.look(touched, after, step, events.length);
+    const isLogged = logs.record(touched, after, step, events.length);
     const sentence = newsIn(reaction, isLogged || changes.length > 0);
     if (sentence !== null) events.push({ ...drawnOf(lab, reaction), sentence, changes });
   };
   const lookAtAll = (step: number): void => {
     const values = valuesIn(run, lab, false);
-    logs.look(values.keys(), values, step, events.length - 1);
+    logs.record(values.keys(), values, step, events.length - 1);
   };
   try {
     // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't depend on `from`.
@@ -82,7 +82,7 @@ function drawnOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "c
     step,
     nodes: acting === undefined ? [] : [acting],
     messages,
-    entries: (handled && lab.tracking?.ofMessage(handled)) ?? [],
+    entries: (handled && lab.tracking?.idsInMessage(handled)) ?? [],
     section: causeOfReaction(lab, reaction).section,
   };
 }
@@ -100,7 +100,7 @@ class LogEnds {
   }
 
   /** Returns whether a log has changed. Skips nodes whose `values` aren't known. */
-  look(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
+  record(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
     const { scope, tracking } = this.lab;
     const [known, kept] = [this.changes.length, keptEntries(scope.message_types.length > 0)];
     for (const node of values.length === 0 ? [] : nodes) {

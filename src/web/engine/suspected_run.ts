@@ -35,7 +35,7 @@ export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise
     kind,
     steps: hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null,
     planned: [cutsOf(scenario), cutsOf(simulated)],
-    parting: departure && {
+    divergence: departure && {
       ...bothRunsIn(scenario, simulated, {
         step: departure.step,
         difference: departure,
@@ -74,9 +74,9 @@ async function wordsOf({ name, title, explanation, scenario: { lab } }: ChangedS
 
 /** Both runs after a step. */
 export async function comparedStep(
-  given: Omit<WithBug, "sha256"> & { readonly step: number },
+  input: Omit<WithBug, "sha256"> & { readonly step: number },
 ): Promise<ComparedStep> {
-  const { subject, bug, step } = given;
+  const { subject, bug, step } = input;
   const right = await scenarioOfSubject(subject);
   const [{ simulated }] = await changedScenarios(right, bug);
   const difference = finished(differenceInStep(right, simulated, step));

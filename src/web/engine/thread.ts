@@ -7,10 +7,10 @@ import type { JobError, Tell } from "./protocol.ts";
 interface JobRequest {
   readonly id: number;
   readonly name: keyof typeof HANDLERS;
-  readonly given: unknown;
+  readonly input: unknown;
 }
 
-type Handler = (given: unknown, tell: Tell) => unknown;
+type Handler = (input: unknown, tell: Tell) => unknown;
 
 let queue: Promise<void> = Promise.resolve();
 
@@ -18,10 +18,10 @@ self.addEventListener("message", ({ data }: MessageEvent<JobRequest>) => {
   queue = queue.then(() => answer(data));
 });
 
-async function answer({ id, name, given }: JobRequest): Promise<void> {
+async function answer({ id, name, input }: JobRequest): Promise<void> {
   const tell: Tell = (percent) => self.postMessage({ id, percent });
   try {
-    self.postMessage({ id, result: await (HANDLERS[name] as Handler)(given, tell) });
+    self.postMessage({ id, result: await (HANDLERS[name] as Handler)(input, tell) });
   } catch (error) {
     const detail = error instanceof Error ? error.message : String(error);
     const fault: JobError = { items: error instanceof Problem ? error.items : [{ detail }] };

@@ -19,7 +19,7 @@ export interface MarkedDifference {
 }
 
 /** The range of cells that a field covers in either dump; `until` is exclusive. */
-export function cellsOfField({ columns, fields, own }: Sides, field: number) {
+export function cellsOfField({ columns, fields, parsedActual: own }: Sides, field: number) {
   const ends = (side: "expected" | "actual", of = fields, at = -1) => {
     if (at < 0 || sizeOfField(of, at) === 0) return [];
     return [startOf(of, at), endOf(of, at) - 1].map((byte) => cellOf(columns, side, byte) ?? 0);
@@ -32,7 +32,7 @@ export function cellsOfField({ columns, fields, own }: Sides, field: number) {
 
 /** All differences in order: one for each wrong, missing or added field, and one for each range of other extra bytes. */
 export function differencesOf(sides: Sides): MarkedDifference[] {
-  const { columns, fields, expected, actual, own } = sides;
+  const { columns, fields, expected, actual, parsedActual: own } = sides;
   if (actual === null) return [];
   const isWrong = wrongBytes(columns, expected, actual);
   const found = extrasOf(sides);
@@ -50,7 +50,7 @@ export function differencesOf(sides: Sides): MarkedDifference[] {
   return found.sort((a, b) => a.from - b.from);
 }
 
-function extrasOf({ columns, fields, own }: Sides): MarkedDifference[] {
+function extrasOf({ columns, fields, parsedActual: own }: Sides): MarkedDifference[] {
   const found: MarkedDifference[] = [];
   for (const { cell, expected_offset, expected_size, actual_offset, actual_size } of columns.runs) {
     if (expected_size > 0) continue;

@@ -51,7 +51,7 @@ export function describePath(sides: Sides, field: number): string {
 type Side = "expected" | "actual";
 
 /** The corresponding field in the separately parsed actual dump, as arguments for {@link bytesOf}; null if there is none. */
-function ownOf({ own }: Sides, field: number): [Sides, "expected", number] | null {
+function ownOf({ parsedActual: own }: Sides, field: number): [Sides, "expected", number] | null {
   const partner = own?.partners[field] ?? -1;
   return own && partner >= 0 ? [own, "expected", partner] : null;
 }
@@ -112,10 +112,10 @@ export function describeDifference(
   { field, near, from, until, is_missing, added }: MarkedDifference,
   sides: Sides,
 ): { readonly field: string; readonly expected: string; readonly actual: string } {
-  if (added && sides.own) {
-    const actual = describeValue(sides.own, "expected", added.field);
+  if (added && sides.parsedActual) {
+    const actual = describeValue(sides.parsedActual, "expected", added.field);
     return {
-      field: describePath(sides.own, added.field),
+      field: describePath(sides.parsedActual, added.field),
       expected: "(this value is additional)",
       actual,
     };

@@ -3,7 +3,7 @@ import { lastWhere } from "./last_where.ts";
 
 /** The rows of a hex pane: all rows, or only those around differences. Each range of hidden rows takes one line. */
 export interface HexRows {
-  readonly stretches: readonly RowRange[];
+  readonly ranges: readonly RowRange[];
   /** The number of lines. */
   readonly lines: number;
 }
@@ -29,16 +29,16 @@ export function rowsAround(
   rows: number,
   bytes: number,
 ): HexRows {
-  const stretches: RowRange[] = [];
+  const ranges: RowRange[] = [];
   let [line, row] = [0, 0];
   const add = (until: number, isHidden: boolean): void => {
     if (until <= row) return;
-    const last = stretches.at(-1);
+    const last = ranges.at(-1);
     // Hiding a single row saves no space.
     const hides = isHidden && until - row > 1;
     if (last !== undefined && !last.is_hidden && !hides) {
-      stretches[stretches.length - 1] = { ...last, rows: last.rows + until - row };
-    } else stretches.push({ line, row, rows: until - row, is_hidden: hides });
+      ranges[ranges.length - 1] = { ...last, rows: last.rows + until - row };
+    } else ranges.push({ line, row, rows: until - row, is_hidden: hides });
     line += hides ? 1 : until - row;
     row = until;
   };
@@ -47,22 +47,22 @@ export function rowsAround(
     add(Math.min(rows, Math.floor((until - 1) / bytes) + 1 + AROUND), false);
   }
   add(rows, true);
-  return { stretches, lines: line };
+  return { ranges, lines: line };
 }
 
-export function lineAt({ stretches }: HexRows, line: number): Line {
-  const found = lastWith(stretches, (one) => one.line <= line);
+export function lineAt({ ranges }: HexRows, line: number): Line {
+  const found = lastWith(ranges, (one) => one.line <= line);
   return found.is_hidden ? { hidden: found.rows } : { row: found.row + line - found.line };
 }
 
 /** The line of a row, or the line that hides it. */
-export function lineOf({ stretches }: HexRows, row: number): number {
-  if (stretches.length === 0) return 0;
-  const found = lastWith(stretches, (one) => one.row <= row);
+export function lineOf({ ranges }: HexRows, row: number): number {
+  if (ranges.length === 0) return 0;
+  const found = lastWith(ranges, (one) => one.row <= row);
   return found.is_hidden ? found.line : found.line + row - found.row;
 }
 
-function lastWith(stretches: readonly RowRange[], isBefore: (one: RowRange) => boolean): RowRange {
-  const found = lastWhere(stretches.length, (i) => isBefore(stretches[i] as RowRange));
-  return stretches[Math.max(0, found)] as RowRange;
+function lastWith(ranges: readonly RowRange[], isBefore: (one: RowRange) => boolean): RowRange {
+  const found = lastWhere(ranges.length, (i) => isBefore(ranges[i] as RowRange));
+  return ranges[Math.max(0, found)] as RowRange;
 }

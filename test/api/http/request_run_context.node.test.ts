@@ -19,7 +19,7 @@ function light(signal = new AbortController().signal, work?: number): RequestRun
 
 function heavy(signal?: AbortSignal): RequestRunContext {
   const runContext = light(signal);
-  runContext.weigh(32 * 1024 * 1024);
+  runContext.declareCost(32 * 1024 * 1024);
   return runContext;
 }
 
@@ -66,11 +66,11 @@ test("a light request needs a large memory reservation after ten time slices", a
   await heavy().begin();
   const runContext = light();
   const work = async () => {
-    while (runContext.worked < 20) await runContext.pause();
+    while (runContext.sliceCount < 20) await runContext.pause();
   };
   watched(work());
   await pass(1_000);
-  expect(runContext.worked).toBe(11);
+  expect(runContext.sliceCount).toBe(11);
 });
 
 test("a disconnected client frees its memory and queue position immediately", async () => {
@@ -86,8 +86,8 @@ test("a disconnected client frees its memory and queue position immediately", as
 test("a large response may be received slowly, unless others wait", async () => {
   const breakOff = vi.fn();
   const runContext = light();
-  await runContext.arrive();
-  runContext.sending(breakOff);
+  await runContext.waitForFirstTurn();
+  runContext.beginStreaming(breakOff);
   runContext.end();
   await pass(30_000);
   expect(breakOff).not.toHaveBeenCalled();

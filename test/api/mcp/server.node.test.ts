@@ -22,7 +22,7 @@ const sdk = createMcpHandler(
       { name: "assay", title: "Assay", version: ENGINE_VERSION },
       { capabilities: { tools: { listChanged: false } } },
     );
-    for (const { name, title, description, input, ask } of TOOLS) {
+    for (const { name, title, description, input, toRequest: ask } of TOOLS) {
       const inputSchema = fromJsonSchema<Arguments>(input as never);
       const annotations = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
       server.registerTool(name, { title, description, inputSchema, annotations }, (given) => ({

@@ -36,7 +36,7 @@ async function reported(
   actual: Uint8Array,
   by: typeof layout | null,
 ): Promise<string[]> {
-  const findings = await compareFiles([expected, actual], by, { fields: [], spans: [] });
+  const findings = await compareFiles([expected, actual], by, { ignoredPaths: [], spans: [] });
   const names = { expected: "a", actual: "b", layout: null };
   const lines = renderText(reportOfFiles(findings, names, "")).split("\n");
   return lines
@@ -157,7 +157,7 @@ describe("with keyed elements, the first difference is only in the first line", 
 async function reportBy(text: string, expected: readonly number[], actual: readonly number[]) {
   const files = [Uint8Array.from(expected), Uint8Array.from(actual)] as const;
   const read = readLayout("t.ksy", text, () => null);
-  const findings = await compareFiles(files, read, { fields: [], spans: [] });
+  const findings = await compareFiles(files, read, { ignoredPaths: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 

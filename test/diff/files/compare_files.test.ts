@@ -33,7 +33,10 @@ test.each([
     await fc.assert(
       fc.asyncProperty(bytes, bytes, fc.nat(120), async (a, other, cut) => {
         const b = Uint8Array.from([...a.slice(0, cut), ...other]);
-        const { comparison, base } = await compareFiles([a, b], layout, { fields: [], spans: [] });
+        const { comparison, base } = await compareFiles([a, b], layout, {
+          ignoredPaths: [],
+          spans: [],
+        });
         const at = firstDifference(a, b);
         const isSame = a.length === b.length && at === a.length;
         expect(comparison.verdict === "match").toBe(isSame);
@@ -46,7 +49,7 @@ test.each([
 test("the same change at several unnamed places isn't summarised", async () => {
   const right = Uint8Array.from({ length: 200 }, (_, i) => (i % 40 === 20 ? 4 : i));
   const wrong = Uint8Array.from([...right.map((byte) => (byte === 4 ? 0 : byte)), 1, 2]);
-  const { alignment } = await compareFiles([right, wrong], null, { fields: [], spans: [] });
+  const { alignment } = await compareFiles([right, wrong], null, { ignoredPaths: [], spans: [] });
   expect(alignment).toMatchObject({ edits: { length: 7 }, patterns: [] });
 });
 
@@ -54,7 +57,10 @@ test("each wrong place in a large block of bytes is a difference of its own", as
   const layout = readLayout("t.ksy", "meta: {id: t}\nseq: [{id: ram, size: 2048}]", () => null);
   const right = new Uint8Array(2048);
   const wrong = Uint8Array.from(right, (_, i) => (i === 0x300 || i === 0x7f0 ? 0xf0 : 0));
-  const { comparison } = await compareFiles([right, wrong], layout, { fields: [], spans: [] });
+  const { comparison } = await compareFiles([right, wrong], layout, {
+    ignoredPaths: [],
+    spans: [],
+  });
   expect(comparison.groups.flatMap(({ fields }) => fields)).toMatchObject([
     { path: "ram[0x300]", expected_value: "0x00", actual_value: "0xf0" },
     { path: "ram[0x7f0]", expected_value: "0x00", actual_value: "0xf0" },
@@ -73,7 +79,7 @@ test.each([
       [texts, at],
       [wide, 2 + 2 * at],
     ] as const) {
-      const findings = await compareFiles(files as never, null, { fields: [], spans: [] });
+      const findings = await compareFiles(files as never, null, { ignoredPaths: [], spans: [] });
       const report = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
       expect(report.files?.finding).toBe(finding);
       expect(report.first_divergence?.offset).toBe(offset);
@@ -85,14 +91,18 @@ describe("names of lines in plain text", () => {
   const texts = [Buffer.from("a\nb\nc\n"), Buffer.from("a\nB\nc\n")] as const;
 
   test("--only doesn't hide the line that it names", async () => {
-    const found = await compareFiles(texts, null, { fields: [], only: ["line[2]"], spans: [] });
+    const found = await compareFiles(texts, null, {
+      ignoredPaths: [],
+      only: ["line[2]"],
+      spans: [],
+    });
     expect(found.comparison.verdict).toBe("mismatch");
     expect(found.text?.notes).toEqual([{ why: "all-lines", name: "line[2]" }]);
   });
 
   test("an ignored line is reported as differing only if it differs", async () => {
     const fields = ["line[1]", "line[2]", "line[3]", "line[999999999999]"];
-    const found = await compareFiles(texts, null, { fields, spans: [] });
+    const found = await compareFiles(texts, null, { ignoredPaths: fields, spans: [] });
     expect(found.comparison.verdict).toBe("match");
     expect(found.ignored.map(({ path }) => path)).toEqual(["line[2]"]);
   });
@@ -104,7 +114,7 @@ describe("names of lines in plain text", () => {
   ])("a line that only one file has is not both wrong and ignored: %s", async (_, one, other) => {
     const files = [Buffer.from(one), Buffer.from(other)] as const;
     for (const pair of [files, [files[1], files[0]] as const]) {
-      const found = await compareFiles(pair, null, { fields: ["line[2]"], spans: [] });
+      const found = await compareFiles(pair, null, { ignoredPaths: ["line[2]"], spans: [] });
       const isWrong = found.text?.diff.differences.some(({ path }) => path[1].index === 2);
       expect(found.comparison.verdict).not.toBe("match");
       expect(found.ignored.length).toBe(isWrong ? 0 : 1);
@@ -114,14 +124,20 @@ describe("names of lines in plain text", () => {
 
 test("a line that is shown with other bytes than its ignored ones has a note", async () => {
   const texts = [Buffer.from("t=123 x=1\n"), Buffer.from("t=456 x=2\n")] as const;
-  const found = await compareFiles(texts, null, { fields: [], spans: [{ from: 2, until: 4 }] });
+  const found = await compareFiles(texts, null, {
+    ignoredPaths: [],
+    spans: [{ from: 2, until: 4 }],
+  });
   expect(found.text?.notes).toEqual([{ why: "spans" }]);
 });
 
 describe("ignored bytes don't make JSON look invalid", () => {
   async function reported(actual: string, fields: string[] = []) {
     const texts = [Buffer.from('{"t":"12","x":1}'), Buffer.from(actual)] as const;
-    const found = await compareFiles(texts, null, { fields, spans: [{ from: 6, until: 9 }] });
+    const found = await compareFiles(texts, null, {
+      ignoredPaths: fields,
+      spans: [{ from: 6, until: 9 }],
+    });
     return reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "").files;
   }
 
@@ -148,7 +164,7 @@ test.each([
   ["beginning", `${LONG}1\nb\n`, `${LONG}2\n${LONG}1\nb\n`],
 ])("changed lines may reach far into the equal %s", async (_, expected, actual) => {
   const texts = [Buffer.from(expected), Buffer.from(actual)] as const;
-  const found = await compareFiles(texts, null, { fields: [], spans: [] });
+  const found = await compareFiles(texts, null, { ignoredPaths: [], spans: [] });
   const { alignment } = reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "");
   const { equal_bytes = 0, unaligned_actual_bytes = 0 } = alignment ?? {};
   expect(equal_bytes + unaligned_actual_bytes).toBe(actual.length);
@@ -156,7 +172,7 @@ test.each([
 
 test("an ignored line of another length doesn't shift the changes after it", async () => {
   const texts = [Buffer.from("y\nb\n"), Buffer.from(`${LONG}\n\nb\n`)] as const;
-  const found = await compareFiles(texts, null, { fields: ["line[1]"], spans: [] });
+  const found = await compareFiles(texts, null, { ignoredPaths: ["line[1]"], spans: [] });
   const { alignment, files } = reportOfFiles(
     found,
     { expected: "a", actual: "b", layout: null },

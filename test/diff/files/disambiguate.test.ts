@@ -8,7 +8,7 @@ import { reported } from "../../support/reported.ts";
 async function reportOn(expected: string, actual: string) {
   const bytesOf = (text: string) => Uint8Array.from(text, (one) => one.charCodeAt(0));
   const files = [bytesOf(expected), bytesOf(actual)] as const;
-  const findings = await compareFiles([...files], null, { fields: [], spans: [] });
+  const findings = await compareFiles([...files], null, { ignoredPaths: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 
@@ -51,7 +51,7 @@ test.each([1000, 4094, 9000])(
 test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\t"'])(
   "%s is read as a JSON value",
   async (value) => {
-    const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { fields: ["b"] });
+    const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { ignoredPaths: ["b"] });
     expect(lines[0]).toBe("everything that is compared agrees");
   },
 );
@@ -59,7 +59,7 @@ test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\
 test.each(["tru", "nan", "inf", "None", "0x1f", "'a'", "[1,]", "{a:1}", "2/**/"])(
   "%s isn't read as a JSON value, even in an ignored member",
   async (value) => {
-    const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { fields: ["b"] });
+    const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { ignoredPaths: ["b"] });
     expect(lines[0]).toContain("not valid JSON");
   },
 );

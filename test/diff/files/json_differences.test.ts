@@ -137,7 +137,7 @@ test.each([
   ['{"l":[3,{"y":2,"x":1}],"a":1}', `l has the same 2 elements in another order${MAP}`],
 ])("the order of members can be ignored, and hides nothing else: %s", async (actual, first) => {
   const lines = await reported('{"a":1,"l":[{"x":1,"y":2},3]}', actual, {
-    fields: ["member order"],
+    ignoredPaths: ["member order"],
   });
   expect(lines[0]).toBe(first);
   expect(lines.join()).not.toMatch(/members|neither/);
@@ -155,15 +155,15 @@ describe("names choose what is compared", () => {
   const actual = STEPS.replaceAll('"refund":0', '"refund":9').replace('"pc":2', '"pc": 7');
   const DIFFERS = "line[2].pc is 7, expected 2";
   test.each([
-    [{ fields: ["line[].refund"] }, [DIFFERS, "ignored   line[].refund differs (--ignore)"]],
+    [{ ignoredPaths: ["line[].refund"] }, [DIFFERS, "ignored   line[].refund differs (--ignore)"]],
     [{ only: ["line[].pc"] }, [DIFFERS, "ignored   the rest differs (--only)"]],
     [{ only: ["line[].gas"] }, [SAME, "ignored   the rest differs (--only)"]],
     [
-      { fields: ["line[].refund", "line[2].pc"] },
+      { ignoredPaths: ["line[].refund", "line[2].pc"] },
       [SAME, "ignored   line[].refund differs (--ignore)", "line[2].pc differs (--ignore)"],
     ],
     [
-      { fields: ["line[].refnd"], only: ["line[].refund"] },
+      { ignoredPaths: ["line[].refnd"], only: ["line[].refund"] },
       [
         "refund is 9, expected 0, in all 3 lines",
         "ignored   the rest differs (--only)",
@@ -183,24 +183,24 @@ describe("names choose what is compared", () => {
   const LINES = '{"g":1}\n\n{"g":2}\n{"g":3}\n';
   const LISTED = '{"line":[{"x":1}],"x":3}';
   test.each([
-    [{ fields: ["line[1].g"] }, LINES, "2", ["changed line[3].g"]],
-    [{ fields: ["line[3].g"] }, LINES, "2", []],
-    [{ fields: ["line[3]"] }, LINES, "2", []],
+    [{ ignoredPaths: ["line[1].g"] }, LINES, "2", ["changed line[3].g"]],
+    [{ ignoredPaths: ["line[3].g"] }, LINES, "2", []],
+    [{ ignoredPaths: ["line[3]"] }, LINES, "2", []],
     [{ only: ["line[3].g"] }, LINES, "1", []],
     [{ only: ["line[3].g"] }, LINES, "2", ["changed line[3].g"]],
-    [{ fields: ["line[5].g"] }, '{"g":1}', "1", ["changed g"]],
-    [{ fields: ["line[1].g"] }, '{"g":1}', "1", []],
-    [{ fields: ["line[].g"] }, '{"line":4,"g":1}', "1", []],
+    [{ ignoredPaths: ["line[5].g"] }, '{"g":1}', "1", ["changed g"]],
+    [{ ignoredPaths: ["line[1].g"] }, '{"g":1}', "1", []],
+    [{ ignoredPaths: ["line[].g"] }, '{"line":4,"g":1}', "1", []],
     [{ only: ["line[].x"] }, LISTED, "1", ["changed line[0].x"]],
-    [{ fields: ["line[].x"] }, LISTED, "3", ["changed x"]],
-    [{ fields: ['[""]'] }, '{"":2,"g":1}', "1", ["changed g"]],
+    [{ ignoredPaths: ["line[].x"] }, LISTED, "3", ["changed x"]],
+    [{ ignoredPaths: ['[""]'] }, '{"":2,"g":1}', "1", ["changed g"]],
   ])("%j selects no other part of %j, if %s is wrong", (names, text, value, differences) => {
     expect(found(text, text.replace(value, "9"), names)).toEqual(differences);
   });
 
   test("also in a file with a single line", async () => {
     const [first = ""] = STEPS.split("\n");
-    const names = { fields: ["line[].refund"] };
+    const names = { ignoredPaths: ["line[].refund"] };
     expect(await reported(first, first.replace("0}", "1}"), names)).toContain(SAME);
   });
 });
@@ -217,7 +217,7 @@ test("an escaped name equals its unescaped form", async () => {
 });
 
 describe("another spelling of the same value", () => {
-  const IGNORED = { fields: ["value spelling"] };
+  const IGNORED = { ignoredPaths: ["value spelling"] };
 
   test.each([
     ['"a<b"', String.raw`"a\u003cb"`],
@@ -314,7 +314,7 @@ test("the whole file has a name in sentences", async () => {
 });
 
 test("a name that no file has gets a suggestion", async () => {
-  expect(await reported(STEPS, STEPS.replace("1", "7"), { fields: ["pc"] })).toContain(
+  expect(await reported(STEPS, STEPS.replace("1", "7"), { ignoredPaths: ["pc"] })).toContain(
     "note      neither file has pc; did you mean line[].pc?",
   );
 });
@@ -353,7 +353,7 @@ test.each([
   ['\ufeff{"a":1,"b":2}', [], [MARK]],
   ['\ufeff{"a":7,"b":2}', ["a"], expect.arrayContaining([MARK])],
 ])("JSON is read after a byte order mark: %j", async (actual, fields, lines) => {
-  expect(await reported('{"a":1,"b":2}', actual, { fields })).toEqual(lines);
+  expect(await reported('{"a":1,"b":2}', actual, { ignoredPaths: fields })).toEqual(lines);
 });
 
 const INVALID = "the file is not valid JSON:";
@@ -421,7 +421,7 @@ describe("elements that only one file has", () => {
 
   test("a difference in an ignored member doesn't prevent pairing", async () => {
     const actual = changed(without(12), 15, { id: 40, at: 1 });
-    expect(await reportedFor(actual, { fields: ["orders[].at"] })).toContain(
+    expect(await reportedFor(actual, { ignoredPaths: ["orders[].at"] })).toContain(
       "besides   orders[id=40].id is 40, expected 15",
     );
   });

@@ -19,7 +19,7 @@ test.each([
   actual[0] = 1;
   actual[count - 1] = 1;
   const served = { ...layout, max_steps: LIMITS.served_layout_steps };
-  const findings = await compareFiles([expected, actual], served, { fields: [], spans: [] });
+  const findings = await compareFiles([expected, actual], served, { ignoredPaths: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: null };
   const said = reportOfFiles(findings, names, "").files?.notes ?? [];
   expect(said.filter((note) => note.startsWith("units is compared by index only"))).toHaveLength(
@@ -32,7 +32,7 @@ const MANY = 150_000;
 
 async function reportOn(fields: string, expected: Uint8Array, actual: Uint8Array) {
   const given = readLayout("t.ksy", `meta: {id: t}\nseq: [${fields}]`, () => null);
-  const findings = await compareFiles([expected, actual], given, { fields: [], spans: [] });
+  const findings = await compareFiles([expected, actual], given, { ignoredPaths: [], spans: [] });
   return reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
 }
 

@@ -8,7 +8,7 @@ import { renderText } from "../../../src/report/text.ts";
 import { differences } from "../../support/differences.ts";
 import { reported } from "../../support/reported.ts";
 
-const IGNORED = { fields: ["timestamps"] };
+const IGNORED = { ignoredPaths: ["timestamps"] };
 const SAID = "ignored   the time in timestamps differs (--ignore)";
 
 test.each([
@@ -32,7 +32,7 @@ test.each([
 ])("timestamps are found, and nothing else: %s", (line, rest) => {
   expect(
     new TextDecoder()
-      .decode(LineMask.of(IGNORED.fields)?.over(utf8Bytes(line)))
+      .decode(LineMask.of(IGNORED.ignoredPaths)?.apply(utf8Bytes(line)))
       .replaceAll("\n", "@"),
   ).toBe(rest ?? line);
 });
@@ -49,11 +49,11 @@ test("lines with other timestamps are reported once, and hide no other differenc
   ];
   const times = ["timestamps", "line[1]", "9:00:10", "11:00:10", 39];
   expect(await differences(a, b)).toEqual([...others, times]);
-  expect(await differences(a, b, { ignore: IGNORED.fields })).toEqual(others);
+  expect(await differences(a, b, { ignore: IGNORED.ignoredPaths })).toEqual(others);
   const report = await diff(a, b);
   expect(report.files?.varying).toEqual({ names: ["timestamps"], lines: 39, first_other_line: 31 });
   expect(renderText(report)).toContain("is in line 31. To ignore them: --ignore timestamps");
-  const rest = await diff(a, b, { ignore: IGNORED.fields });
+  const rest = await diff(a, b, { ignore: IGNORED.ignoredPaths });
   expect(rest.first_divergence?.offset).toBe(b.indexOf("\n11:00:41"));
 });
 

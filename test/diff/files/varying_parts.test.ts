@@ -18,7 +18,7 @@ test.each([
   ["pid=2026-01-31T10:00:00Z 10:00:00 a.b=1", "pid=@ 10:00:00 a.b=@"],
   ['ppid=1 my.pid=1 my-pid=1 épid=1 PID=1 pid= 1 pid="1" pid =1 axb=1', null],
 ])("only the values after a prefix are masked: %s", (line, rest) => {
-  const masked = LineMask.of(["pid=", "a.b="])?.over(utf8Bytes(line));
+  const masked = LineMask.of(["pid=", "a.b="])?.apply(utf8Bytes(line));
   expect(new TextDecoder().decode(masked).replaceAll("\n", "@")).toBe(rest ?? line);
 });
 
@@ -37,7 +37,7 @@ test("a word that differs in every line is reported once, and hides no other dif
   const rest = await reportOf(a, b, ["timestamps"]);
   expect(rest.files?.varying).toEqual({ names: ["pid="], lines: 39, first_other_line: 31 });
   expect(rest.first_divergence?.offset).toBe(b.indexOf("33"));
-  expect(await reported(a, b, { fields: ["pid=", "timestamps"] })).toEqual([
+  expect(await reported(a, b, { ignoredPaths: ["pid=", "timestamps"] })).toEqual([
     other,
     "ignored   the value after pid= differs (--ignore)",
     expect.stringContaining("the time in timestamps differs (--ignore)"),

@@ -103,7 +103,7 @@ const ships = fc.uniqueArray(
 
 async function causeOf(expected: Uint8Array, actual: Uint8Array): Promise<string | null> {
   const { cause } =
-    (await compareFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
+    (await compareFiles([expected, actual], layout, { ignoredPaths: [], spans: [] })).layout ?? {};
   return cause && describeCause(cause);
 }
 

@@ -5,7 +5,11 @@ import { fromHex } from "../../support/hex.ts";
 
 function checked(text, expected, actual, only, fields = []) {
   const layout = readLayout("t.ksy", text, () => null);
-  return compareFiles([fromHex(expected), fromHex(actual)], layout, { fields, only, spans: [] });
+  return compareFiles([fromHex(expected), fromHex(actual)], layout, {
+    ignoredPaths: fields,
+    only,
+    spans: [],
+  });
 }
 
 const MAGIC = "seq: [{id: magic, contents: A}, {id: hp, type: u1}, {id: x, type: u1}]";

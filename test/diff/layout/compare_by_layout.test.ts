@@ -20,7 +20,7 @@ async function checked(fields: string, expected: string, actual: string, ignored
   const text = `meta: {id: t, endian: le, encoding: UTF-8}\n${fields}`;
   const layout = readLayout("t.ksy", text, () => null);
   const files = [fromHex(expected), fromHex(actual)] as const;
-  return compareFiles(files, layout, { fields: ignored, spans: [] });
+  return compareFiles(files, layout, { ignoredPaths: ignored, spans: [] });
 }
 
 async function reported(...given: Parameters<typeof checked>): Promise<string> {
@@ -356,7 +356,7 @@ test("a chosen field that isn't compared is named", async () => {
   const layout = readLayout("t.ksy", `meta: {id: t, endian: le}\n${MISSING}`, () => null);
   const files = [fromHex("0001000000"), fromHex("0201000000")] as const;
   const only = ["has", "hp", "at"];
-  const found = await compareFiles(files, layout, { fields: [], only, spans: [] });
+  const found = await compareFiles(files, layout, { ignoredPaths: [], only, spans: [] });
   expect(reportOfFiles(found, NAMES, "").files?.notes).toEqual([
     "--only has compares nothing: neither file has it, or it is ignored",
     "--only hp compares nothing: neither file has it, or it is ignored",

@@ -9,7 +9,7 @@ async function reported(fields, expected, actual) {
   const text = `seq: [${fields}]\ntypes: {unit: {seq: [{id: id, type: u1}, {id: hp, type: u1}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
   const files = [fromHex(expected), fromHex(actual)] as const;
-  const findings = await compareFiles(files, layout, { fields: [], spans: [] });
+  const findings = await compareFiles(files, layout, { ignoredPaths: [], spans: [] });
   return reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
 }
 
@@ -78,7 +78,8 @@ types: {e: {seq: [{id: id, type: u2le}]}}`;
   const ids = Uint16Array.from({ length: 8400 }, (_, i) => i);
   const files = [ids, ids.filter((id) => id % 2 === 1)].map(({ buffer }) => new Uint8Array(buffer));
   const layout = readLayout("t.ksy", text, () => null);
-  const { reported } = (await compareFiles(files, layout, { fields: [], spans: [] })).layout ?? {};
+  const { reported } =
+    (await compareFiles(files, layout, { ignoredPaths: [], spans: [] })).layout ?? {};
   expect(reported).toMatchObject({ isReordered: true, total: 4200 });
   expect(reported.differences[0]).toMatchObject({ what: "missing", offsets: [0, 0] });
 });

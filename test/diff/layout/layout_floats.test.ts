@@ -11,7 +11,7 @@ const FILES = [
 ].map((floats) => new Uint8Array(Float64Array.from(floats).buffer));
 
 const checked = (mark, tolerance) =>
-  compareFiles(FILES, layoutWith(mark), { fields: [], spans: [], tolerance });
+  compareFiles(FILES, layoutWith(mark), { ignoredPaths: [], spans: [], tolerance });
 
 test("without a tolerance, the largest distance is measured", async () => {
   const { comparison, layout: found } = await checked("");

@@ -40,7 +40,7 @@ const HISTORY = [1, 2, 3, 4, 5, 6, 7, 8];
 
 async function linesOf(actual: Uint8Array): Promise<string[]> {
   const dumps = [boardOf(RIGHT, HISTORY), actual] as const;
-  const findings = await compareFiles(dumps, LAYOUT, { fields: [], spans: [] });
+  const findings = await compareFiles(dumps, LAYOUT, { ignoredPaths: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: null };
   return renderText(reportOfFiles(findings, names, "assay diff a.bin b.bin"))
     .split("\n")
@@ -106,7 +106,7 @@ types:
     dump("\x01Zo\xc3\xa9\0\x02Pip\0"),
     dump("\x01Zo\xc3\0\x02Pip\0\x03Coo\0"),
   ] as const;
-  const findings = await compareFiles(dumps, layout, { fields: [], spans: [] });
+  const findings = await compareFiles(dumps, layout, { ignoredPaths: [], spans: [] });
   const names = { expected: "a.bin", actual: "b.bin", layout: null };
   const text = renderText(reportOfFiles(findings, names, ""));
   expect(text).toMatch(
@@ -134,7 +134,7 @@ types:
   const right = birds([1, 9, 5, "Zoë "], [2, 9, 3, "Pip"], [3, 9, 3, "Coo"], [4, 9, 4, "Noë"]);
 
   async function notesOf(actual: Uint8Array, expected = right, by = layout): Promise<string[]> {
-    const findings = await compareFiles([expected, actual], by, { fields: [], spans: [] });
+    const findings = await compareFiles([expected, actual], by, { ignoredPaths: [], spans: [] });
     const names = { expected: "a.bin", actual: "b.bin", layout: null };
     const text = renderText(reportOfFiles(findings, names, ""));
     return text.split("\n").filter((line) => /^( {2}(elements|note)| {12}birds\[id)/.test(line));
@@ -174,7 +174,7 @@ test("edits beyond the limit of a report are counted", async () => {
   const right = Uint8Array.from({ length: 4000 }, (_, i) => ((i * i) % 251) * (i % 2));
   const wrong = right.map((byte, i) => (i % 50 === 9 ? byte ^ (1 + i / 50) : byte));
   const findings = await compareFiles([right, wrong.filter((_, i) => i !== 3990)], null, {
-    fields: [],
+    ignoredPaths: [],
     spans: [],
   });
   const text = renderText(

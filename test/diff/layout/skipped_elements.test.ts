@@ -39,7 +39,7 @@ const dumpOf = (ships) => Uint8Array.from([ships.length, 0, ...ships.flat(), 9])
 const EXPECTED = dumpOf(SHIPS);
 
 function compared(actual, blockBytes) {
-  const nothing = { fields: [], spans: [] };
+  const nothing = { ignoredPaths: [], spans: [] };
   const limits = alignmentLimits(undefined);
   const work = compareByLayout([EXPECTED, actual], actual, layout, nothing, limits, blockBytes);
   // `at` and `node` are internal row numbers, which never appear in a report.

@@ -9,7 +9,7 @@ const fromHex = (digits: string) =>
   Uint8Array.from(digits.match(/\w\w/g) ?? [], (pair) => Number.parseInt(pair, 16));
 
 async function compare(expected: Uint8Array, actual: Uint8Array, as?: string) {
-  const settings = { fields: [], spans: [], ...(as && { as }) };
+  const settings = { ignoredPaths: [], spans: [], ...(as && { as }) };
   const files = { names: ["a", "b"], dumps: [expected, actual] } as const;
   return (await compareBytes({ ...files, layout: null, settings, command: "" })).report;
 }

@@ -187,7 +187,7 @@ describe("an alignment", () => {
     );
     const { swaps } = findOrder(finished(FieldTable.of(map, dump)), encode(swapped, sensors));
     expect(
-      swaps.map(({ first, second, showing, total }) => [
+      swaps.map(({ first, second, visibleAt: showing, total }) => [
         first.kind,
         second.kind,
         showing.length,

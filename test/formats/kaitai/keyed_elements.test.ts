@@ -44,7 +44,7 @@ function dumpOf(...docks: readonly string[]): Uint8Array {
 
 async function found(expected: Uint8Array, actual: Uint8Array): Promise<string[]> {
   const { keyed } =
-    (await compareFiles([expected, actual], layout, { fields: [], spans: [] })).layout ?? {};
+    (await compareFiles([expected, actual], layout, { ignoredPaths: [], spans: [] })).layout ?? {};
   return [
     ...(keyed?.reordered.map((list) => `${list} are in another order`) ?? []),
     ...(keyed?.differences.map(describeDifference) ?? []),
@@ -89,7 +89,8 @@ test.each([
   ["a1 \uff5e2 \u{10000}3", "a1 \u{10000}3 \uff5e2", "UTF-8", "UTF-16"],
 ])("%s and %s are sorted differently", async (expected, actual, right, wrong) => {
   const dumps = [dumpOf(expected), dumpOf(actual)] as const;
-  const { cause } = (await compareFiles(dumps, layout, { fields: [], spans: [] })).layout ?? {};
+  const { cause } =
+    (await compareFiles(dumps, layout, { ignoredPaths: [], spans: [] })).layout ?? {};
   expect(cause).toMatchObject({ kind: "element-order", expected: right, actual: wrong });
 });
 
@@ -127,7 +128,7 @@ test("exactly the missing, new and changed ships are found", async () => {
       const wrong = [...ids].filter((id) => expected[id] !== actual[id]);
       const dumps = [written(expected), written(actual)] as const;
       const { cause, keyed } =
-        (await compareFiles(dumps, flat, { fields: [], spans: [] })).layout ?? {};
+        (await compareFiles(dumps, flat, { ignoredPaths: [], spans: [] })).layout ?? {};
       if (cause !== null) return;
       const found = new Set(keyed?.differences.map(({ path }) => /=(\d+)/.exec(path)?.[1]));
       expect([...found].sort()).toEqual(wrong.sort());
@@ -163,7 +164,7 @@ types:
     ...ship(3, "six", 7),
   ]);
   const { keyed } =
-    (await compareFiles([expected, actual], long, { fields: [], spans: [] })).layout ?? {};
+    (await compareFiles([expected, actual], long, { ignoredPaths: [], spans: [] })).layout ?? {};
   expect(keyed?.total).toBe(1);
   expect(keyed?.differences.map(describeDifference)).toEqual([
     "ships[id=2].map is …080506, expected …070506",
@@ -181,7 +182,8 @@ types:
 `;
   const files = [Uint8Array.of(7, 1, 50, 7, 2, 60), Uint8Array.of(7, 2, 61)] as const;
   const stored = readLayout("t.ksy", text, () => null);
-  const { keyed } = (await compareFiles(files, stored, { fields: [], spans: [] })).layout ?? {};
+  const { keyed } =
+    (await compareFiles(files, stored, { ignoredPaths: [], spans: [] })).layout ?? {};
   expect(keyed?.differences).toMatchObject([
     { what: "missing", path: "ships[id=7,1]" },
     { what: "different", path: "ships[id=7,2].hp", expected: "60", actual: "61" },

@@ -22,7 +22,7 @@ const bytes = (digits: string) =>
 async function wrong(actual: string, ignored: readonly string[] = []) {
   const dumps = [bytes("02 ac02 07 05 09"), bytes(actual)] as const;
   const layout = readLayout("t.ksy", LAYOUT, () => null);
-  const found = await compareFiles(dumps, layout, { fields: ignored, spans: [], only: [] });
+  const found = await compareFiles(dumps, layout, { ignoredPaths: ignored, spans: [], only: [] });
   return (
     found.layout?.wrong && [
       found.comparison.first?.path,
@@ -51,7 +51,7 @@ instances: {rows: {pos: at, type: row, repeat: expr, repeat-expr: 2}}
 types: {row: {seq: [{id: hp, type: u2}]}}`;
   const layout = readLayout("t.ksy", text, () => null);
   const dumps = [bytes("03 aaaa 0500 0600"), bytes("03 aaaa 0500 0700")] as const;
-  const found = await compareFiles(dumps, layout, { fields: [], spans: [], only: [] });
+  const found = await compareFiles(dumps, layout, { ignoredPaths: [], spans: [], only: [] });
   expect(found.comparison.first).toMatchObject({ path: "rows[1].hp", field_offset: 5 });
   expect(found.layout?.wrong).toMatchObject({ kind: "rows[].hp", expected: "6", actual: "7" });
 });

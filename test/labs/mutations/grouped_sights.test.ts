@@ -4,7 +4,7 @@ import { GroupedSights } from "../../../scripts/support/grouped_sights.ts";
 const MUTANTS = Array.from({ length: 40 }, (_, i) => i + 1);
 /** Mutations 2n and 2n + 1 change the same source location. */
 const PLACES = {
-  areApart: (numbers: readonly number[]) =>
+  areCompatible: (numbers: readonly number[]) =>
     new Set(numbers.map((number) => number >> 1)).size === numbers.length,
 };
 
@@ -12,7 +12,7 @@ const PLACES = {
 function scene(alone: readonly number[], pair: readonly number[]) {
   return {
     isSeen(numbers: readonly number[]): boolean {
-      expect(PLACES.areApart(numbers)).toBe(true);
+      expect(PLACES.areCompatible(numbers)).toBe(true);
       const has = (number: number) => numbers.includes(number);
       return alone.some(has) || pair.every(has);
     },

@@ -102,7 +102,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     const long = scenarioOfFlags(lab, LONG[lab.id] as string);
     const reach = mutations.reach(long);
-    const work = mutations.reaching(long);
+    const work = mutations.reachInSlices(long);
     let slices = 1;
     let made = work.next();
     for (; made.done !== true; made = work.next()) {
@@ -173,7 +173,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const classes = (await mutations.classes()).filter(({ outcomeIn }) => outcomeIn(id));
     const letters = { same: ".", dump: "d", listing: "l", endless: "e", crash: "c" };
     for (const { number, outcomeIn } of classes.filter((_, i) => i % 100 === 0)) {
-      const sight = letters[examined.sight(number)];
+      const sight = letters[examined.outcomeOf(number)];
       const letter = sight === "d" ? examined.letterOfDump(number) : sight;
       expect([mutations.idOf(number), letter]).toEqual([mutations.idOf(number), outcomeIn(id)]);
     }

@@ -20,7 +20,7 @@ export async function examined(
   layout: LayoutFile | null = null,
   ignored: readonly string[] = [],
 ): Promise<Examined> {
-  const findings = await compareFiles(files, layout, { fields: ignored, spans: [] });
+  const findings = await compareFiles(files, layout, { ignoredPaths: ignored, spans: [] });
   const report = reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
   return { findings, report, line: renderVerdict(report).trimEnd() };
 }

@@ -54,7 +54,7 @@ export function optionsOf({ areLines, ignored, only, forms, tolerance }: ChosenP
       .map((step) => `[${step === null ? "" : JSON.stringify(step)}]`)
       .join("");
   return {
-    fields: [...ignored.map(textOf), ...forms],
+    ignoredPaths: [...ignored.map(textOf), ...forms],
     only: only.map(textOf),
     ...(tolerance !== null && { tolerance: { absolute: tolerance } }),
   };

@@ -64,9 +64,11 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   if (`${expected}` === `${actual}` && right.first === null)
     doubts.check("no match", isMatch, path);
   else if (isMatch && !right.isSameElsewhere) doubts.check("match", agree(false), path);
-  const only = await compareFiles(files, layout, { fields: [], only: [path], spans: [] }).catch(
-    (error) => (error instanceof NothingCompared ? null : Promise.reject(error)),
-  );
+  const only = await compareFiles(files, layout, {
+    ignoredPaths: [],
+    only: [path],
+    spans: [],
+  }).catch((error) => (error instanceof NothingCompared ? null : Promise.reject(error)));
   if (only?.comparison.verdict === "match") doubts.check("match with --only", agree(true), path);
   return doubts.wrong;
 }

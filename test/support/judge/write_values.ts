@@ -56,13 +56,13 @@ class Writer {
   /** Bits that don't fill a byte yet, in the order in which they were written. */
   private bits: (number | null)[] = [];
 
-  private readonly habits: Habits;
+  private readonly quirks: Habits;
   /** Where the outermost C struct around the current field begins; null outside of C structs. */
   private base: number | null = null;
 
   constructor(areBitsLittle: boolean, habits: Habits, areHidden: boolean) {
     this.areBitsLittle = areBitsLittle;
-    this.habits = habits;
+    this.quirks = habits;
     this.areHidden = areHidden;
   }
 
@@ -70,7 +70,7 @@ class Writer {
     const { name, fields } = structure;
     const written = new Map<string, bigint>();
     const members = membersOf(structure).length;
-    const isOutermost = this.base === null && this.habits.padded.includes(name);
+    const isOutermost = this.base === null && this.quirks.padded.includes(name);
     if (isOutermost) {
       this.fillByte();
       this.base = this.bytes.length;
@@ -114,9 +114,9 @@ class Writer {
     const field = fields.find(({ id }) => id === counts) as Field;
     const value = values[field.id] as Value;
     if (field.repeat !== null) return BigInt((value as readonly Value[]).length);
-    const { zeros, areCounted, countsCharacters } = this.habits;
+    const { zeros, areCounted, countsCharacters } = this.quirks;
     if (countsCharacters && typeof value === "string") return BigInt([...value].length);
-    const inner = new Writer(this.areBitsLittle, this.habits, this.areHidden);
+    const inner = new Writer(this.areBitsLittle, this.quirks, this.areHidden);
     inner.value(field.kind, value, new Map());
     inner.fillByte();
     const isFree = field.kind.is === "text" && !areCounted;
@@ -137,7 +137,7 @@ class Writer {
         break;
       case "text":
         this.add(ended(kind.extent, encoded(value as string, kind.encoding), kind));
-        if (kind.extent.by === "length" && this.habits.zeros > 0) this.add([0]);
+        if (kind.extent.by === "length" && this.quirks.zeros > 0) this.add([0]);
         break;
       case "bytes":
         this.add(ended(kind.extent, [...(value as Uint8Array)], kind));

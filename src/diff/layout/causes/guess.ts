@@ -28,7 +28,7 @@ export class GuessedDump {
   }
 
   /** Whether the actual dump continues with these expected bytes. If so, moves past them. */
-  copies(from: number, until: number): boolean {
+  matchBytes(from: number, until: number): boolean {
     const { expected, actual, at } = this;
     const shift = at - from;
     if (until + shift > actual.length) return false;
@@ -38,7 +38,7 @@ export class GuessedDump {
   }
 
   /** Whether the actual dump continues with the field, as guessed. `from` leaves out bytes that an earlier bit field covered. */
-  follows(found: FoundField, from: number, mayDiffer: boolean): boolean {
+  matchField(found: FoundField, from: number, mayDiffer: boolean): boolean {
     const { guess } = this;
     if (guess.padding !== undefined) this.at += guess.padding(found, this.at);
     const bytes = guess.written?.(found, this.expected.subarray(from, found.end)) ?? null;
@@ -46,7 +46,7 @@ export class GuessedDump {
       this.at += bytes?.length ?? found.end - from;
       return true;
     }
-    if (bytes === null) return this.copies(from, found.end);
+    if (bytes === null) return this.matchBytes(from, found.end);
     for (let i = 0; i < bytes.length; i++) if (bytes[i] !== this.actual[this.at + i]) return false;
     this.at += bytes.length;
     return true;

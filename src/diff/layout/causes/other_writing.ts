@@ -38,18 +38,18 @@ export function* findWriting(fields: ReadFields, actual: Uint8Array): Work<Files
       if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
       const { found } = walk;
       const { start, end } = found;
-      if (done < start) keep((guess) => guess.copies(done, start));
+      if (done < start) keep((guess) => guess.matchBytes(done, start));
       // A bit field may begin in a byte that the last one covered.
       const from = Math.max(done, start);
       while (row < fields.size - 1 && isBefore(fields, row, found)) row++;
       const isFree = found.type.kind !== "bits" && fields.kind(row).ignored !== null;
-      keep((guess) => guess.follows(found, from, isFree));
+      keep((guess) => guess.matchField(found, from, isFree));
       done = Math.max(done, end);
     }
   } catch (error) {
     if (!(error instanceof DumpParseError)) throw error;
   }
-  keep((guess) => guess.copies(done, expected.length));
+  keep((guess) => guess.matchBytes(done, expected.length));
   return guesses.map((guess) => guess.cause()).find((cause) => cause !== null) ?? null;
 }
 

@@ -63,14 +63,14 @@ const BEGUN_UNITS = 4;
 /** Evaluates a layout's expressions with the values of one dump. */
 export class DumpExpressions implements ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
-  readonly effort: Effort;
+  readonly budget: Effort;
   private readonly names: LayoutNames;
   private depth = 0;
 
-  constructor(names: LayoutNames, effort: Effort) {
+  constructor(names: LayoutNames, budget: Effort) {
     this.names = names;
     this.files = names.files;
-    this.effort = effort;
+    this.budget = budget;
   }
 
   /** Runs `work` in the scope of a structure. Adds the field's path and offset to errors from expressions. */
@@ -81,16 +81,16 @@ export class DumpExpressions implements ExpressionHost {
     item: LayoutValue,
     work: (scope: ExpressionScope) => Result,
   ): Result {
-    this.effort.beginExpression();
+    this.budget.beginExpression();
     try {
-      this.effort.spend(BEGUN_UNITS);
+      this.budget.spend(BEGUN_UNITS);
       return work({ self: struct, item, index, host: this });
     } catch (error) {
       const words = faultOfLayout(error);
       if (words === null) throw error;
       throw faultAt(struct, field, index, `can't be read: ${words}`);
     } finally {
-      this.effort.endExpression();
+      this.budget.endExpression();
     }
   }
 
@@ -117,7 +117,7 @@ export class DumpExpressions implements ExpressionHost {
   }
 
   /** The type that a switch chooses; null if no case matches and the field has no size. */
-  chosen(
+  resolveSwitch(
     { on, cases, other }: Extract<FieldType, { kind: "switch" }>,
     struct: ReadStruct,
     field: LayoutField,

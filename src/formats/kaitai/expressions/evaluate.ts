@@ -26,7 +26,7 @@ import { memberOfText } from "./text_members.ts";
 /** The services that the dump's reader provides to expressions. */
 export interface ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
-  readonly effort: Effort;
+  readonly budget: Effort;
   /** A field, parameter or instance of a structure. */
   member(of: ReadStruct, name: string): LayoutValue;
   /** Whether the structure's numbers are little-endian, if that is computed. */
@@ -43,7 +43,7 @@ export interface ExpressionScope {
 }
 
 export function evaluate(expression: Expression, scope: ExpressionScope): LayoutValue {
-  scope.host.effort.spend(1);
+  scope.host.budget.spend(1);
   switch (expression.kind) {
     case "value":
       return expression.value;
@@ -95,8 +95,8 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
 /** Charges the work budget for scanning a whole text, byte array or list. */
 export function spendOn(value: LayoutValue, { host }: Pick<ExpressionScope, "host">): void {
   if (typeof value === "string" || value instanceof Uint8Array) {
-    host.effort.spend(value.length >> 1);
-  } else if (Array.isArray(value)) host.effort.spend(value.length);
+    host.budget.spend(value.length >> 1);
+  } else if (Array.isArray(value)) host.budget.spend(value.length);
 }
 
 function binary(
@@ -192,7 +192,7 @@ function memberOf(
     return memberOfStruct(of.struct, name, scope);
   }
   // `reverse` costs more, because it builds an array of characters.
-  if (typeof of === "string") scope.host.effort.spend(of.length >> (name === "reverse" ? 0 : 2));
+  if (typeof of === "string") scope.host.budget.spend(of.length >> (name === "reverse" ? 0 : 2));
   const found =
     of instanceof ByteRange
       ? memberOfRange(of, name)
@@ -234,7 +234,7 @@ function memberOfList(
   if (name === "first" || name === "last")
     return element(of, name === "first" ? 0 : list.length - 1);
   if (name === "min" || name === "max") {
-    scope.host.effort.spend(list.length);
+    scope.host.budget.spend(list.length);
     const sign = name === "min" ? 1 : -1;
     let found = element(of, 0);
     for (let i = 1; i < list.length; i++) {

@@ -26,7 +26,7 @@ export function parseExpression(source: string, place: SourcePlace): Expression 
     refuse(place, `an expression has more than ${CHARACTERS} characters; expected a shorter one`);
   }
   try {
-    return new Parser(source).whole();
+    return new Parser(source).parse();
   } catch (error) {
     // Instances are parsed lazily during evaluation, so a stack overflow may have nothing to do with this expression.
     if (isStackFull(error as Error)) throw error;
@@ -47,33 +47,34 @@ export function exact(value: bigint): number | bigint {
 }
 
 class Parser {
-  private readonly words: readonly Word[];
+  private readonly tokens: readonly Word[];
   private at = 0;
   private level = 0;
 
   constructor(source: string) {
-    this.words = wordsOf(source);
+    this.tokens = wordsOf(source);
   }
 
-  whole(): Expression {
+  parse(): Expression {
     const expression = this.choice();
-    if (this.word.kind !== "end") throw new Error(`unexpected ${this.word.text}`);
+    if (this.token.kind !== "end") throw new Error(`unexpected ${this.token.text}`);
     return expression;
   }
 
-  private get word(): Word {
-    return this.words[this.at] as Word;
+  private get token(): Word {
+    return this.tokens[this.at] as Word;
   }
 
   private take(text: string): boolean {
-    const { kind } = this.word;
-    if (this.word.text !== text || (kind !== "sign" && kind !== "name")) return false;
+    const { kind } = this.token;
+    if (this.token.text !== text || (kind !== "sign" && kind !== "name")) return false;
     this.at++;
     return true;
   }
 
   private expect(text: string): void {
-    if (!this.take(text)) throw new Error(`expected ${text} before ${this.word.text || "its end"}`);
+    if (!this.take(text))
+      throw new Error(`expected ${text} before ${this.token.text || "its end"}`);
   }
 
   private choice(): Expression {
@@ -128,7 +129,7 @@ class Parser {
   }
 
   private name(): string {
-    const { kind, text } = this.word;
+    const { kind, text } = this.token;
     if (kind !== "name") throw new Error(`expected a name before ${text || "its end"}`);
     this.at++;
     return text;
@@ -138,8 +139,8 @@ class Parser {
   private type(): string {
     let type = "";
     while (!this.take(">")) {
-      if (this.word.kind === "end") throw new Error("expected > behind a type");
-      type += this.word.text;
+      if (this.token.kind === "end") throw new Error("expected > behind a type");
+      type += this.token.text;
       this.at++;
     }
     return type;
@@ -158,7 +159,7 @@ class Parser {
   }
 
   private atom(): Expression {
-    const { kind, text } = this.word;
+    const { kind, text } = this.token;
     this.at++;
     if (kind === "number") return { kind: "value", value: exact(wholeNumberOf(text) ?? 0n) };
     if (kind === "float") return { kind: "float", value: Number(text.replaceAll("_", "")) };
@@ -177,7 +178,7 @@ class Parser {
   /** Joins adjacent texts, as C does. */
   private joinedText(first: string): string {
     let text = first;
-    for (; this.word.kind === "text"; this.at++) text += unquoted(this.word.text);
+    for (; this.token.kind === "text"; this.at++) text += unquoted(this.token.text);
     return text;
   }
 
@@ -198,7 +199,7 @@ function pattern(text: string): Expression {
   return {
     kind: "joined",
     parts: parts.map((part, i) =>
-      i % 2 === 0 ? { kind: "value", value: unescaped(part) } : new Parser(part).whole(),
+      i % 2 === 0 ? { kind: "value", value: unescaped(part) } : new Parser(part).parse(),
     ),
   };
 }

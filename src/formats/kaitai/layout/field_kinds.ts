@@ -34,7 +34,7 @@ function shownIn(bytes: Uint8Array, found: FoundField | null): string {
 export class FieldKind {
   readonly id: number;
   /** The id of the first kind at this path: a switch may give a field several types. */
-  readonly same: number;
+  readonly pathId: number;
   /** The structure around it; null for the whole dump. */
   readonly outer: FieldKind | null;
   /** null for the whole dump, and for bytes that belong to no field. */
@@ -82,8 +82,8 @@ export class FieldKind {
     this.field = field;
     this.type = type;
     this.path = isElement ? `${path}[]` : path;
-    this.same = paths.get(this.path) ?? id;
-    paths.set(this.path, this.same);
+    this.pathId = paths.get(this.path) ?? id;
+    paths.set(this.path, this.pathId);
     this.repeats = isElement ? [...repeats, path] : repeats;
     this.isUnused = field?.after !== undefined;
     this.place =
@@ -227,8 +227,8 @@ export class FieldKinds {
   }
 
   /** The first kind at the same path. */
-  first({ same }: FieldKind): FieldKind {
-    return this.all[same] as FieldKind;
+  first({ pathId }: FieldKind): FieldKind {
+    return this.all[pathId] as FieldKind;
   }
 
   /** The kind of a field that can't be read. */

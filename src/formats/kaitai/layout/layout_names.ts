@@ -32,14 +32,14 @@ export class LayoutNames {
     const known = this.types.get(path) ?? findType(from, path, this.files);
     if (known === null) {
       const name = path.join("::");
-      const remedy = numberNamed(name) ?? this.likeType(name, from);
+      const remedy = numberNamed(name) ?? this.suggestType(name, from);
       refuse(place, `the type ${name} is unknown; ${remedy}`);
     }
     this.types.set(path, known);
     return known;
   }
 
-  private likeType(name: string, from: LayoutType): string {
+  private suggestType(name: string, from: LayoutType): string {
     const names = [...this.files.keys()];
     for (let at: LayoutType | null = from; at !== null; at = at.outer)
       names.push(...at.types.keys());

@@ -77,19 +77,19 @@ class Converter {
       return { kind: "text", text: "", isQuoted: false, file, line };
     }
     const name = event.anchorStart < 0 ? null : this.text.slice(event.anchorStart, event.anchorEnd);
-    if (event.type === EVENT_ID.ALIAS) return this.aliased(name ?? "", { file, line }, level);
-    if (name === null) return this.own(event, line, level);
+    if (event.type === EVENT_ID.ALIAS) return this.resolveAlias(name ?? "", { file, line }, level);
+    if (name === null) return this.convert(event, line, level);
     const { count, deepest } = this;
     this.anchors.set(name, null);
     this.deepest = level;
-    const node = this.own(event, line, level);
+    const node = this.convert(event, line, level);
     this.anchors.set(name, { node, count: this.count - count, levels: this.deepest - level });
     this.deepest = Math.max(deepest, this.deepest);
     return node;
   }
 
   /** An alias shares its node, but counts as a copy: the readers of the layout visit it again. */
-  private aliased(name: string, place: SourcePlace, level: number): YamlNode {
+  private resolveAlias(name: string, place: SourcePlace, level: number): YamlNode {
     const found = this.anchors.get(name);
     if (found === undefined) refuse(place, `*${name} names no anchor; expected &${name} before it`);
     if (found === null) refuse(place, `more than ${LEVELS} levels: *${name} is inside &${name}`);
@@ -97,7 +97,7 @@ class Converter {
     return found.node;
   }
 
-  private own(
+  private convert(
     event: ScalarEvent | SequenceEvent | MappingEvent,
     line: number,
     level: number,
@@ -113,11 +113,11 @@ class Converter {
     }
     if (event.type === EVENT_ID.SEQUENCE) {
       const items: YamlNode[] = [];
-      while (!this.ends()) items.push(this.node(place.line, level + 1));
+      while (!this.consumeEnd()) items.push(this.node(place.line, level + 1));
       return { kind: "list", items, file, line: own };
     }
     const entries = new Map<string, YamlNode>();
-    while (!this.ends()) {
+    while (!this.consumeEnd()) {
       const key = this.events[this.next];
       const name = this.node(place.line, level + 1);
       if (name.kind !== "text") refuse(name, "a key isn't a text; expected a name");
@@ -143,7 +143,7 @@ class Converter {
   }
 
   /** Whether the list or map ends here. If so, consumes the end event. */
-  private ends(): boolean {
+  private consumeEnd(): boolean {
     const isEnd = this.events[this.next]?.type === EVENT_ID.POP;
     if (isEnd) this.next++;
     return isEnd;

@@ -32,7 +32,7 @@ export class FieldPlan implements Input {
   readonly field: LayoutField;
   /** The kind of its structure. */
   readonly outer: FieldKind;
-  readonly isOfBits: boolean;
+  readonly isBitField: boolean;
   /** The plan of a field without condition, list, switch or rule, once it is known. */
   simple: TypePlan | null = null;
   condition: KnownResults<boolean> | null = null;
@@ -71,7 +71,7 @@ export class FieldPlan implements Input {
     this.level = around === null ? 0 : around.level + 1;
     this.siblings = siblings;
     this.place = siblings.size;
-    this.isOfBits = field.type.kind === "bits";
+    this.isBitField = field.type.kind === "bits";
   }
 
   /** An earlier field of the same structure. */
@@ -121,7 +121,7 @@ export class ElementPlans {
     this.typeOf = typeOf;
     this.holder = holder;
     const element = new FieldPlan(list, outer, null, new Map());
-    this.element = element.isOfBits ? null : planned(() => this.withRules(element));
+    this.element = element.isBitField ? null : planned(() => this.withRules(element));
   }
 
   /** Sets the structure whose list is read next. */
@@ -131,7 +131,7 @@ export class ElementPlans {
   }
 
   /** null if only the walk can read this type, or if the walk hasn't seen it yet. */
-  ofType(plan: FieldPlan, type: FieldType | null): TypePlan | null {
+  planForType(plan: FieldPlan, type: FieldType | null): TypePlan | null {
     const known = plan.types.get(type);
     if (known !== undefined) return known;
     const { field, outer, condition, choice, valid } = plan;
@@ -208,7 +208,9 @@ export class ElementPlans {
       if (types.some((one) => one?.kind === "bits" || one?.kind === "switch"))
         throw new Unplanned();
       const rules = [type.on, ...type.cases.map(([key]) => key)];
-      plan.choice = this.results(plan, rules, (self) => expressions.chosen(type, self, field, -1));
+      plan.choice = this.results(plan, rules, (self) =>
+        expressions.resolveSwitch(type, self, field, -1),
+      );
     }
     if (valid.length === 0) return plan;
     const isValid = (self: ReadStruct) => expressions.isValid(self, field, -1, this.valueOf(plan));

@@ -100,7 +100,7 @@ export class ElementReader {
 
   private readElement(plan: FieldPlan, index: number, start: number, end: number): number {
     const chosen = plan.choice === null ? plan.field.type : plan.choice.get();
-    const type = chosen === undefined ? null : this.plans.ofType(plan, chosen);
+    const type = chosen === undefined ? null : this.plans.planForType(plan, chosen);
     if (type === null) return UNKNOWN;
     const next = this.readType(plan, type, index, start, end);
     return next === UNKNOWN || plan.valid === null || plan.valid.get() === true ? next : UNKNOWN;
@@ -126,7 +126,7 @@ export class ElementReader {
     const next = type.form === "fixed" ? start + 8 * type.number : this.endOf(type, start, end);
     if (next < start || next > end) return UNKNOWN;
     this.isInByte = false;
-    if (plan.isNeeded) this.keep(plan, type, start, next);
+    if (plan.isNeeded) this.storeInput(plan, type, start, next);
     return next;
   }
 
@@ -134,7 +134,7 @@ export class ElementReader {
     let at = start;
     for (let i = 0; i < parts.length && at !== UNKNOWN; i++) {
       const part = parts[i] as FieldPlan;
-      if ((at & 7) !== 0 && !part.isOfBits) at = this.addUnused(kind, at);
+      if ((at & 7) !== 0 && !part.isBitField) at = this.addUnused(kind, at);
       if (at === UNKNOWN) break;
       const { simple } = part;
       at =
@@ -183,7 +183,7 @@ export class ElementReader {
   }
 
   /** Stores a field's position and cache key in its plan, for expressions. */
-  private keep(plan: FieldPlan, type: TypePlan, start: number, end: number): void {
+  private storeInput(plan: FieldPlan, type: TypePlan, start: number, end: number): void {
     const { dump } = this;
     const { form, isLittleEndian } = type;
     plan.kind = type.kind;

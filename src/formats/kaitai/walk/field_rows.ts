@@ -77,7 +77,7 @@ export class FieldRows {
 
   /** Returns the number of the row. A structure must get its size by {@link close}. */
   add(kind: FieldKind, index: number, bit: number): number {
-    this.makeRoom(1);
+    this.ensureCapacity(1);
     const at = this.size++;
     this.ids[at] = kind.id;
     this.write(at, kind, index, bit, 0);
@@ -86,7 +86,7 @@ export class FieldRows {
 
   /** Adds the first `count` rows of a batch. */
   addAll({ ids, indexes, starts, sizes }: BatchRows, count: number): void {
-    this.makeRoom(count);
+    this.ensureCapacity(count);
     const { size, kinds } = this;
     this.ids.set(ids.subarray(0, count), size);
     for (let i = 0; i < count; i++) {
@@ -107,7 +107,7 @@ export class FieldRows {
 
   /** The new kind must have the same `origin` as the old one. */
   setKind(at: number, { id }: FieldKind): void {
-    this.makeRoom(0);
+    this.ensureCapacity(0);
     this.ids[at] = id;
   }
 
@@ -150,7 +150,7 @@ export class FieldRows {
   }
 
   /** Grows the columns for `rows` more rows, and widens `ids` once there are over 256 kinds. */
-  private makeRoom(rows: number): void {
+  private ensureCapacity(rows: number): void {
     if (this.kinds.length > 0x100 && this.ids instanceof Uint8Array) {
       this.ids = new Uint32Array(this.ids);
     }

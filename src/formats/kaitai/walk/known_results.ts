@@ -35,7 +35,7 @@ export class KnownResults<Result> {
   private find(): Result | undefined {
     try {
       const result = this.evaluate();
-      if (this.size < MAX_RESULTS) this.keep(result);
+      if (this.size < MAX_RESULTS) this.store(result);
       return result;
     } catch (error) {
       if (error instanceof DumpParseError) return undefined;
@@ -43,7 +43,7 @@ export class KnownResults<Result> {
     }
   }
 
-  private keep(result: Result): void {
+  private store(result: Result): void {
     let level = this.known;
     for (const { key } of this.inputs) {
       if (key === undefined) return;

@@ -69,9 +69,9 @@ export class PlacedInstances {
         this.instance = 0;
         continue;
       }
-      host.effort.beginExpression();
+      host.budget.beginExpression();
       try {
-        const found = this.found(of, name, host);
+        const found = this.locate(of, name, host);
         this.instance++;
         if (found !== null) return found;
       } catch (error) {
@@ -81,13 +81,13 @@ export class PlacedInstances {
         if (error instanceof DumpParseError || !(error instanceof Error)) throw error;
         this.addFault(`${pathIn(of, name, -1)} can't be read: ${error.message}`);
       } finally {
-        host.effort.endExpression();
+        host.budget.endExpression();
       }
     }
   }
 
-  private found(of: ReadStruct, name: string, host: ExpressionHost): PlacedInstance | null {
-    host.effort.spend(FIELD_UNITS);
+  private locate(of: ReadStruct, name: string, host: ExpressionHost): PlacedInstance | null {
+    host.budget.spend(FIELD_UNITS);
     const instance = of.type.instances.get(name)?.();
     if (instance === undefined || instance.field === null) return null;
     const scope = { self: of, item: null, index: -1, host };

@@ -11,7 +11,7 @@ import type { WalkFrame } from "./walk_frame.ts";
 /** Consecutive list elements that were skipped. Together they take one row in the dump's table. */
 export interface SkippedRun {
   /** The index of the equal range that contains the run. `start` and `end` are relative to that range. */
-  readonly stretch: number;
+  readonly rangeIndex: number;
   readonly start: number;
   readonly end: number;
   readonly element: FieldKind;
@@ -25,7 +25,7 @@ export interface SkippedRun {
 
 /** The byte ranges of a dump that are identical in the other dump. */
 export interface EqualParts {
-  readonly stretches: readonly Span[];
+  readonly ranges: readonly Span[];
   /** The runs that the other dump skipped, if it was read first. This dump may only skip the same runs. */
   readonly runs?: readonly SkippedRun[];
 }
@@ -50,7 +50,7 @@ export class QuickElements {
   private readonly expressions: DumpExpressions;
   private readonly equal: EqualParts;
   /** The indexes of the next equal range, and of the other dump's next skipped run. */
-  private stretch = 0;
+  private rangeIndex = 0;
   private run = 0;
   /** Keyed by the first kind of the list's elements. */
   private readonly lists = new Map<FieldKind, List>();
@@ -77,14 +77,14 @@ export class QuickElements {
     const isEqual = equal.start <= io.at;
     if (isEqual && this.equal.runs !== undefined) return this.sameRun(frame, element, max);
     if (max < 2 || (isEqual && frame.start < equal.start)) return null;
-    const list = this.lists.get(element) ?? this.planned(frame, outer, element);
+    const list = this.lists.get(element) ?? this.planList(frame, outer, element);
     if (list.waiting-- > 0) return null;
     const { plans, reader } = list;
     plans.enter(struct);
     if (plans.outerValues.some(({ key }) => key === undefined)) return null;
     const end = Math.min(io.end, isEqual ? equal.end : equal.start);
     const found = isEqual
-      ? this.skipped(list, frame, element, end, max)
+      ? this.skipRun(list, frame, element, end, max)
       : reader.read(io.at, end, frame.element, max, io.bitsLeft > 0);
     // Only the walk records bytes after a terminator.
     const isRead = found.count > 0 && (isEqual || !plans.hasLeftovers);
@@ -95,13 +95,13 @@ export class QuickElements {
 
   /** The bytes around or after `at` that may be skipped. */
   private nextEqual(at: number): Span {
-    const { stretches, runs } = this.equal;
+    const { ranges, runs } = this.equal;
     if (runs === undefined) {
-      while ((stretches[this.stretch]?.end ?? Infinity) <= at) this.stretch++;
-      return stretches[this.stretch] ?? NOWHERE;
+      while ((ranges[this.rangeIndex]?.end ?? Infinity) <= at) this.rangeIndex++;
+      return ranges[this.rangeIndex] ?? NOWHERE;
     }
     for (let run = runs[this.run]; run !== undefined; run = runs[++this.run]) {
-      const base = (stretches[run.stretch] as Span).start;
+      const base = (ranges[run.rangeIndex] as Span).start;
       if (base + run.start >= at) return { start: base + run.start, end: base + run.end };
     }
     return NOWHERE;
@@ -117,7 +117,7 @@ export class QuickElements {
     return isSame && run.count < max && io.at + run.end - run.start < io.end ? run : null;
   }
 
-  private skipped(
+  private skipRun(
     { plans, reader }: List,
     { io }: WalkFrame,
     element: FieldKind,
@@ -135,14 +135,14 @@ export class QuickElements {
       at = batch.end;
       count += batch.count;
     }
-    const { stretch } = this;
-    const base = (this.equal.stretches[stretch] as Span).start;
+    const { rangeIndex } = this;
+    const base = (this.equal.ranges[rangeIndex] as Span).start;
     const outerValues = plans.outerValues.map((value) => ({ ...value }));
-    const bytes = { stretch, start: io.at - base, end: at - base };
+    const bytes = { rangeIndex, start: io.at - base, end: at - base };
     return { ...bytes, element, count, counts, outerValues, isInByte };
   }
 
-  private planned({ struct }: WalkFrame, outer: FieldKind, element: FieldKind): List {
+  private planList({ struct }: WalkFrame, outer: FieldKind, element: FieldKind): List {
     const { dump, kinds } = this;
     const typeOf = (type: FieldType, plan: FieldPlan) => {
       if (type.kind !== "own") return null;

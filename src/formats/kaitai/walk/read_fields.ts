@@ -100,7 +100,7 @@ export class ReadFields {
   static *of(
     kinds: FieldKinds,
     dump: Uint8Array,
-    equal: EqualParts = { stretches: [] },
+    equal: EqualParts = { ranges: [] },
   ): Work<ReadFields> {
     const fields = new ReadFields(kinds, dump);
     const walk = new DumpWalk(kinds.layout, dump);
@@ -265,7 +265,7 @@ export class ReadFields {
   }
 
   /** Like {@link shownValues}, but truncates long text. Keys in paths have this form. */
-  shownCut(range: FieldRange): string {
+  shownTruncated(range: FieldRange): string {
     const text = this.shownValues(range);
     return text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text;
   }
@@ -308,7 +308,7 @@ export class ReadFields {
   }
 
   /** The row with the same path and indexes as row `other` of another dump; -1 if there is none. */
-  like(others: ReadFields, other: number): number {
+  correspondingRow(others: ReadFields, other: number): number {
     let found = 0;
     for (const one of [...others.structuresAround(other), other].slice(1)) {
       const [{ field }, index] = [others.kind(one), others.index(one)];

@@ -17,7 +17,7 @@ export type WrittenTypes = ReadonlyMap<PlainType, ElementaryType>;
 export class PlainReader {
   private readonly dump: Uint8Array;
   private readonly expressions: DumpExpressions;
-  private readonly effort: Effort;
+  private readonly budget: Effort;
   private readonly unit: CountedUnit | null;
   private readonly written: WrittenTypes;
 
@@ -30,7 +30,7 @@ export class PlainReader {
   ) {
     this.dump = dump;
     this.expressions = expressions;
-    this.effort = expressions.effort;
+    this.budget = expressions.budget;
     this.unit = unit;
     this.written = written;
   }
@@ -64,7 +64,7 @@ export class PlainReader {
     }
     if ("extent" in type) {
       const counted = type.kind === "text" && type.extent.size?.kind === "name" ? type : null;
-      const { start, end, next } = this.measured(struct, field, io, index, type.extent, counted);
+      const { start, end, next } = this.measure(struct, field, io, index, type.extent, counted);
       found.enter(struct, field, index, type, io.at, next);
       found.valueStart = start;
       found.valueEnd = end;
@@ -79,7 +79,7 @@ export class PlainReader {
   }
 
   /** Finds the end of a field or structure. `counted` is a text whose length may count characters. */
-  measured(
+  measure(
     struct: ReadStruct,
     field: LayoutField,
     io: ByteRange,
@@ -98,7 +98,7 @@ export class PlainReader {
     if (found === null) {
       throw faultAt(struct, field, index, "has no end: its terminator isn't there", io.at);
     }
-    this.effort.spend((found.next - io.at) >> 5);
+    this.budget.spend((found.next - io.at) >> 5);
     return found;
   }
 
@@ -120,7 +120,7 @@ export class PlainReader {
   }
 
   private wrongConstant({ start, end, field }: FoundField, expected: Uint8Array): string | null {
-    this.effort.spend((end - start) >> 3);
+    this.budget.spend((end - start) >> 3);
     const bytes = this.dump.subarray(start, end);
     if (areEqual(bytes, expected)) return null;
     const areTexts = isPrintable(bytes) && isPrintable(expected);

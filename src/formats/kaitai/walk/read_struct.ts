@@ -61,7 +61,7 @@ export class StructReader {
     const before = io.at;
     let inside = io;
     if (extent !== null) {
-      const { start, end, next } = this.plain.measured(struct, field, io, index, extent);
+      const { start, end, next } = this.plain.measure(struct, field, io, index, extent);
       inside = new ByteRange(start, end);
       io.at = next;
     }

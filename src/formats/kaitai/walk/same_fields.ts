@@ -11,7 +11,7 @@ export function areComparable(
 ): boolean {
   const kind = expected.kind(i);
   const other = actual.kind(j);
-  if (kind.same !== other.same || (kind.leaf === null) !== (other.leaf === null)) return false;
+  if (kind.pathId !== other.pathId || (kind.leaf === null) !== (other.leaf === null)) return false;
   return !kind.isUnused || kind.type === other.type;
 }
 

@@ -53,7 +53,7 @@ export class DumpWalk {
   private readonly layout: LayoutFile;
   private readonly dump: Uint8Array;
   private readonly plain: PlainReader;
-  private readonly effort: Effort;
+  private readonly budget: Effort;
   private readonly structs: StructReader;
   /** The instances that are read after all other fields; null if only those that expressions need are read. */
   private placed: PlacedInstances | null = null;
@@ -73,8 +73,8 @@ export class DumpWalk {
     this.layout = layout;
     this.dump = dump;
     this.found = new FoundField(dump, layout.names);
-    this.effort = new Effort(dump.length, layout.max_steps, () => this.refuse());
-    this.expressions = new DumpExpressions(layout.names, this.effort);
+    this.budget = new Effort(dump.length, layout.max_steps, () => this.refuse());
+    this.expressions = new DumpExpressions(layout.names, this.budget);
     this.plain = new PlainReader(dump, this.expressions, unit, written);
     this.structs = new StructReader(layout, this.expressions, this.plain);
     const root = rootStruct(layout.main, dump);
@@ -146,12 +146,12 @@ export class DumpWalk {
     for (;;) {
       try {
         while (this.depth >= 0 || this.beginInstance()) {
-          if (this.effort.isSliceOver()) return "pause";
-          if (this.isAtField()) return "field";
+          if (this.budget.isSliceOver()) return "pause";
+          if (this.tryAdvance()) return "field";
         }
         return "end";
       } catch (error) {
-        if (!this.isOfInstance(error)) {
+        if (!this.recoverFromInstanceError(error)) {
           this.error = error;
           throw error;
         }
@@ -169,8 +169,8 @@ export class DumpWalk {
   }
 
   /** If the error affects only the current instance, records it, abandons the instance and returns true. */
-  private isOfInstance(error: unknown): boolean {
-    if (!(error instanceof DumpParseError) || !this.isInInstance || this.effort.isSpent)
+  private recoverFromInstanceError(error: unknown): boolean {
+    if (!(error instanceof DumpParseError) || !this.isInInstance || this.budget.isSpent)
       return false;
     this.placed?.addFault(error.message);
     this.depth = -1;
@@ -180,9 +180,9 @@ export class DumpWalk {
   }
 
   /** Does one step; true if that read a field which isn't a structure. */
-  private isAtField(): boolean {
+  private tryAdvance(): boolean {
     try {
-      return this.readOn();
+      return this.advance();
     } catch (error) {
       if (!(error instanceof UnreadInstance)) throw error;
       // The step is safe to repeat once the instance has been read.
@@ -191,32 +191,32 @@ export class DumpWalk {
     }
   }
 
-  private readOn(): boolean {
+  private advance(): boolean {
     const frame = this.frames[this.depth] as WalkFrame;
     const field = frame.fields[frame.at];
     if (field === undefined) this.endStruct(frame);
     else if (frame.isRead) this.endElement(frame, field);
     else if (frame.isEntered || this.enterField(frame, field)) {
       if (isOver(frame, field)) frame.leaveField();
-      else if (!this.isSkipping(frame, field)) return this.readElement(frame, field);
+      else if (!this.trySkip(frame, field)) return this.readElement(frame, field);
     }
     return false;
   }
 
-  private isSkipping(frame: WalkFrame, field: LayoutField): boolean {
+  private trySkip(frame: WalkFrame, field: LayoutField): boolean {
     if (this.skip === null || frame.element === 0 || frame.isKept || this.asides > 0) return false;
     const fields = field.repeat?.kind === "until" ? 0 : this.skip(frame, field);
-    this.effort.spend(fields * QUICK_UNITS);
+    this.budget.spend(fields * QUICK_UNITS);
     return fields > 0;
   }
 
   /** Begins a field; false if its condition doesn't hold. */
   private enterField(frame: WalkFrame, field: LayoutField): boolean {
-    this.effort.spend(ENTERED_UNITS);
+    this.budget.spend(ENTERED_UNITS);
     const { expressions } = this;
     const { struct, io } = frame;
     const { repeat, id } = field;
-    const areBits = isOfBits(field.type);
+    const areBits = isBitField(field.type);
     if (frame.wereBits && !areBits) alignToByte(io);
     frame.wereBits = areBits;
     frame.isKept = frame.aside !== null || this.layout.mentioned.has(id);
@@ -235,11 +235,12 @@ export class DumpWalk {
 
   /** Reads a field, or one element of a list; false for a structure, whose fields are read next. */
   private readElement(frame: WalkFrame, field: LayoutField): boolean {
-    this.effort.spend(FIELD_UNITS);
+    this.budget.spend(FIELD_UNITS);
     const { struct, io } = frame;
     const index = field.repeat === null ? -1 : frame.element;
     let type: FieldType | null = field.type;
-    while (type?.kind === "switch") type = this.expressions.chosen(type, struct, field, index);
+    while (type?.kind === "switch")
+      type = this.expressions.resolveSwitch(type, struct, field, index);
     frame.start = io.at;
     if (type?.kind === "own") {
       const child = this.structs.begin(struct, field, io, index, type);
@@ -316,7 +317,7 @@ export class DumpWalk {
   private valueOf(struct: ReadStruct, field: LayoutField, index: number): LayoutValue {
     const { found } = this;
     if (found.type.label === "nothing") return null;
-    if (found.type.kind === "text") this.effort.spend((found.end - found.start) >> 2);
+    if (found.type.kind === "text") this.budget.spend((found.end - found.start) >> 2);
     return this.expressions.with(struct, field, index, null, () => found.value());
   }
 
@@ -333,10 +334,10 @@ export class DumpWalk {
   }
 
   private refuse(): never {
-    const { found, effort, layout } = this;
+    const { found, budget, layout } = this;
     const last = found.field === null ? "" : `; it stopped at ${found.path()}, byte ${found.start}`;
     throw new DumpLimitError(
-      effort.isCapped
+      budget.isCapped
         ? `the dump takes more than ${layout.max_steps} steps to read${last}. Only that many are made here (served_layout_steps)`
         : `the layout asks for far more than the dump has bytes${last} (layout_steps). Is a count read from the wrong place?`,
     );
@@ -358,8 +359,8 @@ function isOver({ element, count, io }: WalkFrame, { repeat }: LayoutField): boo
   return repeat.kind === "to-end" && io.isAtEnd;
 }
 
-function isOfBits(type: FieldType): boolean {
+function isBitField(type: FieldType): boolean {
   return type.kind === "switch"
-    ? type.cases.some(([, one]) => isOfBits(one))
+    ? type.cases.some(([, one]) => isBitField(one))
     : type.kind === "bits";
 }

@@ -85,7 +85,7 @@ export function DumpBrowser({
           {isPair && (
             <span class="count">
               {differences.length === 0 ? "no difference" : count}
-              {sides.isPart && " in this part"}
+              {sides.isExcerpt && " in this part"}
             </span>
           )}
           <details class="more">
@@ -111,7 +111,7 @@ export function DumpBrowser({
           <HexPanes {...browsing} isCollapsed={isCollapsed} />
         </section>
       </div>
-      {sides.isPart && (
+      {sides.isExcerpt && (
         <p class="hint">Too large to show whole. This part begins at byte {startOf(fields, 0)}.</p>
       )}
     </>

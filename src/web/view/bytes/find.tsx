@@ -22,7 +22,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browsin
     const { from, until } = selection ?? { from: -1, until: -1 };
     const start = last.current >= from && last.current < until ? last.current : from;
     const hit = find(sides, differing, query, start, direction);
-    if (hit === null) return setReported(`not found${sides.isPart ? " in this part" : ""}`);
+    if (hit === null) return setReported(`not found${sides.isExcerpt ? " in this part" : ""}`);
     setReported(`byte ${hit.offset} of ${names[hit.side === "expected" ? 0 : 1].toLowerCase()}`);
     selectCell(hit.cell);
     last.current = hit.cell;

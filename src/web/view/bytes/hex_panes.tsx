@@ -62,7 +62,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     panes.scrollTop = (line * shape.row_height - (view.height - HEAD) / 2) * view.scale;
   };
   const cellOfLine = (at: number): number => {
-    const found = rows.stretches.findLast((one) => one.line <= at);
+    const found = rows.ranges.findLast((one) => one.line <= at);
     if (found === undefined) return 0;
     const inside = found.is_hidden ? 0 : Math.min(at - found.line, found.rows);
     return (found.row + inside) * shape.bytes;

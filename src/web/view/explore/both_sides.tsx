@@ -22,9 +22,9 @@ function calledIn({ kind }: Departure): string {
 export function BothSides({
   lab,
   shown,
-  departure,
-}: Pick<RunProps, "lab"> & { shown: ComparedStep; departure: Departure }) {
-  const { planned } = departure;
+  comparison,
+}: Pick<RunProps, "lab"> & { shown: ComparedStep; comparison: Departure }) {
+  const { planned } = comparison;
   return (
     <>
       {/* A side that sends nothing already shows the handled message. */}
@@ -32,7 +32,7 @@ export function BothSides({
         <MessageLine message={shown.handled} />
       )}
       <Side {...{ lab, shown }} name="right" title="The right run" planned={planned[0]} />
-      <Side {...{ lab, shown }} name="wrong" title={calledIn(departure)} planned={planned[1]} />
+      <Side {...{ lab, shown }} name="wrong" title={calledIn(comparison)} planned={planned[1]} />
       <PictureKey lab={lab} isCompared isWithin={shown.isWithin} />
       <RuleLine section={shown.section} />
     </>

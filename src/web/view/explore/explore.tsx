@@ -82,32 +82,32 @@ interface ShownRun
 /** All panels of the Explore tab. They show the same moment of the run. */
 function Run(props: ShownRun) {
   const { timeline, cuts, lab, subject, state, change, isStale, suspected, setFolded } = props;
-  const departure = suspected?.departure ?? null;
+  const comparison = suspected?.comparison ?? null;
   const other = suspected?.timeline ?? null;
   const first = useMemo(
-    () => departure?.parting?.step ?? firstStepOf(timeline),
-    [timeline, departure],
+    () => comparison?.divergence?.step ?? firstStepOf(timeline),
+    [timeline, comparison],
   );
   const [{ tick, event }, goTo] = useMoment(timeline, first, isStale, { state, change });
   const run = { timeline, lab, subject, tick, goTo };
   const editor = useCutEditor(subject, state.unplugged, cuts, change, setFolded);
   const isNarrow = useNarrow();
-  const head = departure !== null && (
-    <DepartureHead {...{ departure, lab }} onEnd={() => change({ bug: null, at: null }, "push")} />
+  const head = comparison !== null && (
+    <DepartureHead {...{ comparison, lab }} onEnd={() => change({ bug: null, at: null }, "push")} />
   );
-  if (other !== null && departure?.parting) {
+  if (other !== null && comparison?.divergence) {
     return (
       <>
         {head}
-        <BothRuns {...run} {...{ other, departure }} parting={departure.parting} />
+        <BothRuns {...run} {...{ other, comparison }} divergence={comparison.divergence} />
       </>
     );
   }
-  if (departure?.kind === "written") {
+  if (comparison?.kind === "written") {
     return (
       <>
         {head}
-        <BothDumps {...{ subject, state, change, departure }} />
+        <BothDumps {...{ subject, state, change, comparison }} />
       </>
     );
   }

@@ -12,27 +12,27 @@ import { Playback, Player } from "./explore_player.tsx";
 /** Shows the correct run and the run with the bug side by side, at the same moment. */
 export function BothRuns({
   other,
-  departure,
-  parting,
+  comparison,
+  divergence,
   ...run
 }: RunProps & {
   /** The run with the bug. */
   readonly other: Timeline;
-  readonly departure: Departure;
-  readonly parting: Parting;
+  readonly comparison: Departure;
+  readonly divergence: Parting;
 }) {
   const { subject, lab, timeline, tick, goTo } = run;
-  const known = parting.step === tick ? parting : undefined;
-  const asked = known ? null : { subject, bug: departure.bug, step: tick };
-  const { result, fault } = useSettled("compared_step", asked);
+  const known = divergence.step === tick ? divergence : undefined;
+  const input = known ? null : { subject, bug: comparison.bug, step: tick };
+  const { result, fault } = useSettled("compared_step", input);
   // The previous step stays, under its own heading, until the next one is loaded.
-  const latest = useRef<ComparedStep>(parting);
+  const latest = useRef<ComparedStep>(divergence);
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
   const stops = useMemo(() => {
-    const own = [parting.step, parting.first, timeline.steps - 1];
+    const own = [divergence.step, divergence.first, timeline.steps - 1];
     return [...changesOf(timeline), ...changesOf(other), ...own].sort((a, b) => a - b);
-  }, [timeline, other, parting]);
+  }, [timeline, other, divergence]);
   const [before, next] = [stops.findLast((step) => step < tick), stops.find((step) => step > tick)];
   return (
     <section class="both" aria-labelledby="moment" aria-busy={shown.step !== tick}>
@@ -46,9 +46,9 @@ export function BothRuns({
           at={null}
           texts={[shown.cause, ...shown.sides.map(({ sentence }) => sentence)]}
           go={(direction) => goTo((direction === 1 ? next : before) ?? tick)}
-          onRestart={() => goTo(Math.min(parting.step, parting.first))}
+          onRestart={() => goTo(Math.min(divergence.step, divergence.first))}
         />
-        <Playback {...run} mark={parting.step} />
+        <Playback {...run} mark={divergence.step} />
       </div>
       <h2 id="moment" aria-live="polite">
         {capital(lab.step_name)} {shown.step}
@@ -61,8 +61,8 @@ export function BothRuns({
         )}
       </h2>
       {fault !== null && !known && <p class="fault">{fault}</p>}
-      <BothSides {...{ lab, shown, departure }} />
-      <Moments {...run} {...{ parting, departure }} />
+      <BothSides {...{ lab, shown, comparison }} />
+      <Moments {...run} {...{ divergence, comparison }} />
     </section>
   );
 }
@@ -73,9 +73,9 @@ function Moments({
   timeline,
   tick,
   goTo,
-  parting: { step, first },
-  departure: { bug, harm },
-}: RunProps & { readonly parting: Parting; readonly departure: Departure }) {
+  divergence: { step, first },
+  comparison: { bug, harm },
+}: RunProps & { readonly divergence: Parting; readonly comparison: Departure }) {
   const earlier = first < step ? "A first difference, which leaves no trace." : null;
   const rows = [
     {
@@ -86,7 +86,7 @@ function Moments({
     ...(harm?.isHere ? [{ step: harm.tick, words: harm.sentence }] : []),
     { step: timeline.steps - 1, words: "The run ends." },
   ].sort((a, b) => a.step - b.step);
-  const elsewhere = harm && { subject: harm.subject, bug, tick: harm.tick };
+  const violationState = harm && { subject: harm.subject, bug, tick: harm.tick };
   return (
     <section class="harm" aria-label="Steps worth a look">
       <ol>
@@ -110,7 +110,9 @@ function Moments({
       {harm?.isHere === false && (
         <p>
           {harm.sentence}{" "}
-          <a href={fragmentOf({ ...EMPTY_STATE, tab: "explore", ...elsewhere })}>See it happen</a>
+          <a href={fragmentOf({ ...EMPTY_STATE, tab: "explore", ...violationState })}>
+            See it happen
+          </a>
         </p>
       )}
     </section>

@@ -44,7 +44,7 @@ export function Cluster(props: ClusterProps) {
   const changing = (change: () => void) => () => {
     if (!isStale) change();
   };
-  const switchTo = (change: CutSwitch) => changing(() => editor.turn(change))();
+  const switchTo = (change: CutSwitch) => changing(() => editor.switchCut(change))();
   const turn = (node: number, other: number | null) => {
     const isCut = pressed(node, other) !== true;
     switchTo({ node, other, isCut, at: isCut ? next : tick });

@@ -13,7 +13,7 @@ export const NO_MOMENT = { at: null, tick: null, event: null, from: null, until:
 /** Edits the network cuts of a scenario. Each edit opens the run of a new scenario. */
 export interface CutEditor {
   /** Cuts off a node or a link from a step on, or connects it again. */
-  turn(change: CutSwitch): void;
+  switchCut(change: CutSwitch): void;
   /** Drops all messages to a node, up to and including step `span.until`, in which its timer expires. */
   silence(node: number, span: Span): void;
   /** Schedules another client command for step `at`. */
@@ -55,7 +55,7 @@ export function useCutEditor(
       ({ message }: EngineError) => setFault(message),
     );
   return {
-    turn: (to) => recut(ask("switched", { subject, unplugged, change: to }), to.at),
+    switchCut: (to) => recut(ask("switched", { subject, unplugged, change: to }), to.at),
     silence(node, { from, until }) {
       const kept = [...(cuts?.planned ?? []).keys()];
       const added = { node, other: null, way: "to", from, until: until + 1 } as const;

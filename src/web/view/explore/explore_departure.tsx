@@ -12,26 +12,26 @@ import { useAnswer } from "./explore_hooks.ts";
 
 /** The run with a bug, and where it first differs from the correct run. */
 export interface SuspectedRun {
-  readonly departure: Departure;
+  readonly comparison: Departure;
   /** Null if it is the same as the correct run. */
   readonly timeline: Timeline | null;
 }
 
 /** Runs the scenario with the bug. Both results are null without a bug, and until the engine has answered. */
 export function useSuspectedRun(subject: Subject, bug: string | null) {
-  const asked = bug === null ? null : JSON.stringify([subject, bug]);
-  const { key, result, fault } = useAnswer(asked, async (): Promise<SuspectedRun> => {
-    const departure = await ask("departure", { subject, bug: bug as string, sha256: null });
-    if (departure.parting === null) return { departure, timeline: null };
-    return { departure, timeline: await ask("timeline", { subject, bug: departure.bug }) };
+  const requestKey = bug === null ? null : JSON.stringify([subject, bug]);
+  const { key, result, fault } = useAnswer(requestKey, async (): Promise<SuspectedRun> => {
+    const comparison = await ask("departure", { subject, bug: bug as string, sha256: null });
+    if (comparison.divergence === null) return { comparison, timeline: null };
+    return { comparison, timeline: await ask("timeline", { subject, bug: comparison.bug }) };
   });
-  return key === asked ? { run: result, fault } : { run: null, fault: null };
+  return key === requestKey ? { run: result, fault } : { run: null, fault: null };
 }
 
-function describeParting({ kind, steps, parting }: Departure, step_name: string): string {
+function describeParting({ kind, steps, divergence }: Departure, step_name: string): string {
   const run = kind === "scenario" ? "The run of the other scenario" : "With this bug the run";
-  if (parting !== null) {
-    const [at, { first, step }] = [`in ${step_name}`, parting];
+  if (divergence !== null) {
+    const [at, { first, step }] = [`in ${step_name}`, divergence];
     if (kind === "scenario") return `${run} first differs ${at} ${first}`;
     if (step < first) return `The bug acts ${at} ${step}, and first shows ${at} ${first}`;
     if (step === first) return `The bug first shows ${at} ${step}`;
@@ -47,16 +47,16 @@ function describeParting({ kind, steps, parting }: Departure, step_name: string)
 
 /** Explains the bug, and names the first step in which its run differs. */
 export function DepartureHead({
-  departure,
+  comparison,
   lab,
   onEnd,
 }: {
-  departure: Departure;
+  comparison: Departure;
   lab: LabSummary;
   /** Closes the comparison, and shows only the correct run. */
   onEnd(): void;
 }) {
-  const { bug, title, explanation } = departure;
+  const { bug, title, explanation } = comparison;
   const id = bug.replace(/:\d+$/, "");
   // Only the names of known bugs have a variant.
   const isKnown = /^[\w-]+:\d+(\+|$)/.test(bug);
@@ -66,7 +66,7 @@ export function DepartureHead({
   const { key, result: marked } = useAnswer(bug, () =>
     ruleOfCause(lab.id, { bug: id, changes: [] }),
   );
-  const rule = key !== bug ? null : (marked?.section ?? departure.parting?.section ?? null);
+  const rule = key !== bug ? null : (marked?.section ?? comparison.divergence?.section ?? null);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // The link to this run had the focus, and is gone now.
@@ -79,7 +79,7 @@ export function DepartureHead({
     <section class="departure-head" aria-labelledby="departure">
       <div class="bar">
         <h2 id="departure" ref={heading} tabIndex={-1}>
-          {describeParting(departure, step_name)}
+          {describeParting(comparison, step_name)}
         </h2>
         <button type="button" class="quiet" onClick={onEnd}>
           Show the right run alone

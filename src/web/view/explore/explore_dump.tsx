@@ -3,11 +3,11 @@ import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { useSettled } from "./explore_hooks.ts";
 
-type DumpProps = Pick<ViewProps, "subject" | "state" | "change"> & { departure: Departure };
+type DumpProps = Pick<ViewProps, "subject" | "state" | "change"> & { comparison: Departure };
 
 /** Shows the final dumps of both runs, for a bug that only changes how the dump is written. */
-export function BothDumps({ subject, state, change, departure }: DumpProps) {
-  const { result, fault } = useSettled("dumps", { subject, bug: departure.bug });
+export function BothDumps({ subject, state, change, comparison }: DumpProps) {
+  const { result, fault } = useSettled("dumps", { subject, bug: comparison.bug });
   if (fault !== null) return <p class="fault">{fault}</p>;
   if (result === null) return <p class="hint working">Comparing the dumps…</p>;
   if (result.sides === null) {

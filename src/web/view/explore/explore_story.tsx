@@ -109,11 +109,11 @@ function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   // Until the engine has answered, `result` may be from a scenario with more or fewer nodes.
   const nodes = new Set(result?.logs.map(({ node }) => node)).size;
   const isOfRun = result !== null && nodes === tracks.length;
-  const isThere = isOfRun && tick >= result.from && tick < result.until;
+  const isLoaded = isOfRun && tick >= result.from && tick < result.until;
   useEffect(() => {
-    if (!isOfRun || isThere) return;
+    if (!isOfRun || isLoaded) return;
     const size = result.until - result.from;
     setFrom(tick >= result.until ? tick : Math.max(0, tick - size + 1));
-  }, [result, isOfRun, isThere]);
-  return { story: isThere ? result : null, fault, isFresh };
+  }, [result, isOfRun, isLoaded]);
+  return { story: isLoaded ? result : null, fault, isFresh };
 }

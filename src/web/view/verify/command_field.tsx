@@ -32,7 +32,7 @@ export function CommandField({
   lab,
   question,
   onSubject,
-  onUnread,
+  onInvalid,
 }: {
   labs: readonly FirstLab[];
   lab: LabSummary;
@@ -40,7 +40,7 @@ export function CommandField({
   question: string | null;
   onSubject(subject: Subject): void;
   /** Called after each edit, with whether the command has an error. */
-  onUnread(isUnread: boolean): void;
+  onInvalid(isUnread: boolean): void;
 }) {
   const id = useId();
   const [faults, setFaults] = useState<readonly string[]>([]);
@@ -50,7 +50,7 @@ export function CommandField({
     const { subject, faults: unread } = await readCommand(text, labs, lab);
     if (latest.current !== text) return;
     setFaults(unread);
-    onUnread(unread.length > 0);
+    onInvalid(unread.length > 0);
     if (subject !== null) onSubject(subject);
   };
   return (

@@ -58,7 +58,7 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
     const one = found?.[i];
     return one ? { ...one, lab, dump: bytes, events: one.isSure ? events : null } : [];
   });
-  if (!set.every(({ isRight }) => isRight)) return set;
+  if (!set.every(({ isCorrect }) => isCorrect)) return set;
   // A run can go wrong and recover, which only its events show.
   const checked: HeldInSet[] = [];
   for (const one of set) {
@@ -83,7 +83,7 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
 
 /** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
 export function firstOfSet(set: readonly HeldInSet[]): HeldInSet | undefined {
-  const wrong = set.filter(({ isRight, hasWrongEvents }) => !isRight || hasWrongEvents);
+  const wrong = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
   return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];
 }

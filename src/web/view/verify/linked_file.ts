@@ -12,13 +12,13 @@ export function useLinkedFile(
   file: GivenFile | null,
   change: ChangeState,
   onFile: (file: File | null) => void,
-): { readonly isComing: boolean; readonly isTooLarge: boolean } {
+): { readonly isUnpacking: boolean; readonly isTooLarge: boolean } {
   /** The bytes that were last packed or unpacked, and their text in the URL. */
   const known = useRef<{ bytes: Uint8Array | null; text: string | null }>(NOTHING);
   const [tooLarge, setTooLarge] = useState<Uint8Array | null>(null);
-  const isComing = tab === "verify" && files !== null && files !== known.current.text;
+  const isUnpacking = tab === "verify" && files !== null && files !== known.current.text;
   useEffect(() => {
-    if (!isComing) return;
+    if (!isUnpacking) return;
     let isWanted = true;
     const take = (given: GivenFile | null) => {
       if (!isWanted) return;
@@ -32,7 +32,7 @@ export function useLinkedFile(
     return () => {
       isWanted = false;
     };
-  }, [isComing, files]);
+  }, [isUnpacking, files]);
 
   const bytes = file?.bytes ?? null;
   useEffect(() => {
@@ -51,7 +51,7 @@ export function useLinkedFile(
       isWanted = false;
     };
   }, [bytes, tab]);
-  return { isComing, isTooLarge: bytes !== null && bytes === tooLarge };
+  return { isUnpacking, isTooLarge: bytes !== null && bytes === tooLarge };
 }
 
 const NOTHING = { bytes: null, text: null };

@@ -96,7 +96,7 @@ export function ListingResult({
           {rest}
         </details>
       )}
-      {bug !== null && <RunOfCause key={bug} lab={lab} asked={{ subject, bug, sha256: null }} />}
+      {bug !== null && <RunOfCause key={bug} lab={lab} input={{ subject, bug, sha256: null }} />}
       {verdict === "match" && isDumpWrong && <NextStep next={afterMatch} lab={lab} />}
       {children}
     </>

@@ -7,13 +7,13 @@ import { BothSides } from "../explore/both_sides.tsx";
 export function Replay({
   lab,
   subject,
-  departure,
+  comparison,
 }: {
   lab: LabSummary;
   subject: Subject;
-  departure: Departure;
+  comparison: Departure;
 }) {
-  const { parting: shown, harm, bug, kind } = departure;
+  const { divergence: shown, harm, bug, kind } = comparison;
   if (shown === null) return null;
   const linkTo = (of: Subject, tick: number) =>
     fragmentOf({ ...EMPTY_STATE, tab: "explore", subject: { ...of, after: null }, bug, tick });
@@ -35,7 +35,7 @@ export function Replay({
           </b>{" "}
           {shown.cause}
         </p>
-        <BothSides {...{ lab, shown, departure }} />
+        <BothSides {...{ lab, shown, comparison }} />
         {harm !== null && (
           <p class="harm">
             <a href={linkTo(harm.subject, harm.tick)}>See the bug break an invariant</a>

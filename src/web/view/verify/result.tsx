@@ -25,12 +25,12 @@ export function ResultHead({
   verified: { report, run, sides, expected },
   subject,
   lab,
-  elsewhere,
+  otherMatches,
   finding,
   isDiagnosing,
   question,
-  ofSet,
-  isAllRight,
+  dumpSetNote,
+  isAllCorrect,
   onEvents,
   onSubject,
   children,
@@ -38,7 +38,7 @@ export function ResultHead({
   verified: Verified;
   subject: Subject;
   lab: LabSummary;
-  elsewhere: readonly Elsewhere[];
+  otherMatches: readonly Elsewhere[];
   /** The first difference from a link that doesn't hold the dump. */
   finding: LinkedFinding | null;
   isDiagnosing: boolean;
@@ -47,9 +47,9 @@ export function ResultHead({
   /** Opens the event log that came with the dump; null if none did. */
   onEvents: (() => void) | null;
   /** A sentence on whether the causes also explain the other submitted dumps. */
-  ofSet: string | null;
+  dumpSetNote: string | null;
   /** Whether dumps of all listed scenarios were submitted, and all are correct. */
-  isAllRight: boolean;
+  isAllCorrect: boolean;
   onSubject(subject: Subject): void;
   /** The buttons that share the result. */
   children: ComponentChild;
@@ -78,11 +78,20 @@ export function ResultHead({
             This is the dump of{" "}
             {subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: {run}.
           </p>
-          <NextStep next={isAllRight ? random : (nextOfMatch(report) ?? random)} lab={lab} />
+          <NextStep next={isAllCorrect ? random : (nextOfMatch(report) ?? random)} lab={lab} />
         </>
       ) : (
         <WhyWrong
-          {...{ report, subject, lab, elsewhere, isDiagnosing, ofSet, onSubject, onEvents }}
+          {...{
+            report,
+            subject,
+            lab,
+            otherMatches,
+            isDiagnosing,
+            dumpSetNote,
+            onSubject,
+            onEvents,
+          }}
         >
           <Runbook report={report} />
         </WhyWrong>

@@ -16,10 +16,10 @@ export function DumpSet({
   shown,
 }: Pick<HandedOver, "set" | "open"> & { shown: HeldInSet | undefined }) {
   if (set.length === 0) return null;
-  const others = set.filter(({ isRight, hasWrongEvents }) => !isRight || hasWrongEvents);
-  const right = set.filter(({ isRight }) => isRight).length;
+  const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
+  const right = set.filter(({ isCorrect }) => isCorrect).length;
   const listings = set.filter(({ events }) => events !== null).length;
-  const recognised = set.filter((one) => one.isRight && !one.isNamed).map((one) => one.scenario);
+  const recognised = set.filter((one) => one.isCorrect && !one.isNamed).map((one) => one.scenario);
   const isAll = right === set.length;
   const label = isAll
     ? "But the events of these runs are wrong or unreadable:"

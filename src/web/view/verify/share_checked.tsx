@@ -74,8 +74,8 @@ export function ShareDump({
   const guess = guessIn(checked.state);
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const complete = async () => {
-    const { report: found, ofSet } = await explained;
-    const beside = [guessBlock(checked.state), block("dumps", ofSet)];
+    const { report: found, dumpSetNote } = await explained;
+    const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
     return { found: withLink(found, link), answer: wholeAnswerOf(found, true), beside };
   };
   const text = async () => {

@@ -34,8 +34,8 @@ export interface HandedOver {
   /** Checks the event log that came with a dump of `set`. */
   openEvents(one: HeldInSet): void;
   /** Whether dropped files are being compared with their scenarios. */
-  readonly isSorting: boolean;
-  readonly isThere: boolean;
+  readonly isCheckingFiles: boolean;
+  readonly hasSubmission: boolean;
   /** False while the file of a link is unpacked, or the browser's storage is searched for it. */
   readonly isRestored: boolean;
   /** Whether the submission doesn't fit into a link. */
@@ -50,7 +50,7 @@ export interface HandedOver {
   /** Takes a pasted hash, command or dump. */
   takeText(text: string): void;
   /** Checks a dump whose subject is known. */
-  hold(name: string, dump: Uint8Array, subject: Subject): void;
+  submitDump(name: string, dump: Uint8Array, subject: Subject): void;
   /** Checks the submission against another subject. */
   choose(subject: Subject): void;
   /** Records the dump's hash. Links identify a large dump by it. */
@@ -87,7 +87,7 @@ export function useSubmission(
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [fault, setFault] = useState<string | null>(null);
   const [set, setSet] = useState<readonly HeldInSet[]>([]);
-  const [isSorting, setSorting] = useState(false);
+  const [isCheckingFiles, setSorting] = useState(false);
   /** Counts submissions, so that a slow folder never replaces a newer one. */
   const submissions = useRef(0);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
@@ -103,7 +103,7 @@ export function useSubmission(
     }
   });
   const { subject, sha256, tab } = state;
-  const isThere = held !== null || listing !== null || sha256 !== null || packed.isComing;
+  const hasSubmission = held !== null || listing !== null || sha256 !== null || packed.isUnpacking;
   const lastSubject = useRef(subject);
   if (subject !== null) lastSubject.current = subject;
 
@@ -222,7 +222,8 @@ export function useSubmission(
 
   // A submission without a subject has to be recognised.
   const dump = held?.dump ?? null;
-  const isAsked = tab === "verify" && subject === null && isThere && isRestored && !packed.isComing;
+  const isAsked =
+    tab === "verify" && subject === null && hasSubmission && isRestored && !packed.isUnpacking;
   useEffect(() => {
     if (!isAsked) return;
     let isWanted = true;
@@ -249,9 +250,9 @@ export function useSubmission(
     set,
     open: (one) => open(one, set),
     openEvents: (one) => open(one, set, true),
-    isSorting,
-    isThere,
-    isRestored: isRestored && !packed.isComing,
+    isCheckingFiles,
+    hasSubmission,
+    isRestored: isRestored && !packed.isUnpacking,
     isTooLarge: packed.isTooLarge,
     recognised,
     fault,
@@ -262,7 +263,7 @@ export function useSubmission(
       else if (labRunBy(text, labs) !== undefined) takeCommand(text);
       else if (text !== "") takeFile(new File([text], "the pasted text"));
     },
-    hold(name, bytes, of) {
+    submitDump(name, bytes, of) {
       chosen.current = of;
       put({ name, dump: bytes, sha256: null }, null, { subject: of, dump: linked(bytes) });
     },
@@ -303,12 +304,12 @@ export function useSubmission(
 
 /** Checks an example: the dump of a program with a known bug. */
 export function useExample(
-  { hold }: HandedOver,
+  { submitDump }: HandedOver,
   onFault: (detail: string) => void,
 ): (subject: Subject) => void {
   return (subject) => {
     ask("example", { subject }).then(
-      (dump) => hold("example.bin", dump, subject),
+      (dump) => submitDump("example.bin", dump, subject),
       ({ message }: EngineError) => onFault(message),
     );
   };

@@ -22,8 +22,8 @@ interface Verification extends Omit<Explained, "report"> {
 
 const NOTHING: Verification = {
   verified: null,
-  elsewhere: [],
-  ofSet: null,
+  otherMatches: [],
+  dumpSetNote: null,
   fault: null,
   isDiagnosing: false,
   complete: new Promise(() => undefined),
@@ -58,17 +58,17 @@ export function useVerification(
       if (isWanted) setProgress({ ...NOTHING, complete, ...next });
     };
     const verify = async () => {
-      const given = {
+      const input = {
         subject,
         submission: { dump, sha256 },
         origin: IS_LOCAL ? null : location.origin,
       };
-      const verified = await ask("verify", given);
+      const verified = await ask("verify", input);
       const isDiagnosing = verified.report.verdict !== "match";
       show({ verified, isDiagnosing });
       if (!isWanted || !isDiagnosing)
-        return resolve({ report: verified.report, elsewhere: [], ofSet: null });
-      const { report, ...found } = await ask("explain", { ...given, beside });
+        return resolve({ report: verified.report, otherMatches: [], dumpSetNote: null });
+      const { report, ...found } = await ask("explain", { ...input, beside });
       show({ verified: { ...verified, report }, ...found });
       resolve({ report, ...found });
     };
@@ -100,12 +100,12 @@ export function useListing(subject: Subject, held: HeldListing | null): ListingS
   useEffect(() => {
     let isWanted = true;
     const compare = async ({ of, listing }: HeldListing) => {
-      const given = { subject, listing };
-      const first = await ask(of, { ...given, diagnoses: false });
+      const input = { subject, listing };
+      const first = await ask(of, { ...input, diagnoses: false });
       if (isWanted) setReported(first);
       if (isWanted) setDiagnosing(true);
       if (!isWanted || first.tick === null) return;
-      const found = await ask(of, { ...given, diagnoses: true });
+      const found = await ask(of, { ...input, diagnoses: true });
       if (isWanted) setReported(found);
     };
     if (held !== null) {
