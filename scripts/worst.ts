@@ -16,7 +16,7 @@ import { CROWDS } from "./worst/crowds.ts";
 import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
 import { LAB_ROWS } from "./worst/lab_rows.ts";
 import { AT_ONCE, AT_ONCE_MB, GOALS, type Row, times } from "./worst/row.ts";
-import { stopKept } from "./worst/started_oracle.ts";
+import { stopCachedOracles } from "./worst/started_oracle.ts";
 
 const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
 
@@ -67,6 +67,6 @@ for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
 for (const { name, requests, memory_mb, clientsDisconnect: isLeft } of CROWDS) {
   if (name.includes(wanted)) await show(name, requests, memory_mb, isLeft);
 }
-await stopKept();
+await stopCachedOracles();
 console.log(missed === 0 ? "every row is within the goals" : `${missed} rows miss a goal`);
 process.exitCode = missed === 0 ? 0 : 1;

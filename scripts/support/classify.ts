@@ -99,14 +99,17 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     .slice(0, options.listed)
     .map((scenario) => scenarioOfSuite(lab, scenario));
 
-  const kept = new Records<{ readonly mutants: readonly Made[]; readonly bugs: readonly string[] }>(
+  const cache = new Records<{
+    readonly mutants: readonly Made[];
+    readonly bugs: readonly string[];
+  }>(
     lab,
     "classes",
     bugs.map(({ bug }) => bug),
   );
   scenarios.forEach((scenario, i) => {
     progress(`${lab.id}: listed scenario ${i + 1} of ${scenarios.length}`);
-    const made = kept.getOrCompute(scenario.flags, () => {
+    const made = cache.getOrCompute(scenario.flags, () => {
       const examined = new Examined(scenario, mutations);
       const numbers = Array.from({ length: mutations.count }, (_, index) => index + 1);
       return {

@@ -17,7 +17,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Plant } from "./planted_patches.ts";
 
 /** Caches builds and results, keyed by a hash of their sources. It may be deleted at any time. */
-export const KEPT = join(ROOT, "build/planted");
+export const CACHE_FOLDER = join(ROOT, "build/planted");
 
 /** How to build one program in a copy of a port as quickly as possible, and where to find it. */
 interface Build {
@@ -116,10 +116,10 @@ export async function built(plant: Pick<Plant, "port" | "diff">, lab: Lab): Prom
   const origin = join(ROOT, "conformance/ports", plant.port);
   const sources = sourcesIn(origin, build.sources);
   const key = keyOf([lab.program, plant.diff, ...[...sources].flat()]);
-  const program = join(KEPT, "programs", key, lab.program);
+  const program = join(CACHE_FOLDER, "programs", key, lab.program);
   if (existsSync(program)) return { program, key };
 
-  const work = join(KEPT, "work", plant.port);
+  const work = join(CACHE_FOLDER, "work", plant.port);
   restore(work, sources);
   const applied = ["apply", `--directory=${relative(ROOT, work)}`, "-"];
   execFileSync("git", applied, { cwd: ROOT, input: plant.diff });
@@ -141,8 +141,8 @@ function sourcesIn(folder: string, wanted: RegExp): Map<string, string> {
 
 /** Only writes files that differ, so that unchanged ones aren't compiled again. */
 function restore(work: string, sources: ReadonlyMap<string, string>): void {
-  const kept = existsSync(work) ? sourcesIn(work, /^(src|cmd|internal)\//) : new Map();
-  for (const file of kept.keys()) if (!sources.has(file)) rmSync(join(work, file));
+  const existing = existsSync(work) ? sourcesIn(work, /^(src|cmd|internal)\//) : new Map();
+  for (const file of existing.keys()) if (!sources.has(file)) rmSync(join(work, file));
   for (const [file, text] of sources) {
     const path = join(work, file);
     if (existsSync(path) && readFileSync(path, "utf8") === text) continue;

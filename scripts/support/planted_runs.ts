@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { LIMITS } from "../../src/base/limits.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { type Built, KEPT, keyOfFolders } from "./planted_builds.ts";
+import { type Built, CACHE_FOLDER, keyOfFolders } from "./planted_builds.ts";
 
 /** The hashes of a program's output for a scenario, or RUN_FAILED. */
 export interface Printed {
@@ -34,7 +34,7 @@ export class FileCache<T> {
   private isChanged = false;
 
   constructor(name: string) {
-    this.file = join(KEPT, name);
+    this.file = join(CACHE_FOLDER, name);
     this.values = existsSync(this.file) ? JSON.parse(readFileSync(this.file, "utf8")) : {};
   }
 

@@ -27,12 +27,12 @@ export class Records<T extends object> {
     const text = existsSync(this.file) ? readFileSync(this.file, "utf8") : "";
     const [first, ...lines] = text.split("\n");
     // The last line may be incomplete if the computation was stopped.
-    const kept = first === key ? lines.filter((line) => line.endsWith("}")) : [];
-    for (const line of kept) {
+    const validLines = first === key ? lines.filter((line) => line.endsWith("}")) : [];
+    for (const line of validLines) {
       const { flags, found }: { flags: string; found: T } = JSON.parse(line);
       this.known.set(flags, found);
     }
-    writeFileSync(this.file, [key, ...kept, ""].join("\n"));
+    writeFileSync(this.file, [key, ...validLines, ""].join("\n"));
   }
 
   /** The cached result for these flags. On a miss, calls `find` and stores its result. */

@@ -78,8 +78,8 @@ export function writeSuites(
   });
   const before = read(file);
   const [catalogue, thorough] = [of(found.catalogue), of(found.thorough)];
-  const isKept = catalogue.version === before.catalogue.version;
-  const earlier = isKept ? earlierOf(before.thorough, thorough) : {};
+  const isUnchanged = catalogue.version === before.catalogue.version;
+  const earlier = isUnchanged ? earlierOf(before.thorough, thorough) : {};
   writeData(file, {
     listings: found.listings,
     catalogue,
@@ -93,11 +93,11 @@ export function writeSuites(
 /** The scenario count of each earlier version that is a prefix of the new version. */
 function earlierOf(before: FoundData, now: FoundData): NonNullable<FoundData["earlier"]> {
   const sizes = { ...before.earlier, [before.version]: before.scenarios.length };
-  const isKept = (size: number) =>
+  const isUnchanged = (size: number) =>
     before.scenarios.slice(0, size).every((line, i) => line === now.scenarios[i]);
   return Object.fromEntries(
     Object.entries(sizes).filter(
-      ([version, size]) => version !== now.version && size > 0 && isKept(size),
+      ([version, size]) => version !== now.version && size > 0 && isUnchanged(size),
     ),
   );
 }

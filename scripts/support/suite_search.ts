@@ -211,11 +211,11 @@ function has(mask: bigint, index: number): boolean {
 
 /** Removes candidates if a cheaper one reveals more. */
 function undominated(candidates: readonly Candidate[]): Candidate[] {
-  const kept: Candidate[] = [];
+  const retained: Candidate[] = [];
   for (const one of candidates.toSorted((a, b) => a.cost - b.cost)) {
-    if (!kept.some(({ mask }) => (mask | one.mask) === mask)) kept.push(one);
+    if (!retained.some(({ mask }) => (mask | one.mask) === mask)) retained.push(one);
   }
-  return kept;
+  return retained;
 }
 
 /** Describes a scenario in a few words: `3 nodes, 400 rounds, 1 proposal, 2 cuts`. Counts cuts as the web UI and reports do. */

@@ -175,13 +175,13 @@ function greedy(candidates: readonly Candidate[], max: number): Candidate[] {
 
 /** Removes superfluous scenarios, trying the most expensive ones first. */
 function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
-  let kept = [...chosen];
+  let retained = [...chosen];
   for (const one of chosen.toSorted((a, b) => costOf(b.scenario) - costOf(a.scenario))) {
-    const others = kept.filter((other) => other !== one);
+    const others = retained.filter((other) => other !== one);
     const shown = new Set(others.flatMap(({ targets }) => [...targets]));
-    if ([...one.targets].every((target) => shown.has(target))) kept = others;
+    if ([...one.targets].every((target) => shown.has(target))) retained = others;
   }
-  return kept.toSorted((a, b) => costOf(a.scenario) - costOf(b.scenario));
+  return retained.toSorted((a, b) => costOf(a.scenario) - costOf(b.scenario));
 }
 
 function shownIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {

@@ -31,7 +31,7 @@ export async function withOracle<T>(
   use: (oracle: StartedOracle) => Promise<T>,
 ): Promise<T> {
   const leavesNothing = rows.every((row) => row.isStateless);
-  if (!leavesNothing) await stopKept();
+  if (!leavesNothing) await stopCachedOracles();
   const oracle = cached.get(isInspected) ?? (await started(isInspected));
   cached.delete(isInspected);
   try {
@@ -51,7 +51,7 @@ function answers({ origin }: StartedOracle): Promise<boolean> {
   );
 }
 
-export async function stopKept(): Promise<void> {
+export async function stopCachedOracles(): Promise<void> {
   for (const { stop } of cached.values()) await stop();
   cached.clear();
 }

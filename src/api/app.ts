@@ -47,7 +47,7 @@ function handlerOf(endpoint: Endpoint, registry: Registry) {
     if (isPost) allowReaders(c, access);
     if (isExpensive(endpoint)) await admit(c);
     const response = await endpoint.respond(c, registry);
-    return hot.keep(c, withHeaders(c, response));
+    return hot.store(c, withHeaders(c, response));
   });
 }
 

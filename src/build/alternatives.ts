@@ -157,9 +157,14 @@ function instead(mutator: string, node: Node, text: string, place: MutationSite)
   return { mutator, text, what };
 }
 
-function withoutOperand(kept: Node, dropped: Node, node: Node, place: MutationSite): Alternative {
+function withoutOperand(
+  remaining: Node,
+  dropped: Node,
+  node: Node,
+  place: MutationSite,
+): Alternative {
   const what = phrase`${code(dropped, place)} is left out of ${code(node, place)}`;
-  return { mutator: "operand-left-out", text: code(kept, place), what };
+  return { mutator: "operand-left-out", text: code(remaining, place), what };
 }
 
 function withOperator(node: Node, operator: string, place: MutationSite): string {

@@ -309,10 +309,10 @@ async function mostSimilar(
 ): Promise<SuiteScenario[]> {
   const given = piecesOf(dump);
   const startOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
-  const kept = shown === null ? dump.length : MAX_BYTES;
+  const comparedBytes = shown === null ? dump.length : MAX_BYTES;
   const candidates = scenarios
     .map((scenario) => {
-      const total = piecesIn(Math.min(scenario.size_bytes, kept));
+      const total = piecesIn(Math.min(scenario.size_bytes, comparedBytes));
       return { scenario, max: maxLikeness(given.total, total) + startOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
@@ -325,7 +325,7 @@ async function mostSimilar(
     if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
     best.push({
       scenario,
-      score: likeness(given, piecesOf(right.subarray(0, kept))) + startOf(scenario),
+      score: likeness(given, piecesOf(right.subarray(0, comparedBytes))) + startOf(scenario),
     });
     best.sort((a, b) => b.score - a.score);
   }

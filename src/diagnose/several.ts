@@ -257,21 +257,21 @@ class SetSearch {
   /** Adds every mutation to a set in turn, and accepts the new sets that agree longer. */
   private async expand(node: Node): Promise<void> {
     this.expanded.add(keyOf(node.members));
-    const kept = new Set<Hypothesis>();
+    const accepted = new Set<Hypothesis>();
     for (const guide of await this.unexplainedCases(node)) {
       const base = await guide.profile(node.parts);
       const passed = this.reachedMutations(node, guide, base);
       for (const one of this.singles) {
-        if (kept.has(one) || !this.isWorthTrying(node, one, guide, passed)) continue;
+        if (accepted.has(one) || !this.isWorthTrying(node, one, guide, passed)) continue;
         if (this.isSpent()) return;
         this.sets++;
         const parts = [...node.parts, one.part];
         if ((await guide.improvementOver(parts, base)) === null) continue;
-        kept.add(one);
+        accepted.add(one);
         await this.accept([...node.members, one]);
       }
     }
-    if (kept.size === 0 && node.members.length + 2 <= this.size) await this.expandByTwo(node);
+    if (accepted.size === 0 && node.members.length + 2 <= this.size) await this.expandByTwo(node);
   }
 
   /**
@@ -335,8 +335,8 @@ class SetSearch {
 
   /** Cached without the fingerprints to save memory, because many sets are accepted. */
   private async agreementOf(node: Node, guide: Guide): Promise<Agreement> {
-    const kept = node.agreements.get(guide);
-    if (kept !== undefined) return kept;
+    const cached = node.agreements.get(guide);
+    if (cached !== undefined) return cached;
     const { agreeing, total, step } = await guide.profile(node.parts);
     const made = { agreeing, total, step };
     node.agreements.set(guide, made);

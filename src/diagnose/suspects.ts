@@ -76,7 +76,7 @@ export class Suspects {
   private rightRun: Run | null = null;
   private readonly counter = new YieldCounter();
   /** Messages and steps of the retained runs. */
-  private keptWork = 0;
+  private retainedWork = 0;
   private isBufferFull = false;
 
   constructor(expected: Expected, work?: number) {
@@ -209,9 +209,9 @@ export class Suspects {
       if (bytes !== null) this.triedBugs.add(bug);
       if (run === null || bytes === null || areEqual(bytes, this.expected.dump)) continue;
       if (!this.budget.spendBytes(bytes.length, what)) continue;
-      const isKept = !(yield* this.isLarge()) && this.keeps(workOf(run));
-      if (!isKept) run.release?.();
-      found.push({ bugs: [bug], variant, encoding: null, bytes, run: isKept ? run : null });
+      const isRetained = !(yield* this.isLarge()) && this.tryRetain(workOf(run));
+      if (!isRetained) run.release?.();
+      found.push({ bugs: [bug], variant, encoding: null, bytes, run: isRetained ? run : null });
     }
     return found;
   }
@@ -223,9 +223,9 @@ export class Suspects {
   }
 
   /** Reserves capacity to retain a run. If there is none, returns false and records the skipped pairs. */
-  private keeps(work: number): boolean {
-    if (this.keptWork + work <= LIMITS.kept_work) {
-      this.keptWork += work;
+  private tryRetain(work: number): boolean {
+    if (this.retainedWork + work <= LIMITS.kept_work) {
+      this.retainedWork += work;
       return true;
     }
     if (!this.isBufferFull) this.budget.skip("more-pairs", "beyond-limit");

@@ -51,9 +51,9 @@ test("a dump that the layout doesn't fit is recorded only if --update names it",
   expect(stdout).toContain("layout.ksy doesn't fit the dump: magic at byte 0 ");
   expect(readdirSync(lab).sort()).toEqual(["cases.tsv", "layout.ksy"]);
   const mute = script(folder, "mute.sh", "case $* in *--digests) exit 2; esac; echo mute");
-  const kept = await record(lab, mute, "--update", "spring", "--scenario", "spring");
-  expect(kept.code).toBe(0);
-  expect(kept.stdout).toMatch(/^new +logged\/spring .*layout.ksy doesn't fit the dump/);
+  const updated = await record(lab, mute, "--update", "spring", "--scenario", "spring");
+  expect(updated.code).toBe(0);
+  expect(updated.stdout).toMatch(/^new +logged\/spring .*layout.ksy doesn't fit the dump/);
 });
 
 test("a recorded dump changes only if --update names it", async () => {

@@ -9,8 +9,8 @@ function planOf({ lab }: Scenario) {
   return lab.cuts;
 }
 
-function changed(scenario: Scenario, kept: readonly number[], added: NewCut | null): Scenario {
-  const { parameters } = planOf(scenario).changed(scenario, kept, added);
+function changed(scenario: Scenario, retained: readonly number[], added: NewCut | null): Scenario {
+  const { parameters } = planOf(scenario).changed(scenario, retained, added);
   return scenario.lab.scenario(new Map(Object.entries(parameters)));
 }
 

@@ -155,12 +155,12 @@ describe("a link", () => {
     await page.locator(".verdict", { hasText: "byte 300000" }).waitFor();
     await page.getByText("Files, commands and background").click();
     await page.getByRole("button", { name: "Forget the dump" }).click();
-    const kept = await page.evaluate(async () => {
+    const stored = await page.evaluate(async () => {
       const names: string[] = [];
       for await (const name of (await navigator.storage.getDirectory()).keys()) names.push(name);
       return names;
     });
-    expect(kept).toEqual([]);
+    expect(stored).toEqual([]);
   });
 });
 

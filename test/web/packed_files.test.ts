@@ -25,16 +25,16 @@ test("a link restores the files with their names and layouts", async () => {
 });
 
 test("an old link still opens, and a truncated one fails", async () => {
-  const kept =
+  const oldLink =
     "q1ZKLC5OrFSyMtRRSsvMSS1WsoqOVkrUS8rMU9Ixi9WJVkqCsM1jY3WUchIr80tLIGry9bKLK5V0LEDimcXxxanJ-Xkp8RX5RakpSlYlRaWptVz-Qc6GjEwMIMCoWJxaaKUQHcsFAA";
-  expect(await unpackFiles(kept)).toEqual({
+  expect(await unpackFiles(oldLink)).toEqual({
     files: [
       { name: "a.bin", bytes: bytes("ORC1\x01\x02") },
       { name: "b.bin", bytes: bytes("ORC1\x01\x03!") },
     ],
     layouts: [{ name: "o.ksy", text: "seq: []\n" }],
   });
-  await expect(unpackFiles(kept.slice(0, 80))).rejects.toThrow();
+  await expect(unpackFiles(oldLink.slice(0, 80))).rejects.toThrow();
 });
 
 test("two similar large files need little more space than one", async () => {

@@ -57,7 +57,7 @@ export function parseContentDigest(header: string): PromisedDigest[] {
 }
 
 /** Bodies up to this size are hashed in one call, because setting up a stream costs more than hashing them. */
-const KEPT_BYTES = 4_096;
+const MAX_BUFFERED_BYTES = 4_096;
 
 /** Computes a digest chunk by chunk with workerd's crypto.DigestStream. */
 export class StreamedDigest {
@@ -74,7 +74,7 @@ export class StreamedDigest {
   /** The caller may reuse the chunk once the promise has resolved. */
   async write(chunk: Uint8Array): Promise<void> {
     const { buffered } = this;
-    if (buffered !== null && buffered.length + chunk.length <= KEPT_BYTES) {
+    if (buffered !== null && buffered.length + chunk.length <= MAX_BUFFERED_BYTES) {
       this.buffered = concatenated([buffered, chunk]);
       return;
     }

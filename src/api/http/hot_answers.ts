@@ -3,8 +3,8 @@ import { areEqual } from "../../base/bytes.ts";
 import { RecentlyUsed } from "./recently_used.ts";
 
 /** The cache's total size and maximum entry size. Frequently requested responses are small. */
-const KEPT_BYTES = 1024 * 1024;
-const LARGEST_KEPT = 32 * 1024;
+const CACHE_BYTES = 1024 * 1024;
+const MAX_ENTRY_BYTES = 32 * 1024;
 /** Estimated size of an entry's headers, counted in addition to its body and key. */
 const HEADERS_BYTES = 2 * 1024;
 
@@ -33,9 +33,9 @@ const MAX_BODIES = 16;
  */
 export class HotAnswers {
   /** The responses for each key, most recently used first. */
-  private readonly entries = new RecentlyUsed<readonly CachedResponse[]>(KEPT_BYTES);
+  private readonly entries = new RecentlyUsed<readonly CachedResponse[]>(CACHE_BYTES);
   /** Responses marked as cacheable, each with its submitted dump, if any. */
-  private readonly keepable = new WeakMap<Response, Uint8Array | null>();
+  private readonly cacheable = new WeakMap<Response, Uint8Array | null>();
 
   /** The cached response to a request without a body. Null on a miss, or if the client is revalidating. */
   get(c: Context): Response | null {
@@ -84,9 +84,9 @@ export class HotAnswers {
     const others = (this.entries.peek(key) ?? []).filter(
       ({ submitted: to }) => to && answer.submitted && !areEqual(to.dump, answer.submitted.dump),
     );
-    const kept = [answer, ...others].slice(0, MAX_BODIES);
-    const bytes = kept.reduce((sum, one) => sum + one.bytes, 0);
-    this.entries.use(key, kept, bytes);
+    const retained = [answer, ...others].slice(0, MAX_BODIES);
+    const bytes = retained.reduce((sum, one) => sum + one.bytes, 0);
+    this.entries.use(key, retained, bytes);
   }
 
   private serve(key: string, answer: CachedResponse): Response {
@@ -99,13 +99,13 @@ export class HotAnswers {
    * Allows reusing a response for requests with the same URL, method and Accept header. If `dump` is given, the request body must
    * equal it too.
    */
-  mayKeep(response: Response, dump: Uint8Array | null = null): void {
-    if (dump === null || dump.length <= LARGEST_BODY) this.keepable.set(response, dump);
+  markCacheable(response: Response, dump: Uint8Array | null = null): void {
+    if (dump === null || dump.length <= LARGEST_BODY) this.cacheable.set(response, dump);
   }
 
   /** Caches a response if it is marked as cacheable. Returns the response, or a copy if its body was consumed. */
-  async keep(c: Context, response: Response): Promise<Response> {
-    const dump = this.keepable.get(response);
+  async store(c: Context, response: Response): Promise<Response> {
+    const dump = this.cacheable.get(response);
     if (dump === undefined) return response;
     const { status, headers } = response;
     const body = await response.arrayBuffer();
@@ -116,7 +116,7 @@ export class HotAnswers {
     const size = body.byteLength + (dump?.length ?? 0);
     const bytes = size + 2 * (key.length + (contentType?.length ?? 0)) + HEADERS_BYTES;
     const answer = { status, headers: new Headers(headers), body, bytes, submitted: to };
-    if (bytes <= LARGEST_KEPT) this.use(key, answer);
+    if (bytes <= MAX_ENTRY_BYTES) this.use(key, answer);
     return new Response(body, { status, headers });
   }
 }

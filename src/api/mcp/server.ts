@@ -30,7 +30,7 @@ const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
 const ABOUT = { capabilities: { tools: { listChanged: false } }, instructions: INSTRUCTIONS };
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
 /** Disables client caching, because the served labs may change at any time. */
-const NOT_KEPT = { ttlMs: 0, cacheScope: "private" };
+const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
 
 type Content = { content: { type: "text"; text: string }[]; isError?: true };
 
@@ -57,7 +57,7 @@ async function resultOf(
     const listed = tools.map(({ name, title, description, input }) => {
       return { name, title, description, inputSchema: input, annotations: ANNOTATIONS };
     });
-    return { tools: listed, ...(isModern && NOT_KEPT) };
+    return { tools: listed, ...(isModern && NO_CACHE) };
   }
   if (method === "tools/call") {
     const { name, arguments: given = {} } = params;
@@ -72,7 +72,7 @@ async function resultOf(
     return { protocolVersion, serverInfo: SERVER, ...ABOUT };
   }
   if (isModern && method === "server/discover") {
-    return { supportedVersions: [MODERN], ...ABOUT, ...NOT_KEPT };
+    return { supportedVersions: [MODERN], ...ABOUT, ...NO_CACHE };
   }
   // We declare nothing that a client could subscribe to.
   if (isModern && method === "subscriptions/listen") {

@@ -119,8 +119,8 @@ function answer(
     const { ignored } = scenario;
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
-    const isKept = origin === "cached" && right.dump.length <= HOT_DUMP_BYTES;
-    if (isKept && c.req.method !== "POST") hotAnswersOf(registry).mayKeep(response);
+    const isCacheable = origin === "cached" && right.dump.length <= HOT_DUMP_BYTES;
+    if (isCacheable && c.req.method !== "POST") hotAnswersOf(registry).markCacheable(response);
     return response;
   });
 }

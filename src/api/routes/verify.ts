@@ -70,7 +70,7 @@ export const verify = defineEndpoint({
     } = await scenario.check(bodyType === JSON_TYPE, until);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
-    if (lasting !== null) hotAnswersOf(registry).mayKeep(response, lasting);
+    if (lasting !== null) hotAnswersOf(registry).markCacheable(response, lasting);
     return response;
   },
 });

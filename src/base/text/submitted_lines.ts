@@ -78,7 +78,7 @@ export class SubmittedLines {
     let start = 0;
     for (;;) {
       const end = chunk.indexOf(LINE_FEED, start);
-      this.keep(chunk.subarray(start, end < 0 ? chunk.length : end));
+      this.append(chunk.subarray(start, end < 0 ? chunk.length : end));
       if (end < 0) return;
       const words = this.currentLine();
       if (words !== null) await this.take(words);
@@ -87,7 +87,7 @@ export class SubmittedLines {
     }
   }
 
-  private keep(bytes: Uint8Array): void {
+  private append(bytes: Uint8Array): void {
     if (this.length + bytes.length > this.pending.length) {
       const before = this.pending.subarray(0, this.length);
       const isEndless = [before, bytes].some((part) => part.includes(CARRIAGE_RETURN));

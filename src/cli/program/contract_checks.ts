@@ -14,7 +14,7 @@ import { otherEnd } from "./program_failure.ts";
 
 type Finding = Pick<ContractCheck, "outcome" | "message">;
 
-const KEPT: Finding = { outcome: "kept", message: null };
+const PASSED: Finding = { outcome: "kept", message: null };
 const broken = (message: string): Finding => ({ outcome: "broken", message });
 
 /**
@@ -81,7 +81,7 @@ async function checkHash(examined: Examined): Promise<Printed | null> {
     return null;
   }
   const hash = await readPrintedHash(scenario, plain.stdout);
-  examined.addCheck("hash", promise, flags, hash.kind === "hash" ? KEPT : broken(hash.message));
+  examined.addCheck("hash", promise, flags, hash.kind === "hash" ? PASSED : broken(hash.message));
   return { plain: plain.stdout, sha256: hash.kind === "hash" ? hash.sha256 : digitsOf(hash) };
 }
 
@@ -90,7 +90,7 @@ async function checkRuns(examined: Examined): Promise<boolean> {
   const { timed, scenario, checks } = examined;
   const differing = await differingRuns(timed, scenario);
   const [id, promise] = ["deterministic", "several runs of a command print the same"];
-  if (differing === null) examined.addCheck(id, promise, scenario.flags, KEPT);
+  if (differing === null) examined.addCheck(id, promise, scenario.flags, PASSED);
   else checks.unshift({ id, promise, outcome: "broken", ...differing });
   return differing === null;
 }
@@ -99,7 +99,7 @@ async function checkOrder(examined: Examined, plain: Buffer): Promise<void> {
   const turned = turnedFlags(examined.scenario);
   const result = await examined.run(turned);
   const isSame = result.kind === "output" && Buffer.compare(result.stdout, plain) === 0;
-  const finding = isSame ? KEPT : broken("standard output differs");
+  const finding = isSame ? PASSED : broken("standard output differs");
   examined.addCheck(
     "any-order",
     "the order of the flags makes no difference",
@@ -117,7 +117,7 @@ async function checkDumps(
   const agreesWithHash = async (result: ProgramResult): Promise<Finding> => {
     if (result.kind === "trouble") return troubled(result);
     const sha256 = await sha256Hex(result.stdout);
-    if (sha256 === hash.sha256) return KEPT;
+    if (sha256 === hash.sha256) return PASSED;
     if (hash.sha256 === null) return broken("no hash was printed to compare it with");
     return broken(
       `the SHA-256 of its ${result.stdout.length} bytes is ${sha256}, the hash ${hash.sha256}`,
@@ -159,7 +159,7 @@ async function checkDigests(examined: Examined, hasDumpAfter: boolean): Promise<
     return;
   }
   const fault = form.fault ?? lengthError(form, steps);
-  examined.addCheck("digests", formPromise, listing, fault === null ? KEPT : broken(fault));
+  examined.addCheck("digests", formPromise, listing, fault === null ? PASSED : broken(fault));
   if (fault !== null || !hasDumpAfter) return;
   for (const [step, digest] of form.digests) {
     const parts = dumpsOfDigest(scenario, step);
@@ -185,7 +185,7 @@ async function checkEvents(examined: Examined): Promise<void> {
     return;
   }
   const { fault } = form;
-  examined.addCheck("events", promise, args, fault === null ? KEPT : broken(fault));
+  examined.addCheck("events", promise, args, fault === null ? PASSED : broken(fault));
   if (fault !== null) return;
   const partArgs = `${flags} ${eventFlags(scenario, range)}`;
   const hash = createHash("sha256");
@@ -198,7 +198,7 @@ async function checkEvents(examined: Examined): Promise<void> {
     part.kind === "trouble"
       ? troubled(part)
       : isSame
-        ? KEPT
+        ? PASSED
         : broken("the lines differ from those of --events"),
   );
 }
@@ -231,7 +231,7 @@ function refused(result: ProgramResult): Finding {
   const { kind, stderr } = result.trouble;
   if (kind === "crashed" && result.ending) return broken(otherEnd(result.ending, 2));
   if (kind !== "refused") return troubled(result);
-  return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : KEPT;
+  return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : PASSED;
 }
 
 /** Whether a correct run's digest covers these dumps in this order. If not, there is nothing to compare. */
@@ -255,7 +255,7 @@ async function agreesWithDigest(
     dumps.push(result.stdout);
   }
   const sha256 = await sha256Hex(Buffer.concat(dumps));
-  if (sha256 === digest) return KEPT;
+  if (sha256 === digest) return PASSED;
   const what = parts.length === 1 ? "the dump" : `the ${parts.length} dumps together`;
   return broken(`the digest is ${digest}, the SHA-256 of ${what} ${sha256}`);
 }

@@ -46,7 +46,7 @@ export class Listings {
     const listing = new PrintedDigests(print, steps);
     try {
       // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
-      const feed = steps > LIMITS.kept_lines ? listing.feed : await listing.kept();
+      const feed = steps > LIMITS.kept_lines ? listing.feed : await listing.buffer();
       const isKnown = expected_sha256 !== null && listing.sha256 === expected_sha256;
       const report = isKnown ? null : await this.oracle.onListing(scenario, feed, false);
       this.isRefused = false;
@@ -143,7 +143,7 @@ class PrintedDigests {
   }
 
   /** Buffers the whole output, and returns a feed that replays it. */
-  async kept(): Promise<Feed> {
+  async buffer(): Promise<Feed> {
     const chunks: Uint8Array[] = [];
     await this.feed(async (chunk) => void chunks.push(chunk));
     return async (push) => {

@@ -72,9 +72,9 @@ export async function randomRecordedLab(
   for (const i of programs.keys()) {
     exams.push(await examOfRuns(plan, found, i, line.text("seed") ?? "1"));
   }
-  const kept = line.has("keep") ? await keepFindings(plan, exams) : null;
+  const storedNames = line.has("keep") ? await keepFindings(plan, exams) : null;
   const named = programs.map(({ name }, i) => ({ name, exam: exams[i] as Exam }));
-  writeExams(line, named, (paint) => renderRandomText(named, kept, paint));
+  writeExams(line, named, (paint) => renderRandomText(named, storedNames, paint));
   return exitCodeOf(exams, interruption.isOver);
 }
 

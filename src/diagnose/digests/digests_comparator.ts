@@ -90,7 +90,7 @@ const LIMITS_OF_REQUEST: DigestsLimits = {
 export const LISTING_LINE = '"<step> <64 hex digits>"';
 const DECODER = new TextDecoder();
 /** A line is compared with the steps before and after it as well as its own. */
-const KEPT_DIGESTS = 3;
+const WINDOW_SIZE = 3;
 
 /** All steps of a run. */
 export function wholeRun({ steps }: Scenario): StepRange {
@@ -333,7 +333,7 @@ class DigestWindow {
     if (known !== undefined) return known;
     const digest = await this.hashes.after(step);
     this.buffered.set(step, digest);
-    if (this.buffered.size > KEPT_DIGESTS)
+    if (this.buffered.size > WINDOW_SIZE)
       this.buffered.delete(this.buffered.keys().next().value as number);
     return digest;
   }

@@ -25,7 +25,7 @@ export interface Action {
 /** Reading a node's hidden state takes as long as handling this many messages. */
 const UNITS_OF_A_NODE = 40;
 /** Older actions are dropped: no timer that they set is still running. */
-const KEPT_ACTIONS = 20_000;
+const MAX_ACTIONS = 20_000;
 
 /**
  * A node's actions from step `from` on; empty if the run is too large. The first entry is a placeholder with the initial value.
@@ -49,7 +49,7 @@ export function* actionsOf(
     const actions: Action[] = [];
     const begin = (tick: number, value: string | null = null): Action => {
       const cause = follower.causeOf({ kind: "sent", tick, from: node });
-      if (actions.length >= KEPT_ACTIONS) actions.splice(0, KEPT_ACTIONS / 2);
+      if (actions.length >= MAX_ACTIONS) actions.splice(0, MAX_ACTIONS / 2);
       actions.push({ tick, cause, value });
       return actions.at(-1) as Action;
     };

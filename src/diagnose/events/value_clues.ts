@@ -37,13 +37,13 @@ export function valueClues(
     const isEqual = ([other, one]: [string, string]) =>
       one === value && (value.includes(".") || isTerm(other) === isTerm(name));
     const carried = [...got].filter(isEqual);
-    const kept = Object.entries(state)
+    const inState = Object.entries(state)
       .filter(([column]) => !timers.some(({ deadline }) => deadline === column))
       .map(([column, one]) => ofPeer(column, String(one), expected["to"]))
       .filter(isEqual);
     return [
       ...carried.map(([name]) => ({ kind: "message", name, value }) as const),
-      ...kept.map(([name]) => ({ kind: "state", name, value }) as const),
+      ...inState.map(([name]) => ({ kind: "state", name, value }) as const),
     ];
   };
   // A whole zxid or ballot says more than its part.

@@ -35,7 +35,7 @@ export type EditDetail =
   | { readonly what: "elements-missing"; readonly last: string }
   | { readonly what: "part-missing"; readonly part: "start" | "end" | "inside" }
   /** The rest of the dump is missing, after the first `remaining` bytes of the field. */
-  | { readonly what: "rest-missing"; readonly kept: number }
+  | { readonly what: "rest-missing"; readonly remaining: number }
   /** The fields up to and including `last` are missing. The first and the last may be missing only in part. */
   | { readonly what: "fields-missing"; readonly last: string; readonly isWhole: boolean }
   | { readonly what: "value-replaced"; readonly leaf: Leaf }
@@ -233,7 +233,7 @@ function removal(table: FieldTable, root: Root, fields: NonNullable<Root["fields
     return { site, detail: { what: "part-missing", part } };
   }
   if (end === table.dump.length) {
-    return { site, detail: { what: "rest-missing", kept: start - table.start(fields.first) } };
+    return { site, detail: { what: "rest-missing", remaining: start - table.start(fields.first) } };
   }
   return {
     site,

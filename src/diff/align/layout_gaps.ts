@@ -1,7 +1,7 @@
 import {
   type Instruction,
   type Leaf,
-  NOT_KEPT,
+  NO_REGISTER,
   plainLeaf,
   type Walk,
 } from "../../formats/dump/walk.ts";
@@ -46,7 +46,7 @@ export function* gapsOf(
 /** The layout with the gap. Null if a length or a count is lost: such a dump can't be read. */
 export function withGap(walk: Walk, { at, size, lost }: Gap): Walk | null {
   const dropped = walk.program.slice(at, at + lost.length);
-  if (dropped.some((step) => step.op === "leaf" && step.keep !== NOT_KEPT)) return null;
+  if (dropped.some((step) => step.op === "leaf" && step.keep !== NO_REGISTER)) return null;
   const moved = (target: number) => (target > at ? target + 1 - lost.length : target);
   const program = walk.program.map((step): Instruction => {
     if (step.op === "leaf") return step;
@@ -55,7 +55,7 @@ export function withGap(walk: Walk, { at, size, lost }: Gap): Walk | null {
       : { ...step, end: moved(step.end) };
   });
   const leaf = { ...plainLeaf(GAP_INDEX, "", "hex"), size: lost.length === 0 ? size : 0 };
-  program.splice(at, lost.length, { op: "leaf", leaf, keep: NOT_KEPT, length: NOT_KEPT });
+  program.splice(at, lost.length, { op: "leaf", leaf, keep: NO_REGISTER, length: NO_REGISTER });
   return { ...walk, program };
 }
 

@@ -92,16 +92,16 @@ function* traceWay(
   if (Math.max(last, -last) > limits.cost) return null;
   const opening = costs.gap + GAP_BYTE_COST;
   // The current wavefront, and the earlier ones that it depends on.
-  const kept = Math.max(costs.substitution, opening) + 1;
+  const ringSize = Math.max(costs.substitution, opening) + 1;
   const middle = Math.min(limits.cost, Math.max(from.length, to.length)) + 1;
   const wavefronts = (count: number) =>
     Array.from({ length: count }, () => new Int32Array(2 * middle + 1).fill(NOWHERE));
-  const [all, inserting, removing] = [wavefronts(kept), wavefronts(2), wavefronts(2)];
+  const [all, inserting, removing] = [wavefronts(ringSize), wavefronts(2), wavefronts(2)];
   let pause = meter.steps + STEPS_PER_SLICE;
   for (let cost = 0; cost <= limits.cost; cost++) {
-    const points = all[cost % kept] as Int32Array;
-    const substitutable = all[(cost + kept - costs.substitution) % kept] as Int32Array;
-    const openable = all[(cost + kept - opening) % kept] as Int32Array;
+    const points = all[cost % ringSize] as Int32Array;
+    const substitutable = all[(cost + ringSize - costs.substitution) % ringSize] as Int32Array;
+    const openable = all[(cost + ringSize - opening) % ringSize] as Int32Array;
     const [insertions, removals] = [inserting[cost % 2], removing[cost % 2]] as Int32Array[];
     const [inserted, removed] = [inserting[(cost + 1) % 2], removing[(cost + 1) % 2]];
     // Only diagonals that this cost can reach, and from which the rest of the allowed cost leads to the end.

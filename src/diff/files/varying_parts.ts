@@ -31,17 +31,17 @@ export function* noticeVarying(
     const grouped = yield* compare(names);
     const { varying = 0, counts } = grouped.places ?? {};
     const min = Math.max(FEWEST_LINES, NEARLY_ALL * (lineCount() - grouped.diff.wrong));
-    const kept = names.filter(
+    const confirmed = names.filter(
       (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : min),
     );
-    if (kept.length === names.length) {
+    if (confirmed.length === names.length) {
       // Among lines that are all alike, a lost one would look like other timestamps in all that follow.
       const isFewer = varying + grouped.diff.wrong <= plain.diff.wrong;
       if (!isFewer) return plain;
       // If nothing else is wrong, a hint may be about the words that vary.
       return grouped.values.list.length > 0 ? grouped : { ...grouped, values: plain.values };
     }
-    names = kept;
+    names = confirmed;
   }
   return plain;
 }

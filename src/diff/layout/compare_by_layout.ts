@@ -144,7 +144,7 @@ function refuseCutShort(
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
 function withWholeEnd(
   first: FirstDifference,
-  { expected, actual, kept: [end] }: LayoutDifferences,
+  { expected, actual, stored: [end] }: LayoutDifferences,
 ): FirstDifference {
   const isLonger = first.verdict === "trailing-bytes" && end?.what === "added";
   const isShorter = first.verdict === "truncated" && end?.what === "missing";
@@ -157,7 +157,7 @@ function withWholeEnd(
 }
 
 /** The fields or elements that only the actual dump has at its end. */
-function extraFields({ actual, kept: [end] }: LayoutDifferences): LayoutFindings["extra"] {
+function extraFields({ actual, stored: [end] }: LayoutDifferences): LayoutFindings["extra"] {
   if (end?.what !== "added") return null;
   const { field } = actual.kind(end.actual[0]);
   const bytes = actual.bytes(...end.actual);

@@ -27,7 +27,7 @@ export function groupsOf(
     groups.set(kind, { node: null, kind: name, count, first_offset, fields: [] });
   }
   let listed = 0;
-  for (const difference of differences.kept) {
+  for (const difference of differences.stored) {
     for (const { kind, ...value } of valuesIn(differences, difference)) {
       if (listed === LIMITS.listed_differences) return [...groups.values()];
       const group = groups.get(differences.expected.kinds.first(kind));

@@ -29,7 +29,7 @@ export interface KeyedDifferences {
 
 /** The differences in lists with keys, wherever their elements are; null if there are none. */
 export function keyedDifferences(differences: LayoutDifferences): KeyedDifferences | null {
-  const { expected, kept, keyedTotal, moved } = differences;
+  const { expected, stored, keyedTotal, moved } = differences;
   const reordered = new Set(
     moved.flatMap((list) =>
       list.isKeyed ? [expected.kind(list.expected[0]).field?.id ?? ""] : [],
@@ -38,7 +38,7 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
   if (!differences.areKeysUseful && reordered.size === 0) return null;
   const found: KeyedDifference[] = [];
   const elements = new Set<unknown>();
-  for (const difference of kept) {
+  for (const difference of stored) {
     const { ancestors, key } = difference;
     const element = ancestors.find((step) => step.key !== null);
     const all =

@@ -15,14 +15,14 @@ import { reorderingsIn } from "./layout_orders.ts";
 
 /** Builds an alignment from a field-by-field comparison. There is none if only values differ, or if the dumps have too little in common. */
 export function* alignByLayout(differences: LayoutDifferences): Work<Alignment | NoAlignment> {
-  const { expected: expectedFields, actual: actualFields, kept, total, moved } = differences;
+  const { expected: expectedFields, actual: actualFields, stored, total, moved } = differences;
   if (total + moved.length === 0) return { skipped: "equal" };
   // Edits can't show that elements were both moved and changed.
-  if (total > kept.length || moved.some(({ isSame }) => !isSame)) {
+  if (total > stored.length || moved.some(({ isSame }) => !isSame)) {
     return { skipped: "too-different" };
   }
   // Several bit fields may share a byte. Only the first gets an edit.
-  const edits = kept
+  const edits = stored
     .map((difference) => editOf(differences, difference))
     .filter(({ root }) => root.expected_size + root.actual_size > 0);
   const isInPlace = edits.every(({ root }) => root.expected_size === root.actual_size);

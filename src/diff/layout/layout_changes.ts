@@ -21,14 +21,14 @@ export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isUnmatch
  * many ignored fields differ, those of unchanged size are left out.
  */
 export function byteChanges(differences: LayoutDifferences): Change[] | null {
-  const { expected, actual, kept, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
-  if (total > kept.length || shiftsTotal > shifts.length || moved.length > 0) return null;
-  const areAllKept = differences.ignoredTotal === ignoredSpans.length;
-  const spans = [...kept, ...(areAllKept ? ignoredSpans : shifts)].sort(
+  const { expected, actual, stored, total, moved, shifts, shiftsTotal, ignoredSpans } = differences;
+  if (total > stored.length || shiftsTotal > shifts.length || moved.length > 0) return null;
+  const areAllStored = differences.ignoredTotal === ignoredSpans.length;
+  const spans = [...stored, ...(areAllStored ? ignoredSpans : shifts)].sort(
     (a, b) => a.expected[0] - b.expected[0] || a.actual[0] - b.actual[0],
   );
   const changes: Change[] = [];
-  const between = new EqualParts(expected, actual, areAllKept ? changes : null);
+  const between = new EqualParts(expected, actual, areAllStored ? changes : null);
   for (const span of spans) {
     const isUnmatched = span.expected[0] === span.expected[1] || span.actual[0] === span.actual[1];
     const [from, until] = rangeOf(expected, span.expected, isUnmatched);

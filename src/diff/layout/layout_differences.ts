@@ -52,7 +52,7 @@ export interface KindCount {
 }
 
 /** More differences than this are only counted: the dumps have little in common. */
-const MAX_KEPT = LIMITS.align_cost;
+const MAX_STORED = LIMITS.align_cost;
 const MAX_IGNORED = 10_000;
 const MAX_SHIFTS = 100_000;
 
@@ -60,7 +60,7 @@ const MAX_SHIFTS = 100_000;
 export class LayoutDifferences {
   readonly expected: ReadFields;
   readonly actual: ReadFields;
-  readonly kept: LayoutDifference[] = [];
+  readonly stored: LayoutDifference[] = [];
   total = 0;
   /** The first difference, even if it follows a place that can't be read. */
   first: LayoutDifference | null = null;
@@ -97,7 +97,7 @@ export class LayoutDifferences {
 
   add(difference: LayoutDifference): void {
     const { what, ancestors, expected, actual, key } = difference;
-    if (++this.total <= MAX_KEPT) this.kept.push(difference);
+    if (++this.total <= MAX_STORED) this.stored.push(difference);
     if (what === "different") this.countChanged(expected[0], actual[0]);
     else if (what === "missing") this.countAll(this.expected, expected);
     else this.countAll(this.actual, actual);

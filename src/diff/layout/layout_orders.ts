@@ -66,12 +66,12 @@ function* findReordered(
 }
 
 function* wrongSorter(
-  { expected, actual, kept }: LayoutDifferences,
+  { expected, actual, stored }: LayoutDifferences,
   list: MovedList,
 ): Work<string | null> {
   const [from, until] = list.expected;
   const wrong = new Set<string>();
-  for (const { what, ancestors, expected: one } of kept) {
+  for (const { what, ancestors, expected: one } of stored) {
     const element = ancestors.at(-1)?.expected ?? -1;
     const isInList = element >= from && element < until && isElement(expected, element, list);
     if (what === "different" && isInList) wrong.add(expected.kind(one[0]).field?.id ?? "");

@@ -19,15 +19,15 @@ const REPORTED_CHARACTERS = 256;
 
 /** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
 export function reportedFields(found: LayoutDifferences, max: number): ReportedFields {
-  const { expected, kept, total, moved } = found;
+  const { expected, stored, total, moved } = found;
   const isFollowing = followingFields(expected.kinds.layout);
   const follows = (one: LayoutDifference) =>
     one.what === "different" && isFollowing(expected.kind(one.expected[0]));
-  const [results, causes] = [kept.filter(follows), kept.filter((one) => !follows(one))];
+  const [results, causes] = [stored.filter(follows), stored.filter((one) => !follows(one))];
   // Without an alignment, nothing else says that a lost or added element has shifted the first wrong field.
-  const isShifted = total > kept.length && kept[0]?.what !== "different";
+  const isShifted = total > stored.length && stored[0]?.what !== "different";
   const isReordered =
-    causes.length > 0 && moved.length === 0 && (causes[0] !== kept[0] || isShifted);
+    causes.length > 0 && moved.length === 0 && (causes[0] !== stored[0] || isShifted);
   // The first wrong field stays in the list.
   const room = isReordered && results.length > 0 ? max - 1 : max;
   const listed = [...causes.slice(0, room), ...results].slice(0, max);

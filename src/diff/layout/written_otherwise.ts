@@ -52,8 +52,8 @@ function* findWidths({
   for (const found of yield* readByWidths(expected, actual)) {
     if (!isOfAll(found, actual.dump.length)) continue;
     const differences = yield* compareFields(expected, found.corrected);
-    const { total, kept, moved } = differences;
-    const areValues = total === kept.length && kept.every(({ what }) => what === "different");
+    const { total, stored, moved } = differences;
+    const areValues = total === stored.length && stored.every(({ what }) => what === "different");
     if (
       areValues &&
       moved.length === 0 &&

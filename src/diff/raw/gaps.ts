@@ -1,7 +1,7 @@
 import type { Change } from "../align/edit_script.ts";
 
 /** A file may have millions of gaps, and a report shows a few. */
-const MAX_KEPT = 10_000;
+const MAX_STORED = 10_000;
 
 /** Counts the places where bytes were inserted or lost. */
 export class Gaps {
@@ -16,7 +16,7 @@ export class Gaps {
     const [expected_size, actual_size] = [Math.max(0, -growth), Math.max(0, growth)];
     this.added += actual_size;
     this.lost += expected_size;
-    if (++this.count > MAX_KEPT) this.changes = null;
+    if (++this.count > MAX_STORED) this.changes = null;
     const kind = growth > 0 ? "inserted" : "removed";
     this.changes?.push({ kind, expected_offset, actual_offset, expected_size, actual_size });
   }

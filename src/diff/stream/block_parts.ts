@@ -59,8 +59,8 @@ export function listedValues(
   const until = from + max;
   const part = (value: string | null) => {
     if (value === null || (from === 0 && value.length <= until)) return value;
-    const kept = value.slice(wholeAt(value, from), wholeAt(value, until));
-    return `${from > 0 ? "..." : ""}${kept}${value.length > until ? "..." : ""}`;
+    const excerpt = value.slice(wholeAt(value, from), wholeAt(value, until));
+    return `${from > 0 ? "..." : ""}${excerpt}${value.length > until ? "..." : ""}`;
   };
   return { expected_value: part(expected), actual_value: part(actual) };
 }

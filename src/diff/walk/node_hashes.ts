@@ -3,7 +3,7 @@ import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
 /** Hashes of nodes of at least this size are cached, because every enclosing list needs them again. */
-const KEPT_BYTES = 2048;
+const MIN_CACHED_BYTES = 2048;
 /** Smaller nodes that are nested at least this deep go into a direct-mapped cache. */
 const [DEEP, SLOTS] = [3, 4096];
 
@@ -200,7 +200,7 @@ export class NodeHashes {
     if (top.optional > 0 && top.optional === top.parts.length) return;
     if (!this.isFiltered()) {
       const { high, low } = this;
-      if (tree.end(node) - tree.start(node) >= KEPT_BYTES)
+      if (tree.end(node) - tree.start(node) >= MIN_CACHED_BYTES)
         this.cache.set(node, { node, scope, high, low });
       else if (open.length >= DEEP) this.recent.set(node % SLOTS, { node, scope, high, low });
     }

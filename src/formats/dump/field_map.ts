@@ -1,7 +1,7 @@
 import { type FieldSource, FieldSteps } from "./field_source.ts";
 import type { Layout } from "./layout.ts";
 import { type IntegerType, readInteger } from "./numbers.ts";
-import { compileWalk, type Instruction, type Leaf, NOT_KEPT, type Walk } from "./walk.ts";
+import { compileWalk, type Instruction, type Leaf, NO_REGISTER, type Walk } from "./walk.ts";
 
 export type { Leaf } from "./walk.ts";
 
@@ -118,7 +118,7 @@ export class FieldCursor extends FieldSteps {
     this.offset = start;
     this.size = size;
     this.leaf = step.leaf;
-    if (step.keep !== NOT_KEPT) {
+    if (step.keep !== NO_REGISTER) {
       this.registers[step.keep] = readInteger(step.leaf.type as IntegerType, this.view, start);
     }
   }

@@ -72,7 +72,7 @@ export type Instruction =
 type LeafInstruction = Extract<Instruction, { op: "leaf" }>;
 
 /** Used when an integer isn't needed later, or when a step reads no register. */
-export const NOT_KEPT = -1;
+export const NO_REGISTER = -1;
 
 /** A layout prepared for walking its dumps: its leaves, and a flat list of instructions. */
 export interface Walk {
@@ -178,7 +178,7 @@ class Compiler implements Walk {
     const depth = within.repeats.length;
     this.depth = Math.max(this.depth, depth + 1);
     const isFixed = typeof count === "number";
-    const register = isFixed ? NOT_KEPT : this.register(count, earlier);
+    const register = isFixed ? NO_REGISTER : this.register(count, earlier);
     const fixed = isFixed ? count : null;
     const begin = { op: "begin" as const, depth, kind, count: fixed, register, end: 0 };
     this.program.push(begin);
@@ -199,11 +199,11 @@ class Compiler implements Walk {
     { note }: { readonly note: string },
     within: Within,
     shape: Pick<Leaf, "type" | "size"> & Partial<Leaf>,
-    length = NOT_KEPT,
+    length = NO_REGISTER,
   ): LeafInstruction {
     const leaf = { ...plainLeaf(this.leaves.length, kind, shape.type), note, ...shape, ...within };
     this.leaves.push(leaf);
-    const instruction = { op: "leaf" as const, leaf, keep: NOT_KEPT, length };
+    const instruction = { op: "leaf" as const, leaf, keep: NO_REGISTER, length };
     this.program.push(instruction);
     return instruction;
   }
@@ -213,9 +213,9 @@ class Compiler implements Walk {
     const integer = earlier.find(name);
     if (integer === null) {
       this.isReadable = false;
-      return NOT_KEPT;
+      return NO_REGISTER;
     }
-    if (integer.keep === NOT_KEPT) integer.keep = this.registers++;
+    if (integer.keep === NO_REGISTER) integer.keep = this.registers++;
     return integer.keep;
   }
 }

@@ -19,12 +19,12 @@ export function onOneLine(value: Uint8Array, from = 0): Uint8Array {
       continue;
     }
     while (isSpace(value[at] ?? 0)) at++;
-    let kept = at - start;
+    let spaces = at - start;
     if (value.subarray(start, at).some((one) => one !== SPACE)) {
-      kept = isOpening(value[start - 1]) || isClosing(value[at]) ? 0 : 1;
+      spaces = isOpening(value[start - 1]) || isClosing(value[at]) ? 0 : 1;
     }
-    line.fill(SPACE, size, size + kept);
-    size += kept;
+    line.fill(SPACE, size, size + spaces);
+    size += spaces;
   }
   return line.subarray(0, size);
 }

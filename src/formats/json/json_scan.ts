@@ -21,7 +21,7 @@ const MAX_LEVELS = 10_000;
 /** Anything nested deeper is treated as a single value. */
 const TREE_LEVELS = LIMITS.nested_values;
 /** An object or array is cached if finding its parts again would scan at least this many bytes. */
-export const KEPT_BYTES = 2048;
+export const MIN_CACHED_BYTES = 2048;
 /** In this many top levels, every long object or array is cached, so that the other file's scan can resume there. */
 const TOP_LEVELS = 8;
 /** How many bytes are scanned between two chances to pause. */
@@ -222,7 +222,7 @@ export class JsonScan {
     const start = open[row] as number;
     const firstPart = open[row + 1] as number;
     let skipped = open[row + 2] as number;
-    if (end - start - (this.depth < TOP_LEVELS ? 0 : skipped) >= KEPT_BYTES) {
+    if (end - start - (this.depth < TOP_LEVELS ? 0 : skipped) >= MIN_CACHED_BYTES) {
       this.cache.set(start, { end, parts: this.takeStarts(firstPart, end - start) });
       skipped = end - start;
     }

@@ -30,7 +30,7 @@ import {
   QUOTE,
   writeString,
 } from "./json_scalars.ts";
-import { type JsonScan, KEPT_BYTES } from "./json_scan.ts";
+import { type JsonScan, MIN_CACHED_BYTES } from "./json_scan.ts";
 
 /** JSON lines are a record with one list of this name. */
 export const LINE = "line";
@@ -69,7 +69,9 @@ export class JsonTree implements Tree {
     this.root = isLines ? FILE : (scan.texts[0] as number);
     this.linesBefore = linesBefore;
     this.textEnds = scan.textLines.size === 0 ? null : new Set(scan.textLines.values());
-    this.endCache = new Int32Array(scan.bytes.length < KEPT_BYTES ? 16 : 4 * KEPT_BYTES).fill(-1);
+    this.endCache = new Int32Array(
+      scan.bytes.length < MIN_CACHED_BYTES ? 16 : 4 * MIN_CACHED_BYTES,
+    ).fill(-1);
   }
 
   shape(node: number): Shape {

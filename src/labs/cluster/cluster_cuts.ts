@@ -34,9 +34,9 @@ export const clusterCuts: CutPlan = {
     }));
   },
 
-  changed(scenario, kept, added) {
+  changed(scenario, retained, added) {
     const { nodes } = scenario.values as Values;
-    const left = madeIn(scenario).filter((_, place) => kept.includes(place));
+    const left = madeIn(scenario).filter((_, place) => retained.includes(place));
     if (added === null) return withCuts(scenario, left);
     const { node, other, way, from, until: end } = added;
     const unplugged = other === null && way === "both" ? [node] : [];

@@ -29,8 +29,8 @@ export const cuts: CutPlan = {
     return [{ from, until, nodes: ids, links, unplugged: ids, words }];
   },
 
-  changed(scenario, kept, added) {
-    const before = kept.length === 0 ? null : cutIn(scenario);
+  changed(scenario, retained, added) {
+    const before = retained.length === 0 ? null : cutIn(scenario);
     return withCut(scenario, added === null ? before : joined(before, added));
   },
 

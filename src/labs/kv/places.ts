@@ -21,7 +21,7 @@ export const brokenRules: BrokenRules = {
   commit_index: "Replicas begin with a wrong commit_index",
 };
 
-const kept = state(
+const stateMachine = state(
   "state machine",
   "how operations are applied",
   "Committed operations are applied wrongly",
@@ -42,12 +42,12 @@ export const places: Places = {
     word: "splitmix64",
   },
   "u64.ts": workload("% keys", "how a remainder is computed", "Wrong keys or values are drawn"),
-  "state_machine.ts": kept,
-  "operation_log.ts": kept,
-  "memory.ts": kept,
-  state: kept,
-  hold: kept,
-  Replica: kept,
+  "state_machine.ts": stateMachine,
+  "operation_log.ts": stateMachine,
+  "memory.ts": stateMachine,
+  state: stateMachine,
+  hold: stateMachine,
+  Replica: stateMachine,
   "parameters.ts": cut,
   QUORUM: state("Quorum", "the size of a quorum", "The quorum has the wrong size"),
   REPLICAS: state("5 replicas", "the number of replicas", "The number of replicas is wrong"),

@@ -70,6 +70,6 @@ export interface CutPlan {
   /** The scenario's cuts in order of their beginning. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
   /** The scenario with only the cuts whose indexes are in `retained`, plus `added` if given. */
-  changed(scenario: CutScenario, kept: readonly number[], added: NewCut | null): Recut;
+  changed(scenario: CutScenario, retained: readonly number[], added: NewCut | null): Recut;
   switched(scenario: CutScenario, change: CutSwitch): Recut;
 }

@@ -90,7 +90,7 @@ function* describeSteps(
   let [rowCount, eventCount] = [0, 0];
   for (let step = from; step < until; step++) {
     const isReported = (step - from) % stride === 0;
-    if (isReported && stride > 1) before = keptOf(tracedRows(run, fields), before);
+    if (isReported && stride > 1) before = reuseUnchangedRows(tracedRows(run, fields), before);
     const events: RunEvent[] = [];
     // A step may have a million events. Keep only enough to exceed the limit.
     const room = LIMITS.trace_events + 1 - eventCount;
@@ -104,7 +104,7 @@ function* describeSteps(
     )
       yield;
     if (!isReported) continue;
-    const rows = keptOf(tracedRows(run, fields), before);
+    const rows = reuseUnchangedRows(tracedRows(run, fields), before);
     const changed = rows.flatMap((row, node) => (row === before[node] ? [] : [node]));
     before = rows;
     if (selection.changes && changed.length === 0) continue;
@@ -127,7 +127,7 @@ export function traceOf(
 }
 
 /** Reuses the objects of unchanged rows, so that many lines need little memory. */
-function keptOf(rows: TracedRows, before: TracedRows): TracedRows {
+function reuseUnchangedRows(rows: TracedRows, before: TracedRows): TracedRows {
   return rows.map((row, node) => {
     const known = before[node];
     return known !== undefined && isEqual(row, known) ? known : row;

@@ -90,11 +90,11 @@ export function shownSteps(path: RulePath, max: number): Step[] {
   ];
   const cases = all.filter(({ id }) => withParents(hit.id).includes(id));
   const withParts = ({ id }: Step): Step[] => all.filter((one) => withParents(one.id).includes(id));
-  const kept = new Set([hit]);
+  const selected = new Set([hit]);
   const take = (groups: readonly Step[][], room: number): void => {
     for (const group of groups) {
-      if ([...new Set([...kept, ...group])].flatMap(linesOf).length > room) return;
-      for (const step of group) kept.add(step);
+      if ([...new Set([...selected, ...group])].flatMap(linesOf).length > room) return;
+      for (const step of group) selected.add(step);
     }
   };
   const each = (steps: readonly Step[]): Step[][] => steps.map((step) => [step]);
@@ -108,7 +108,7 @@ export function shownSteps(path: RulePath, max: number): Step[] {
     take(earlier.filter((step) => !cases.includes(step)).map(withParts), max);
     take(later.map(withParts), Math.max(CAUSE_LINES, max - SPARE_LINES));
   }
-  return all.filter((step) => kept.has(step));
+  return all.filter((step) => selected.has(step));
 }
 
 /** The step that calls a path's last rule, with the conditions on which it runs. */

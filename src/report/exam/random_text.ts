@@ -20,7 +20,7 @@ interface ExaminedProgram {
  */
 export function renderRandomText(
   programs: readonly ExaminedProgram[],
-  kept: ReadonlyMap<string, string> | null,
+  savedCases: ReadonlyMap<string, string> | null,
   paint = UNPAINTED,
 ): string {
   const who = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
@@ -37,7 +37,7 @@ export function renderRandomText(
     }
     return exam.cases.map((one, i) => {
       const { flags = "", runs = 0 } = random?.found[i] ?? {};
-      const name = kept?.get(flags);
+      const name = savedCases?.get(flags);
       const rows = [
         ...labelled("flags", flags === "" ? "none" : visible(flags)),
         ...aboutCase(one),
@@ -52,7 +52,7 @@ export function renderRandomText(
     const { random } = program.exam;
     return random === undefined ? "" : `${who(program)}${totalsOf(random, paint)}`;
   });
-  const isKeepable = kept === null && programs.some(({ exam }) => exam.cases.length > 0);
+  const isKeepable = savedCases === null && programs.some(({ exam }) => exam.cases.length > 0);
   const next = isKeepable
     ? ["Run this again with --keep to add these flags to the lab's cases."]
     : [];

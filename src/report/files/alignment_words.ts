@@ -161,9 +161,9 @@ function sentence(
     }
     case "rest-missing": {
       const rest =
-        detail.kept === 0
+        detail.remaining === 0
           ? `from ${subject} on`
-          : `after the first ${plural(detail.kept, "byte")} of ${subject}`;
+          : `after the first ${plural(detail.remaining, "byte")} of ${subject}`;
       return `everything ${rest} (${removed}) is missing`;
     }
     case "fields-missing": {

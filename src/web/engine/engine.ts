@@ -145,12 +145,12 @@ export const HANDLERS = {
 
   /** Edits the network cuts of a scenario: keeps the cuts at the indexes in `retained`, and appends `added`. */
   async recut(
-    input: WithCuts & { readonly kept: readonly number[]; readonly added: NewCut | null },
+    input: WithCuts & { readonly retained: readonly number[]; readonly added: NewCut | null },
   ) {
-    const { subject, unplugged, kept, added } = input;
+    const { subject, unplugged, retained, added } = input;
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
-    return checkedRecut(scenario, cuts?.changed({ ...scenario, unplugged }, kept, added));
+    return checkedRecut(scenario, cuts?.changed({ ...scenario, unplugged }, retained, added));
   },
 
   /** Switches a node or link off or on. */

@@ -4,7 +4,7 @@
  */
 
 const FOLDER = "dumps";
-const KEPT = 4;
+const MAX_STORED_DUMPS = 4;
 
 async function folder(): Promise<FileSystemDirectoryHandle> {
   const root = await navigator.storage.getDirectory();
@@ -14,29 +14,29 @@ async function folder(): Promise<FileSystemDirectoryHandle> {
 /** Resolves to false if the browser can't store the dump. */
 export async function keepDump(sha256: string, dump: Uint8Array): Promise<boolean> {
   try {
-    const kept = await folder();
-    const file = await kept.getFileHandle(sha256, { create: true });
+    const directory = await folder();
+    const file = await directory.getFileHandle(sha256, { create: true });
     const stream = await file.createWritable();
     await stream.write(dump as BufferSource);
     await stream.close();
-    await forgetOldest(kept);
+    await forgetOldest(directory);
     return true;
   } catch {
     return false;
   }
 }
 
-async function forgetOldest(kept: FileSystemDirectoryHandle): Promise<void> {
+async function forgetOldest(directory: FileSystemDirectoryHandle): Promise<void> {
   const files: File[] = [];
-  for await (const handle of kept.values()) {
+  for await (const handle of directory.values()) {
     if (handle.kind === "file") files.push(await (handle as FileSystemFileHandle).getFile());
   }
   files.sort((a, b) => b.lastModified - a.lastModified);
-  for (const { name } of files.slice(KEPT)) await kept.removeEntry(name);
+  for (const { name } of files.slice(MAX_STORED_DUMPS)) await directory.removeEntry(name);
 }
 
 /** Returns null if no stored dump has this hash. */
-export async function keptDump(sha256: string): Promise<Uint8Array | null> {
+export async function loadStoredDump(sha256: string): Promise<Uint8Array | null> {
   try {
     const file = await (await (await folder()).getFileHandle(sha256)).getFile();
     return file.size === 0 ? null : new Uint8Array(await file.arrayBuffer());

@@ -12,7 +12,12 @@ import type { Lab, NodeValues, Run, Scenario } from "../../labs/lab.ts";
 import { isMessage } from "../../labs/parts/events.ts";
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { describeEvent } from "../../report/runs/event_words.ts";
-import { keptEntries, type LogChange, type Story, type StoryEvent } from "../model/story_event.ts";
+import {
+  type LogChange,
+  maxTailEntries,
+  type Story,
+  type StoryEvent,
+} from "../model/story_event.ts";
 
 /** Events that change nothing are omitted if they recur within this many steps. Leaders send heartbeats every 50 ticks. */
 const REPEATED = 120;
@@ -102,11 +107,14 @@ class LogEnds {
   /** Returns whether a log has changed. Skips nodes whose `values` aren't known. */
   record(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
     const { scope, tracking } = this.lab;
-    const [known, kept] = [this.changes.length, keptEntries(scope.message_types.length > 0)];
+    const [known, maxEntries] = [
+      this.changes.length,
+      maxTailEntries(scope.message_types.length > 0),
+    ];
     for (const node of values.length === 0 ? [] : nodes) {
       const log: LogEntry[] = [];
       for (const entry of this.run.log?.(node, null) ?? []) {
-        if (log.push(entry) === kept) break;
+        if (log.push(entry) === maxEntries) break;
       }
       const committed = values[node]?.[tracking?.committed ?? ""] ?? "";
       const text = `${committed} ${log.map((one) => `${one.id} ${one.reign} ${one.command} ${one.isCommitted} ${one.accepted?.reign}`)}`;

@@ -1,6 +1,6 @@
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
 import { compareNumbers, listed } from "../../labs/parts/narration.ts";
-import { keptEntries, type LogChange, type LogTail, type Story } from "./story_event.ts";
+import { type LogChange, type LogTail, maxTailEntries, type Story } from "./story_event.ts";
 
 /** An entry of a node's log, ready to draw. */
 export interface DrawnEntry extends LogEntry {
@@ -42,7 +42,7 @@ export function drawnLogs(
   const { entries: ids = [], nodes = [] } = story.events[at ?? -1] ?? {};
   const logs = [...after].map(([node, { log, committed }]) => {
     const own = before.get(node)?.log ?? [];
-    const known = log.length < keptEntries(hasMessages) ? 1 : (log[0]?.place ?? 1);
+    const known = log.length < maxTailEntries(hasMessages) ? 1 : (log[0]?.place ?? 1);
     const entries = log.map((entry) => ({ ...entry, change: changeOf(entry, own) }));
     const dropped = droppedOf(own, log).map((entry) => ({ ...entry, change: "dropped" as const }));
     return { node, entries, dropped, known, committed, last: log.at(-1) ?? null };

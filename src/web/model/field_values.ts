@@ -21,17 +21,17 @@ export function valuesOf(
   differing: ReadonlySet<number | null>,
 ) {
   const { fields } = both;
-  const kept = { expected: new Map<number, string>(), actual: new Map<number, string>() };
+  const cached = { expected: new Map<number, string>(), actual: new Map<number, string>() };
   const keep = (side: Side, field: number): void => {
     const [leaf, size] = [leafOf(fields, field), sizeOfField(fields, field)];
     const bytes = bytesOf(both, side, field);
     const text = bytes.length < size ? undefined : leaves[leaf.index]?.shown?.(bytes);
     if (text !== undefined && text !== String(decodeValue(leaf, bytes, size)))
-      kept[side].set(field, text);
+      cached[side].set(field, text);
   };
   for (let field = 0; field < fieldCount(fields); field++) keep("expected", field);
   for (const field of differing) if (field !== null && !ownOf(both, field)) keep("actual", field);
-  return kept;
+  return cached;
 }
 
 /** The bit fields that differ in a field's bytes; all of them if none does. Empty if the bytes are one value. */
@@ -87,14 +87,14 @@ export function describeValue(sides: Sides, side: Side, field: number): string {
     const whole = widened(leaf.type, bytes, size);
     return whole === null ? part : `${decodeValue(leaf, whole, size)} (${part})`;
   }
-  const kept = values?.[areEqual(bytes, right) ? "expected" : side].get(field);
+  const cached = values?.[areEqual(bytes, right) ? "expected" : side].get(field);
   if (leaf.type === "hex" && bytes.length > SHOWN_BYTES) {
     return `${hex(bytes.subarray(0, SHOWN_BYTES))}… (${bytes.length} bytes)`;
   }
   // The magic number at the start of a dump is usually a word.
   const text = leaf.type === "hex" && !isUnnamed(leaf.kind) ? String.fromCharCode(...bytes) : "";
   if (/^\w{2,}$/.test(text)) return `"${text}"`;
-  return shownValue(leaf.type, kept ?? decodeValue(leaf, bytes, size), hex(bytes) || "-");
+  return shownValue(leaf.type, cached ?? decodeValue(leaf, bytes, size), hex(bytes) || "-");
 }
 
 /** Zero-extends an unsigned integer of 1, 2 or 4 bytes to `size` bytes; null for anything else. */

@@ -45,6 +45,6 @@ export interface LogChange {
 }
 
 /** How many entries a LogTail retains. Messages may refer to older entries, while an operation only concerns the last. */
-export function keptEntries(hasMessages: boolean): number {
+export function maxTailEntries(hasMessages: boolean): number {
   return hasMessages ? 32 : 8;
 }

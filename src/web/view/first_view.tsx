@@ -12,7 +12,7 @@ const DEFAULT_ORIGIN = "http://127.0.0.1:8787";
 export function firstScreen(labs: readonly FirstLab[]): VNode {
   const subject = shownFirst(labs);
   return (
-    <Frame tab="verify" kept={{ subject }} theme={<Button>Theme: auto</Button>}>
+    <Frame tab="verify" sharedState={{ subject }} theme={<Button>Theme: auto</Button>}>
       <Welcome
         labs={labs}
         chosen={subject.lab}

@@ -13,14 +13,14 @@ export const TITLES: Readonly<Record<Tab, string>> = {
 /** The frame around every view. It has no state, because the build writes it into the HTML. */
 export function Frame({
   tab,
-  kept,
+  sharedState,
   checked = EMPTY_STATE,
   theme,
   children,
 }: {
   tab: Tab;
   /** The state that links to other tabs keep. */
-  kept: Partial<PageState>;
+  sharedState: Partial<PageState>;
   /** The last submission, to which the Verify link returns. By default, that link opens the first screen. */
   checked?: PageState;
   /** The button that changes the theme. */
@@ -29,7 +29,7 @@ export function Frame({
 }) {
   const addressOf = (one: Tab): string => {
     if (one === "api") return API_PAGE;
-    return fragmentOf(one === "verify" ? checked : { ...EMPTY_STATE, tab: one, ...kept });
+    return fragmentOf(one === "verify" ? checked : { ...EMPTY_STATE, tab: one, ...sharedState });
   };
   return (
     <>

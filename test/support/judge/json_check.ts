@@ -232,11 +232,11 @@ function changed(value: Json, changes: ReadonlyMap<Json, string | null>): string
   const other = changes.get(value);
   if (other !== undefined) return (other ?? "").replaceAll(/\s/g, "");
   if (value.is === "plain") return value.text.replaceAll(/\s/g, "");
-  const isKept = (part: Json) => changes.get(part) !== null;
+  const isRetained = (part: Json) => changes.get(part) !== null;
   if (value.is === "array") {
-    return `[${value.items.filter(isKept).map((item) => changed(item, changes))}]`;
+    return `[${value.items.filter(isRetained).map((item) => changed(item, changes))}]`;
   }
-  const members = value.members.filter((member: Member) => isKept(member.value));
+  const members = value.members.filter((member: Member) => isRetained(member.value));
   const texts = members.map((member) => `${name(member)}:${changed(member.value, changes)}`);
   return `{${texts}}`;
 }

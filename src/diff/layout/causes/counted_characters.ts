@@ -31,7 +31,7 @@ export function* findCharacters(fields: ReadFields, actual: Uint8Array): Work<Fi
 }
 
 /** Whether a text differs that has fewer characters than bytes. A length that counts characters cuts such a text short. */
-export function mayBeMiscounted({ expected, kept, total, kinds }: LayoutDifferences): boolean {
+export function mayBeMiscounted({ expected, stored, total, kinds }: LayoutDifferences): boolean {
   const isLonger = (at: number) => {
     const { type } = expected.kind(at);
     if (!("encoding" in type && "extent" in type) || type.extent.size?.kind !== "name")
@@ -40,12 +40,12 @@ export function mayBeMiscounted({ expected, kept, total, kinds }: LayoutDifferen
     const [text, { length }] = [String(expected.value(at)), expected.bytes(at)];
     return COUNTED_UNITS.some((unit) => unitsIn(text, unit) !== length);
   };
-  for (const difference of kept) {
+  for (const difference of stored) {
     for (let [at, until] = difference.expected; at < until; at++) if (isLonger(at)) return true;
   }
   // Beyond the stored differences, only the field kinds are known. A switch may resolve to a text.
   const mayBeText = ({ field }: FieldKind) => /^(text|switch)$/.test(field?.type.kind ?? "");
-  if (total === kept.length || ![...kinds.keys()].some(mayBeText)) return false;
+  if (total === stored.length || ![...kinds.keys()].some(mayBeText)) return false;
   for (let at = 0; at < expected.size; at++) if (isLonger(at)) return true;
   return false;
 }

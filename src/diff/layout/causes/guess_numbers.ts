@@ -42,10 +42,10 @@ export function labelOf({ label, isLittleEndian }: NumberType, width: number): s
 function guessWidth({ group, type, width }: OtherWidth): Guess {
   const types = new Set<PlainType>(group.map((one) => one.type));
   // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
-  let isValueKept = type.kind === "float" || width > type.bytes;
+  let anyValueFits = type.kind === "float" || width > type.bytes;
   return {
     cause: () =>
-      isValueKept
+      anyValueFits
         ? {
             kind: "width",
             fields: placesOf(group),
@@ -56,7 +56,7 @@ function guessWidth({ group, type, width }: OtherWidth): Guess {
     written: ({ type: found }: FoundField, bytes) => {
       if (!types.has(found)) return null;
       const other = otherNumber(bytes, type, width);
-      isValueKept ||= areEqual(otherNumber(other, type, type.bytes), bytes);
+      anyValueFits ||= areEqual(otherNumber(other, type, type.bytes), bytes);
       return other;
     },
   };

@@ -27,9 +27,9 @@ export function* findWriting(fields: ReadFields, actual: Uint8Array): Work<Files
     ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),
   ].map((guess) => new GuessedDump(guess, expected, actual));
   const keep = (fits: (guess: GuessedDump) => boolean): void => {
-    let kept = 0;
-    for (const guess of guesses) if (fits(guess)) guesses[kept++] = guess;
-    guesses.length = kept;
+    let remaining = 0;
+    for (const guess of guesses) if (fits(guess)) guesses[remaining++] = guess;
+    guesses.length = remaining;
   };
   const walk = new DumpWalk(kinds.layout, expected);
   let [done, row] = [0, 0];

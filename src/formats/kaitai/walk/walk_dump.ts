@@ -204,7 +204,8 @@ export class DumpWalk {
   }
 
   private trySkip(frame: WalkFrame, field: LayoutField): boolean {
-    if (this.skip === null || frame.element === 0 || frame.isKept || this.asides > 0) return false;
+    if (this.skip === null || frame.element === 0 || frame.isStored || this.asides > 0)
+      return false;
     const fields = field.repeat?.kind === "until" ? 0 : this.skip(frame, field);
     this.budget.spend(fields * QUICK_UNITS);
     return fields > 0;
@@ -219,15 +220,15 @@ export class DumpWalk {
     const areBits = isBitField(field.type);
     if (frame.wereBits && !areBits) alignToByte(io);
     frame.wereBits = areBits;
-    frame.isKept = frame.aside !== null || this.layout.mentioned.has(id);
+    frame.isStored = frame.aside !== null || this.layout.mentioned.has(id);
     if (field.condition !== null && !expressions.holds(field.condition, struct, field)) {
-      if (frame.isKept) struct.values.set(id, null);
+      if (frame.isStored) struct.values.set(id, null);
       frame.leaveField();
       return false;
     }
     frame.count = repeat?.kind === "count" ? expressions.number(repeat.rule, struct, field) : 1;
-    frame.kept = frame.isKept && repeat !== null ? [] : null;
-    if (frame.kept !== null) struct.values.set(id, frame.kept);
+    frame.storedValues = frame.isStored && repeat !== null ? [] : null;
+    if (frame.storedValues !== null) struct.values.set(id, frame.storedValues);
     frame.element = 0;
     frame.isEntered = true;
     return true;
@@ -294,13 +295,13 @@ export class DumpWalk {
   /** Stores and checks the element that was just read. */
   private endElement(frame: WalkFrame, field: LayoutField): void {
     const { repeat, id, valid } = field;
-    const { struct, element, child, kept } = frame;
-    if (frame.isKept || valid.length > 0 || repeat?.kind === "until") {
+    const { struct, element, child, storedValues } = frame;
+    if (frame.isStored || valid.length > 0 || repeat?.kind === "until") {
       const index = repeat === null ? -1 : element;
       const value = child === null ? this.valueOf(struct, field, index) : { struct: child };
       // Rules may use the field's own name.
-      if (kept !== null) kept[element] = value;
-      else if (frame.isKept) struct.values.set(id, value);
+      if (storedValues !== null) storedValues[element] = value;
+      else if (frame.isStored) struct.values.set(id, value);
       const isRight = valid.length === 0 || this.expressions.isValid(struct, field, index, value);
       const isLast =
         repeat?.kind === "until" &&

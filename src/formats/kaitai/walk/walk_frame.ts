@@ -21,9 +21,9 @@ export class WalkFrame {
   isRead = false;
   /** The current element if it is a structure that was read; else null. */
   child: ReadStruct | null = null;
-  isKept = false;
+  isStored = false;
   /** The values of the current list, if expressions may need them. */
-  kept: LayoutValue[] | null = null;
+  storedValues: LayoutValue[] | null = null;
   /** The first byte of the current element. */
   start = 0;
   /** Whether the last field was a bit field. */

@@ -12,7 +12,13 @@ import { DepartureHead, type SuspectedRun, useSuspectedRun } from "./explore_dep
 import { Diagram } from "./explore_diagram.tsx";
 import { BothDumps } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
-import { type RunOf, useKeptFocus, useMoment, useNarrow, useTimeline } from "./explore_hooks.ts";
+import {
+  type RunOf,
+  useFocusRecovery,
+  useMoment,
+  useNarrow,
+  useTimeline,
+} from "./explore_hooks.ts";
 import { Playback } from "./explore_player.tsx";
 import { Story } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
@@ -28,7 +34,7 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
   const { run: suspected, fault: bugFault } = useSuspectedRun(subject, bug);
   // The fields of the parameters are folded until the user asks for them.
   const [isFolded, setFolded] = useState(true);
-  const root = useKeptFocus<HTMLDivElement>();
+  const root = useFocusRecovery<HTMLDivElement>();
   const isComplete = bug === null || suspected !== null || bugFault !== null;
   return (
     <div class="explore" ref={root}>

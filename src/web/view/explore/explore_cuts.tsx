@@ -57,9 +57,9 @@ export function useCutEditor(
   return {
     switchCut: (to) => recut(ask("switched", { subject, unplugged, change: to }), to.at),
     silence(node, { from, until }) {
-      const kept = [...(cuts?.planned ?? []).keys()];
+      const retained = [...(cuts?.planned ?? []).keys()];
       const added = { node, other: null, way: "to", from, until: until + 1 } as const;
-      recut(ask("recut", { subject, unplugged, kept, added }), until);
+      recut(ask("recut", { subject, unplugged, retained, added }), until);
     },
     request(at) {
       const request = [cuts?.parameters["request"] ?? [], at].flat().join();

@@ -141,7 +141,7 @@ export function useNarrow(): boolean {
 }
 
 /** If the focused element is removed or disabled, focuses its nearest remaining ancestor, so that Tab goes on from there. */
-export function useKeptFocus<T extends HTMLElement>() {
+export function useFocusRecovery<T extends HTMLElement>() {
   const root = useRef<T>(null);
   useEffect(() => {
     const element = root.current;

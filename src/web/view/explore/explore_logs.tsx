@@ -127,8 +127,10 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
   const [end, committed] = describeEnd(log, word, doneIn(lab));
   const boxAt = (place: number) => {
-    const [kept, gone] = [entries, dropped].map((all) => all.find((one) => one.place === place));
-    const entry = kept ?? gone;
+    const [remaining, gone] = [entries, dropped].map((all) =>
+      all.find((one) => one.place === place),
+    );
+    const entry = remaining ?? gone;
     const marks = gapAt(places, place);
     if (entry === undefined) {
       return (
@@ -139,7 +141,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
     }
     const { command, reign, isCommitted, change } = entry;
     const note = noteOn(entry, word);
-    const state = kept === undefined ? " dropped" : isCommitted ? " committed" : "";
+    const state = remaining === undefined ? " dropped" : isCommitted ? " committed" : "";
     return (
       <span
         key={place}
@@ -148,7 +150,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
         title={shown(command)}
       >
         {unbroken(shown(command))}
-        {kept && gone ? (
+        {remaining && gone ? (
           <small class="dropped">{shown(gone.command)}</small>
         ) : (
           word && <small>{reign && `${word} ${reign}`}</small>

@@ -3,11 +3,11 @@ import { useEffect, useState } from "preact/hooks";
 /** A line of code, with a button that copies it. */
 export function CopyLine(line: { text: string; label: string; isPrimary?: boolean }) {
   // Browsers break a flag after its hyphens.
-  const kept = (part: string, i: number) =>
+  const renderPart = (part: string, i: number) =>
     i % 2 === 0 ? part : <span class="unbroken">{part}</span>;
   return (
     <div class="copy">
-      <code>{line.text.split(/(--[a-z-]+)/).map(kept)}</code>
+      <code>{line.text.split(/(--[a-z-]+)/).map(renderPart)}</code>
       <CopyButton {...line} />
     </div>
   );

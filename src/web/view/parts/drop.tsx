@@ -58,8 +58,8 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     if (onFiles === null) return;
-    const kept = takeEarlyFiles();
-    if (kept.length > 0) onFiles(kept);
+    const buffered = takeEarlyFiles();
+    if (buffered.length > 0) onFiles(buffered);
     const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") ?? false;
     const over = (event: DragEvent) => {
       if (!hasFiles(event)) return;

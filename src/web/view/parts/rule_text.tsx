@@ -4,10 +4,10 @@ import { ruleAddress } from "../../../report/diagnosis/specification_address.ts"
 
 /** Keeps values such as `cmd-0` on one line: browsers break after a hyphen. */
 export function unbroken(children: ComponentChildren): ComponentChildren {
-  const kept = (part: string, i: number) =>
+  const renderPart = (part: string, i: number) =>
     i % 2 === 0 ? part : <span class="unbroken">{part}</span>;
   return toChildArray(children).map((child) =>
-    typeof child === "string" ? child.split(/\b([a-z]{1,8}-\d{1,8})\b/).map(kept) : child,
+    typeof child === "string" ? child.split(/\b([a-z]{1,8}-\d{1,8})\b/).map(renderPart) : child,
   );
 }
 

@@ -46,10 +46,10 @@ export function useEntry({
 }): Entry {
   const [, redraw] = useState({});
   // Enter changes a field and submits the form before the next render, so `check` must read the latest value from here.
-  const kept = useRef<Typed | null>(null);
-  const typed = kept.current?.given === given ? kept.current : null;
+  const draftRef = useRef<Typed | null>(null);
+  const typed = draftRef.current?.given === given ? draftRef.current : null;
   const put = (next: Typed | null) => {
-    kept.current = next;
+    draftRef.current = next;
     redraw({});
   };
   const shown = asked ?? subject;
@@ -80,7 +80,7 @@ export function useEntry({
       choose(next);
     },
     check() {
-      const latest = kept.current?.given === given ? kept.current : null;
+      const latest = draftRef.current?.given === given ? draftRef.current : null;
       const next = named(latest?.subject ?? shown, scenarios);
       put(
         asked === null && isSameRun(next, subject)

@@ -15,7 +15,7 @@ import {
 } from "../../../report/page_url.ts";
 import { ask, type EngineError } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
-import { forgetDumps, keepDump, keptDump } from "../../engine/kept_dumps.ts";
+import { forgetDumps, keepDump, loadStoredDump } from "../../engine/kept_dumps.ts";
 import type { GivenFile, HeldListing, RecognisedSubject } from "../../engine/protocol.ts";
 import { labRunBy } from "../../model/run_command.ts";
 import { take } from "../parts/drop.tsx";
@@ -92,7 +92,7 @@ export function useSubmission(
   const submissions = useRef(0);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
   const chosen = useRef(state.guess === null ? state.subject : null);
-  const isRestored = useKeptDump(state, held, setHeld);
+  const isRestored = useStoredDump(state, held, setHeld);
   const packed = useLinkedFile(state, packedFile(held, listing), change, async (file) => {
     const taken = file === null ? null : await take(file);
     if (taken !== null && "dump" in taken) setHeld({ ...taken, sha256: null });
@@ -386,7 +386,7 @@ function linkedDump({ dump }: PageState): HeldDump | null {
  * Restores a dump from the browser's storage if the URL only has its hash. Returns false until the first lookup ends, so that the
  * bare hash isn't verified in the meantime.
  */
-function useKeptDump(
+function useStoredDump(
   { sha256, dump, files }: PageState,
   held: HeldDump | null,
   setHeld: (held: HeldDump) => void,
@@ -396,9 +396,9 @@ function useKeptDump(
   useEffect(() => {
     if (wanted === null) return setFirst(false);
     let isWanted = true;
-    keptDump(wanted).then((kept) => {
+    loadStoredDump(wanted).then((stored) => {
       if (!isWanted) return;
-      if (kept !== null) setHeld({ name: "the kept dump", dump: kept, sha256: wanted });
+      if (stored !== null) setHeld({ name: "the kept dump", dump: stored, sha256: wanted });
       setFirst(false);
     });
     return () => {

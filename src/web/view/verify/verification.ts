@@ -32,8 +32,8 @@ const NOTHING: Verification = {
 /** State that resets to its initial value as soon as a dependency changes, so that no render shows a stale result. */
 function useAnswer<T>(none: T, question: readonly unknown[]): [T, (answer: T) => void] {
   const asked = useMemo(() => ({}), question);
-  const [kept, keep] = useState({ asked, answer: none });
-  return [kept.asked === asked ? kept.answer : none, (answer) => keep({ asked, answer })];
+  const [stored, keep] = useState({ asked, answer: none });
+  return [stored.asked === asked ? stored.answer : none, (answer) => keep({ asked, answer })];
 }
 
 /** Verifies the submission whenever it or the subject changes, and then diagnoses it, with the dumps `beside` it. */
