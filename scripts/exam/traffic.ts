@@ -14,7 +14,7 @@ interface Attempt {
   readonly body: Uint8Array<ArrayBuffer>;
   readonly headers: Readonly<Record<string, string>>;
   /** Describes what is wrong with the report, or returns null. Absent if the oracle may reject the body. */
-  readonly faultOf?: (report: Report) => string | null;
+  readonly checkReport?: (report: Report) => string | null;
 }
 
 /** An expected dump to damage. */
@@ -81,7 +81,7 @@ function damage(draws: Draws, dump: Uint8Array): Uint8Array<ArrayBuffer> {
 }
 
 /** Compares the report with a naive comparison: the verdict, and the first byte that differs. */
-function faultOfVerdict(dump: Uint8Array, body: Uint8Array, report: Report): string | null {
+function checkVerdict(dump: Uint8Array, body: Uint8Array, report: Report): string | null {
   const common = Math.min(dump.length, body.length);
   const differing = dump.subarray(0, common).findIndex((byte, i) => byte !== body[i]);
   const isLonger = body.length > dump.length;
@@ -108,12 +108,12 @@ async function nextDiff(draws: Draws): Promise<Attempt> {
   const attempt = { path: "/v1/diff", headers: { "Content-Type": type } };
   if (draws.below(4) === 0) return { ...attempt, body: damage(draws, form) };
   const isEqual = areEqual(files.expected, files.actual);
-  const faultOf = ({ verdict }: Report): string | null =>
+  const checkReport = ({ verdict }: Report): string | null =>
     (verdict === "match") === isEqual
       ? null
       : `${verdict}, but the files are ${isEqual ? "equal" : "different"}`;
   // A random layout may be refused.
-  return { ...attempt, body: form, ...(files.layout === undefined ? { faultOf } : {}) };
+  return { ...attempt, body: form, ...(files.layout === undefined ? { checkReport } : {}) };
 }
 
 /** Two files of a binary format. Most are damaged, and half name their format. Parsing must not change the bytewise verdict. */
@@ -131,14 +131,19 @@ async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
     formOf({ expected, actual, ...(draws.below(2) === 0 && { as: format }) }),
   );
   const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
-  const faultOf = (report: Report): string | null => {
+  const checkReport = (report: Report): string | null => {
     const { verdict, files } = report;
     if (files?.read_as !== "bytes" || files.decoded_from !== undefined) return null;
     const isUntold = files.recognised_by && !files.differences?.length && !files.faults;
     if (isUntold) return `${verdict}, but no difference of ${files.format} is told`;
-    return faultOfVerdict(expected, actual, report);
+    return checkVerdict(expected, actual, report);
   };
-  return { path: "/v1/diff", headers, body: new Uint8Array(await request.arrayBuffer()), faultOf };
+  return {
+    path: "/v1/diff",
+    headers,
+    body: new Uint8Array(await request.arrayBuffer()),
+    checkReport,
+  };
 }
 
 /** The next dump to verify: mostly a plain damaged one, but one in four has unusual headers and a body like JSON. */
@@ -148,7 +153,7 @@ function nextVerify(draws: Draws, subjects: readonly Subject[]): Attempt {
   const body = damage(draws, dump);
   if (draws.below(4) > 0) {
     const headers = { "Content-Type": "application/octet-stream" };
-    return { path, body, headers, faultOf: (report) => faultOfVerdict(dump, body, report) };
+    return { path, body, headers, checkReport: (report) => checkVerdict(dump, body, report) };
   }
   const type = draws.pick(CONTENT_TYPES);
   const json = draws.pick(['{"sha256":"', "{", "[[[[", '{"sha256":null}', "\u0000"]);
@@ -177,12 +182,12 @@ export async function bombard(
         draws,
         right,
       );
-      const { path, body, headers, faultOf } = attempt;
+      const { path, body, headers, checkReport } = attempt;
       const response = await fetch(url + path, { method: "POST", body, headers });
       const text = await response.text();
       if (response.status >= 500) wrong.push(`attempt ${number}: ${response.status} ${text}`);
-      const fault = faultOf?.(JSON.parse(text) as Report) ?? null;
-      if (fault !== null) wrong.push(`attempt ${number}: ${fault}`);
+      const failure = checkReport?.(JSON.parse(text) as Report) ?? null;
+      if (failure !== null) wrong.push(`attempt ${number}: ${failure}`);
     }
   };
   await Promise.all(Array.from({ length: parallel }, worker));

@@ -34,7 +34,7 @@ export async function diffFolders(
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
   const partly: PartlyEqual[] = [];
-  const faults: Error[] = [];
+  const errors: Error[] = [];
   /** The first pair that differs, or else the last one. */
   let shown: Report | null = null;
   const leaveOut = (name: string, finding: string, message: string): void => {
@@ -55,12 +55,12 @@ export async function diffFolders(
     } catch (error) {
       // Other files can still be compared.
       if (!(error instanceof UsageError || error instanceof Problem)) throw error;
-      faults.push(error);
+      errors.push(error);
       const message = messagesOf(error).join("; ");
       leaveOut(name, `not compared: ${message}`, message);
     }
   }
-  if (shown === null) throw faults[0];
+  if (shown === null) throw errors[0];
   for (const [i, names] of only.entries()) {
     for (const name of names) {
       const finding = `is only in ${[a, b][i]}`;
@@ -76,7 +76,7 @@ export async function diffFolders(
   // Several wrong files get a table, and a single mismatch has its report. A single uncompared file is only named here.
   const alone = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
   // Files that weren't compared aren't known to differ.
-  const isUndecided = wrong.length === faults.length;
+  const isUndecided = wrong.length === errors.length;
   const total =
     others.length > 0 ? `, ${wrong.length} ${isUndecided ? "not compared" : "don't"}` : alone;
   const [tone, verdict] =
@@ -104,6 +104,6 @@ export async function diffFolders(
       .filter((text) => text !== "")
       .join("\n"),
   );
-  if (faults.length > 0) return EXIT.trouble;
+  if (errors.length > 0) return EXIT.trouble;
   return wrong.length === 0 ? EXIT.match : EXIT.divergence;
 }

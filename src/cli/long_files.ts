@@ -3,7 +3,7 @@ import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { LIMITS } from "../base/limits.ts";
 import { isText } from "../formats/contents.ts";
 import type { LongText, TextLines } from "../front_door/compare_long.ts";
-import { faultOf, isLong } from "./files.ts";
+import { describeReadError, isLong } from "./files.ts";
 import { UsageError } from "./usage.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
@@ -27,7 +27,7 @@ class LinesOfFile implements TextLines {
     try {
       this.descriptor = openSync(name, "r");
     } catch (error) {
-      throw new UsageError(`${name}: ${faultOf(error as NodeJS.ErrnoException)}`);
+      throw new UsageError(`${name}: ${describeReadError(error as NodeJS.ErrnoException)}`);
     }
     this.read();
     if (!isText(this.rest)) {

@@ -8,13 +8,13 @@ import type {
 
 /** Quotes the sections of the specification that a report names, if they are short. */
 export function quotedSections(
-  faults: readonly RunDivergence[],
+  divergences: readonly RunDivergence[],
   { explanations, closest }: ExplainAnswer,
 ): ExplainReport["rules"] {
   const changes = [...explanations, ...(closest === null ? [] : [closest])].flatMap(
     (one) => one.changes,
   );
-  const named = new Set([...faults, ...changes].flatMap(({ section }) => section ?? []));
+  const named = new Set([...divergences, ...changes].flatMap(({ section }) => section ?? []));
   const quoted = [...named].map((section) => [section, quoteOfSection(section)] as const);
   return Object.fromEntries(quoted.filter(([, lines]) => lines.length > 0));
 }
@@ -22,19 +22,19 @@ export function quotedSections(
 /** The rule that the cause breaks, if a cause was found; else the rule of the first divergence. */
 export function brokenRuleOf(
   lab: Lab,
-  [fault]: readonly RunDivergence[],
+  [divergence]: readonly RunDivergence[],
   answer: ExplainAnswer,
 ): ExplainReport["rule"] {
   const cause = answer.explanations[0]?.changes[0];
-  const [broken, shown] = [cause ? quoteOfCause(lab.id, cause) : null, fault?.rule ?? null];
+  const [broken, shown] = [cause ? quoteOfCause(lab.id, cause) : null, divergence?.rule ?? null];
   if (broken === null || shown === null) return broken ?? shown;
   // A mutation only names its rule. If the divergence is in the same rule, prefer its quote, which has the relevant steps.
   const isSame = shown.path.includes(broken.path.at(-1) as string);
   return cause?.bug === null && isSame ? shown : broken;
 }
 
-export function firstEventOf(faults: readonly RunDivergence[]): ExplainReport["first_event"] {
-  const found = faults.find(({ section }) => section !== null);
+export function firstEventOf(divergences: readonly RunDivergence[]): ExplainReport["first_event"] {
+  const found = divergences.find(({ section }) => section !== null);
   if (found === undefined) return null;
   const { sentence, section, lines, around } = found;
   return { sentence, section, lines: [...lines, ...around] };

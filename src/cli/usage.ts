@@ -33,8 +33,8 @@ export class ReaderGone extends Error {}
 /** One message for each issue in an error. Options are written as flags. */
 export function messagesOf(error: Error): string[] {
   if (error instanceof OptionError) {
-    const { option, value, fault } = error;
-    return [`--${option}${value === null ? "" : ` ${value}`} ${fault}`];
+    const { option, value, issue } = error;
+    return [`--${option}${value === null ? "" : ` ${value}`} ${issue}`];
   }
   return error instanceof Problem ? error.items.map(({ detail }) => detail) : [error.message];
 }

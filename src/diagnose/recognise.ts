@@ -82,7 +82,7 @@ export interface Recognised {
 }
 
 /** A magic is still recognised with one wrong byte per this many bytes. */
-const BYTES_OF_A_FAULT = 4;
+const MAGIC_BYTES_PER_MISMATCH = 4;
 
 /** The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null if that isn't clear. */
 function labMeantIn(registry: Registry, dump: Uint8Array): LabEntry | null {
@@ -91,15 +91,15 @@ function labMeantIn(registry: Registry, dump: Uint8Array): LabEntry | null {
       const { magic } = entry;
       if (magic === null) return [];
       const reversed = [...magic].toReversed().join("");
-      const faults = Math.min(faultsIn(magic, dump), faultsIn(reversed, dump));
-      return faults * BYTES_OF_A_FAULT <= magic.length ? [{ entry, faults }] : [];
+      const mismatches = Math.min(countMismatches(magic, dump), countMismatches(reversed, dump));
+      return mismatches * MAGIC_BYTES_PER_MISMATCH <= magic.length ? [{ entry, mismatches }] : [];
     })
-    .toSorted((a, b) => a.faults - b.faults);
+    .toSorted((a, b) => a.mismatches - b.mismatches);
   const [first, second] = found;
-  return first === undefined || first.faults === second?.faults ? null : first.entry;
+  return first === undefined || first.mismatches === second?.mismatches ? null : first.entry;
 }
 
-function faultsIn(magic: string, dump: Uint8Array): number {
+function countMismatches(magic: string, dump: Uint8Array): number {
   return [...magic].filter((letter, i) => letter.charCodeAt(0) !== dump[i]).length;
 }
 
@@ -110,7 +110,7 @@ function faultsIn(magic: string, dump: Uint8Array): number {
 async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
   // The dump is copied for each lab, so skip large dumps.
   if (dump.length > LIMITS.diagnosed_dump_bytes) return null;
-  const found: { readonly lab: Lab; readonly faults: number }[] = [];
+  const found: { readonly lab: Lab; readonly mismatches: number }[] = [];
   for (const { magic, load } of registry) {
     if (magic === null || dump.length <= magic.length) continue;
     const lab = await load();
@@ -118,10 +118,10 @@ async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | nu
     if (dumpParseError(lab.field_map, mended) !== null) continue;
     const sha256 = await sha256Hex(mended);
     if (listedScenarios(lab).some((one) => one.sha256 === sha256)) return lab;
-    found.push({ lab, faults: faultsIn(magic, dump) });
+    found.push({ lab, mismatches: countMismatches(magic, dump) });
   }
-  const [first, second] = found.toSorted((a, b) => a.faults - b.faults);
-  return first === undefined || first.faults === second?.faults ? null : first.lab;
+  const [first, second] = found.toSorted((a, b) => a.mismatches - b.mismatches);
+  return first === undefined || first.mismatches === second?.mismatches ? null : first.lab;
 }
 
 /**

@@ -118,9 +118,10 @@ class Differ {
     };
     const root = { one: expected.root, other: actual.root, place, scope: this.selection.root };
     if (!this.haveSameBytes(root.one, root.other)) yield* this.compare(root) ?? [];
-    const unread = ({ bytes, fault }: Tree) => bytes.subarray(fault?.offset ?? bytes.length);
+    const unread = ({ bytes, parseError }: Tree) =>
+      bytes.subarray(parseError?.offset ?? bytes.length);
     const isRestSame =
-      !expected.fault === !actual.fault && areEqual(unread(expected), unread(actual));
+      !expected.parseError === !actual.parseError && areEqual(unread(expected), unread(actual));
     return this.findings.result(isRestSame, this.selection.ignored);
   }
 

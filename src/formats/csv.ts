@@ -152,7 +152,7 @@ interface Rows {
 class CsvTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = LIST;
-  readonly fault = null;
+  readonly parseError = null;
   private readonly columns: readonly string[];
   private readonly dialect: Dialect;
   private readonly rows: Rows;

@@ -29,7 +29,7 @@ export const NONE = -1;
 export interface Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
-  readonly fault: ParseError | null;
+  readonly parseError: ParseError | null;
   /** There are no bytes between parts, or only such as commas and white space, which needn't be compared. */
   readonly hasFreeGaps?: true;
   shape(node: number): Shape;

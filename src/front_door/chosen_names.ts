@@ -14,8 +14,8 @@ import { OptionError } from "./option_error.ts";
 
 type Choice = "ignore" | "only";
 
-function refuse(option: Choice, text: string, fault: string): never {
-  throw new OptionError(option, text, fault);
+function refuse(option: Choice, text: string, issue: string): never {
+  throw new OptionError(option, text, issue);
 }
 
 /**
@@ -38,8 +38,8 @@ export function ignoringOf(
     else refuse("ignore", text, "ends before it begins; expected FROM..TO");
   }
   const check = (option: Choice, text: string): void => {
-    const fault = nameError(option, text, namedBy, hasFormat);
-    if (fault !== null) refuse(option, text, rangeError(option, text) ?? fault);
+    const issue = nameError(option, text, namedBy, hasFormat);
+    if (issue !== null) refuse(option, text, rangeError(option, text) ?? issue);
   };
   for (const text of ignoredPaths) check("ignore", text);
   for (const text of only) check("only", text);
@@ -118,12 +118,12 @@ function nameError(
 function rangeError(option: Choice, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
   if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";
-  const fault = text.endsWith("..")
+  const issue = text.endsWith("..")
     ? "has no last byte"
     : text.startsWith("..")
       ? "has no first byte"
       : "is not a range of bytes";
-  return `${fault}; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file`;
+  return `${issue}; expected FROM..TO, such as 16..23. TO may lie beyond the end of the file`;
 }
 
 /** A file, or some whole lines of one. */

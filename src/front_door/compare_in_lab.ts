@@ -28,7 +28,7 @@ export async function compareInLab(
   const [a, b] = names;
   const whole = await checkDumps(lab, dumps, isOrdered, runContext).catch((error) => {
     if (!(error instanceof UnreadableDumps)) throw error;
-    const [ofA, ofB] = error.faults;
+    const [ofA, ofB] = error.parseErrors;
     const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${ofA}; in ${b} ${ofB}`;
     throw new Problem("invalid-parameters", [{ parameter: "expected", detail }]);
   });
@@ -36,9 +36,9 @@ export async function compareInLab(
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
   const { findings, ignored } = await apartFrom(spans, whole, runContext);
   const report = reportOfGiven(findings, await versionsOf(lab), commandFor(swapped !== null));
-  if (swapped !== null && "fault" in swapped) {
+  if (swapped !== null && "parseError" in swapped) {
     report.notes = [
-      `${a} does not read as a dump of ${lab.id} (${swapped.fault}); ${b} is the expected side`,
+      `${a} does not read as a dump of ${lab.id} (${swapped.parseError}); ${b} is the expected side`,
     ];
   }
   if (spans.length > 0) {

@@ -47,7 +47,9 @@ export async function baselineOfPeers(
 /** Whether only `b` parses with the layout. It should then be the expected side, which supplies the field names. */
 export function fitsOnlySecond(layout: LayoutFile | null, a: Uint8Array, b: Uint8Array): boolean {
   return (
-    layout !== null && readDump(layout, a).fault !== null && readDump(layout, b).fault === null
+    layout !== null &&
+    readDump(layout, a).parseError !== null &&
+    readDump(layout, b).parseError === null
   );
 }
 

@@ -71,12 +71,12 @@ async function decode(
   const forms = reader.formsOf(texts, encoding);
   const decoded: DecodedFile[] = [];
   const printed: PrintedFile[] = [];
-  const faults: { parameter: string; detail: string }[] = [];
+  const issues: { parameter: string; detail: string }[] = [];
   for (const [i, file] of files.entries()) {
     const [text, form] = [texts[i] ?? "", forms[i] ?? null];
     const { name, isPasted } = file;
-    const refuse = (fault: string) =>
-      faults.push({ parameter: i === 0 ? "expected" : "actual", detail: `${name} ${fault}` });
+    const refuse = (issue: string) =>
+      issues.push({ parameter: i === 0 ? "expected" : "actual", detail: `${name} ${issue}` });
     if (form === null) {
       // PEM stays undecoded, because its format reader parses the text.
       const isRefused = isPasted && !text.includes("-----BEGIN ");
@@ -103,6 +103,6 @@ async function decode(
     const { areOwnBytes } = await import("./own_bytes.ts");
     if (await areOwnBytes(printed, row, runContext)) return files.map(undecoded);
   }
-  if (faults.length > 0) throw new Problem("invalid-parameters", faults);
+  if (issues.length > 0) throw new Problem("invalid-parameters", issues);
   return decoded;
 }

@@ -65,10 +65,10 @@ function* mainOf(files: readonly OptionFile[]): Work<OptionFile> {
   }
   const [main, other] = files.filter((file) => unimported.has(file));
   if (main !== undefined && other === undefined) return main;
-  const fault = other
+  const issue = other
     ? `neither ${main?.name} nor ${other.name} is imported`
     : "the .proto files import each other";
-  throw new ProtoError(`${fault}; expected one file and those that it imports`);
+  throw new ProtoError(`${issue}; expected one file and those that it imports`);
 }
 
 /** Resolves an import among the supplied files. Also matches by suffix, because browsers and curl omit folders. */
@@ -98,6 +98,6 @@ function chosen(all: readonly Type[], main: ProtoFile, name: string | undefined)
   const more = listed.length > LISTED ? ` and ${listed.length - LISTED} more` : "";
   const expected = `expected one of ${listed.slice(0, LISTED).map(fullNameOf).join(", ")}${more}`;
   if (name === undefined) throw new OptionError("message", null, `is missing; ${expected}`);
-  const fault = fitting.length > 0 ? "fits several messages" : `is not a message of ${main.name}`;
-  throw new OptionError("message", name, `${fault}; ${expected}`);
+  const issue = fitting.length > 0 ? "fits several messages" : `is not a message of ${main.name}`;
+  throw new OptionError("message", name, `${issue}; ${expected}`);
 }

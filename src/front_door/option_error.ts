@@ -7,14 +7,14 @@ export class OptionError extends Problem {
   /** The invalid value; null if the error is about the option as a whole. */
   readonly value: string | null;
   /** The rest of the message after the value or option, such as "is not a format". */
-  readonly fault: string;
+  readonly issue: string;
 
-  constructor(option: CompareOptionName, value: string | null, fault: string) {
+  constructor(option: CompareOptionName, value: string | null, issue: string) {
     const subject =
       value === null ? option : `${option} is ${JSON.stringify(value.slice(0, 80))}, which`;
-    super("invalid-parameters", [{ parameter: option, detail: `${subject} ${fault}` }]);
+    super("invalid-parameters", [{ parameter: option, detail: `${subject} ${issue}` }]);
     this.option = option;
     this.value = value;
-    this.fault = fault;
+    this.issue = issue;
   }
 }

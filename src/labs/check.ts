@@ -11,22 +11,22 @@ const HASH = /^[0-9a-f]{64}$/;
 const ID = /^[a-z][a-z0-9-]*$/;
 
 /** Checks a lab's declarations beyond what their types ensure. Returns a sentence for each issue. */
-export function faultsOfLab(lab: Lab): string[] {
+export function findLabIssues(lab: Lab): string[] {
   const names = (["title", "summary", "specification", "step_name", "program"] as const).flatMap(
     (name) => (lab[name].trim() === "" ? [`its ${name} is empty`] : []),
   );
   return [
     ...(ID.test(lab.id) ? [] : [`its id is ${JSON.stringify(lab.id)}; expected a-z, 0-9 and -`]),
     ...names,
-    ...faultsOfParameters(lab.parameters),
-    ...faultsOfSuites(lab.suites, lab.bugs),
-    ...faultsOfScope(lab.scope),
-    ...faultsOfEvents(lab.events),
+    ...findParameterIssues(lab.parameters),
+    ...findSuiteIssues(lab.suites, lab.bugs),
+    ...findScopeIssues(lab.scope),
+    ...findEventIssues(lab.events),
     ...repeatedIds("runbook row", lab.runbook),
     ...repeatedIds("invariant", lab.invariants),
-    ...faultsOfDumpInvariants(lab),
+    ...findDumpInvariantIssues(lab),
     ...repeatedIds("bug", lab.bugs),
-    ...faultsOfBugs(lab),
+    ...findBugIssues(lab),
   ];
 }
 
@@ -40,9 +40,9 @@ function repeatedIds(what: string, all: readonly { readonly id: string }[]): str
   return repeated(what, ids);
 }
 
-function faultsOfParameters(declaration: Declaration): string[] {
+function findParameterIssues(declaration: Declaration): string[] {
   const parameters = Object.entries(declaration);
-  const faults = parameters.flatMap(([name, { flag, type, example }]) => {
+  const issues = parameters.flatMap(([name, { flag, type, example }]) => {
     const found: string[] = [];
     if (!NAME.test(name)) {
       found.push(`parameter ${JSON.stringify(name)} isn't a name; expected a-z, 0-9 and _`);
@@ -64,7 +64,7 @@ function faultsOfParameters(declaration: Declaration): string[] {
     return found;
   });
   return [
-    ...faults,
+    ...issues,
     ...repeated(
       "flag",
       parameters.map(([, { flag }]) => flag),
@@ -72,9 +72,9 @@ function faultsOfParameters(declaration: Declaration): string[] {
   ];
 }
 
-function faultsOfSuites(suites: readonly Suite[], bugs: readonly Bug[]): string[] {
+function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string[] {
   if (suites.length === 0) return ["it has no suite; expected at least one"];
-  const faults = suites.flatMap(({ id, version, scenarios, kills }) => {
+  const issues = suites.flatMap(({ id, version, scenarios, kills }) => {
     const isSearched = version !== NOT_SEARCHED.version;
     const found = scenarios.length === 0 && isSearched ? [`suite ${id} has no scenario`] : [];
     for (const { id: scenario, sha256, digests_sha256, size_bytes } of scenarios) {
@@ -105,19 +105,25 @@ function faultsOfSuites(suites: readonly Suite[], bugs: readonly Bug[]): string[
   });
   // Several suites may share a scenario; it must then be the same object.
   const scenarios = new Set(suites.flatMap((suite) => suite.scenarios));
-  return [...faults, ...repeatedIds("suite", suites), ...repeatedIds("scenario", [...scenarios])];
+  return [...issues, ...repeatedIds("suite", suites), ...repeatedIds("scenario", [...scenarios])];
 }
 
-function faultsOfScope({ columns, hidden = [], state, row_name, message_types }: Scope): string[] {
+function findScopeIssues({
+  columns,
+  hidden = [],
+  state,
+  row_name,
+  message_types,
+}: Scope): string[] {
   const column = columns.find(({ name }) => name === state);
-  const faults =
+  const issues =
     column === undefined
       ? [`the state of its scope is ${state}, which is not a column`]
       : (column.values ?? []).length === 0
         ? [`the column ${state}, by which a node is coloured, has no values; expected all of them`]
         : [];
   return [
-    ...faults,
+    ...issues,
     ...(row_name.trim() === "" ? ["the row_name of its scope is empty"] : []),
     ...repeated(
       "column",
@@ -127,16 +133,16 @@ function faultsOfScope({ columns, hidden = [], state, row_name, message_types }:
   ];
 }
 
-function faultsOfEvents(kinds: readonly EventKind[]): string[] {
-  const faults = kinds.flatMap(({ kind, members }) => {
+function findEventIssues(kinds: readonly EventKind[]): string[] {
+  const issues = kinds.flatMap(({ kind, members }) => {
     const own = ["kind", "tick", "node", ...members.map(({ name }) => name)];
     return repeated(`member of the event ${kind},`, own);
   });
   const all = [...SHARED_EVENT_KINDS, ...kinds.map(({ kind }) => kind)];
-  return [...faults, ...repeated("kind of event", all)];
+  return [...issues, ...repeated("kind of event", all)];
 }
 
-function faultsOfDumpInvariants({ invariants, dump_invariants = [] }: Lab): string[] {
+function findDumpInvariantIssues({ invariants, dump_invariants = [] }: Lab): string[] {
   const stated = new Map(invariants.map(({ id, statement }) => [id, statement]));
   return [
     ...repeatedIds("invariant of a dump,", dump_invariants),
@@ -146,7 +152,7 @@ function faultsOfDumpInvariants({ invariants, dump_invariants = [] }: Lab): stri
   ];
 }
 
-function faultsOfBugs({ bugs, runbook }: Lab): string[] {
+function findBugIssues({ bugs, runbook }: Lab): string[] {
   const rows = new Set(runbook.map(({ id }) => id));
   return bugs.flatMap(({ id, kind, variants, runbook: row }) => [
     ...(kind === "transport" ? [`bug ${id} is of transport; expected protocol or encoding`] : []),

@@ -102,7 +102,7 @@ export interface PageState {
   /** The unplugged nodes, where the scenario's parameters can't tell which they are: `TICK,NODE,…`. */
   readonly unplugged: string | null;
   /** A message for each invalid part of the URL. */
-  readonly faults: readonly string[];
+  readonly parseErrors: readonly string[];
 }
 
 export const EMPTY_STATE: PageState = {
@@ -122,7 +122,7 @@ export const EMPTY_STATE: PageState = {
   event: null,
   bug: null,
   unplugged: null,
-  faults: [],
+  parseErrors: [],
 };
 
 /** Serializes a state as a URL fragment, with its `#`. Null values are omitted. */
@@ -171,21 +171,21 @@ export function stateOf(fragment: string): PageState {
     const [key, value] = split(pair, "=");
     if (key !== "") given.set(unescaped(key), unescaped(value));
   }
-  const faults: string[] = [];
+  const parseErrors: string[] = [];
   const tab = TABS.find((known) => known === name);
   if (tab === undefined && name !== "") {
-    faults.push(`there is no page ${quoted(name)}; expected one of ${TABS.join(", ")}`);
+    parseErrors.push(`there is no page ${quoted(name)}; expected one of ${TABS.join(", ")}`);
   }
   const read = <T>(key: string, reader: (text: string) => T | null, expected: string): T | null => {
     const text = given.get(key);
     const value = text === undefined ? null : reader(text);
     if (text !== undefined && value === null) {
-      faults.push(`${key} is ${quoted(text)}; expected ${expected}`);
+      parseErrors.push(`${key} is ${quoted(text)}; expected ${expected}`);
     }
     return value;
   };
   const cut = describeCut(given.get("dump_bytes"), given.get("dump"));
-  if (cut !== null) faults.push(cut);
+  if (cut !== null) parseErrors.push(cut);
   const lab = given.get("lab");
   const named = given.get("scenario") ?? null;
   const scenario = named !== null && lab !== undefined ? idInLab({ id: lab }, named) : named;
@@ -221,7 +221,7 @@ export function stateOf(fragment: string): PageState {
     until: read("until", wholeNumber, "a whole number"),
     bug: given.get("bug") ?? null,
     unplugged: given.get("unplugged") ?? null,
-    faults,
+    parseErrors,
   };
 }
 

@@ -10,7 +10,7 @@ import { upgradeResponse } from "./upgrade_response.ts";
 /** A parsed response, or its first validation error. */
 export type ParsedResponse<T> =
   | { readonly isRead: true; readonly value: T }
-  | { readonly isRead: false; readonly fault: string };
+  | { readonly isRead: false; readonly parseError: string };
 
 /** Upgrades a response to the current schema and validates it. */
 export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResponse<T> {
@@ -18,12 +18,12 @@ export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResp
   if (result.success) return { isRead: true, value: result.data as T };
   const version = (answer as { schema_version?: unknown } | null)?.schema_version;
   if (Number.isInteger(version) && version !== SCHEMA_VERSION) {
-    const fault = `its schema_version is ${version}; expected ${SCHEMA_VERSION}, that of this version`;
-    return { isRead: false, fault };
+    const parseError = `its schema_version is ${version}; expected ${SCHEMA_VERSION}, that of this version`;
+    return { isRead: false, parseError };
   }
   const [issue] = result.error.issues;
   const place = issue === undefined || issue.path.length === 0 ? "" : `${issue.path.join(".")}: `;
-  return { isRead: false, fault: `${place}${issue?.message ?? "no answer"}` };
+  return { isRead: false, parseError: `${place}${issue?.message ?? "no answer"}` };
 }
 
 const known = new WeakMap<z.core.$ZodType, z.core.$ZodType>();

@@ -199,10 +199,10 @@ test.each([
   ],
   ["[1]", ["--tolerance", "1e-9"], "is not a tolerance; expected rel=1e-9, abs=0.001 or ulp=4"],
   [GAME, ["--tolerance", "ulp=1"], "needs a layout: nothing says which bytes are floats"],
-])("the error for a refused name gives the reason and a fix: %#", async (file, options, fault) => {
+])("the error for a refused name gives the reason and a fix: %#", async (file, options, issue) => {
   const { code, stderr } = await diff(file, file.slice(0, -1), ...options);
   expect(code).toBe(2);
-  expect(stderr).toContain(`${options[0]} ${options[1]} ${fault}`);
+  expect(stderr).toContain(`${options[0]} ${options[1]} ${issue}`);
 });
 
 describe("trailing data is named, without lab-specific advice", () => {

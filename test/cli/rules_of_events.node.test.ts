@@ -96,9 +96,9 @@ test.each([
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (!first?.expected) throw new Error("the edit changes nothing");
   const interval = finished(intervalBefore(scenario, first.expected, "next_index"));
-  const fault = eventDivergence(lab, first, true, interval);
-  expect(fault.sentence).toMatch(sentence);
-  expect(quoteOf(fault.rule.paths[0])?.path.at(-1)).toBe(name);
+  const divergence = eventDivergence(lab, first, true, interval);
+  expect(divergence.sentence).toMatch(sentence);
+  expect(quoteOf(divergence.rule.paths[0])?.path.at(-1)).toBe(name);
 });
 
 test("nodes that tick in another order lead to the cluster loop", async () => {

@@ -8,7 +8,7 @@ test("a wrong role comes before the messages that follow from it in the same tic
   const program = mutantProgram("zab ahead-follows");
   const words = ["--lab", "zab", "--program", program, "--budget", "1", "--format", "json"];
   const { stdout } = await within(["explain", ...words]);
-  const [fault] = explainReportSchema.parse(JSON.parse(stdout)).faults;
-  expect(fault?.sentence).toMatch(/ role of node \d+ is Following \(1\), expected Looking /);
-  expect(fault?.rule?.place).toContain('"NewEpoch{');
+  const [divergence] = explainReportSchema.parse(JSON.parse(stdout)).faults;
+  expect(divergence?.sentence).toMatch(/ role of node \d+ is Following \(1\), expected Looking /);
+  expect(divergence?.rule?.place).toContain('"NewEpoch{');
 });

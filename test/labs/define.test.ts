@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { ENDPOINTS } from "../../src/api/routes/index.ts";
 import { magicOf } from "../../src/formats/dump/layout.ts";
-import { faultsOfLab } from "../../src/labs/check.ts";
+import { findLabIssues } from "../../src/labs/check.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { u32 } from "../../src/labs/parts/parameter_types.ts";
@@ -29,7 +29,7 @@ const ofDump = { id: "at-all", statement: "Something.", breaches: () => [] };
 if (row === undefined || bug === undefined || event === undefined) throw new Error("no lab");
 
 test.each(LABS)("the definition of $id has no issues", (one) => {
-  expect(faultsOfLab(one)).toEqual([]);
+  expect(findLabIssues(one)).toEqual([]);
 });
 
 test.each(REGISTRY)("the registry has the correct names for $id", async (entry) => {
@@ -40,7 +40,7 @@ test.each(REGISTRY)("the registry has the correct names for $id", async (entry) 
 
 test("a lab can be loaded before its suite has been searched for", () => {
   const suites = suitesOf([], NOTHING_KNOWN);
-  expect(faultsOfLab({ ...lab, suites })).toEqual([]);
+  expect(findLabIssues({ ...lab, suites })).toEqual([]);
   expect(suites.map(({ id, is_published }) => [id, is_published])).toEqual([["catalogue", false]]);
 });
 
@@ -132,8 +132,8 @@ describe("a lab is rejected", () => {
       `member of the event ${event.kind}, tick is declared twice`,
     ],
   ])("%s", (_, change, words) => {
-    const faults = faultsOfLab({ ...lab, ...change });
-    expect(faults.join("\n")).toContain(words);
+    const issues = findLabIssues({ ...lab, ...change });
+    expect(issues.join("\n")).toContain(words);
   });
 });
 

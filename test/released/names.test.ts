@@ -106,6 +106,6 @@ describe("an old link to the web UI still works", () => {
     ["#suites?lab=kv", { tab: "suites" }],
     ["#api", { tab: "api" }],
   ])("%s", (fragment, state) => {
-    expect(stateOf(fragment)).toMatchObject({ ...state, faults: [] });
+    expect(stateOf(fragment)).toMatchObject({ ...state, parseErrors: [] });
   });
 });

@@ -28,7 +28,7 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
 });
 
 /** The divergence of a program that prints the expected events after `edit` has changed their lines. */
-async function faultOf(id: string, flags: string, edit: (lines: string[]) => void) {
+async function findDivergence(id: string, flags: string, edit: (lines: string[]) => void) {
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, flags);
   const range = { from: 0, until: scenario.steps };
@@ -43,7 +43,7 @@ async function faultOf(id: string, flags: string, edit: (lines: string[]) => voi
 
 test("two messages to one node in the wrong order are told apart, and lead to the sender's rule", async () => {
   const flags = "--seed 1 --nodes 2 --rounds 300 --proposals 4";
-  const { sentence, rule } = await faultOf("paxos", flags, (lines) => {
+  const { sentence, rule } = await findDivergence("paxos", flags, (lines) => {
     const [one = 0, other = 0] = lines.flatMap((line, i) =>
       /"sent".*"Accept"/.test(line) ? [i] : [],
     );
@@ -57,7 +57,7 @@ test("two messages to one node in the wrong order are told apart, and lead to th
 
 test("an unexpected no-op leads to its own rule, not to that of the next message", async () => {
   const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
-  const { rule } = await faultOf("raft", flags, (lines) => {
+  const { rule } = await findDivergence("raft", flags, (lines) => {
     const at = lines.findIndex((line) => line.includes('"heartbeat"'));
     const { tick, node } = JSON.parse(lines[at] as string);
     const sent = lines[at + 1]?.replace('"entries":0', '"entries":1') ?? "";
@@ -82,7 +82,7 @@ test("a wrong epoch in a vote leads to the vote, though another field has that v
 
 test("a missing message isn't blamed on the timer that is the next event", async () => {
   const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
-  const { sentence, rule } = await faultOf("raft", flags, (lines) => {
+  const { sentence, rule } = await findDivergence("raft", flags, (lines) => {
     const at = lines.findIndex((line) => /"sent".*"AppendReply"/.test(line));
     lines.splice(at, lines.findIndex((line) => line.includes('"heartbeat"')) - at);
   });

@@ -65,7 +65,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
         const reading = readAnswer(schema, older);
         // Some members are optional.
         expect([path, name, reading.isRead]).toEqual([path, name, strict]);
-        if (!reading.isRead) expect(reading.fault).toContain(name);
+        if (!reading.isRead) expect(reading.parseError).toContain(name);
       }
     }
   });
@@ -74,7 +74,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     const answer = { ...((await given()) as Json), schema_version: 2, verdict: 7 };
     expect(readAnswer(schema, answer)).toEqual({
       isRead: false,
-      fault: "its schema_version is 2; expected 1, that of this version",
+      parseError: "its schema_version is 2; expected 1, that of this version",
     });
   });
 

@@ -161,9 +161,9 @@ test.each<[string, string, Writers]>([
   expect(text).not.toMatch(/suggests: (?!The magic)/);
   expect(sentenceOf(report, { actual: "It", right: "right" })).toContain(phrase);
   expect(shownDivergence(report)?.actual).toBe(phrase);
-  const fault = stateDivergence(lab, report);
-  expect(fault?.sentence).toContain(phrase);
-  expect(quoteOf(fault?.rule.paths[0])?.section).toBe(lab.layout_section);
+  const divergence = stateDivergence(lab, report);
+  expect(divergence?.sentence).toContain(phrase);
+  expect(quoteOf(divergence?.rule.paths[0])?.section).toBe(lab.layout_section);
 });
 
 test("a new field before node_count is not taken for another scenario", async () => {

@@ -33,7 +33,7 @@ const differing = new Set(
 
 function look(kind: SearchKind, text: string, cell: number, direction: 1 | -1 = 1) {
   const query = readQuery(kind, text);
-  return "fault" in query ? query.fault : find(sides, differing, query, cell, direction);
+  return "error" in query ? query.error : find(sides, differing, query, cell, direction);
 }
 
 /** Searches on until a hit comes up again, and returns all hits. */

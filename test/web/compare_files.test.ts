@@ -285,7 +285,7 @@ test("pasted PEM is compared as it is, and other text is refused beside its fiel
     files: [pasted("A", "0a"), pasted("B", "no bytes")],
     layouts: [],
   });
-  expect(refused.paste_faults).toEqual([
+  expect(refused.paste_errors).toEqual([
     null,
     "B can't be read as bytes; expected hex, base64 or a list of numbers",
   ]);

@@ -121,7 +121,7 @@ async function sidesOfLogs(one: Rec[], other: Rec[] | null, layout = WAL.replace
   };
   const layouts = [{ name: "wal.ksy", text: layout }];
   const found = await comparedFiles({ files: [file(one), other && file(other)], layouts });
-  expect(found.layout_fault).toBeUndefined();
+  expect(found.layout_error).toBeUndefined();
   return structuredClone(found.sides) as Sides;
 }
 

@@ -99,13 +99,15 @@ test("a timer that isn't reset leads to the message that should have reset it", 
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
   const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
-  const { fault } = await reportEventLog({
+  const { divergence } = await reportEventLog({
     subject: long,
     listing,
     diagnoses: false,
   });
-  expect(fault?.sentence).toMatch(/did not reset it in tick \d+, when node \d gets AppendEntries/);
-  expect(fault?.rules[0]?.section).toContain("AppendEntries");
+  expect(divergence?.sentence).toMatch(
+    /did not reset it in tick \d+, when node \d gets AppendEntries/,
+  );
+  expect(divergence?.rules[0]?.section).toContain("AppendEntries");
 });
 
 test("a wrong timer constant is named before the search for a cause", async () => {

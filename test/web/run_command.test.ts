@@ -23,12 +23,12 @@ test.each([
   "C:\\raft\\raftctl.exe --seed 5 ^\r\n --nodes 5 `\n --rounds 1200 --proposals 8",
   "go run . -seed 5 -nodes=5 —rounds 1200 –proposals 8",
 ])("a run's parameters are read from the command: %s", (text) => {
-  expect(read(text)).toEqual({ scenario: null, parameters: own, after: null, faults: [] });
+  expect(read(text)).toEqual({ scenario: null, parameters: own, after: null, errors: [] });
 });
 
 test("--dump-after, lists and the flags of other labs are read too", () => {
   const listed = read("raftctl --partition 0,1,1,0 --dump-after 17");
-  expect(listed).toMatchObject({ parameters: { partition: "0,1,1,0" }, after: "17", faults: [] });
+  expect(listed).toMatchObject({ parameters: { partition: "0,1,1,0" }, after: "17", errors: [] });
   expect(read("kvctl --ops 500 --scenario partition --cut-from 3", kv)?.parameters).toEqual({
     ops: "500",
     workload: "partition",
@@ -40,19 +40,19 @@ test.each([
   "assay verify --lab raft --scenario K02 dump.bin",
   "curl -sS --data-binary @dump.bin 'http://127.0.0.1:8787/v1/labs/raft/verify?scenario=K02'",
 ])("a command of another program is an error: %s", (text) => {
-  expect(read(text)?.faults[0]).toMatch(/^raftctl has no --/);
+  expect(read(text)?.errors[0]).toMatch(/^raftctl has no --/);
 });
 
 test("an unknown scenario, or one with other flags, is an error instead of using a default", () => {
-  expect(read("./build/raft --scenario B --dump")).toMatchObject({ scenario: "B", faults: [] });
-  expect(read("./build/raft --scenario X")?.faults).toHaveLength(1);
-  expect(read("raftctl --scenario B --seed 5")?.faults).toHaveLength(1);
+  expect(read("./build/raft --scenario B --dump")).toMatchObject({ scenario: "B", errors: [] });
+  expect(read("./build/raft --scenario X")?.errors).toHaveLength(1);
+  expect(read("raftctl --scenario B --seed 5")?.errors).toHaveLength(1);
 });
 
 test("each invalid part of a command gets an error", () => {
   const command = read("raftctl --rouds 12 --seed 5 6 --seed 7 --nodes --verbose");
   expect(command?.parameters).toEqual({ seed: "5" });
-  expect(command?.faults).toEqual([
+  expect(command?.errors).toEqual([
     "raftctl has no --rouds; did you mean --rounds?",
     '"6" belongs to no flag.',
     "--seed is there twice.",

@@ -79,7 +79,7 @@ const state: fc.Arbitrary<PageState> = fc
     bug: fc.option(text),
     beside: fc.constantFrom(null, "A", `A,K03:${"0".repeat(64)}`),
     unplugged: fc.constantFrom(null, "300,1,300,2"),
-    faults: fc.constant([]),
+    parseErrors: fc.constant([]),
   })
   .map(({ moment, ...rest }) => ({ ...rest, ...moment }))
   .chain((rest) => submission.map((one) => ({ ...rest, ...one })));
@@ -103,7 +103,7 @@ describe("the URL", () => {
   test("can be any text", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (fragment) => {
-        const state = { ...stateOf(fragment), faults: [] };
+        const state = { ...stateOf(fragment), parseErrors: [] };
         expect(stateOf(fragmentOf(state))).toEqual(state);
       }),
     );
@@ -111,9 +111,9 @@ describe("the URL", () => {
 
   test.each([
     ["", {}],
-    ["#nothing", { faults: [NO_PAGE] }],
+    ["#nothing", { parseErrors: [NO_PAGE] }],
     ["#suites", { tab: "suites" }],
-    ["#verify?sha256=xyz&at=-1&tick=1e9&dump=%", { faults: UNREADABLE }],
+    ["#verify?sha256=xyz&at=-1&tick=1e9&dump=%", { parseErrors: UNREADABLE }],
     [`#verify?sha256=${HASH.toUpperCase()}`, { sha256: HASH }],
   ])("%j is read, with an error for each invalid part", (fragment, expected) => {
     expect(stateOf(fragment)).toEqual({ ...EMPTY_STATE, ...expected });
@@ -122,10 +122,10 @@ describe("the URL", () => {
   test("that is cut short anywhere in its dump says so, and gives no dump", () => {
     const whole = fragmentOf({ ...EMPTY_STATE, dump: new Uint8Array(20).fill(7) });
     for (let end = whole.indexOf("="); end < whole.length; end++) {
-      const { dump, faults } = stateOf(whole.slice(0, end));
+      const { dump, parseErrors: faults } = stateOf(whole.slice(0, end));
       expect([dump, ...faults]).toEqual([null, expect.stringContaining("it was cut short")]);
     }
-    expect(stateOf(`${whole}AA`).faults).toEqual([expect.stringContaining("it was changed")]);
+    expect(stateOf(`${whole}AA`).parseErrors).toEqual([expect.stringContaining("it was changed")]);
   });
 
   test("marks a guess only with its scenario", () => {

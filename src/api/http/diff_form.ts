@@ -58,11 +58,11 @@ export async function readDiffForm(
   const body = await readWhole(request, LIMITS.diff_body_bytes, runContext, remedy);
   const parts = readParts(type, body, LIMITS.diff_parts);
   const given = Map.groupBy(parts, ({ name }) => name);
-  const problems = [...given].flatMap(([name, all]) => faultsOf(name, all));
+  const problems = [...given].flatMap(([name, all]) => validateParts(name, all));
   const [right] = given.get("expected") ?? [];
   const [other] = given.get("actual") ?? [];
-  if (right === undefined) problems.push(fault("expected", missing("expected")));
-  if (other === undefined) problems.push(fault("actual", missing("actual")));
+  if (right === undefined) problems.push(partIssue("expected", missing("expected")));
+  if (other === undefined) problems.push(partIssue("actual", missing("actual")));
   if (problems.length > 0 || right === undefined || other === undefined) {
     throw new Problem("invalid-body", problems);
   }
@@ -95,47 +95,47 @@ function missing(name: string): string {
   return `is missing; expected -F ${name}=@FILE`;
 }
 
-function fault(name: string, what: string): ProblemItem {
+function partIssue(name: string, what: string): ProblemItem {
   return { parameter: name.slice(0, 80), detail: `${name.slice(0, 80)} ${what}` };
 }
 
 /** Validates all form parts with this name. */
-function faultsOf(name: string, parts: readonly FormPart[]): ProblemItem[] {
+function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] {
   if (OF_THE_URL.includes(name)) {
-    return [fault(name, `is a part; expected it in the URL: /v1/diff?${name}=…`)];
+    return [partIssue(name, `is a part; expected it in the URL: /v1/diff?${name}=…`)];
   }
   const limits = PARTS.get(name);
   if (limits === undefined) {
-    return [fault(name, `is not known; expected one of ${[...PARTS.keys()].join(", ")}`)];
+    return [partIssue(name, `is not known; expected one of ${[...PARTS.keys()].join(", ")}`)];
   }
   const { max, bytes, option } = limits;
   if (parts.length > max) {
     const times = max === 1 ? "once" : `at most ${max} times`;
-    return [fault(name, `is given ${parts.length} times; expected it ${times}`)];
+    return [partIssue(name, `is given ${parts.length} times; expected it ${times}`)];
   }
   const total = parts.reduce((sum, part) => sum + part.bytes.length, 0);
   if (option?.kind === "file" && parts.length > 1 && total > bytes) {
     const expected = `expected at most ${bytes} (layout_characters)`;
-    return [fault(name, `has ${total} bytes in all its files; ${expected}. ${LARGER}`)];
+    return [partIssue(name, `has ${total} bytes in all its files; ${expected}. ${LARGER}`)];
   }
   return parts.flatMap((part) => {
     const { length } = part.bytes;
     if (length > bytes) {
       const more = option === undefined ? `. ${LARGER}` : "";
-      return [fault(name, `has ${length} bytes; expected at most ${bytes}${more}`)];
+      return [partIssue(name, `has ${length} bytes; expected at most ${bytes}${more}`)];
     }
     if (option !== undefined && option.kind !== "file") {
       const text = textOf(part);
       const isValid = option.kind === "flag" ? /^[01]$/.test(text) : length > 0;
       const what = length === 0 ? "empty" : JSON.stringify(text);
-      return isValid ? [] : [fault(name, `is ${what}; expected ${option.expected}`)];
+      return isValid ? [] : [partIssue(name, `is ${what}; expected ${option.expected}`)];
     }
     if (part.filename === "" && length === 0) {
-      return [fault(name, missing(name))];
+      return [partIssue(name, missing(name))];
     }
     const sent = part.filename === null ? wordIn(part.bytes) : null;
     const remedy = `expected a file, with its name: -F ${name}=@${sent}`;
-    return sent === null ? [] : [fault(name, `is the text ${JSON.stringify(sent)}; ${remedy}`)];
+    return sent === null ? [] : [partIssue(name, `is the text ${JSON.stringify(sent)}; ${remedy}`)];
   });
 }
 

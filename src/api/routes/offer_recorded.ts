@@ -141,10 +141,10 @@ function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   if (missing.length === 0) return scenarios;
   const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
   const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES, "flags"];
-  const fault =
+  const issue =
     missing.map((one) => inputError(lab, one)).find((text) => text !== null) ??
     `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`;
-  const detail = `${lab.id}/${fault}`;
+  const detail = `${lab.id}/${issue}`;
   throw new Problem("lab-file", [{ detail }]);
 }
 
@@ -256,7 +256,7 @@ function recordedRun(
 /** Parses submitted digests. Throws a Problem if they are invalid or cover no step of the run. */
 function stepsOfRun(text: string, { first, words }: DigestList): DigestList {
   const actual = readDigests(text);
-  if (!("words" in actual)) throw new Problem("invalid-body", [{ detail: actual.fault }]);
+  if (!("words" in actual)) throw new Problem("invalid-body", [{ detail: actual.parseError }]);
   const last = first + words.length - 1;
   if (actual.first <= last && actual.first + actual.words.length > first) return actual;
   const detail = `the run has none of these steps; expected steps from ${first} to ${last}`;

@@ -1,4 +1,4 @@
-import { CASE_HEADING, FORMULA_END, FORMULA_FAULT } from "./line_cells.ts";
+import { CASE_HEADING, FORMULA_END, FORMULA_ERROR } from "./line_cells.ts";
 
 /** A row in a table of command-line flags. It defines a case or a scenario. */
 export interface FlagRow {
@@ -42,7 +42,7 @@ export function readFlagTable(
   const order = separator === "\t" && found?.join() === "0,1" ? null : found;
   return rows.slice(isHeaded ? at + 1 : 0).map(({ line, cells }) => {
     const [flags = "", ...others] = order === null ? cells : order.map((at) => cells[at] ?? "");
-    if (FORMULA_FAULT.test(flags)) {
+    if (FORMULA_ERROR.test(flags)) {
       const name = others.find((cell) => cell !== "");
       const whose = name === undefined ? "the flags" : `the flags of ${name}`;
       refuse(line, `a spreadsheet has replaced ${whose} with ${flags}; type them again, as text`);

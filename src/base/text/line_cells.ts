@@ -13,10 +13,10 @@ export const CASE_HEADING =
 /** The part after `#` of a spreadsheet's formula error. Spreadsheets take a cell that begins with `-` or `=` for a formula. */
 export const FORMULA_END = String.raw`(?:¿?\p{Lu}+\?|(?:REF|VALUE|NUM|NULL|DIV/0|BEZUG|WERT)!|N/A)`;
 /** `#NAME?`, `#REF!` or `Err:508`. */
-export const FORMULA_FAULT = new RegExp(String.raw`^(?:#${FORMULA_END}|Err:\d+)$`, "u");
+export const FORMULA_ERROR = new RegExp(String.raw`^(?:#${FORMULA_END}|Err:\d+)$`, "u");
 
 /** Whether a line is empty, a comment, or spreadsheet filler (only separators, or `sep=`). */
 export function isSilent(line: string): boolean {
-  if (line.startsWith("#")) return !FORMULA_FAULT.test(cellsOf(line)[0] ?? "");
+  if (line.startsWith("#")) return !FORMULA_ERROR.test(cellsOf(line)[0] ?? "");
   return /^[\s,;]*$|^sep=.$/i.test(line);
 }

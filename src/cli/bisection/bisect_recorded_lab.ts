@@ -15,7 +15,7 @@ import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { wholeNumber } from "../options.ts";
 import { type OwnProgram, outputFlag } from "../program/own_program.ts";
-import { badOutput, faultWith, ProgramFailure } from "../program/program_feed.ts";
+import { badOutput, failureWithFlag, ProgramFailure } from "../program/program_feed.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
   allRight,
@@ -258,7 +258,7 @@ class StepsOfReference implements SteppedCase {
       program.dump(one, step),
     ]);
     if (Buffer.isBuffer(dump)) return { expected: right, dump };
-    throw faultWith(outputFlag(step), dump);
+    throw failureWithFlag(outputFlag(step), dump);
   }
 
   private async isWrong(states: BothStates): Promise<boolean> {

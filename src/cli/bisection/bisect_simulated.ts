@@ -18,7 +18,7 @@ import type { Checker } from "../oracles/oracles.ts";
 import { COMPARED_RUNS, differingListings } from "../program/differing_runs.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
-import { badOutput, faultWith, fedBy, ProgramFailure } from "../program/program_feed.ts";
+import { badOutput, failureWithFlag, fedBy, ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import { type ReportedCase, type SearchedStep, type SteppedCase, wrongState } from "./bisection.ts";
 
@@ -132,7 +132,7 @@ export class SimulatedSteps implements SteppedCase {
     const flags = `${this.scenario.flags} ${output}`.trimEnd();
     const result = await runProgram(this.target, flags);
     if (result.kind === "output") return result.stdout;
-    throw faultWith(output === "" ? "the hash" : output, result.trouble);
+    throw failureWithFlag(output === "" ? "the hash" : output, result.trouble);
   }
 
   /** Returns null if the program refuses --digests. */
@@ -150,7 +150,7 @@ export class SimulatedSteps implements SteppedCase {
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (error.trouble.kind === "refused") return null;
-        throw faultWith("--digests", error.trouble);
+        throw failureWithFlag("--digests", error.trouble);
       }
       // Only the built-in engine throws a Problem. A remote oracle that rejects the digests causes an OracleError.
       if (!(error instanceof Problem) || error.code !== "invalid-body") throw error;

@@ -1,7 +1,7 @@
 import {
   areComparable,
   compareDigests,
-  faultInSteps,
+  describeStepMismatch,
 } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { PairDifference } from "../../front_door/group_outputs.ts";
@@ -49,7 +49,7 @@ export async function firstDifferentStep(a: DigestList, b: DigestList, isSpecifi
   });
   const check = await compareDigests(normal(a), normal(b));
   if (check.verdict === "match") return null;
-  if (!isSpecified && !areComparable(a, b, check) && faultInSteps(a, b) === null) {
+  if (!isSpecified && !areComparable(a, b, check) && describeStepMismatch(a, b) === null) {
     return "incomparable";
   }
   return check.first_step ?? a.first + Math.min(a.words.length, b.words.length);

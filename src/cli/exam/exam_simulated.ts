@@ -31,7 +31,7 @@ import {
   examinerOf,
   versionsBehind,
 } from "./examine_scenario.ts";
-import { Faults, type WrongRun } from "./faults.ts";
+import { DivergenceFinder, type WrongRun } from "./faults.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
@@ -108,7 +108,7 @@ async function scoreOfExam(lab: Lab, name: string, cases: readonly Case[]): Prom
 
 /** No new scenario begins after this time, so that slow programs don't delay the exam. */
 const SECONDS = 120;
-const SECONDS_FOR_FAULTS = 20;
+const DIVERGENCE_SEARCH_SECONDS = 20;
 /** Slower scenarios aren't rerun to find their first divergence. */
 const LONGEST_SECONDS = 10;
 
@@ -147,14 +147,14 @@ async function causeOfFailures(
     });
   let diagnosis = await diagnose(seen);
   if (diagnosis === null && interruption.isOver) return null;
-  giveSeconds(SECONDS_FOR_FAULTS);
-  const faults = new Faults(examination, observer.lacks);
+  giveSeconds(DIVERGENCE_SEARCH_SECONDS);
+  const finder = new DivergenceFinder(examination, observer.lacks);
   if (!isKnownBug(diagnosis)) {
     const wrong = wrongRunsIn(examination, results);
-    await faults.search(wrong, { jobs, shouldContinue: () => !isOver() });
+    await finder.search(wrong, { jobs, shouldContinue: () => !isOver() });
   }
   // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
-  const { timer_fits } = faults;
+  const { timer_fits } = finder;
   const isSettled = isSuiteSeen(seen) && diagnosis?.findings.some(isReproducing);
   if (timer_fits.length > 0 && !isSettled) {
     observer = observer.fork();
@@ -162,7 +162,7 @@ async function causeOfFailures(
     diagnosis = (await diagnose({ ...seen, timer_fits })) ?? diagnosis;
   }
   const cases = results.map(({ result }) => result);
-  return conclusionOf(lab, cases, diagnosis, faults.divergences[0]);
+  return conclusionOf(lab, cases, diagnosis, finder.divergences[0]);
 }
 
 /** The failed runs with their known results, so that they needn't run again. */

@@ -49,7 +49,7 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
         note: joinedNotes(answer.note, noteOnStatedHash(answer.report, stated_sha256)),
         async compareDigests() {
           const compared = is_large ? undefined : await exam.listings?.compare(scenario);
-          const shown = compared?.fault === undefined ? command : `${command} --digests`;
+          const shown = compared?.defect === undefined ? command : `${command} --digests`;
           return { check: null, note: null, ...compared, command: shown };
         },
       };

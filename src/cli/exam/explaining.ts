@@ -17,7 +17,7 @@ import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { NoAnswerError, notice, UsageError } from "../usage.ts";
 import { isWrong, lookBeyondSuites } from "./beyond_suites.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
-import { crashOf, Faults, isCrash, wrongRunOf } from "./faults.ts";
+import { crashOf, DivergenceFinder, isCrash, wrongRunOf } from "./faults.ts";
 import { firstLook, isWrongBySuite } from "./first_look.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
 import { shrunkScenario } from "./shrink.ts";
@@ -54,7 +54,7 @@ const NOTHING = {
   answer: null,
 };
 /** The searches for divergences and crashes each get extra time: the budget divided by this. */
-const SHARE_OF_FAULTS = 4;
+const EXTRA_TIME_DIVISOR = 4;
 
 /** Runs `assay explain`: checks the contract, runs the program, and looks for the cause. */
 export class Explaining {
@@ -66,7 +66,7 @@ export class Explaining {
   private smallestMismatch: Pick<ExplainAnswer, "first_wrong" | "page"> | null = null;
   /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
-  private faults: Faults | null = null;
+  private faults: DivergenceFinder | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
   private extraScenarioCount: number | null = null;
@@ -117,7 +117,7 @@ export class Explaining {
       const differing_runs = { message: random.message ?? "", command: random.command };
       return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
     }
-    this.faults = new Faults(examination, lacks);
+    this.faults = new DivergenceFinder(examination, lacks);
     // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
     // long list of outages.
     const answer = { ...(await this.findCause(observer)), ...this.smallestMismatch };
@@ -167,14 +167,14 @@ export class Explaining {
   }
 
   /** Finds the first divergences in the program's output. Runs before the diagnosis, so they are reported even if that is cut short. */
-  private async lookForFaults(
+  private async findDivergences(
     observer: ProgramObserver,
     scenarios: readonly Scenario[],
   ): Promise<void> {
     if (scenarios.length === 0) return;
     const { interruption, seconds, jobs } = this.input;
     say("looks for what goes wrong first");
-    const mayGoOn = interruption.startTimeLimit(seconds / SHARE_OF_FAULTS);
+    const mayGoOn = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
     const wrong = scenarios
       .map((one) => observer.fullObservation(one))
       .filter((one) => one !== null);
@@ -196,11 +196,11 @@ export class Explaining {
     const wrong = wrongObservations(observer)
       .slice(0, REPEATED)
       .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
-    const faults = new Faults(examination, lacks);
+    const finder = new DivergenceFinder(examination, lacks);
     const mayGoOn = (): boolean => !interruption.isOver;
-    await faults.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue: mayGoOn });
+    await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue: mayGoOn });
     const dump = await this.diagnoseDump(observer, lacks);
-    return { is_ended: false, trouble: [], ...NOTHING, faults: [...faults.divergences], ...dump };
+    return { is_ended: false, trouble: [], ...NOTHING, faults: [...finder.divergences], ...dump };
   }
 
   /** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */
@@ -225,7 +225,11 @@ export class Explaining {
     const { examination, interruption, seconds } = this.input;
     if (!observer.trouble.some(isCrash)) return null;
     say("looks for the smallest scenario in which the program crashes");
-    return crashOf(examination, observer, interruption.startTimeLimit(seconds / SHARE_OF_FAULTS));
+    return crashOf(
+      examination,
+      observer,
+      interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR),
+    );
   }
 
   /** Asks the oracle. If it fails after the program was found wrong, the built-in engine goes on, so that the verdict isn't lost. */
@@ -275,7 +279,7 @@ export class Explaining {
         const wrong = observer.observations.filter(isWrongBySuite).map((one) => one.scenario);
         wrong.push(...(await this.failingUserScenario(observer)));
         if (await this.isNondeterministic(wrong)) break;
-        await this.lookForFaults(observer, wrong);
+        await this.findDivergences(observer, wrong);
         // A defect in the simulation's foundations may cause all other divergences.
         if (this.faults?.divergences[0]?.is_foundation) break;
         this.deadline = performance.now() + 1000 * this.input.seconds;
@@ -326,13 +330,13 @@ export class Explaining {
   /** Looks for the shortest scenario with correct states but a wrong event. */
   private async lookForWrongEvents(observer: ProgramObserver): Promise<void> {
     const { interruption, seconds } = this.input;
-    const mayGoOn = interruption.startTimeLimit(seconds / SHARE_OF_FAULTS);
+    const mayGoOn = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
     for (const seen of observer.observations.toSorted(
       (a, b) => a.scenario.steps - b.scenario.steps,
     )) {
       if (!mayGoOn()) return;
       if (await hasRightEvents(seen)) continue;
-      await this.lookForFaults(observer, [seen.scenario]);
+      await this.findDivergences(observer, [seen.scenario]);
       return;
     }
   }
@@ -392,7 +396,7 @@ export class Explaining {
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);
     observer.showListings(wrong);
-    await this.lookForFaults(observer, wrong);
+    await this.findDivergences(observer, wrong);
     await this.shrink(observer, wrong);
     return true;
   }
@@ -428,7 +432,7 @@ export class Explaining {
       if (answer?.first_wrong)
         this.smallestMismatch = { first_wrong: answer.first_wrong, page: answer.page };
     }
-    if (found !== original) await this.lookForFaults(observer, [found.scenario]);
+    if (found !== original) await this.findDivergences(observer, [found.scenario]);
   }
 }
 

@@ -14,8 +14,8 @@ import type { Scenario } from "../../labs/lab.ts";
 import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import {
   type BehindState,
+  type DivergenceDescription,
   eventDivergence,
-  type FaultDescription,
   leftAlone,
   stateDivergence,
 } from "../../report/exam/fault_words.ts";
@@ -59,7 +59,7 @@ export function wrongRunOf(observation: Observation): WrongRun {
   return { scenario, firstWrongStep, hasDigests: digests !== null, report: null };
 }
 
-interface Found extends FaultDescription {
+interface Found extends DivergenceDescription {
   readonly scenario: Scenario;
   readonly command: string;
   readonly seen: Set<string>;
@@ -70,7 +70,7 @@ interface Found extends FaultDescription {
 }
 
 /** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
-export class Faults {
+export class DivergenceFinder {
   private readonly examination: Examination;
   /** The optional flags that the program refuses, so it isn't asked for them. */
   private readonly lacks: Set<string>;
@@ -140,25 +140,25 @@ export class Faults {
     await inParallel(sorted, jobs, async (one) => {
       if (!mayGoOn()) return;
       const { scenario } = one;
-      for (const [i, { fault, command }] of (await this.faultsIn(one)).entries()) {
-        this.fits.push(...(fault.timer?.fits ?? []));
-        const known = this.found.get(fault.kind);
+      for (const [i, { divergence, command }] of (await this.divergencesIn(one)).entries()) {
+        this.fits.push(...(divergence.timer?.fits ?? []));
+        const known = this.found.get(divergence.kind);
         const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
         if (i === 0) first.add(scenario.flags);
-        if (known === undefined) onNew?.(fault.sentence);
+        if (known === undefined) onNew?.(divergence.sentence);
         seen.add(scenario.flags);
-        const isCertain = fault.confirmed === null || known?.isCertain === true;
-        const morePlaces = (fault.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
+        const isCertain = divergence.confirmed === null || known?.isCertain === true;
+        const morePlaces = (divergence.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
         const isClearer =
           known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
-        const shown = isClearer ? { ...fault, scenario, command } : known;
-        this.found.set(fault.kind, { ...shown, seen, first, isCertain });
+        const shown = isClearer ? { ...divergence, scenario, command } : known;
+        this.found.set(divergence.kind, { ...shown, seen, first, isCertain });
       }
     });
   }
 
   /** The first wrong event. If a state is wrong before that, it comes first, as no event explains it. */
-  private async faultsIn(run: WrongRun): Promise<Shown[]> {
+  private async divergencesIn(run: WrongRun): Promise<Shown[]> {
     const { scenario, firstWrongStep, hasDigests = false, report } = run;
     const { program } = this.examination;
     const found = this.lacks.has("--events")
@@ -170,13 +170,13 @@ export class Faults {
     const step = await firstWrongStep();
     if (event !== null) {
       const areStatesRight = step === null ? hasDigests : event.tick < step;
-      const fault = eventDivergence(
+      const divergence = eventDivergence(
         scenario.lab,
         event,
         areStatesRight,
         intervalBehind(scenario, event),
       );
-      shown.push({ fault, command: `${commandOf(program, scenario)} --events` });
+      shown.push({ divergence, command: `${commandOf(program, scenario)} --events` });
     }
     if (event?.foundation) return shown;
     if (event !== null && (step === null || event.tick <= step)) {
@@ -207,9 +207,14 @@ export class Faults {
   }
 
   private finalState(scenario: Scenario, report: Report): Shown | null {
-    const fault = stateDivergence(scenario.lab, report, "", this.stateContext(scenario, report));
+    const divergence = stateDivergence(
+      scenario.lab,
+      report,
+      "",
+      this.stateContext(scenario, report),
+    );
     const command = `${commandOf(this.examination.program, scenario)} --dump`;
-    return fault && { fault, command };
+    return divergence && { divergence, command };
   }
 
   private async wrongState(scenario: Scenario, step: number | null): Promise<Shown | null> {
@@ -244,14 +249,14 @@ export class Faults {
     const checked = async (until: "place" | "bugs"): Promise<Shown | null> => {
       const whole = await checker.onDump(scenario, printed.stdout, until);
       const report = field === undefined ? whole : reportOnField(whole, field);
-      const fault =
+      const divergence =
         report && stateDivergence(scenario.lab, report, place, this.stateContext(scenario, report));
-      return fault && { fault, command };
+      return divergence && { divergence, command };
     };
     try {
       const shown = await checked("place");
       // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
-      if (shown === null || this.found.has(shown.fault.kind)) return shown;
+      if (shown === null || this.found.has(shown.divergence.kind)) return shown;
       return (await checked("bugs")) ?? shown;
     } catch (error) {
       if (!(error instanceof OracleError || error instanceof Problem)) throw error;
@@ -261,7 +266,7 @@ export class Faults {
 }
 
 interface Shown {
-  readonly fault: FaultDescription;
+  readonly divergence: DivergenceDescription;
   readonly command: string;
 }
 

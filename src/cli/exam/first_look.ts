@@ -6,7 +6,7 @@ import type { Interruption } from "../interruption.ts";
 import { differingRunsAmong } from "../program/differing_runs.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import type { Examination } from "./examine_scenario.ts";
-import { Faults, wrongRunOf } from "./faults.ts";
+import { DivergenceFinder, wrongRunOf } from "./faults.ts";
 
 /** No new scenario begins after this time. */
 const SECONDS = 4;
@@ -40,15 +40,19 @@ export async function firstLook(
     if (!wrong) continue;
     if ((await differingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
       return [];
-    const faults = new Faults(examination, []);
-    await faults.search([wrongRunOf(wrong)], {
+    const finder = new DivergenceFinder(examination, []);
+    await finder.search([wrongRunOf(wrong)], {
       jobs: 1,
       shouldContinue: () => !interruption.isOver,
     });
-    const [fault] = faults.divergences;
+    const [divergence] = finder.divergences;
     // Only name the rule here: the final report quotes it, even after Ctrl-C.
-    const named = block("rule", fault?.rule?.place);
-    return linesOf([block("wrong", fault?.sentence), named, block("rerun", fault?.command)]);
+    const named = block("rule", divergence?.rule?.place);
+    return linesOf([
+      block("wrong", divergence?.sentence),
+      named,
+      block("rerun", divergence?.command),
+    ]);
   }
   return [];
 }

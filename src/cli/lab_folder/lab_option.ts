@@ -9,8 +9,8 @@ export function labFolderOf(lab: string | undefined): string | null {
   if (lab === undefined || lab === "" || REGISTRY.some(({ id }) => id === lab)) return null;
   if (isFolder(lab)) return lab;
   if (!/[\\/]/.test(lab)) return null;
-  const fault = existsSync(lab) ? "a file; expected the lab's folder" : "no such folder";
-  throw new UsageError(`--lab ${lab}: ${fault}`);
+  const issue = existsSync(lab) ? "a file; expected the lab's folder" : "no such folder";
+  throw new UsageError(`--lab ${lab}: ${issue}`);
 }
 
 /**

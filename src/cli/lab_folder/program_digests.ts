@@ -3,7 +3,7 @@ import { encodingOf, GivenText } from "../../base/text/given_text.ts";
 import {
   areComparable,
   compareDigests,
-  faultInSteps,
+  describeStepMismatch,
   readDigests,
 } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
@@ -52,15 +52,15 @@ export class ProgramDigests {
     if (!("words" in actual)) {
       const { kind, message } = actual;
       return kind === "bad-output"
-        ? { check: null, note: message, fault: message }
+        ? { check: null, note: message, defect: message }
         : uncompared(`with --digests, ${message}`);
     }
     const check = await compareDigests(expected, actual);
     if (areComparable(expected, actual, check)) return { check, note: null };
-    const fault = faultInSteps(expected, actual);
-    return fault === null
+    const defect = describeStepMismatch(expected, actual);
+    return defect === null
       ? uncompared("no digest is like the reference's, so the program may compute them differently")
-      : { check: null, note: fault, fault };
+      : { check: null, note: defect, defect };
   }
 
   /**
@@ -95,9 +95,9 @@ export class ProgramDigests {
     const isDump = dump !== null && areEqual(printed, dump);
     const isOther = !digests.isListing || isDump || !isText(Buffer.from(text));
     this.isLacking ??= isOther;
-    const failure = badOutput(`--digests can't be read: ${digests.fault}`);
+    const failure = badOutput(`--digests can't be read: ${digests.parseError}`);
     if (!this.isLacking) return failure;
-    this.failures.set(one, badOutput(digests.fault));
+    this.failures.set(one, badOutput(digests.parseError));
     return null;
   }
 }

@@ -64,7 +64,7 @@ export async function askOnLab<T>(
   if (parsed.isRead) return parsed.value;
   const shown = JSON.stringify(text.slice(0, 80));
   throw new OracleError(
-    `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${parsed.fault})`,
+    `${endpoint} gave an answer that this version can't read, beginning with ${shown} (${parsed.parseError})`,
   );
 }
 

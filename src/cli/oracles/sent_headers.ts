@@ -18,9 +18,9 @@ export function withSentHeaders(own: RequestInit["headers"]): Headers {
     const [, name = "", value = ""] =
       /^\s*([\w!#$%&'*+.^`|~-]+):\s*([\t\x20-\x7e]*?)\s*$/.exec(line) ?? [];
     if (value === "") {
-      const fault = name === "" ? "is not a header" : `has no value for ${name}`;
+      const issue = name === "" ? "is not a header" : `has no value for ${name}`;
       throw new UsageError(
-        `${VARIABLE}: line ${i + 1} ${fault}; expected NAME: VALUE on each line`,
+        `${VARIABLE}: line ${i + 1} ${issue}; expected NAME: VALUE on each line`,
       );
     }
     if (!headers.has(name)) headers.set(name, value);

@@ -158,9 +158,14 @@ async function checkDigests(examined: Examined, hasDumpAfter: boolean): Promise<
     examined.addCheck("digests", formPromise, listing, finding);
     return;
   }
-  const fault = form.fault ?? lengthError(form, steps);
-  examined.addCheck("digests", formPromise, listing, fault === null ? PASSED : broken(fault));
-  if (fault !== null || !hasDumpAfter) return;
+  const parseError = form.parseError ?? lengthError(form, steps);
+  examined.addCheck(
+    "digests",
+    formPromise,
+    listing,
+    parseError === null ? PASSED : broken(parseError),
+  );
+  if (parseError !== null || !hasDumpAfter) return;
   for (const [step, digest] of form.digests) {
     const parts = dumpsOfDigest(scenario, step);
     if (!(await isOrdered(parts, step))) continue;
@@ -184,9 +189,9 @@ async function checkEvents(examined: Examined): Promise<void> {
     examined.addCheck("events", promise, args, finding);
     return;
   }
-  const { fault } = form;
-  examined.addCheck("events", promise, args, fault === null ? PASSED : broken(fault));
-  if (fault !== null) return;
+  const { parseError } = form;
+  examined.addCheck("events", promise, args, parseError === null ? PASSED : broken(parseError));
+  if (parseError !== null) return;
   const partArgs = `${flags} ${eventFlags(scenario, range)}`;
   const hash = createHash("sha256");
   const part = await examined.run(partArgs, (chunk) => void hash.update(chunk));

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Interruption } from "../interruption.ts";
-import { faultOfListing } from "./listing_form.ts";
+import { digestsParseError } from "./listing_form.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** How many runs are compared: two may agree by chance. */
@@ -57,7 +57,7 @@ export async function differingListings(
 ): Promise<DifferingRuns | null> {
   if (steps === 0 || steps > LIMITS.kept_lines) return null;
   const args = `${flags} --digests`;
-  const isListing = (output: Buffer): boolean => faultOfListing(output, steps) === null;
+  const isListing = (output: Buffer): boolean => digestsParseError(output, steps) === null;
   const listings = await outputsOf(timed, args, isListing);
   const step = firstDifferentLine(listings.map(String));
   if (step === null) return null;

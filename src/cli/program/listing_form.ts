@@ -28,7 +28,7 @@ export class ListingForm {
   }
 
   /** The format error, or null. Read this after the last chunk. The number of lines isn't checked. */
-  get fault(): string | null {
+  get parseError(): string | null {
     if (this.lines === 0) return "it has no line";
     if (!this.printed.isEnded) return "the last line does not end with a newline";
     if (this.wrong === null) return null;
@@ -46,10 +46,10 @@ export class ListingForm {
 }
 
 /** The error in the format or line count of a complete --digests output; null if it is valid. */
-export function faultOfListing(listing: Buffer, steps: number): string | null {
+export function digestsParseError(listing: Buffer, steps: number): string | null {
   const form = new ListingForm();
   form.push(listing);
-  return form.fault ?? lengthError(form, steps);
+  return form.parseError ?? lengthError(form, steps);
 }
 
 export function lengthError({ lines }: ListingForm, steps: number): string | null {
@@ -78,7 +78,7 @@ export class EventsForm {
   }
 
   /** The format error, or null. Read this after the last chunk. */
-  get fault(): string | null {
+  get parseError(): string | null {
     return this.printed.isEnded ? this.wrong : "the last line does not end with a newline";
   }
 

@@ -68,7 +68,7 @@ export class Listings {
   }
 
   /** The result if the digests couldn't be compared. */
-  private uncompared(error: unknown, { fault, isListing }: PrintedDigests): ComparedListing {
+  private uncompared(error: unknown, { parseError, isListing }: PrintedDigests): ComparedListing {
     if (error instanceof ProgramFailure) {
       const { kind, message } = error.trouble;
       this.isRefused ??= kind === "refused";
@@ -76,13 +76,14 @@ export class Listings {
     }
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
     this.isRefused = false;
-    if (fault === null && error instanceof NoAnswerError) {
+    if (parseError === null && error instanceof NoAnswerError) {
       const message = `the oracle gave no report on the digests: ${error.message}`;
       return { ...NOTHING, trouble: { kind: "oracle", message, stderr: "" } };
     }
-    if (fault === null) return notCompared(`the oracle gave no report on it: ${error.message}`);
-    if (isListing) return { ...NOTHING, fault: `--digests can't be read: ${fault}` };
-    return notCompared(`--digests prints invalid output: ${fault}`);
+    if (parseError === null)
+      return notCompared(`the oracle gave no report on it: ${error.message}`);
+    if (isListing) return { ...NOTHING, defect: `--digests can't be read: ${parseError}` };
+    return notCompared(`--digests prints invalid output: ${parseError}`);
   }
 }
 
@@ -90,7 +91,7 @@ export class Listings {
 class PrintedDigests {
   lines = 0;
   /** The first line that can't be read, and what was expected; null if there is none. */
-  fault: string | null = null;
+  parseError: string | null = null;
   /** null until everything was printed. */
   sha256: string | null = null;
   private readonly print: Feed;
@@ -122,8 +123,8 @@ class PrintedDigests {
     };
     await this.print(pass);
     if (!this.printed.isEnded) await pass(Buffer.from("\n"));
-    if (this.lines === 0) this.fault ??= "it has no line";
-    if (this.fault !== null) throw new Problem("invalid-body", [{ detail: this.fault }]);
+    if (this.lines === 0) this.parseError ??= "it has no line";
+    if (this.parseError !== null) throw new Problem("invalid-body", [{ detail: this.parseError }]);
     this.sha256 = hash.digest("hex");
   };
 
@@ -133,12 +134,12 @@ class PrintedDigests {
     this.count.take(text);
     const line = hashLine(text);
     if (line !== null) this.lines++;
-    if (this.fault !== null) return;
+    if (this.parseError !== null) return;
     const next = line === null ? this.lines : this.lines - 1;
     if (line?.step === next) this.read.push(`${line.step} ${line.sha256}\n`);
     else {
       const shown = JSON.stringify(text.trim().slice(0, 80));
-      this.fault = `line ${index + 1} is ${shown}; expected "${next} <64 hex digits>"`;
+      this.parseError = `line ${index + 1} is ${shown}; expected "${next} <64 hex digits>"`;
     }
   }
 

@@ -31,11 +31,11 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
   if (/^[0-9a-f]{64}$/.test(text)) return { kind: "hash", sha256: text };
   const [, digits, end = ""] = /^([0-9A-Fa-f]{64})(\r\n|\n|\r)?$/.exec(text) ?? [];
   if (digits !== undefined) {
-    const faults = [
+    const defects = [
       ...(digits === digits.toLowerCase() ? [] : ["its hash in upper case"]),
       ...(end === "" ? [] : [`${LINE_ENDS[end]} after the hash`]),
     ];
-    const message = `the program printed ${faults.join(", and ")}; ${EXPECTED}`;
+    const message = `the program printed ${defects.join(", and ")}; ${EXPECTED}`;
     const meant = { sha256: digits.toLowerCase(), as: "digits" } as const;
     return { kind: "bad-output", message, intended: meant };
   }

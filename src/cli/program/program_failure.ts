@@ -30,7 +30,7 @@ export function failureOf(
   }
   if (code === REFUSED) {
     // A shell also uses this exit code for a syntax error.
-    const unread = faultOf(command, args);
+    const unread = cachedSyntaxError(command, args);
     if (unread !== null) {
       return { kind: "not-started", message: `the shell cannot read the command: ${unread}` };
     }
@@ -65,15 +65,15 @@ export function otherEnd({ code, signal }: ProcessEnd, expected: number | "a rej
   return `the program ${how}; expected ${typeof expected === "number" ? "exit code " : ""}${expected}`;
 }
 
-const faults = new Map<string, string | null>();
+const syntaxErrors = new Map<string, string | null>();
 
 /** The syntax error in a command, if any. Checked once per command, whatever its arguments are. */
-function faultOf(command: string, args: string): string | null {
-  const known = faults.get(command);
+function cachedSyntaxError(command: string, args: string): string | null {
+  const known = syntaxErrors.get(command);
   if (known !== undefined) return known;
-  const fault = shellSyntaxError(`${command} ${args}`);
-  faults.set(command, fault);
-  return fault;
+  const syntaxError = shellSyntaxError(`${command} ${args}`);
+  syntaxErrors.set(command, syntaxError);
+  return syntaxError;
 }
 
 function signalName(number: number): string | null {

@@ -19,7 +19,7 @@ export function badOutput(message: string, stderr = ""): RunFailure {
 }
 
 /** Prefixes a failure's message with the flag that the program was run with. */
-export function faultWith(flag: string, failure: RunFailure): ProgramFailure {
+export function failureWithFlag(flag: string, failure: RunFailure): ProgramFailure {
   return new ProgramFailure({ ...failure, message: `with ${flag}, ${failure.message}` });
 }
 

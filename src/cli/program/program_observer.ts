@@ -5,7 +5,7 @@ import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
-import { faultOfListing } from "./listing_form.ts";
+import { digestsParseError } from "./listing_form.ts";
 import { readPrintedHash } from "./printed_hash.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 import { badOutput } from "./program_feed.ts";
@@ -119,9 +119,9 @@ export class ProgramObserver {
       else this.troubled(final, asked, listing.trouble);
       return final;
     }
-    const fault = faultOfListing(listing.stdout, steps);
-    if (fault !== null) {
-      const message = `--digests prints invalid output: ${fault}`;
+    const parseError = digestsParseError(listing.stdout, steps);
+    if (parseError !== null) {
+      const message = `--digests prints invalid output: ${parseError}`;
       return this.troubled(final, asked, badOutput(message, listing.stderr));
     }
     const lines = listing.stdout.toString("latin1").trimEnd().split("\n");

@@ -52,9 +52,9 @@ export function partsOf(type: StructType): Part[] | null {
   return parts;
 }
 
-function refusal({ name, size }: StructType, fault: string): UsageError {
+function refusal({ name, size }: StructType, issue: string): UsageError {
   return new UsageError(
-    `the members of ${name || "a struct"} don't add up to its ${size} bytes: ${fault}`,
+    `the members of ${name || "a struct"} don't add up to its ${size} bytes: ${issue}`,
   );
 }
 

@@ -31,16 +31,16 @@ export interface GivenFindings extends RunbookRows {
 }
 
 /** The first dump can't be read with the lab's layout, or only the second one is the expected dump of a listed scenario. */
-export type SwappedBecause = { readonly fault: string } | { readonly right_in: string };
+export type SwappedBecause = { readonly parseError: string } | { readonly right_in: string };
 
 /** Neither of two dumps parses with the lab's layout. */
 export class UnreadableDumps extends Error {
-  readonly faults: readonly [string, string];
+  readonly parseErrors: readonly [string, string];
 
-  constructor(lab: Lab, faults: readonly [string, string]) {
+  constructor(lab: Lab, parseErrors: readonly [string, string]) {
     super(`neither dump reads as one of ${lab.id}`);
     this.name = "UnreadableDumps";
-    this.faults = faults;
+    this.parseErrors = parseErrors;
   }
 }
 
@@ -60,14 +60,14 @@ export async function checkDumps(
   runContext?: RunContext,
 ): Promise<GivenFindings> {
   const [first, second] = [await given(a), await given(b)];
-  const faults = [dumpParseError(lab.field_map, a), dumpParseError(lab.field_map, b)] as const;
-  if (faults[0] !== null && faults[1] !== null) {
-    throw new UnreadableDumps(lab, faults as readonly [string, string]);
+  const parseErrors = [dumpParseError(lab.field_map, a), dumpParseError(lab.field_map, b)] as const;
+  if (parseErrors[0] !== null && parseErrors[1] !== null) {
+    throw new UnreadableDumps(lab, parseErrors as readonly [string, string]);
   }
   const [right, otherRight] = [first, second].map(({ sha256 }) => rightIn(lab, sha256));
   const swapped =
-    faults[0] !== null
-      ? { fault: faults[0] }
+    parseErrors[0] !== null
+      ? { parseError: parseErrors[0] }
       : !isOrdered && right === null && otherRight != null
         ? { right_in: otherRight }
         : null;

@@ -1,7 +1,7 @@
 import { runInSlices } from "../../base/run_context.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario, ScopeValue } from "../../labs/lab.ts";
-import type { FoundationFault } from "../../labs/parts/events.ts";
+import type { FoundationDefect } from "../../labs/parts/events.ts";
 import { tracedRows } from "../../labs/trace/lines.ts";
 import { withEffects } from "../bug_effects.ts";
 import { diagnoseEvents } from "../diagnose_events.ts";
@@ -39,7 +39,7 @@ export interface EventsFindings {
   /** Why a timer expires in a wrong tick; null for other differences, or if the event log doesn't show the reason. */
   readonly timer: TimerCause | null;
   /** A defect in the random generator or message order, which outranks protocol bugs. Null if none shows, or the log starts late. */
-  readonly foundation: FoundationFault | null;
+  readonly foundation: FoundationDefect | null;
   /** The bugs that give the event log; null if no line is wrong, there are too many lines, or no diagnosis was asked for. */
   readonly diagnosis: Diagnosis | null;
 }
@@ -87,7 +87,7 @@ async function checkAndBuffer(
     difference === null
       ? null
       : await runInSlices(stateBefore(scenario, difference.tick), options.runContext);
-  const foundation = difference === null ? null : (watch?.fault() ?? null);
+  const foundation = difference === null ? null : (watch?.defect() ?? null);
   const isWhole = events.count === comparison.lines;
   const isMismatch = comparison.verdict === "mismatch";
   const seen = difference && { events, from: range.from, wrong: difference.tick };

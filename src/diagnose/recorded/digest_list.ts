@@ -16,7 +16,7 @@ export interface DigestComparison {
 /** The result for text that doesn't parse as digests. */
 export interface UnreadDigests {
   /** `line 1 is "step hash"; expected a number and a word for each step`. */
-  readonly fault: string;
+  readonly parseError: string;
   /** Whether the text looks like an attempt at digests. If not, the program printed something else. */
   readonly isListing: boolean;
 }
@@ -45,13 +45,13 @@ export class StepCount {
 export function readDigests(text: string, steps: number | null = null): DigestList | UnreadDigests {
   const words: string[] = [];
   const count = new StepCount();
-  let [first, read, fault] = [0, 0, null as string | null];
+  let [first, read, parseError] = [0, 0, null as string | null];
   for (const [index, whole] of text.split(/\r*\n|\r/).entries()) {
     if (whole.trim() === "") continue;
     count.take(whole);
     const line = digestLine(whole);
     if (line !== null) read++;
-    if (fault !== null) continue;
+    if (parseError !== null) continue;
     if (words.length === 0 && line !== null) first = line.step;
     const next = first + words.length;
     if (line?.step === next) words.push(line.word);
@@ -60,13 +60,13 @@ export function readDigests(text: string, steps: number | null = null): DigestLi
         line === null
           ? [JSON.stringify(whole.trim().slice(0, 80)), "a number and a word for each step"]
           : [`of step ${line.step}`, `step ${next}`];
-      fault = `line ${index + 1} is ${found}; expected ${expected}`;
+      parseError = `line ${index + 1} is ${found}; expected ${expected}`;
     }
   }
   const { lines } = count;
-  if (fault === null && lines > 0) return { first, words };
+  if (parseError === null && lines > 0) return { first, words };
   const isListing = (read > 0 && 2 * read >= lines) || count.isListing(steps);
-  return { fault: fault ?? "it has no line", isListing };
+  return { parseError: parseError ?? "it has no line", isListing };
 }
 
 export function digestText({ first, words }: DigestList): string {
@@ -112,7 +112,7 @@ export function areComparable(
 }
 
 /** Describes a wrong first step or a wrong number of steps; null if both match. */
-export function faultInSteps(expected: DigestList, actual: DigestList): string | null {
+export function describeStepMismatch(expected: DigestList, actual: DigestList): string | null {
   if (actual.first !== expected.first) {
     return `--digests starts with step ${actual.first}; expected ${expected.first}`;
   }

@@ -172,8 +172,8 @@ export async function goldenOf(lab: RecordedLab, one: RecordedCase): Promise<Rig
       provenance: "recorded",
     };
   }
-  const fault = inputError(lab, one);
-  if (fault !== null) throw new LabFileError(fault);
+  const issue = inputError(lab, one);
+  if (issue !== null) throw new LabFileError(issue);
   const file = goldenFile(name);
   const refuse = (message: string): never => {
     throw new LabFileError(`${file}: ${message}`);
@@ -205,13 +205,15 @@ export async function goldenDigestsOf(
   const digests = text === null ? null : readDigests(text);
   if (digests === null || "words" in digests) return digests;
   throw new LabFileError(
-    `${file}: ${digests.fault}; restore it, or delete it and run assay record`,
+    `${file}: ${digests.parseError}; restore it, or delete it and run assay record`,
   );
 }
 
 /** Returns a function that lists a dump's fields; null without a layout. */
 export function annotating(layout: LayoutFile | null): AnyLab<unknown>["annotate"] {
-  return layout && ((dump) => annotatedText(layout, dump, { fault: null, end: 0, breaches: [] }));
+  return (
+    layout && ((dump) => annotatedText(layout, dump, { parseError: null, end: 0, breaches: [] }))
+  );
 }
 
 const LFS_POINTER = "version https://git-lfs.github.com/spec/";

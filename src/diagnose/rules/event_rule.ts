@@ -1,5 +1,5 @@
 import type { Lab } from "../../labs/lab.ts";
-import type { FoundationFault } from "../../labs/parts/events.ts";
+import type { FoundationDefect } from "../../labs/parts/events.ts";
 import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { ContentRule } from "../../labs/parts/rule_steps.ts";
 import type { EventDifference } from "../events/event_comparator.ts";
@@ -17,12 +17,12 @@ type WrongTimer = Pick<TimerCause, "kind" | "cause" | "constants">;
 export interface WrongEvent
   extends Pick<EventDifference, "kind" | "expected" | "actual" | "members" | "cause"> {
   readonly timer: WrongTimer | null;
-  readonly foundation?: Pick<FoundationFault, "kind"> | null;
+  readonly foundation?: Pick<FoundationDefect, "kind"> | null;
   /** The state of all nodes before the event's step. */
   readonly state?: readonly EventRecord[];
 }
 
-const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], RuleId>> = {
+const FOUNDATIONS: Readonly<Record<FoundationDefect["kind"], RuleId>> = {
   generator: "kernel#splitmix64.b",
   order: "kernel#Ticks-and-messages.Order",
 };

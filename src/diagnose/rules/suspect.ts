@@ -80,15 +80,15 @@ export interface LikeliestRule {
  * divergence of every scenario, and picks the rule that is suspected most often.
  */
 export function likeliestRules(
-  faults: readonly { readonly rule: Suspect; readonly scenarios: ReadonlySet<string> }[],
+  divergences: readonly { readonly rule: Suspect; readonly scenarios: ReadonlySet<string> }[],
 ): LikeliestRule[] {
   const supportOf = (path: RulePath): number => {
-    const sharing = faults.filter(({ rule: { paths, rivals = [] } }) =>
+    const sharing = divergences.filter(({ rule: { paths, rivals = [] } }) =>
       [...paths, ...rivals].some((one) => lastOf(one) === lastOf(path)),
     );
     return new Set(sharing.flatMap(({ scenarios }) => [...scenarios])).size;
   };
-  return faults.map(({ rule: { paths } }) => {
+  return divergences.map(({ rule: { paths } }) => {
     const support = Math.max(0, ...paths.map(supportOf));
     const path = paths.find((one) => supportOf(one) === support) ?? null;
     return { path, support, suspects: new Set(paths.map(lastOf)).size };

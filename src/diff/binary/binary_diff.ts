@@ -20,7 +20,7 @@ export interface BinaryDiff {
   /** The formats in which packed files were compared. */
   readonly inner: readonly string[];
   readonly diff: Diff;
-  readonly faults: readonly FileParseError[];
+  readonly parseErrors: readonly FileParseError[];
   /** Whether all compared values agree. Always false with an empty selection, because the bytes differ. */
   readonly isSame: boolean;
   /** The size of the content, if both files wrap the same content; otherwise null. */

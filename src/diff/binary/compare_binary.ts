@@ -2,7 +2,12 @@ import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { type BinaryTree, faultOf, hexText, treesOf } from "../../formats/binary/binary_tree.ts";
+import {
+  type BinaryTree,
+  hexText,
+  toParseError,
+  treesOf,
+} from "../../formats/binary/binary_tree.ts";
 import { Broken, TooLarge } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate, Packed } from "../../formats/binary/node_type.ts";
@@ -87,22 +92,25 @@ export async function compareBinary(
   // Only the outermost file throws, because it may have a difference outside the packed file that hit a limit.
   if (binary !== null && shared.depth === 0 && !selectionOf(parts).isEmpty) refuseCutShort(binary);
   // If neither content unpacks, the magic number may have matched by chance.
-  const wrapped = binary?.faults.filter(
+  const wrapped = binary?.parseErrors.filter(
     ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
   );
   const isUnread = wrapped?.length === SIDES.length && binary?.sign !== "option";
   if (binary !== null && !isUnread) return { binary, doubts: [] };
-  const [name, fault] = [binary?.format ?? failed?.name, wrapped?.[0] ?? failed?.files[0]?.fault];
+  const [name, parseError] = [
+    binary?.format ?? failed?.name,
+    wrapped?.[0] ?? failed?.files[0]?.parseError,
+  ];
   const doubts: FormatNote[] = [
-    ...(name && fault ? [{ why: "unread", name, fault } as const] : []),
+    ...(name && parseError ? [{ why: "unread", name, parseError } as const] : []),
     ...(possible.length > 0 ? [{ why: "possible", names: possible } as const] : []),
   ];
   return { binary: null, doubts };
 }
 
-function refuseCutShort({ diff: { total }, faults }: BinaryDiff): void {
-  const [first] = faults;
-  if (first === undefined || total > 0 || !faults.every(({ isLimit }) => isLimit)) return;
+function refuseCutShort({ diff: { total }, parseErrors }: BinaryDiff): void {
+  const [first] = parseErrors;
+  if (first === undefined || total > 0 || !parseErrors.every(({ isLimit }) => isLimit)) return;
   const part = first.path === null ? "" : `${pathText(first.path) || "the content"} of `;
   throw new CutShort(`${first.message} (${part}the ${first.file} file)`);
 }
@@ -136,7 +144,7 @@ class Comparison {
   private readonly shared: Shared;
   private readonly wrapped: ReturnType<typeof wrappedIn>;
   private readonly selection: Selection;
-  private readonly faults: FileParseError[];
+  private readonly parseErrors: FileParseError[];
   private readonly notes = new Map<string, FormatNote>();
   private readonly inner = new Set<string>();
   /** The names of `--only` that a packed file has. */
@@ -159,14 +167,14 @@ class Comparison {
       ? { ...shared, ignoredEntryMembers: namesOfMembers(this.selection) }
       : shared;
     this.hasSameEntries = isArchive;
-    this.faults = SIDES.flatMap((file, i) => {
-      const fault = this.trees[i]?.fault;
-      return fault ? [{ ...fault, file, format: read.name, path: null }] : [];
+    this.parseErrors = SIDES.flatMap((file, i) => {
+      const parseError = this.trees[i]?.parseError;
+      return parseError ? [{ ...parseError, file, format: read.name, path: null }] : [];
     });
   }
 
   async run(): Promise<BinaryDiff> {
-    const { trees, settings: parts, faults, read, selection } = this;
+    const { trees, settings: parts, parseErrors, read, selection } = this;
     const { runContext } = this.shared;
     const counter = runContext?.counter ?? new YieldCounter();
     // The differ can't wait for a promise, so it pauses until the packed files have been compared.
@@ -195,9 +203,10 @@ class Comparison {
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
     const found = withPaths(named, (path) => this.shown(path));
     // After a parse error, a name that wasn't found may be in the unread rest.
-    const uncompared = faults.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
+    const uncompared =
+      parseErrors.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
     const idle =
-      faults.length > 0
+      parseErrors.length > 0
         ? []
         : await runInSlices(
             idleNames(trees, selection, uncompared, this.wrapped !== null, counter),
@@ -208,8 +217,8 @@ class Comparison {
       sign: read.sign,
       inner: [...this.inner],
       diff: found,
-      faults,
-      isSame: found.isSame && faults.length === 0 && !selection.isEmpty,
+      parseErrors,
+      isSame: found.isSame && parseErrors.length === 0 && !selection.isEmpty,
       sameContent: this.wrapped === "file" ? this.sameContent : null,
       hasSameEntries: this.hasSameEntries,
       notes: [
@@ -283,14 +292,15 @@ class Comparison {
     const { trees } = this;
     const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as Packed);
     const starts = trees.map((tree, i) => tree.start(nodes[i] as number));
-    const addFault = (fault: Omit<FileParseError, "offset">) => {
-      const offset = starts[SIDES.indexOf(fault.file)] as number;
-      const whole = [...this.shown(path), ...(fault.path ?? [])];
+    const addParseError = (parseError: Omit<FileParseError, "offset">) => {
+      const offset = starts[SIDES.indexOf(parseError.file)] as number;
+      const whole = [...this.shown(path), ...(parseError.path ?? [])];
       // Once a limit is reached, every later file would repeat it.
       const isRepeat =
-        fault.isLimit && this.faults.some(({ message }) => message === fault.message);
-      if (!isRepeat && this.faults.length < LIMITS.listed_elements)
-        this.faults.push({ ...fault, offset, path: whole });
+        parseError.isLimit &&
+        this.parseErrors.some(({ message }) => message === parseError.message);
+      if (!isRepeat && this.parseErrors.length < LIMITS.listed_elements)
+        this.parseErrors.push({ ...parseError, offset, path: whole });
     };
     const files: Uint8Array[] = [];
     for (const [i, file] of SIDES.entries()) {
@@ -298,7 +308,7 @@ class Comparison {
         files.push(await this.unpack(packed[i] as Packed));
       } catch (error) {
         if (!(error instanceof Broken)) throw error;
-        addFault({ ...faultOf(error, 0), file, format: this.read.name, path: null });
+        addParseError({ ...toParseError(error, 0), file, format: this.read.name, path: null });
         if (error instanceof TooLarge) break;
       }
     }
@@ -312,7 +322,7 @@ class Comparison {
     this.hasSameEntries = false;
     const { givenAs, ...inside } = this.innerSettings(packed, scope);
     try {
-      const found = await this.compareUnpacked([expected, actual], inside, givenAs, addFault);
+      const found = await this.compareUnpacked([expected, actual], inside, givenAs, addParseError);
       return {
         ...found,
         ignored: found.ignored.map((one) => ({ ...one, name: givenAs(one.name) })),
@@ -321,7 +331,7 @@ class Comparison {
       // Another packed file may have the chosen names, or a difference.
       if (error instanceof NothingCompared) return NOT_CHOSEN;
       if (!(error instanceof CutShort)) throw error;
-      addFault({
+      addParseError({
         message: error.limit,
         isLimit: true,
         file: "actual",
@@ -337,7 +347,7 @@ class Comparison {
     files: TwoFiles,
     parts: NamedParts,
     givenAs: (name: string) => string,
-    addFault: (fault: FileParseError) => void,
+    addParseError: (parseError: FileParseError) => void,
   ): Promise<Diff> {
     const { found, text, binary, doubts } = await compareContents(files, parts, this.shared);
     // In an archive, a name that one entry lacks may be meant for another.
@@ -348,10 +358,10 @@ class Comparison {
     if (found === null) return asBytes(files, NO_DIFF);
     this.noteCompared((parts.only ?? []).filter((name) => !lacks(found.notes, name)).map(givenAs));
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
-    for (const fault of binary?.faults ?? []) addFault(fault);
+    for (const parseError of binary?.parseErrors ?? []) addParseError(parseError);
     const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;
     const reported = { ...found.diff, ignored: ignored.map((one) => ({ count: 1, ...one })) };
-    return found.isSame || reported.total > 0 || binary?.faults.length
+    return found.isSame || reported.total > 0 || binary?.parseErrors.length
       ? reported
       : asBytes(files, reported);
   }

@@ -53,7 +53,10 @@ export async function recognise(
     const found = { name: row.name, sign, files: read };
     if (sign === "parsing") {
       if (read.every(isWhole)) parsed.push(found);
-    } else if (sign === "option" || read.some(({ fault }) => fault === null || fault.isLimit)) {
+    } else if (
+      sign === "option" ||
+      read.some(({ parseError }) => parseError === null || parseError.isLimit)
+    ) {
       return { read: found, possible: [], failed: null };
     } else failed ??= found;
   }
@@ -69,9 +72,9 @@ export async function recognise(
  * Almost any bytes parse as a sequence of scalars, so every top-level value must be a container. Hitting a limit doesn't disqualify
  * a format.
  */
-function isWhole({ table, fault }: ReadFile): boolean {
+function isWhole({ table, parseError }: ReadFile): boolean {
   return (
-    (fault === null || fault.isLimit) &&
+    (parseError === null || parseError.isLimit) &&
     table.parts(TOP).every((row) => table.type(row).shape !== undefined)
   );
 }

@@ -61,7 +61,7 @@ export type FormatNote =
   /** The files aren't both of the format that the user has named. */
   | { readonly why: "other-format"; readonly name: string }
   /** The magic number or file name indicates a format in which neither file parses. The error is from the expected file. */
-  | { readonly why: "unread"; readonly name: string; readonly fault: ParseError }
+  | { readonly why: "unread"; readonly name: string; readonly parseError: ParseError }
   /** Both files parse in these formats, but that may be chance. */
   | { readonly why: "possible"; readonly names: readonly string[] }
   /** A name could not be applied, because plain text has none. */

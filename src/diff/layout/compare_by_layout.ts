@@ -138,7 +138,7 @@ function refuseCutShort(
   const cut = [expected, actual].find((fields, i) => isBeyondLimit(fields, offsets[i]));
   if (cut === undefined || (first === null && haveSameUnread(expected, actual))) return;
   for (const fields of [expected, actual]) fields.release();
-  throw new CutShort(cut.fault as string);
+  throw new CutShort(cut.parseError as string);
 }
 
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
@@ -148,7 +148,7 @@ function withWholeEnd(
 ): FirstDifference {
   const isLonger = first.verdict === "trailing-bytes" && end?.what === "added";
   const isShorter = first.verdict === "truncated" && end?.what === "missing";
-  if (!(isLonger || isShorter) || !expected.kinds.hasIgnored || expected.fault !== null)
+  if (!(isLonger || isShorter) || !expected.kinds.hasIgnored || expected.parseError !== null)
     return first;
   const [fields, range] = isLonger ? [actual, end.actual] : [expected, end.expected];
   if (fields.kind(range[0]).ignored !== null) return first;
@@ -216,11 +216,11 @@ function comparisonOf(
 }
 
 function readingOf(fields: ReadFields): LayoutParseResult {
-  const { shortness, fault, unread, breaches } = fields;
+  const { shortness, parseError, unread, breaches } = fields;
   return {
     shortness,
     warnings: fields.kinds.layout.warnings,
-    fault,
+    parseError,
     unread: unread < 0 ? null : fields.path(unread),
     breaches: breaches.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
   };

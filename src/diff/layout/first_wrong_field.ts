@@ -34,7 +34,7 @@ export function firstWrong(found: LayoutDifferences): FirstDifference | null {
   const [expected, actual] = [found.expected.without(hidden[0]), found.actual.without(hidden[1])];
   const both = { expected, actual };
   if (first === null) {
-    const isAlike = (expected.fault === null) === (actual.fault === null);
+    const isAlike = (expected.parseError === null) === (actual.parseError === null);
     return isAlike ? null : named(both, { expected: expected.size, actual: actual.size });
   }
   const [[i], [j]] = [first.expected, first.actual];

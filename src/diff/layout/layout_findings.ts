@@ -10,7 +10,7 @@ export interface LayoutParseResult {
   readonly shortness: string | null;
   /** Warnings about parts of the layout that were skipped. */
   readonly warnings: readonly string[];
-  readonly fault: string | null;
+  readonly parseError: string | null;
   /** The path of the field at which parsing stopped; null if it didn't. */
   readonly unread: string | null;
   readonly breaches: readonly string[];

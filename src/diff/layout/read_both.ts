@@ -82,10 +82,10 @@ function isInStep(
 /** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
 function fitsAlike(expected: ReadFields, actual: ReadFields): boolean {
   // Two unreadable parts of the same size hide no inserted or lost bytes.
-  const areCut = expected.fault !== null && actual.fault !== null;
+  const areCut = expected.parseError !== null && actual.parseError !== null;
   if (areCut)
     return expected.dump.length === actual.dump.length && expected.unread === actual.unread;
-  if (expected.fault !== null || actual.fault !== null) return false;
+  if (expected.parseError !== null || actual.parseError !== null) return false;
   if (actual.breaches.length > expected.breaches.length) return false;
   const [end, other] = [expected, actual].map(({ dump, unnamed_end }) =>
     dump.subarray(dump.length - unnamed_end),

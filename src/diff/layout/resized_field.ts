@@ -17,7 +17,7 @@ const TELLING_BYTES = 4;
 /** Explains a dump that the layout doesn't fit by the size of its first wrong field; null unless all later bytes match. */
 export function resizedField({ expected, actual, first }: LayoutDifferences): ResizedField | null {
   const shift = actual.dump.length - expected.dump.length;
-  if (first?.what !== "different" || shift === 0 || expected.fault !== null) return null;
+  if (first?.what !== "different" || shift === 0 || expected.parseError !== null) return null;
   const [at] = first.expected;
   const next = expected.firstCompared(at + 1);
   const [start, end] = [expected.start(at) / 8, expected.start(at + 1) / 8];

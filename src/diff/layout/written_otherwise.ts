@@ -124,7 +124,7 @@ export function* explainFiles(
   if (widths !== null) return { ...NOTHING, widths };
   // A NUL-terminated text can hide a wrong length prefix, so even a file that parses may have miscounted lengths.
   const counted =
-    mayBeCounted && expectedFields.fault === null
+    mayBeCounted && expectedFields.parseError === null
       ? yield* readByCharacters(expectedFields, actualFields)
       : null;
   if (counted !== null) {

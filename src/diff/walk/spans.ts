@@ -4,12 +4,14 @@ import type { Span, Tree } from "../../formats/tree.ts";
 
 /** Whether a limit may have kept some parts of a node from being read. */
 export function isCutShort(tree: Tree, node: number): boolean {
-  return tree.fault?.isLimit === true && reachesParseError(tree, node);
+  return tree.parseError?.isLimit === true && reachesParseError(tree, node);
 }
 
 function reachesParseError(tree: Tree, node: number): boolean {
-  const { fault } = tree;
-  return fault !== null && (tree.end(node) >= fault.offset || !!tree.about?.(node).isScattered);
+  const { parseError } = tree;
+  return (
+    parseError !== null && (tree.end(node) >= parseError.offset || !!tree.about?.(node).isScattered)
+  );
 }
 
 export function spanOf(tree: Tree, node: number): Span {

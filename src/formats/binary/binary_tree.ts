@@ -24,7 +24,7 @@ export interface BinaryParseError extends ParseError {
 /** A file's nodes, up to its end or its parse error. */
 export interface ReadFile {
   readonly table: NodeTable;
-  readonly fault: BinaryParseError | null;
+  readonly parseError: BinaryParseError | null;
 }
 
 export function* readFile(
@@ -34,18 +34,18 @@ export function* readFile(
   maxNodes: number,
 ): Work<ReadFile> {
   const table = new NodeTable(bytes, maxNodes);
-  let fault: BinaryParseError | null = null;
+  let parseError: BinaryParseError | null = null;
   try {
     yield* format.read(new Cursor(bytes), table, known) ?? [];
   } catch (error) {
     if (!(error instanceof Broken)) throw error;
-    fault = faultOf(error, error.offset);
+    parseError = toParseError(error, error.offset);
   }
-  table.finish(fault?.offset ?? bytes.length);
-  return { table, fault };
+  table.finish(parseError?.offset ?? bytes.length);
+  return { table, parseError };
 }
 
-export function faultOf(error: Broken, offset: number): BinaryParseError {
+export function toParseError(error: Broken, offset: number): BinaryParseError {
   return { offset, message: error.message, isLimit: error instanceof TooLarge };
 }
 
@@ -59,15 +59,15 @@ export function treesOf(files: readonly ReadFile[]): BinaryTree[] {
 export class BinaryTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
-  readonly fault: BinaryParseError | null;
+  readonly parseError: BinaryParseError | null;
   /** The parts and the style determine the bytes between parts. */
   readonly hasFreeGaps = true;
   private readonly table: NodeTable;
 
-  constructor({ table, fault }: ReadFile, root: number) {
+  constructor({ table, parseError }: ReadFile, root: number) {
     this.bytes = table.bytes;
     this.table = table;
-    this.fault = fault;
+    this.parseError = parseError;
     this.root = root;
   }
 
@@ -177,7 +177,7 @@ export class BinaryTree implements Tree {
   spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
     // The style may be incomplete, because some of its bytes may come after the parse error.
     const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
-    if (isPartlyRead && (this.fault ?? actual.tree.fault) !== null) return [];
+    if (isPartlyRead && (this.parseError ?? actual.tree.parseError) !== null) return [];
     if (region !== "lead") return [this.table.type(expected.node).form ?? VALUE_SPELLING];
     const [one, other] = [expected, actual].map(({ tree, node }) =>
       (tree as BinaryTree).wholeText(keyOf(tree, node)),

@@ -54,7 +54,7 @@ class Reader {
     payload: Pick<WireRecord, "from" | "until">,
     isMerged: boolean,
   ): WireParseError | null {
-    const { members, fault } = membersOf(this.wire, message, payload, this.maxNodes);
+    const { members, parseError } = membersOf(this.wire, message, payload, this.maxNodes);
     for (const member of members) {
       const { field, fate, starts } = member;
       if (this.isSchemaPartial && !field.isGuessed) {
@@ -67,7 +67,7 @@ class Reader {
         this.readRecord(field, this.wire.recordAt(starts[0] as number) as WireRecord, role);
       }
     }
-    return fault;
+    return parseError;
   }
 
   private readList(message: Message, member: Member): void {

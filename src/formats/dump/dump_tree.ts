@@ -12,7 +12,7 @@ import type { Leaf } from "./walk.ts";
 export class DumpTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = 0;
-  readonly fault = null;
+  readonly parseError = null;
   /** For each named field, its index among all fields, including unnamed ones. The last entry is the total count. */
   readonly numbers: number[] = [];
   private readonly leaves: Leaf[] = [];

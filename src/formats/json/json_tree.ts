@@ -48,7 +48,7 @@ const NO_FORMS: readonly string[] = [];
 export class JsonTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root: number;
-  readonly fault = null;
+  readonly parseError = null;
   readonly hasFreeGaps = true;
   private readonly scan: JsonScan;
   private readonly linesBefore: number;

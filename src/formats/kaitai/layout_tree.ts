@@ -23,7 +23,7 @@ export class LayoutTree implements Tree {
   readonly fields: ReadFields;
   readonly bytes: Uint8Array;
   readonly root = 0;
-  readonly fault = null;
+  readonly parseError = null;
   /** The only gaps are elements that are skipped or hidden. */
   readonly hasFreeGaps = true;
   /** Maps the first row of each list visited so far to the row after that list. */

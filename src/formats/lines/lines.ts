@@ -57,7 +57,7 @@ function noteStarts(
 class LineTree implements Tree {
   readonly bytes: Uint8Array;
   readonly root = ROOT;
-  readonly fault = null;
+  readonly parseError = null;
   readonly hasFreeGaps = true;
   private readonly starts: Int32Array;
   private readonly values: TextValues;

@@ -15,7 +15,7 @@ import {
 export const BASE64_PREFIX = /^\s*(data:[^,\s]*;base64,|base64:)/;
 const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 /** From this length on, a text counts as base64 even with a few invalid characters. */
-const MIN_FAULTY = 16;
+const MIN_LENIENT_LENGTH = 16;
 
 /** Base64 of either alphabet (RFC 4648), with or without padding and line breaks. */
 export const BASE64: Form = {
@@ -26,7 +26,7 @@ export const BASE64: Form = {
     if (BASE64_PREFIX.test(inner)) return true;
     const head = headOf(inner).replace(/\s/g, "");
     if (!isOneWord(inner) || head.startsWith("-----")) return false;
-    if (head.length >= MIN_FAULTY) return hasShare(head, /[\w+/=-]/g, 15, 16);
+    if (head.length >= MIN_LENIENT_LENGTH) return hasShare(head, /[\w+/=-]/g, 15, 16);
     const isCut = head !== inner.trim();
     return /^[\w+/-]+=+$/.test(head) || (/^[\w+/-]+$/.test(head) && !isCut && endsOnByte(head));
   },

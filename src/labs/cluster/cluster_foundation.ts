@@ -1,7 +1,7 @@
 import type { U64 } from "../../base/u64.ts";
 import type { NetworkRules } from "../kernel/message_queue.ts";
-import type { Arrived, FoundationFault, FoundationWatch } from "../parts/events.ts";
-import { bigOf, type Drawing, generatorFault, SURE } from "../parts/generator.ts";
+import type { Arrived, FoundationDefect, FoundationWatch } from "../parts/events.ts";
+import { bigOf, type Drawing, findGeneratorDefect, SURE } from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
 /** Further samples add no information. */
@@ -30,7 +30,7 @@ export class ClusterFoundation implements FoundationWatch {
   /** The nodes whose timer may have been set again. */
   private readonly reached = new Set<unknown>();
   private latest: (Arrived & { readonly tick: number }) | null = null;
-  private orderDefect: FoundationFault | null = null;
+  private orderDefect: FoundationDefect | null = null;
 
   constructor(values: object, rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">) {
     this.seed = bigOf((values as { readonly seed: U64 }).seed);
@@ -48,8 +48,8 @@ export class ClusterFoundation implements FoundationWatch {
     } else if (kind === "timer") this.expire(event as unknown as { tick: number; node: number });
   }
 
-  fault(): FoundationFault | null {
-    const found = generatorFault(this.samples, this.seed);
+  defect(): FoundationDefect | null {
+    const found = findGeneratorDefect(this.samples, this.seed);
     return found === null ? this.orderDefect : { kind: "generator", ...found };
   }
 

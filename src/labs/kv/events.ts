@@ -1,5 +1,12 @@
-import type { EventKind, EventRules, FoundationFault, FoundationWatch } from "../parts/events.ts";
-import { bigOf, type Drawing, GAMMA, generatorFault, randomOf, SURE } from "../parts/generator.ts";
+import type { EventKind, EventRules, FoundationDefect, FoundationWatch } from "../parts/events.ts";
+import {
+  bigOf,
+  type Drawing,
+  findGeneratorDefect,
+  GAMMA,
+  randomOf,
+  SURE,
+} from "../parts/generator.ts";
 import { VALUES } from "./cluster.ts";
 import type { KvParameters } from "./parameters.ts";
 import { resolve } from "./parameters.ts";
@@ -44,8 +51,8 @@ class WorkloadFoundation implements FoundationWatch {
     );
   }
 
-  fault(): FoundationFault | null {
-    const found = generatorFault(this.samples, this.seed);
+  defect(): FoundationDefect | null {
+    const found = findGeneratorDefect(this.samples, this.seed);
     return found === null || this.isOnlyUsageWrong() ? null : { kind: "generator", ...found };
   }
 

@@ -1,4 +1,4 @@
-import type { GeneratorFault } from "./generator.ts";
+import type { GeneratorDefect } from "./generator.ts";
 
 /** The events that a simulation reports to its observer. */
 
@@ -140,9 +140,9 @@ export function kindOf(kinds: readonly EventKind[], event: LabEvent): EventKind 
 }
 
 /** A bug in the random generator or the delivery order. The program's own events show it, whatever its protocol does. */
-export type FoundationFault =
+export type FoundationDefect =
   /** The random numbers are wrong. */
-  | (GeneratorFault & { readonly kind: "generator" })
+  | (GeneratorDefect & { readonly kind: "generator" })
   /** Two messages arrive in one tick in the wrong order. */
   | {
       readonly kind: "order";
@@ -163,5 +163,5 @@ export interface Arrived {
 export interface FoundationWatch {
   take(event: Readonly<Record<string, unknown>>): void;
   /** The worst defect so far; null if there is none. */
-  fault(): FoundationFault | null;
+  defect(): FoundationDefect | null;
 }

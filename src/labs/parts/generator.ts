@@ -97,7 +97,7 @@ export interface Drawing {
 }
 
 /** Evidence that a program's random generator is wrong. */
-export interface GeneratorFault {
+export interface GeneratorDefect {
   /** The number of samples. `right` counts those that fit the correct generator. */
   readonly drawings: number;
   readonly right: number;
@@ -118,7 +118,7 @@ const LARGE_SEED = 1n << 31n;
  * Detects a wrong random generator: for every use, the correct generator fits no more samples than chance would. Returns null if the
  * generator is correct, or if there are too few samples to tell.
  */
-export function generatorFault(all: readonly Drawing[], seed: bigint): GeneratorFault | null {
+export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): GeneratorDefect | null {
   const isRight = ({ x, fits }: Drawing): boolean => fits(right(x));
   const uses = [...Map.groupBy(all, ({ use }) => use).values()];
   const isByChance = (own: readonly Drawing[]): boolean =>

@@ -103,10 +103,10 @@ export class InvariantChecker {
     before.my_ballot = my_ballot;
     const isOwn = my_ballot === ZERO || this.cluster.ballots.proposer(my_ballot) === id;
     if (my_ballot > promised || !isOwn) {
-      const fault = isOwn
+      const reason = isOwn
         ? `but has promised only ${this.formatBallot(promised)}`
         : "which is another node's";
-      found.push(["ballot-is-own", `node ${id} uses ${this.formatBallot(my_ballot)}, ${fault}`]);
+      found.push(["ballot-is-own", `node ${id} uses ${this.formatBallot(my_ballot)}, ${reason}`]);
     }
     if (role !== FOLLOWER && promised !== my_ballot) {
       found.push([
@@ -127,8 +127,8 @@ export class InvariantChecker {
     for (const [slot, before, pvalue] of accepts.splice(0)) {
       const ballot = pvalues.ballot(pvalue);
       const value = pvalues.value(pvalue);
-      const how = (fault: string) =>
-        `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.formatBallot(ballot)}, ${fault}`;
+      const how = (reason: string) =>
+        `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.formatBallot(ballot)}, ${reason}`;
       if (ballot < pvalues.ballot(before))
         found.push(["nothing-goes-down", how("though it had accepted a higher ballot there")]);
       if (ballot > promised) found.push(["accepts-within-promised", how("above its promise")]);
@@ -185,8 +185,8 @@ export class InvariantChecker {
     scheduled: number,
     found: BrokenInvariant[],
   ): void {
-    const how = (fault: string) =>
-      `node ${id} takes ${shown(value)} as decided for slot ${slot}, though ${fault}`;
+    const how = (reason: string) =>
+      `node ${id} takes ${shown(value)} as decided for slot ${slot}, though ${reason}`;
     const first = this.learned.get(slot) ?? value;
     this.learned.set(slot, first);
     if (first !== value) {
@@ -198,7 +198,7 @@ export class InvariantChecker {
     const other = this.slotOf.get(value) ?? slot;
     this.slotOf.set(value, other);
     if (value < scheduled && other === slot) return;
-    const fault = other === slot ? "no client has sent it" : `it was decided for slot ${other}`;
-    found.push(["learned-was-scheduled", how(fault)]);
+    const reason = other === slot ? "no client has sent it" : `it was decided for slot ${other}`;
+    found.push(["learned-was-scheduled", how(reason)]);
   }
 }

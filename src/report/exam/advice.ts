@@ -4,7 +4,7 @@ import { examineAll } from "../next_step.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import type { Case, Exam } from "./exam.ts";
-import { faultsOf, isBad } from "./summary.ts";
+import { examFailures, isBad } from "./summary.ts";
 
 /** Advice on a program as a whole, which is the same in every format, for one program or several. */
 
@@ -17,7 +17,9 @@ export function lacksDump(cases: readonly Case[]): boolean {
 /** Whether the exam ran to its end and passed, perhaps with known failures. */
 function isPass(exam: Exam): boolean {
   const { cases, not_run } = exam;
-  return not_run === 0 && faultsOf(exam).length === 0 && !cases.some((one) => isBad(one.outcome));
+  return (
+    not_run === 0 && examFailures(exam).length === 0 && !cases.some((one) => isBad(one.outcome))
+  );
 }
 
 /** One line with the command that runs `thorough` on the programs that passed a smaller suite. */

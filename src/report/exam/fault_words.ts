@@ -27,7 +27,7 @@ import { shownExpected, shownValue } from "../words/shown_value.ts";
 import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
 
 /** Describes the first wrong event or state in a program's output. */
-export interface FaultDescription {
+export interface DivergenceDescription {
   /** A grouping key: the same divergence has the same kind in every scenario. */
   readonly kind: string;
   readonly sentence: string;
@@ -59,7 +59,7 @@ export function eventDivergence(
   first: EventDifferenceDocument,
   areStatesRight = false,
   interval: Interval | null = null,
-): FaultDescription {
+): DivergenceDescription {
   const rows = eventBlocks(lab, first);
   const { kind, cause, timer, foundation } = first;
   const section = ruleOf(first);
@@ -181,12 +181,12 @@ function happening(lab: Lab, first: EventDifferenceDocument): string {
 }
 
 function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): string {
-  const fault = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
+  const symptom = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
   // A timer that only one role checks may also fail to fire because the node has another role.
   const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
   const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
   const or = isOpen ? `, or the ${lab.scope.row_name} is no longer ${role}` : "";
-  return `${timerOf(lab, event)} ${fault}: ${describeTimer(lab, cause)}${or}`;
+  return `${timerOf(lab, event)} ${symptom}: ${describeTimer(lab, cause)}${or}`;
 }
 
 function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
@@ -213,7 +213,7 @@ export function stateDivergence(
   report: Report,
   place: string = "",
   { causes, timer, untold, before, role }: BehindState = NOTHING,
-): FaultDescription | null {
+): DivergenceDescription | null {
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;
   const { field, type } = first;
@@ -268,7 +268,7 @@ function layoutDivergence(
   report: Report,
   when: string,
   place: string,
-): FaultDescription | null {
+): DivergenceDescription | null {
   const width = wrongWidthIn(report);
   const shift = report.first_divergence?.shift;
   const [gap] = shift?.places ?? [];

@@ -12,25 +12,25 @@ import { describeNote } from "./format_words.ts";
 type Files = NonNullable<Report["files"]>;
 
 export function binaryDocument(found: BinaryDiff): Partial<Files> {
-  const { format, sign, inner, diff, faults, isSame } = found;
+  const { format, sign, inner, diff, parseErrors, isSame } = found;
   const read = {
     format,
     recognised_by: sign,
     ...(inner.length > 0 && { inner_formats: [...inner] }),
-    ...(faults.length > 0 && { faults: faults.map(faultDocument) }),
+    ...(parseErrors.length > 0 && { faults: parseErrors.map(parseErrorDocument) }),
   };
   if (isSame) return { ...read, finding: "everything that is compared agrees" };
   return { ...read, ...diffDocument(diff, 0, describeBinary(found), damageIn(found).length) };
 }
 
 /** The parse errors that indicate a damaged file. An exceeded limit only gets a note. */
-function damageIn({ faults }: BinaryDiff): FileParseError[] {
-  return faults.filter(({ isLimit }) => !isLimit);
+function damageIn({ parseErrors }: BinaryDiff): FileParseError[] {
+  return parseErrors.filter(({ isLimit }) => !isLimit);
 }
 
 /** A sentence for each damaged file and each difference. */
 export function describeBinary(found: BinaryDiff): string[] {
-  const { diff, faults, sameContent, hasSameEntries, format } = found;
+  const { diff, parseErrors, sameContent, hasSameEntries, format } = found;
   const damage = damageIn(found);
   // Omit the offset if the verdict line already has it, or if the difference is in an embedded file and so has no outer offset.
   const describe = (one: Difference) => {
@@ -41,11 +41,11 @@ export function describeBinary(found: BinaryDiff): string[] {
     return (isPlaced ? "" : `byte ${one.offsets[1]}: `) + describeDifference(one);
   };
   const each = diff.differences.map(describe);
-  if (faults.length > 0 && damage.length + each.length === 0) {
+  if (parseErrors.length > 0 && damage.length + each.length === 0) {
     return ["the bytes differ; a limit ended the comparison of their values"];
   }
   // After a parse error, we can't claim that the values are the same.
-  if (faults.length > 0) return [...damage.map(describeFault), ...each];
+  if (parseErrors.length > 0) return [...damage.map(describeParseError), ...each];
   const [first, ...rest] = each;
   if (first === undefined) return [`the bytes differ, but no value of ${format} does`];
   if (hasSameEntries) return [`the contents are the same; ${first}`, ...rest];
@@ -53,19 +53,26 @@ export function describeBinary(found: BinaryDiff): string[] {
   return [`both unpack to the same ${plural(sameContent, "byte")}; ${first}`, ...rest];
 }
 
-function faultDocument({ file, format, offset, path, message, isLimit }: FileParseError) {
+function parseErrorDocument({ file, format, offset, path, message, isLimit }: FileParseError) {
   return { file, format, offset, path: path && pathText(path), message, is_limit: isLimit };
 }
 
-function describeFault({ file, format, offset, path, message, isLimit }: FileParseError): string {
+function describeParseError({
+  file,
+  format,
+  offset,
+  path,
+  message,
+  isLimit,
+}: FileParseError): string {
   const whole = file === "expected" ? "the expected file" : "the file";
   const subject = path === null ? whole : `${pathText(path) || "the content"} of ${whole}`;
   const from = path === null ? ` from byte ${offset} on` : "";
   return `${subject} ${isLimit ? "is too large to" : "can't"} be read as ${format}${from}: ${message}`;
 }
 
-export function binaryNotes({ diff, faults, notes }: BinaryDiff): string[] {
-  const forms = faults.length > 0 ? [] : formNotes(diff);
-  const limits = faults.filter(({ isLimit }) => isLimit).map(describeFault);
+export function binaryNotes({ diff, parseErrors, notes }: BinaryDiff): string[] {
+  const forms = parseErrors.length > 0 ? [] : formNotes(diff);
+  const limits = parseErrors.filter(({ isLimit }) => isLimit).map(describeParseError);
   return [...limits, ...forms, ...floatNotes(diff), ...notes.map(describeNote)];
 }

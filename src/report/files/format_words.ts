@@ -115,7 +115,7 @@ export function formatNotes(found: FormatDiff | null): string[] {
 export function describeNote(note: FormatNote): string {
   switch (note.why) {
     case "unread":
-      return `neither file can be read as ${note.name}; in the expected one, at byte ${note.fault.offset}: ${note.fault.message}`;
+      return `neither file can be read as ${note.name}; in the expected one, at byte ${note.parseError.offset}: ${note.parseError.message}`;
     case "possible":
       return `both files also parse as ${note.names.join(" and as ")}, which may be chance; to compare their values: --as ${note.names[0]}`;
     case "other-format":

@@ -64,12 +64,13 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
         `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
     ),
     ...readings[0].warnings,
-    ...readings.flatMap(({ fault, breaches, shortness }, i) => {
+    ...readings.flatMap(({ parseError, breaches, shortness }, i) => {
       const file = i === 0 ? expected : actual;
       // The cause explains why the layout doesn't fit.
       if (i === 1 && cause !== null) return [];
       if (i === 1 && counted !== null) return describeCounted(counted);
-      const all = fault === null ? breaches : [`can't be read to its end: ${fault}`, ...breaches];
+      const all =
+        parseError === null ? breaches : [`can't be read to its end: ${parseError}`, ...breaches];
       const notes = all.map((note) => `${file}: ${note}`);
       return i === 0 && shortness !== null ? [shortness, ...notes] : notes;
     }),

@@ -36,11 +36,11 @@ function* rowsOf(file: OpenedFile, inside: Path | null = null): Generator<Row> {
   const { bytes, read } = file;
   const place = { file, inside, path: inside ?? [] };
   if (read !== null) yield* rowsOfNode(file, inside, read.tree, read.tree.root, place.path);
-  const fault = read?.tree.fault;
-  if (read && !fault) return;
-  const from = fault?.offset ?? 0;
-  if (read && fault) {
-    const value = `can't be read as ${read.format} from byte ${from} on: ${fault.message}`;
+  const parseError = read?.tree.parseError;
+  if (read && !parseError) return;
+  const from = parseError?.offset ?? 0;
+  if (read && parseError) {
+    const value = `can't be read as ${read.format} from byte ${from} on: ${parseError.message}`;
     yield { ...place, start: from, end: from, kind: "fault", value };
   }
   const kind = read === null && isText(bytes) ? "line" : "bytes";
@@ -147,18 +147,18 @@ export function* valuesAsJson(file: OpenedFile): Generator<string> {
     separator = ",";
     return text;
   });
-  yield `\n],"fault":${JSON.stringify(faultsIn(file)[0] ?? null)}}\n`;
+  yield `\n],"fault":${JSON.stringify(listParseErrors(file)[0] ?? null)}}\n`;
 }
 
 /** The parse errors of the file and of the files embedded in it. */
-export function faultsIn(file: OpenedFile): string[] {
-  const hasFault = ({ read, packed }: OpenedFile): boolean =>
-    read?.tree.fault != null ||
-    [...packed.values()].some((one) => one instanceof Broken || hasFault(one));
-  const faults: string[] = [];
-  for (const row of hasFault(file) ? rowsOf(file) : [])
-    if (row.kind === "fault") faults.push(describeRow(row));
-  return faults;
+export function listParseErrors(file: OpenedFile): string[] {
+  const hasParseError = ({ read, packed }: OpenedFile): boolean =>
+    read?.tree.parseError != null ||
+    [...packed.values()].some((one) => one instanceof Broken || hasParseError(one));
+  const parseErrors: string[] = [];
+  for (const row of hasParseError(file) ? rowsOf(file) : [])
+    if (row.kind === "fault") parseErrors.push(describeRow(row));
+  return parseErrors;
 }
 
 function* inChunks(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {

@@ -4,7 +4,7 @@ import {
   caseLines,
   caseSummary,
   type ExamFailure,
-  faultsOf,
+  examFailures,
   isBad,
   isListingFailure,
   TOOL,
@@ -44,13 +44,13 @@ function suites(all: readonly Suite[]): string {
 
 function counts(exams: readonly Exam[]): string {
   const cases = exams.flatMap((exam) => exam.cases);
-  const faults = exams.flatMap(faultsOf).length;
+  const examFailureCount = exams.flatMap(examFailures).length;
   const count = (outcome: Case["outcome"]): number =>
     cases.filter((one) => one.outcome === outcome).length;
   const seconds = cases.reduce((sum, one) => sum + (one.seconds ?? 0), 0);
   return attributes({
-    tests: cases.length + faults,
-    failures: count("failed") + count("unexpectedly-passed") + faults,
+    tests: cases.length + examFailureCount,
+    failures: count("failed") + count("unexpectedly-passed") + examFailureCount,
     errors: count("trouble"),
     skipped: count("known-failing"),
     time: cases.some((one) => one.seconds !== null) ? seconds.toFixed(3) : null,
@@ -71,7 +71,7 @@ function suite({ name, exam }: Suite): string[] {
     ),
     "    </properties>",
     ...exam.cases.map((one) => testCase(className, one)),
-    ...faultsOf(exam).map((fault) => faultCase(className, fault)),
+    ...examFailures(exam).map((failure) => examFailureCase(className, failure)),
     ...(concluding.length === 0
       ? []
       : [`    <system-out>${content(concluding.join("\n"))}</system-out>`]),
@@ -102,7 +102,7 @@ function result(one: Case): string | null {
   return `<${element}${attributes({ message, type: type ?? outcome })}>${content(body)}</${element}>`;
 }
 
-function faultCase(className: string, { kind, name, message }: ExamFailure): string {
+function examFailureCase(className: string, { kind, name, message }: ExamFailure): string {
   const failure = `<failure${attributes({ message, type: kind })}>${content(message)}</failure>`;
   return `    <testcase${attributes({ name, classname: className })}>\n      ${failure}\n    </testcase>`;
 }

@@ -14,7 +14,7 @@ import {
 import {
   caseLines,
   caseSummary,
-  faultsOf,
+  examFailures,
   isBad,
   outcomeWords,
   reproducedBy,
@@ -36,7 +36,7 @@ const TABLE_BYTES = SUMMARY_BYTES / 2;
 /** Space for the footer and the blank lines between blocks. */
 const RESERVED_BYTES = 4096;
 const FULL_REPORTS = 10;
-const LISTED_FAULTS = 10;
+const MAX_LISTED_FAILURES = 10;
 
 /** The exam as GitHub-flavoured Markdown: fits a step summary, or a comment. */
 export function renderMarkdown(exam: Exam): string {
@@ -50,7 +50,7 @@ export function renderMarkdown(exam: Exam): string {
 
 /** Joins the given blocks, the exam's own failures, as many reports of `cases` as fit, and the footer. */
 export function summary(given: readonly string[], exam: Exam, cases: readonly Case[]): string {
-  const blocks = [...given, ...faults(exam)].filter((block) => block !== "");
+  const blocks = [...given, ...examFailureList(exam)].filter((block) => block !== "");
   const used = blocks.reduce((sum, block) => sum + utf8Length(block) + 2, 0);
   blocks.push(...details(cases, SUMMARY_BYTES - RESERVED_BYTES - used), subject(exam));
   return `${blocks.join("\n\n")}\n`;
@@ -134,9 +134,9 @@ function fencedLines(lines: readonly string[]): string {
   return lines.length === 0 ? "" : fenced(lines.join("\n"));
 }
 
-function faults(exam: Exam): string[] {
-  const all = faultsOf(exam);
-  const lines = all.slice(0, LISTED_FAULTS).map(({ message }) => `- ${code(message)}`);
+function examFailureList(exam: Exam): string[] {
+  const all = examFailures(exam);
+  const lines = all.slice(0, MAX_LISTED_FAILURES).map(({ message }) => `- ${code(message)}`);
   const rest = all.length - lines.length;
   if (rest > 0) lines.push(`- and ${plural(rest, "more entry", "more entries")}`);
   return lines.length === 0 ? [] : [lines.join("\n")];

@@ -8,7 +8,7 @@ import {
   mergedExam,
   sharedCases,
 } from "../exam/programs_exam.ts";
-import { faultsOf, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
+import { examFailures, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
 import { offsetInFiles } from "../exam/verdict_text.ts";
 import { columnLines, labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
@@ -29,7 +29,7 @@ export function renderProgramsText(value: ProgramsExam, paint = UNPAINTED): stri
     labelledExams(value).flatMap((exam, i) =>
       exam.folder === undefined ? [] : lackingLines(exam, programs[i]?.name),
     ),
-    faultsOf(mergedExam(value)).map(({ message }) => failedLine(message, paint)),
+    examFailures(mergedExam(value)).map(({ message }) => failedLine(message, paint)),
     machineLines(programs.map(({ exam }) => exam)),
     adviceLines(value),
     programs.map(({ name, exam }) => `${name.padEnd(width)}${totalsLine(exam)}`),

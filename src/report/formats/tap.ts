@@ -3,7 +3,7 @@ import type { Case, Exam } from "../exam/exam.ts";
 import {
   caseLines,
   caseSummary,
-  faultsOf,
+  examFailures,
   isListingFailure,
   reproducedBy,
   shownCommand,
@@ -28,7 +28,7 @@ export function renderTap(exam: Exam, more: readonly string[] = []): string {
       directive: one.outcome === "known-failing" ? " # TODO known failing" : "",
       diagnostic: one.outcome === "passed" ? null : diagnostic(one),
     })),
-    ...faultsOf(exam).map(({ kind, name, message }) => ({
+    ...examFailures(exam).map(({ kind, name, message }) => ({
       isOk: false,
       name,
       directive: "",

@@ -3,7 +3,7 @@ import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
-import type { Arrived, FoundationFault } from "../../labs/parts/events.ts";
+import type { Arrived, FoundationDefect } from "../../labs/parts/events.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
 import { eventInShort } from "./event_words.ts";
 
@@ -66,20 +66,20 @@ export function describeClues(
 }
 
 /** The sections that specify random numbers and message delivery, which all labs share. */
-export const FOUNDATIONS: Readonly<Record<FoundationFault["kind"], string>> = {
+export const FOUNDATIONS: Readonly<Record<FoundationDefect["kind"], string>> = {
   generator: 'kernel.md, "splitmix64"',
   order: 'kernel.md, "Ticks and messages"',
 };
 
 /** Describes wrong random numbers or a wrong delivery order, as a sentence without a full stop. */
-export function describeFoundation({ step_name, scope }: Lab, fault: FoundationFault): string {
-  if (fault.kind === "generator") {
-    const { does, drawings, right } = fault;
+export function describeFoundation({ step_name, scope }: Lab, defect: FoundationDefect): string {
+  if (defect.kind === "generator") {
+    const { does, drawings, right } = defect;
     return does === null
       ? `the random numbers are wrong: ${right} of the first ${drawings} fit, no more than by chance`
       : `the random numbers are wrong: splitmix64 ${does}`;
   }
-  const { tick, first, second } = fault;
+  const { tick, first, second } = defect;
   const describe = ({ type, from, to, seq }: Arrived): string =>
     `${type} of ${scope.row_name} ${from} to ${scope.row_name} ${to} (seq ${seq})`;
   return `in ${step_name} ${tick}, ${describe(first)} is handled before ${describe(second)}; the right order is by sender, then by seq`;

@@ -10,11 +10,11 @@ export type Result<N extends JobName> = Awaited<ReturnType<Handlers[N]>>;
 
 /** A job failed. */
 export class EngineError extends Error {
-  readonly fault: JobError;
+  readonly error: JobError;
 
-  constructor(fault: JobError) {
-    super(fault.items.map(({ detail }) => detail).join("; "));
-    this.fault = fault;
+  constructor(error: JobError) {
+    super(error.items.map(({ detail }) => detail).join("; "));
+    this.error = error;
   }
 }
 
@@ -52,10 +52,10 @@ function start(): Worker {
     if ("percent" in data) return one?.tell?.(data.percent);
     waiting.delete(data.id);
     isStarted = true;
-    if ("fault" in data) {
-      const { fault } = data;
-      if (!fault.items.some(({ detail }) => isGone(detail)) || !renew()) {
-        one?.reject(new EngineError(fault));
+    if ("error" in data) {
+      const { error } = data;
+      if (!error.items.some(({ detail }) => isGone(detail)) || !renew()) {
+        one?.reject(new EngineError(error));
       }
     } else one?.resolve(data.result as never);
   });

@@ -22,7 +22,7 @@ export async function recognisedRun(input: Given): Promise<RecognisedSubject | n
   return {
     ...rest,
     subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
-    fault: input.dump && dumpParseError(lab.field_map, input.dump),
+    parseError: input.dump && dumpParseError(lab.field_map, input.dump),
     isTruncated: input.dump !== null && endsEarly(lab.field_map, input.dump),
     others: others.map(({ id }) => id),
     possible: possible.map(({ id }) => id),

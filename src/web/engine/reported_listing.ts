@@ -39,7 +39,7 @@ export async function reportEventLog({
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
   // An event log that is merely too short or too long has no wrong event.
-  const fault = first && verdict === "mismatch" ? eventDivergence(scenario.lab, first) : null;
+  const divergence = first && verdict === "mismatch" ? eventDivergence(scenario.lab, first) : null;
   const answer = answerOfListing(report, "events", false);
   return {
     verdict,
@@ -49,9 +49,9 @@ export async function reportEventLog({
     sentence: `Your event log${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
     blocks: eventsBlocks(scenario.lab, report, NO_ANSWER).flat(),
     report: renderEventsReport(scenario, report, true, answer),
-    fault: fault && {
-      sentence: fault.sentence,
-      rules: fault.rule.paths.flatMap((path) => shownRule(path) ?? []),
+    divergence: divergence && {
+      sentence: divergence.sentence,
+      rules: divergence.rule.paths.flatMap((path) => shownRule(path) ?? []),
     },
   };
 }

@@ -44,7 +44,8 @@ export function sidesOfFiles(
   if (isTooLarge(expected, actual)) return null;
   if (!read) return inRows(expected, actual, columnsBy(expected, actual, changes));
   const source = new LayoutFields(read);
-  const isFit = other?.fault === null && !read.fault && other.unnamed_end <= read.unnamed_end;
+  const isFit =
+    other?.parseError === null && !read.parseError && other.unnamed_end <= read.unnamed_end;
   const pairs = isFit
     ? paired([source, expected], [new LayoutFields(other), other.dump], changes)
     : null;

@@ -24,7 +24,7 @@ async function answer({ id, name, input }: JobRequest): Promise<void> {
     self.postMessage({ id, result: await (HANDLERS[name] as Handler)(input, tell) });
   } catch (error) {
     const detail = error instanceof Error ? error.message : String(error);
-    const fault: JobError = { items: error instanceof Problem ? error.items : [{ detail }] };
-    self.postMessage({ id, fault });
+    const jobError: JobError = { items: error instanceof Problem ? error.items : [{ detail }] };
+    self.postMessage({ id, error: jobError });
   }
 }

@@ -29,25 +29,25 @@ export interface Hit {
 export function readQuery(
   kind: SearchKind,
   text: string,
-): SearchQuery | { readonly fault: string } {
+): SearchQuery | { readonly error: string } {
   switch (kind) {
     case "hex": {
       const digits = text.replaceAll(/\s|0x/gi, "");
       if (!/^([0-9a-f]{2})+$/i.test(digits)) {
-        return { fault: "expected two hex digits for each byte, such as 05 00" };
+        return { error: "expected two hex digits for each byte, such as 05 00" };
       }
       return { kind: "bytes", bytes: bytesOfHex(digits) };
     }
     case "text":
-      return text === "" ? { fault: "expected text" } : { kind: "bytes", bytes: utf8Bytes(text) };
+      return text === "" ? { error: "expected text" } : { kind: "bytes", bytes: utf8Bytes(text) };
     case "value":
       return text.trim() === ""
-        ? { fault: "expected a field's value, such as 42" }
+        ? { error: "expected a field's value, such as 42" }
         : { kind: "value", value: text.trim() };
     case "offset":
       return /^\s*(0x[0-9a-f]{1,8}|[0-9]{1,10})\s*$/i.test(text)
         ? { kind: "offset", offset: Number(text) }
-        : { fault: "expected a byte, such as 29 or 0x1d" };
+        : { error: "expected a byte, such as 29 or 0x1d" };
   }
 }
 

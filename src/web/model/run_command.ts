@@ -7,7 +7,7 @@ interface NamedRun {
   readonly parameters: Readonly<Record<string, string>>;
   readonly after: string | null;
   /** A sentence for each part that wasn't understood. */
-  readonly faults: readonly string[];
+  readonly errors: readonly string[];
 }
 
 interface Flagged extends Pick<LabSummary, "id" | "program"> {
@@ -41,13 +41,13 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
     .find((one) => one.length > 0);
   if (words === undefined) return null;
   const given = new Map<string, string>();
-  const faults: string[] = [];
+  const errors: string[] = [];
   let isListed = false;
   for (let i = 0; i < words.length; ) {
     const word = words[i++] as string;
     if (OUTPUTS.includes(word)) continue;
     if (!isFlag(word)) {
-      faults.push(`${JSON.stringify(word)} belongs to no flag.`);
+      errors.push(`${JSON.stringify(word)} belongs to no flag.`);
       continue;
     }
     const next = words[i];
@@ -58,9 +58,9 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
       const flags: string = isListed ? "remove it." : `its flags are ${known.join(" ")}.`;
       const hint = didYouMean(word, known, flags);
       isListed ||= hint === flags;
-      faults.push(`${program} has no ${word}; ${hint}`);
-    } else if (value === null) faults.push(`${word} has no value.`);
-    else if (given.has(name)) faults.push(`${word} is there twice.`);
+      errors.push(`${program} has no ${word}; ${hint}`);
+    } else if (value === null) errors.push(`${word} has no value.`);
+    else if (given.has(name)) errors.push(`${word} is there twice.`);
     else given.set(name, value);
   }
   const after = given.get(AFTER) ?? null;
@@ -70,12 +70,12 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
     const ids = lab.scenarios.map(({ id }) => id);
     if (!ids.includes(scenario)) {
       const hint = didYouMean(scenario, ids, `expected one such as ${ids[0]}.`);
-      faults.push(`${lab.id} has no scenario ${JSON.stringify(scenario)}; ${hint}`);
+      errors.push(`${lab.id} has no scenario ${JSON.stringify(scenario)}; ${hint}`);
     }
-    if (given.size > 1) faults.push(`Give ${SCENARIO} or the flags of a run, not both.`);
-    return { scenario, parameters: {}, after, faults };
+    if (given.size > 1) errors.push(`Give ${SCENARIO} or the flags of a run, not both.`);
+    return { scenario, parameters: {}, after, errors };
   }
-  return { scenario: null, parameters: Object.fromEntries(given), after, faults };
+  return { scenario: null, parameters: Object.fromEntries(given), after, errors };
 }
 
 /** Splits a text into commands and their words, without redirections. */

@@ -17,7 +17,7 @@ export function firstScreen(labs: readonly FirstLab[]): VNode {
         labs={labs}
         chosen={subject.lab}
         origin={DEFAULT_ORIGIN}
-        fault={null}
+        error={null}
         Copy={({ label }) => (
           <Button>
             Copy<span class="unseen"> {label}</span>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Drawing, generatorFault, randomOf } from "../../../src/labs/parts/generator.ts";
+import { type Drawing, findGeneratorDefect, randomOf } from "../../../src/labs/parts/generator.ts";
 
 const cut = (random: bigint): bigint => BigInt.asUintN(32, random);
 
@@ -15,8 +15,8 @@ function drawings(use: string, first: bigint, take: (random: bigint) => bigint):
 
 test("numbers that are cut to 32 bits are blamed on the generator only if several uses show it", () => {
   const values = drawings("value", 0n, cut);
-  expect(generatorFault(values, 0n)).toBeNull();
-  expect(generatorFault([...values, ...drawings("key", 3n, cut)], 0n)?.does).toMatch(
+  expect(findGeneratorDefect(values, 0n)).toBeNull();
+  expect(findGeneratorDefect([...values, ...drawings("key", 3n, cut)], 0n)?.does).toMatch(
     /lower 32 bits/,
   );
 });
@@ -24,6 +24,6 @@ test("numbers that are cut to 32 bits are blamed on the generator only if severa
 test("unknown numbers are blamed on the generator only if the seed is too small to be misread", () => {
   const other = (random: bigint): bigint => random / 7n;
   const all = [...drawings("value", 0n, other), ...drawings("key", 3n, other)];
-  expect(generatorFault(all, 42n)).toEqual({ drawings: 6, right: 0, does: null });
-  expect(generatorFault(all, 2n ** 60n + 1n)).toBeNull();
+  expect(findGeneratorDefect(all, 42n)).toEqual({ drawings: 6, right: 0, does: null });
+  expect(findGeneratorDefect(all, 2n ** 60n + 1n)).toBeNull();
 });

@@ -177,7 +177,7 @@ describe("an answer", () => {
 test("the report starts with the first mismatch, its rule and how often it was seen", async () => {
   const seen = (await conversation(kv, having("gap-refused"))).at(1) as ProgramExplanation;
   const answer = explainAnswer(seen, await versionsOf(kv), null);
-  const fault = {
+  const divergence = {
     sentence: "In operation 3 this is missing: Put k0 = 1.",
     section: 'kv.md, "Operations"',
     lines: ["expected  Put k0 = 1"],
@@ -198,7 +198,10 @@ test("the report starts with the first mismatch, its rule and how often it was s
     smallest: null,
     beyond_suites: 0,
     unweighed: 0,
-    faults: [fault, { ...fault, sentence: "In operation 5 this is missing: Put k1 = 2." }],
+    faults: [
+      divergence,
+      { ...divergence, sentence: "In operation 5 this is missing: Put k1 = 2." },
+    ],
     rules: { 'kv.md, "Operations"': ["A quorum is three."] },
     first_event: null,
     answer,
@@ -237,10 +240,12 @@ test("the report starts with the first mismatch, its rule and how often it was s
     "            | 1. …",
   ]);
   const differing_runs = { message: "the program is random", command: "./kvctl --digests" };
-  expect(screen({ differing_runs, faults: [{ ...fault, rule: quoted }] }).slice(0, 4)).toEqual([
-    "BROKEN  the program is random",
-    "  run twice ./kvctl --digests",
-    "  one run   In operation 3 this is missing: Put k0 = 1.",
-    '  rule      kv.md, "Operations": propose',
-  ]);
+  expect(screen({ differing_runs, faults: [{ ...divergence, rule: quoted }] }).slice(0, 4)).toEqual(
+    [
+      "BROKEN  the program is random",
+      "  run twice ./kvctl --digests",
+      "  one run   In operation 3 this is missing: Put k0 = 1.",
+      '  rule      kv.md, "Operations": propose',
+    ],
+  );
 });

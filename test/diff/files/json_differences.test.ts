@@ -366,10 +366,15 @@ test.each([
   ['{"a":1}', '{"a":2', "it ends too early"],
   ['{"a":"x"}', '{"a":"y', "it ends too early"],
   ["[1]\n[2]\n", "[1]\n[2;]\n", 'unexpected "2;" after "[" in line 2, column 2'],
-])("invalid JSON is the finding, with its position: %j and %j", async (right, wrong, fault) => {
-  expect((await reported(right, wrong))[0]).toBe(`${INVALID} ${fault}`);
-  expect((await reported(wrong, right))[0]).toBe(`the expected file is not valid JSON: ${fault}`);
-});
+])(
+  "invalid JSON is the finding, with its position: %j and %j",
+  async (right, wrong, parseError) => {
+    expect((await reported(right, wrong))[0]).toBe(`${INVALID} ${parseError}`);
+    expect((await reported(wrong, right))[0]).toBe(
+      `the expected file is not valid JSON: ${parseError}`,
+    );
+  },
+);
 
 test.each([
   ["[\n1\n]\n", "[\nstarting\n1\n]\n", 'line[2] is there, but not expected: "starting"'],

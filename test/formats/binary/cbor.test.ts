@@ -47,7 +47,7 @@ test.each([
   ["9f018202039f0405ffff", [1, [2, 3], [4, 5]]],
   ["bf61610161629f0203ffff", new Map(Object.entries({ a: 1, b: [2, 3] }))],
 ])("%s", (digits, value) => {
-  expect(readAs(CBOR, digits)).toMatchObject({ fault: null, values: [value] });
+  expect(readAs(CBOR, digits)).toMatchObject({ parseError: null, values: [value] });
 });
 
 test.each([
@@ -63,7 +63,7 @@ test.each([
   ["f8 14", 0, "a simple value below 32 has two bytes"],
   ["81".repeat(1000), LIMITS.nested_values, "values are nested more than 200 deep"],
 ])("the parse error for %.20s", (digits, offset, message) => {
-  expect(readAs(CBOR, digits).fault).toMatchObject({ offset, message });
+  expect(readAs(CBOR, digits).parseError).toMatchObject({ offset, message });
 });
 
 test.each([

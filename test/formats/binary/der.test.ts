@@ -59,8 +59,8 @@ const { item } = fc.letrec((tie) => {
 
 test("reads what asn1js writes", () => {
   const property = fc.property(item, ([written, expected]) => {
-    const { values, fault } = readAs(DER, written.toBER());
-    expect([values, fault]).toEqual([[expected], null]);
+    const { values, parseError } = readAs(DER, written.toBER());
+    expect([values, parseError]).toEqual([[expected], null]);
   });
   fc.assert(property, { numRuns: 300 });
 });
@@ -208,11 +208,11 @@ test.each([
   ["2403 020101", 2, "no piece of the string is there"],
   ["2d2d2d2d2d", 0, "it begins like PEM"],
 ])("%s is broken", (file, offset, message) => {
-  expect(readAs(DER, file).fault).toMatchObject({ offset, message });
+  expect(readAs(DER, file).parseError).toMatchObject({ offset, message });
 });
 
 test.each(["3080", "2480"])("nesting with %s has a limit", (head) => {
-  expect(readAs(DER, fromHex(head.repeat(50_000))).fault.isLimit).toBe(true);
+  expect(readAs(DER, fromHex(head.repeat(50_000))).parseError.isLimit).toBe(true);
 });
 
 test.each([

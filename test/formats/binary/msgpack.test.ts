@@ -62,7 +62,7 @@ test("a stream is a list", async () => {
 });
 
 test("the one unused type byte is a parse error", () => {
-  expect(readAs(MSGPACK, "92 01 c1").fault).toMatchObject({ offset: 2 });
+  expect(readAs(MSGPACK, "92 01 c1").parseError).toMatchObject({ offset: 2 });
 });
 
 test("every byte counts", () =>

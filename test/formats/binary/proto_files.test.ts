@@ -187,7 +187,7 @@ test.each([
   ],
 ])("%s", async (text, digits, members) => {
   expect(await read([schema(text)], digits)).toMatchObject({
-    fault: null,
+    parseError: null,
     values: [record(members)],
   });
 });
@@ -202,11 +202,11 @@ test("the well-known types use proto3", async () => {
 });
 
 test("a malformed declared message or list is a parse error", async () => {
-  expect((await read(ORDER.proto, "0801 4202 0a05")).fault).toMatchObject({
+  expect((await read(ORDER.proto, "0801 4202 0a05")).parseError).toMatchObject({
     offset: 4,
     message: "field 1 has a length of 5, but the file has 0 bytes left",
   });
-  expect((await read(ORDER.proto, "2a02 0180")).fault).toMatchObject({
+  expect((await read(ORDER.proto, "2a02 0180")).parseError).toMatchObject({
     offset: 3,
     message: "an element of sizes is not a whole number",
   });

@@ -70,7 +70,7 @@ test.each([
   ["0a 0b 0a09 616263646566676869", { 1: record({ 1: "abcdefghi" }) }],
   ["", {}],
 ])("%s", (digits, members) => {
-  expect(readAs(PROTOBUF, digits)).toMatchObject({ fault: null, values: [record(members)] });
+  expect(readAs(PROTOBUF, digits)).toMatchObject({ parseError: null, values: [record(members)] });
 });
 
 test.each([
@@ -83,19 +83,19 @@ test.each([
   ["13 1c", 0, "a group ends that hasn't begun"],
   ["0b".repeat(1000), 0, "values are nested more than 200 deep"],
 ])("the parse error for %.24s", (digits, offset, message) => {
-  expect(readAs(PROTOBUF, digits).fault).toMatchObject({ offset, message });
+  expect(readAs(PROTOBUF, digits).parseError).toMatchObject({ offset, message });
 });
 
 test("too many records reach the limit", () => {
   const bytes = fromHex("0801".repeat(100));
-  const { fault } = finished(readFile(PROTOBUF, bytes, PROTOBUF.prepare([bytes], 10), 10));
-  expect(fault).toMatchObject({ isLimit: true, message: "it has more than 10 values" });
+  const { parseError } = finished(readFile(PROTOBUF, bytes, PROTOBUF.prepare([bytes], 10), 10));
+  expect(parseError).toMatchObject({ isLimit: true, message: "it has more than 10 values" });
 });
 
 test("messages too deep to guess stay bytes", () => {
   let message = { 1: 1 };
   for (let i = 0; i < 300; i++) message = { 2: message };
-  expect(readAs(PROTOBUF, encode(message)).fault).toBe(null);
+  expect(readAs(PROTOBUF, encode(message)).parseError).toBe(null);
 });
 
 test("explicit defaults are reported, but the lengths they change aren't", async () => {

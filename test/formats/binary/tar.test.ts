@@ -49,8 +49,8 @@ function pax(records, given) {
 const tar = (...entries) => Buffer.concat([...entries, Buffer.alloc(1024)]);
 
 function entriesOf(file) {
-  const { values, fault } = readAs(TAR, file);
-  expect(fault).toBeNull();
+  const { values, parseError } = readAs(TAR, file);
+  expect(parseError).toBeNull();
   return values[0].get("content").map((one) => ({
     ...Object.fromEntries(one),
     content: Buffer.from(one.get("content").unpack()),
@@ -205,7 +205,7 @@ test.each([
   ["the header's mode is not a number", entry({ mode: "rw" })],
   ["no PAX record is there", Buffer.concat([entry({ type: "x" }, "9 a=b\n"), A])],
 ])("a parse error: %s", (message, broken) => {
-  expect(readAs(TAR, tar(broken)).fault.message).toBe(message);
+  expect(readAs(TAR, tar(broken)).parseError.message).toBe(message);
 });
 
 // A flipped bit alone would only break the header's checksum.

@@ -54,8 +54,8 @@ const WIDE = `504b0304 2d00 0000 0000 00002150 7a7a6fed ffffffff ffffffff 0100 1
   504b0506 0000 0000 0100 0100 5f000000 ffffffff 0000`;
 
 async function entriesOf(file) {
-  const { values, fault } = readAs(ZIP, file);
-  expect(fault).toBeNull();
+  const { values, parseError } = readAs(ZIP, file);
+  expect(parseError).toBeNull();
   const entries = values[0].get("content").map((entry) => Object.fromEntries(entry));
   for (const entry of entries)
     entry.content = Buffer.from(await entry.content.unpack(inflaterFor()));
@@ -226,7 +226,7 @@ test.each([
 test("entries that share their bytes aren't read", () => {
   const file = Buffer.from(zip({ a: "x", b: "x" }));
   file.writeUint32LE(0, file.lastIndexOf("PK\x01\x02") + 42);
-  expect(readAs(ZIP, file).fault.message).toBe("two entries overlap");
+  expect(readAs(ZIP, file).parseError.message).toBe("two entries overlap");
 });
 
 test.each([
@@ -246,9 +246,9 @@ test.each([
 
 test("the end of a nested archive isn't mistaken for the end of the truncated outer one", () => {
   const file = Buffer.from(zip({ "a.jar": zip() }, { level: 0 }));
-  const { values, fault } = readAs(ZIP, file.subarray(0, file.lastIndexOf("PK\x01\x02")));
+  const { values, parseError } = readAs(ZIP, file.subarray(0, file.lastIndexOf("PK\x01\x02")));
   expect(values[0].get("content").map((entry) => entry.get("name"))).toEqual(["a.jar"]);
-  expect(fault.message).toBe("the central directory is missing, cut off or damaged");
+  expect(parseError.message).toBe("the central directory is missing, cut off or damaged");
 });
 
 test("5,000 entries give one sentence", { tags: ["deep"] }, async () => {

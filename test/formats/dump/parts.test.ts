@@ -345,8 +345,8 @@ describe("says why a dump can't be read:", () => {
         u8("a", () => 0),
       ),
     ];
-    const fault = dumpParseError(new FieldMap(counted), encode(counted, -(2 ** 40)));
-    expect(fault).toBe("items at 8 has -1099511627776 elements");
+    const parseError = dumpParseError(new FieldMap(counted), encode(counted, -(2 ** 40)));
+    expect(parseError).toBe("items at 8 has -1099511627776 elements");
   });
 
   test("a count beyond 2^53", () => {
@@ -359,8 +359,8 @@ describe("says why a dump can't be read:", () => {
         u8("a", (a: number) => a),
       ),
     ];
-    const fault = dumpParseError(new FieldMap(counted), encode(counted, 0));
-    expect(fault).toBe("items[].a at 11 reaches beyond the dump");
+    const parseError = dumpParseError(new FieldMap(counted), encode(counted, 0));
+    expect(parseError).toBe("items[].a at 11 reaches beyond the dump");
   });
 });
 

@@ -11,7 +11,7 @@ type Rendering = typeof annotatedText;
 
 function written(render: Rendering, layout: string, dump: string) {
   const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (pair) => Number(`0x${pair}`));
-  const reading: DumpParseResult = { fault: null, end: 0, breaches: [] };
+  const reading: DumpParseResult = { parseError: null, end: 0, breaches: [] };
   const text = [
     ...render(
       readLayout("t.ksy", layout, () => null),
@@ -78,7 +78,7 @@ test("instances that have a position are listed once, after the other fields", (
 0x02  ff ff                    @0x02
 `,
   );
-  expect(reading).toMatchObject({ fault: null, breaches: [] });
+  expect(reading).toMatchObject({ parseError: null, breaches: [] });
   expect(reading.unreadable).toEqual([
     "far at byte 100 needs 1 byte; 0 are left in the dump (t.ksy:7)",
   ]);

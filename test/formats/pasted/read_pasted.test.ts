@@ -8,8 +8,8 @@ function read(texts: string[], named?) {
   return formsOf(texts, named).map((form, i) => {
     const bytes = form && readPasted(texts[i], form, 1000);
     if (bytes === null) return null;
-    const fault = `${bytes.line}:${bytes.column} ${bytes.message}`;
-    return [form.name, bytes instanceof Uint8Array ? hex(bytes) : fault];
+    const parseError = `${bytes.line}:${bytes.column} ${bytes.message}`;
+    return [form.name, bytes instanceof Uint8Array ? hex(bytes) : parseError];
   });
 }
 
@@ -109,8 +109,8 @@ test.each([
   ["00000000: 0a04  0803  ....", '1:17 found "0"'],
   ["0000000 040a 0308\n0000004", "1:9 these are words"],
   ["00000000: 64636261  abcd", "1:21 the characters aren't those of the bytes"],
-])("%j is refused at %s", (text, fault) => {
-  expect(read([text])[0][1].slice(0, fault.length)).toBe(fault);
+])("%j is refused at %s", (text, parseError) => {
+  expect(read([text])[0][1].slice(0, parseError.length)).toBe(parseError);
 });
 
 test.each([

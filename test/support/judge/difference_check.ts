@@ -17,7 +17,7 @@ export function checkDifferences(
 ): void {
   // Skip files with unnamed bytes, which the report splits into several entries.
   const areRead = [expected, actual].every(
-    ({ leaves, fault }) => fault === null && leaves.every(({ kind }) => kind !== null),
+    ({ leaves, failedPath }) => failedPath === null && leaves.every(({ kind }) => kind !== null),
   );
   if (differences === null || verdict !== "mismatch" || !areRead) return;
   const { fields, listed_fields, groups } = differences;

@@ -190,14 +190,14 @@ function checkFindings(
           isShownAs(leafNamed(expected, path), expected_value) &&
           isShownAs(leafNamed(other, path), actual_value),
       );
-    doubts.check("widths", other.fault === null && areRight, comparison.groups);
+    doubts.check("widths", other.failedPath === null && areRight, comparison.groups);
   }
   const edits = "edits" in alignment ? alignment.edits : [];
   for (const edit of edits) {
     doubts.check(`edit: ${edit.detail.what}`, isAtSite(edit, expected, edits), edit);
   }
   const read = counted === null ? actual : readValues(pair.layout, pair.files[1], counted.unit);
-  doubts.check("counted lengths", counted === null || read.fault === null, counted?.unit);
+  doubts.check("counted lengths", counted === null || read.failedPath === null, counted?.unit);
   for (const difference of keyed?.differences ?? []) {
     const { what, path } = difference;
     if (/\.@0x[0-9a-f]+$/.test(path)) {

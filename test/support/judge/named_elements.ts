@@ -8,7 +8,7 @@ export function listOf(path: string): string | null {
 }
 
 /** Resolves a keyed path to indexed paths, such as `ships[id=7]` to `ships[3]`: one for each matching element in the file. */
-export function placesIn({ leaves, fault }: ParseResult, path: string): string[] {
+export function placesIn({ leaves, failedPath }: ParseResult, path: string): string[] {
   const [, list, key, quoted, plain, rest = ""] =
     /^(.*?)\[(\w+)=(?:=("(?:[^"\\]|\\.)*")|([^\]]*))\](.*)$/.exec(path) ?? [];
   const value: string | undefined = quoted === undefined ? plain : JSON.parse(quoted);
@@ -20,7 +20,7 @@ export function placesIn({ leaves, fault }: ParseResult, path: string): string[]
           const isOfList = element.startsWith(list) && /^\[\d+\]$/.test(element.slice(list.length));
           const isKey = isOfList && leaf.path === `${element}.${key}`;
           return isKey && isShownAs(leaf, value) && !isOtherValue(leaf, value ?? "")
-            ? placesIn({ leaves, fault }, element + rest)
+            ? placesIn({ leaves, failedPath }, element + rest)
             : [];
         });
   return elements.filter((place) => leaves.some((leaf) => isIn(leaf.path ?? "", place)));

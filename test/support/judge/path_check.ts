@@ -42,7 +42,7 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   const printed = printedIn(report);
   for (const one of printed) doubts.check("refused path", unknownField(layout, one) === null, one);
   const parsedFiles = files.map((file) => readValues(pair.layout, file));
-  if (parsedFiles.some(({ fault }) => fault !== null)) return doubts.wrong;
+  if (parsedFiles.some(({ failedPath }) => failedPath !== null)) return doubts.wrong;
   // Skip paths with indexes, which may differ between the files.
   const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
   if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {

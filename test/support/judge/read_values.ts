@@ -34,7 +34,7 @@ export interface Leaf extends FieldPosition {
 export interface ParseResult {
   readonly leaves: readonly Leaf[];
   /** The path of the field that can't be read; null if all can. */
-  readonly fault: string | null;
+  readonly failedPath: string | null;
 }
 
 /** The ignore reason for bytes after a string's terminator. */
@@ -51,7 +51,7 @@ export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uin
 /** A structure's integer fields by id, for later counts, lengths and conditions. */
 type Known = Map<string, number>;
 
-class Fault extends Error {
+class ParseError extends Error {
   readonly place: FieldPosition;
 
   constructor(place: FieldPosition) {
@@ -77,16 +77,16 @@ export function readValues(
   unit: CountedUnit | null = null,
 ): ParseResult {
   const reader = new Reader(layout.areBitsLittle, file, unit);
-  let fault: FieldPosition | null = null;
+  let failedField: FieldPosition | null = null;
   try {
     reader.structure(layout.main, { path: "", order: [], ignored: null, holder: "" });
     reader.skipBits();
   } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-    fault = { ...error.place, ignored: null };
+    if (!(error instanceof ParseError)) throw error;
+    failedField = { ...error.place, ignored: null };
   }
-  reader.rest(fault);
-  return { leaves: reader.leaves, fault: fault?.path ?? null };
+  reader.rest(failedField);
+  return { leaves: reader.leaves, failedPath: failedField?.path ?? null };
 }
 
 class Reader {
@@ -244,7 +244,7 @@ class Reader {
       }
       case "zero": {
         const zero = zeroBefore(this.end);
-        if (zero < 0) throw new Fault(place);
+        if (zero < 0) throw new ParseError(place);
         this.at = zero + unit;
         return [start, zero];
       }
@@ -266,7 +266,7 @@ class Reader {
 
   /** Consumes `size` bytes and returns their offset. */
   private take(size: number, place: FieldPosition): number {
-    if (size < 0 || this.at + size > this.end) throw new Fault(place);
+    if (size < 0 || this.at + size > this.end) throw new ParseError(place);
     this.at += size;
     return this.at - size;
   }
@@ -316,9 +316,9 @@ class Reader {
     this.add(place, null, start, this.file.slice(start, until));
   }
 
-  rest(fault: FieldPosition | null): void {
-    if (this.at < this.file.length || fault !== null) {
-      this.unnamed(this.file.length, fault ?? BEHIND);
+  rest(failedField: FieldPosition | null): void {
+    if (this.at < this.file.length || failedField !== null) {
+      this.unnamed(this.file.length, failedField ?? BEHIND);
     }
   }
 }

@@ -177,13 +177,14 @@ function nameOf({ path, around }: Leaf): string {
 export const GIVEN = "--ignore";
 
 /** Marks the fields in `names` as ignored. A field that doesn't parse is never ignored. */
-function settings({ leaves, fault }: ParseResult, names: readonly string[]): ParseResult {
+function settings({ leaves, failedPath }: ParseResult, names: readonly string[]): ParseResult {
   const isFree = (leaf: Leaf, i: number) =>
-    isNamed(leaf.path ?? leaf.around ?? "", names) && !(fault !== null && i === leaves.length - 1);
+    isNamed(leaf.path ?? leaf.around ?? "", names) &&
+    !(failedPath !== null && i === leaves.length - 1);
   const marked = leaves.map((leaf, i) =>
     isFree(leaf, i) ? { ...leaf, ignored: leaf.ignored ?? GIVEN } : leaf,
   );
-  return { leaves: marked, fault };
+  return { leaves: marked, failedPath };
 }
 
 /** Whether `names` has the field, a structure or a list around it, with or without indexes. */

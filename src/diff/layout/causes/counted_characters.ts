@@ -154,7 +154,7 @@ export function* readByCharacters(
     }
     if (counts.size === 0 || !(yield* hasTexts(expected, texts))) continue;
     const corrected = yield* readDumpInSlices(kinds, written);
-    if (corrected.fault === null) return { unit, counts, corrected };
+    if (corrected.parseError === null) return { unit, counts, corrected };
   }
   return null;
 }

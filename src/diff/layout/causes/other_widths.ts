@@ -33,7 +33,7 @@ export function* readByWidths(
 ): Work<OtherWidths[]> {
   const more = actualFields.dump.length - expectedFields.dump.length;
   const found: OtherWidths[] = [];
-  if (more === 0 || expectedFields.fault !== null) return found;
+  if (more === 0 || expectedFields.parseError !== null) return found;
   const guesses = otherWidths(countedTypes(expectedFields), more).slice(0, MAX_TRIED);
   for (const { group, type, width } of guesses) {
     const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
@@ -41,7 +41,8 @@ export function* readByWidths(
     const written = yield* rewritten(actualFields, types, type);
     if (written === null) continue;
     const corrected = yield* readDumpInSlices(expectedFields.kinds, written);
-    if (corrected.fault !== null || corrected.unnamed_end !== expectedFields.unnamed_end) continue;
+    if (corrected.parseError !== null || corrected.unnamed_end !== expectedFields.unnamed_end)
+      continue;
     const names = { expected: type.label, actual: actual.label };
     const numbers = new Set<unknown>(group.map((one) => one.type));
     let first = 0;

@@ -29,12 +29,12 @@ export function membersOf(
   message: Message,
   { from, until }: Pick<WireRecord, "from" | "until">,
   maxNodes: number,
-): { members: Member[]; fault: WireParseError | null } {
+): { members: Member[]; parseError: WireParseError | null } {
   const members: Member[] = [];
   const lastOf = new Map<string, Member>();
   let previous: Member | undefined;
   let count = 0;
-  const fault = wire.each(from, until, (record) => {
+  const parseError = wire.each(from, until, (record) => {
     const { start } = record;
     if (++count > maxNodes) throw new TooLarge(start, `it has more than ${maxNodes} values`);
     const field = fieldOf(wire, message, record);
@@ -53,7 +53,7 @@ export function membersOf(
     previous = member;
   });
   settleFates(members);
-  return { members, fault };
+  return { members, parseError };
 }
 
 /** The last value of a field or oneof wins, except that messages of the same field are merged. */

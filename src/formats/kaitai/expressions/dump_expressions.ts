@@ -12,9 +12,9 @@ import { isStackFull } from "./parse_expression.ts";
 /** The dump can't be read any further. */
 export class DumpParseError extends Error {
   /** The field that can't be read; null if there is none. */
-  readonly place: FaultPlace | null;
+  readonly place: ParseErrorLocation | null;
 
-  constructor(message: string, place: FaultPlace | null = null) {
+  constructor(message: string, place: ParseErrorLocation | null = null) {
     super(message);
     this.place = place;
   }
@@ -23,13 +23,13 @@ export class DumpParseError extends Error {
 /** The dump may be valid, but reading it exceeds a limit. */
 export class DumpLimitError extends DumpParseError {}
 
-interface FaultPlace {
+interface ParseErrorLocation {
   readonly holder: ReadStruct;
   readonly field: LayoutField;
   readonly index: number;
 }
 
-export function faultAt(
+export function parseErrorAt(
   struct: ReadStruct,
   field: LayoutField,
   index: number,
@@ -86,9 +86,9 @@ export class DumpExpressions implements ExpressionHost {
       this.budget.spend(BEGUN_UNITS);
       return work({ self: struct, item, index, host: this });
     } catch (error) {
-      const words = faultOfLayout(error);
+      const words = expressionErrorMessage(error);
       if (words === null) throw error;
-      throw faultAt(struct, field, index, `can't be read: ${words}`);
+      throw parseErrorAt(struct, field, index, `can't be read: ${words}`);
     } finally {
       this.budget.endExpression();
     }
@@ -213,7 +213,7 @@ export class DumpExpressions implements ExpressionHost {
 }
 
 /** The message for an error that an expression caused; null for any other error. */
-function faultOfLayout(error: unknown): string | null {
+function expressionErrorMessage(error: unknown): string | null {
   if (error instanceof DumpParseError || !(error instanceof Error)) return null;
   if (error instanceof LayoutError || error.name === "Error") return error.message;
   return isStackFull(error) ? "too many operators and instances need each other" : null;

@@ -32,7 +32,7 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
     if (!isIndented && /[\]}]/.test(text.charAt(offset))) {
       return yamlEvents(file, text.replace(/^(?= *[\]}])/gm, " "), true);
     }
-    const { at, words } = faultOf(error.reason, text, offset);
+    const { at, words } = explainYamlError(error.reason, text, offset);
     refuse({ file, line: text.slice(0, at).split("\n").length }, `this is not YAML: ${words}`);
   }
   if (events.findLastIndex(({ type }) => type === EVENT_ID.DOCUMENT) > 0) {
@@ -43,7 +43,11 @@ export function yamlEvents(file: string, text: string, isIndented = false): Yaml
 }
 
 /** Rewrites the parser's error in plain words, and finds the offset of its likely cause. */
-function faultOf(reason: string, text: string, found: number): { at: number; words: string } {
+function explainYamlError(
+  reason: string,
+  text: string,
+  found: number,
+): { at: number; words: string } {
   const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf("\n") + 1;
   // A key without a colon goes on in the next line, where the parser stops.
   const above = text.slice(0, lineStart(found)).trimEnd();

@@ -65,7 +65,7 @@ export function* namesAndValues(
     } else addParts(start, end, (at) => `${path.join("")}[${hexOffset(at - start)}]`);
   });
   unused.end();
-  if (parsed.fault !== null) add("The layout reads no further: ", parsed.fault);
+  if (parsed.parseError !== null) add("The layout reads no further: ", parsed.parseError);
   unnamed.end();
   yield text.take();
 }
@@ -111,7 +111,7 @@ export function* annotatedJson(
     text.add(`${separator}{${members.join(",")}}`);
     separator = ",\n";
   });
-  text.add(`\n],"fault":${JSON.stringify(parsed.fault)},`);
+  text.add(`\n],"fault":${JSON.stringify(parsed.parseError)},`);
   text.add(`"breaches":${JSON.stringify(parsed.breaches)}}\n`);
   yield text.take();
 }

@@ -8,7 +8,7 @@ import type { DumpWalk } from "./walk_dump.ts";
 /** How reading a dump ended. */
 export interface DumpParseResult {
   /** Why the dump can't be read any further; null if all fields were read. */
-  fault: string | null;
+  parseError: string | null;
   /** The end of the last field, in bytes. */
   end: number;
   /** Values that break a rule of the layout, each as a sentence. */
@@ -47,7 +47,7 @@ export function* listed(
     }
   } catch (error) {
     if (!(error instanceof DumpParseError)) throw error;
-    parsed.fault = error.message;
+    parsed.parseError = error.message;
   }
   parsed.unreadable = walk.unreadable;
   parsed.breaches = walk.breaches.map(

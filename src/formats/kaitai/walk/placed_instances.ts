@@ -14,7 +14,7 @@ export interface PlacedInstance {
   readonly range: ByteRange;
 }
 
-const LISTED_FAULTS = 10;
+const MAX_PARSE_ERRORS = 10;
 
 /** Iterates over the instances with a `pos`, in all structures read so far. */
 export class PlacedInstances {
@@ -36,12 +36,12 @@ export class PlacedInstances {
   }
 
   /** The error messages of unreadable instances. */
-  get faults(): readonly string[] {
+  get parseErrors(): readonly string[] {
     return this.unreadable;
   }
 
-  addFault(words: string): void {
-    if (this.unreadable.length < LISTED_FAULTS) this.unreadable.push(words);
+  addParseError(words: string): void {
+    if (this.unreadable.length < MAX_PARSE_ERRORS) this.unreadable.push(words);
   }
 
   /** Marks a field's bytes as read. Returns false if the field is in an instance and all its bytes were read before. */
@@ -79,7 +79,7 @@ export class PlacedInstances {
         if (error instanceof UnreadInstance) return error;
         this.instance++;
         if (error instanceof DumpParseError || !(error instanceof Error)) throw error;
-        this.addFault(`${pathIn(of, name, -1)} can't be read: ${error.message}`);
+        this.addParseError(`${pathIn(of, name, -1)} can't be read: ${error.message}`);
       } finally {
         host.budget.endExpression();
       }

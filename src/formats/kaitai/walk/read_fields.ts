@@ -57,7 +57,7 @@ export class ReadFields {
   readonly kinds: FieldKinds;
   private end = 0;
   /** Why the dump can't be read any further; null if it was read to its end. */
-  fault: string | null = null;
+  parseError: string | null = null;
   /** Whether a limit caused the parse error. */
   isCutShort = false;
   breaches: readonly LayoutViolation[] = [];
@@ -117,14 +117,14 @@ export class ReadFields {
       }
     } catch (error) {
       if (!(error instanceof DumpParseError)) throw error;
-      fields.fault = error.message;
+      fields.parseError = error.message;
       fields.isCutShort = error instanceof DumpLimitError;
       fields.addUnread(error.place);
     }
     fields.breaches = walk.breaches;
     fields.wrongConstant = walk.wrongConstant;
     fields.unnamed_end = dump.length - fields.end;
-    if (fields.fault === null) fields.skipTo(dump.length);
+    if (fields.parseError === null) fields.skipTo(dump.length);
     while (fields.open.length > 0) fields.leave();
     fields.rows.finish(8 * dump.length);
     return fields;
@@ -180,9 +180,9 @@ export class ReadFields {
 
   /** A warning if the layout ends before the dump does; else null. */
   get shortness(): string | null {
-    const { dump, unnamed_end, fault, kinds } = this;
+    const { dump, unnamed_end, parseError, kinds } = this;
     // Instances may describe the rest.
-    if (unnamed_end === 0 || fault !== null || kinds.layout.hasPlaced) return null;
+    if (unnamed_end === 0 || parseError !== null || kinds.layout.hasPlaced) return null;
     const file = kinds.layout.main.fields[0]?.file ?? "the layout";
     return `${file} names only ${dump.length - unnamed_end} of ${dump.length} bytes; check it with assay annotate`;
   }

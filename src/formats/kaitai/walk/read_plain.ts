@@ -1,7 +1,7 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { hex } from "../../../base/hex.ts";
 import { ascii } from "../../dump/value.ts";
-import { type DumpExpressions, faultAt } from "../expressions/dump_expressions.ts";
+import { type DumpExpressions, parseErrorAt } from "../expressions/dump_expressions.ts";
 import type { ByteRange, ReadStruct } from "../expressions/layout_value.ts";
 import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";
 import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
@@ -96,7 +96,7 @@ export class PlainReader {
     if (size !== null) this.requireBytes(struct, field, io, index, size);
     const found = measure(this.dump, io, extent, size);
     if (found === null) {
-      throw faultAt(struct, field, index, "has no end: its terminator isn't there", io.at);
+      throw parseErrorAt(struct, field, index, "has no end: its terminator isn't there", io.at);
     }
     this.budget.spend((found.next - io.at) >> 5);
     return found;
@@ -116,7 +116,7 @@ export class PlainReader {
       size < 0
         ? `would have ${size} bytes`
         : `needs ${size} ${size === 1 ? "byte" : "bytes"}; ${left} ${left === 1 ? "is" : "are"} left ${where}`;
-    throw faultAt(struct, field, index, words, io.at);
+    throw parseErrorAt(struct, field, index, words, io.at);
   }
 
   private wrongConstant({ start, end, field }: FoundField, expected: Uint8Array): string | null {

@@ -1,6 +1,10 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { kindOf } from "../expressions/arithmetic.ts";
-import { type DumpExpressions, DumpLimitError, faultAt } from "../expressions/dump_expressions.ts";
+import {
+  type DumpExpressions,
+  DumpLimitError,
+  parseErrorAt,
+} from "../expressions/dump_expressions.ts";
 import { evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
@@ -53,7 +57,7 @@ export class StructReader {
     const type = this.layout.names.typeOf(path, struct.type, field);
     if (struct.depth === LIMITS.layout_levels) {
       const words = `stands in more than ${LIMITS.layout_levels} structures (layout_levels)`;
-      const { message, place } = faultAt(struct, field, index, words);
+      const { message, place } = parseErrorAt(struct, field, index, words);
       throw new DumpLimitError(message, place);
     }
     const values = this.hasValues(type) ? new Map<string, LayoutValue>() : NO_VALUES;

@@ -2,7 +2,7 @@ import {
   DumpExpressions,
   DumpLimitError,
   DumpParseError,
-  faultAt,
+  parseErrorAt,
   UnreadInstance,
 } from "../expressions/dump_expressions.ts";
 import { type LayoutValue, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
@@ -111,7 +111,7 @@ export class DumpWalk {
 
   /** The instances that can't be read. Layouts may describe some that only other files have. */
   get unreadable(): readonly string[] {
-    return this.placed?.faults ?? [];
+    return this.placed?.parseErrors ?? [];
   }
 
   /** Restarts the walk at `struct`, reads that structure completely and returns it. */
@@ -172,7 +172,7 @@ export class DumpWalk {
   private recoverFromInstanceError(error: unknown): boolean {
     if (!(error instanceof DumpParseError) || !this.isInInstance || this.budget.isSpent)
       return false;
-    this.placed?.addFault(error.message);
+    this.placed?.addParseError(error.message);
     this.depth = -1;
     this.asides = 0;
     this.found = new FoundField(this.dump, this.layout.names);
@@ -327,7 +327,7 @@ export class DumpWalk {
     const isReading = ({ aside, struct, fields }: WalkFrame) =>
       aside !== null && struct === of && fields[0]?.id === field.id;
     if (this.frames.slice(0, this.depth + 1).some(isReading)) {
-      throw faultAt(of, field, -1, "can't be read: the instance needs itself", range.at);
+      throw parseErrorAt(of, field, -1, "can't be read: the instance needs itself", range.at);
     }
     this.enterStruct(of, [field], range, this.found);
     this.found = new FoundField(this.dump, this.layout.names);

@@ -18,7 +18,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browsin
   const last = useRef(-1);
   const look = (direction: 1 | -1) => {
     const query = readQuery(kind, text);
-    if ("fault" in query) return setReported(query.fault);
+    if ("error" in query) return setReported(query.error);
     const { from, until } = selection ?? { from: -1, until: -1 };
     const start = last.current >= from && last.current < until ? last.current : from;
     const hit = find(sides, differing, query, start, direction);

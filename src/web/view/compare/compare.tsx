@@ -27,11 +27,11 @@ const PROTO = /\.proto$/i;
 /** Compares two or more files of any program, or all files of two folders. */
 export function CompareView(view: ViewProps) {
   const held = useFiles(view);
-  const { set, put, setFault } = held;
+  const { set, put, setFault: setError } = held;
   const [folders, setFolders] = useState<Folders | null>(null);
   const [peers, setPeers] = useState<readonly GivenFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
-  const { compared, percent, fault: jobError } = useCompared(set);
+  const { compared, percent, error: jobError } = useCompared(set);
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
@@ -61,7 +61,7 @@ export function CompareView(view: ViewProps) {
         ...(proto.length > 0 && { proto }),
       }));
     } catch (error) {
-      setFault((error as Error).message);
+      setError((error as Error).message);
     }
   }, []);
   const isOver = useDrop(take);
@@ -80,10 +80,10 @@ export function CompareView(view: ViewProps) {
     layouts,
     edited,
     onEdit,
-    fault: compared?.layout_fault,
+    error: compared?.layout_error,
     onChange: (next: readonly GivenLayout[]) => put((before) => ({ ...before, layouts: next })),
   };
-  const fault = held.fault ?? jobError;
+  const error = held.error ?? jobError;
   return (
     <div class="compare">
       <h1 class={a !== null && b !== null && !hasPasted ? "unseen" : undefined}>
@@ -107,7 +107,7 @@ export function CompareView(view: ViewProps) {
                 file={set.files[side]}
                 isPrimary={set.files.indexOf(null) === side}
                 // The engine gets a single file as the first.
-                fault={(set.files[side] && compared?.paste_faults?.[a === null ? 0 : side]) ?? null}
+                error={(set.files[side] && compared?.paste_errors?.[a === null ? 0 : side]) ?? null}
                 onFile={(file) => take([file], side)}
                 onPaste={(file) =>
                   put((before) =>
@@ -149,9 +149,9 @@ export function CompareView(view: ViewProps) {
             <OptionControls {...held} />
           </details>
         )}
-        {(layouts.length > 0 || (compared?.read_as === "bytes" && !compared.paste_faults)) && (
+        {(layouts.length > 0 || (compared?.read_as === "bytes" && !compared.paste_errors)) && (
           <div class="actions">
-            {(layouts.length === 0 || edited !== null || editing.fault !== undefined) && (
+            {(layouts.length === 0 || edited !== null || editing.error !== undefined) && (
               <FilesButton onFiles={(files) => take(files)}>
                 {layouts.length === 0 ? "Choose a layout…" : "Add a layout…"}
               </FilesButton>
@@ -167,9 +167,9 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       <RecordedDumps {...held} />
-      {fault != null && (
+      {error != null && (
         <p class="fault" role="alert">
-          {fault}
+          {error}
         </p>
       )}
       {isOver && <Veil>Drop two files or folders, and a layout if you have one</Veil>}
@@ -244,7 +244,7 @@ interface Compared {
   readonly compared: ComparedFiles | null;
   /** The percentage of large files parsed with the layout; null when done. Until then, `compared` has no field names. */
   readonly percent: number | null;
-  readonly fault: string | null;
+  readonly error: string | null;
 }
 
 /** Parsing with a layout takes a second for a few megabytes, so larger files are first compared without it. */
@@ -263,21 +263,21 @@ function useCompared(set: FileSet): Compared {
       const plain = isLarge ? await ask("compare", { files, layouts: [], as: set.as }) : null;
       if (!isWanted) return;
       const tell = (percent: number) => {
-        if (isWanted && isLarge) setFound({ of: set, compared: plain, percent, fault: null });
+        if (isWanted && isLarge) setFound({ of: set, compared: plain, percent, error: null });
       };
       tell(0);
       const next = await ask("compare", { ...set, files }, tell);
       if (!isWanted) return;
       setFound(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.
-        const { layout_fault } = next;
+        const { layout_error } = next;
         const isNamed = of.files === set.files && before?.read_as === "layout";
-        const compared = isNamed && layout_fault ? { ...before, layout_fault } : next;
+        const compared = isNamed && layout_error ? { ...before, layout_error } : next;
         return { ...NOTHING, of: set, compared };
       });
     };
     compare()
-      .catch(({ message: fault }: Error) => isWanted && setFound({ of: set, ...NOTHING, fault }))
+      .catch(({ message: error }: Error) => isWanted && setFound({ of: set, ...NOTHING, error }))
       .finally(() => {
         isDone = true;
       });
@@ -291,7 +291,7 @@ function useCompared(set: FileSet): Compared {
   return found.of.files === set.files ? found : NOTHING;
 }
 
-const NOTHING: Compared = { compared: null, percent: null, fault: null };
+const NOTHING: Compared = { compared: null, percent: null, error: null };
 
 /** Adds layouts to the set, replacing any with the same name. */
 function withLayouts(before: FileSet, given: readonly GivenLayout[]): FileSet {

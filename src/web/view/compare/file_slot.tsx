@@ -8,16 +8,16 @@ interface SlotProps {
   readonly file: GivenFile | null;
   readonly isPrimary: boolean;
   /** Why the pasted text can't be decoded. */
-  readonly fault: string | null;
+  readonly error: string | null;
   onFile(file: File): void;
   /** Null if the field was emptied. */
   onPaste(file: GivenFile | null): void;
 }
 
 /** The input for one of the two files: a file picker, and a field for pasting bytes. */
-export function FileSlot({ side, file, isPrimary, fault, onFile, onPaste }: SlotProps) {
+export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: SlotProps) {
   const letter = side === 0 ? "A" : "B";
-  const faultId = `paste-fault-${letter}`;
+  const errorId = `paste-fault-${letter}`;
   const chosen = file?.isPasted ? null : file;
   return (
     <div class={`slot${file === null ? "" : " filled"}`}>
@@ -34,11 +34,11 @@ export function FileSlot({ side, file, isPrimary, fault, onFile, onPaste }: Slot
         {chosen === null ? `Choose file ${letter}…` : `Replace ${letter}…`}
       </FileButton>
       {chosen === null && (
-        <PasteField {...{ letter, file, onPaste }} faultId={fault === null ? undefined : faultId} />
+        <PasteField {...{ letter, file, onPaste }} errorId={error === null ? undefined : errorId} />
       )}
-      {fault !== null && (
-        <p id={faultId} class="fault" role="alert">
-          {fault}
+      {error !== null && (
+        <p id={errorId} class="fault" role="alert">
+          {error}
         </p>
       )}
     </div>
@@ -51,9 +51,9 @@ const PAUSE = 300;
 function PasteField({
   letter,
   file,
-  faultId,
+  errorId,
   onPaste,
-}: Pick<SlotProps, "file" | "onPaste"> & { letter: string; faultId: string | undefined }) {
+}: Pick<SlotProps, "file" | "onPaste"> & { letter: string; errorId: string | undefined }) {
   const text = useMemo(() => new TextDecoder().decode(file?.bytes), [file]);
   /** The field's text while it hasn't been passed to `onPaste` yet. */
   const [draft, setDraft] = useState<string | null>(null);
@@ -69,8 +69,8 @@ function PasteField({
   return (
     <textarea
       aria-label={`Paste ${letter} as hex, base64 or a list of numbers`}
-      aria-invalid={faultId !== undefined}
-      aria-describedby={faultId}
+      aria-invalid={errorId !== undefined}
+      aria-describedby={errorId}
       placeholder="or paste hex, base64 or a list of numbers"
       rows={3}
       autocomplete="off"

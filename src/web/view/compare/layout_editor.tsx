@@ -13,7 +13,7 @@ interface Editing {
   /** The name of the layout in the editor; null while that is closed. */
   readonly edited: string | null;
   /** Why the layouts can't be read. */
-  readonly fault: string | undefined;
+  readonly error: string | undefined;
   onChange(layouts: readonly GivenLayout[]): void;
   onEdit(name: string | null): void;
 }
@@ -49,16 +49,16 @@ export function LayoutButtons({
 }
 
 /** The layout editor beside the bytes. The layout is applied while the user types. */
-export function LayoutEditor({ layouts, edited, fault, onChange }: Editing) {
+export function LayoutEditor({ layouts, edited, error, onChange }: Editing) {
   const layout = layouts.find(({ name }) => name === edited);
-  if (layout === undefined && fault === undefined) return null;
+  if (layout === undefined && error === undefined) return null;
   const replace = (by: readonly GivenLayout[]) =>
     onChange(layouts.flatMap((one) => (one === layout ? by : one)));
   return (
     <section class="layouts" aria-label="Names of the fields">
-      {fault !== undefined && (
+      {error !== undefined && (
         <p id="layout-fault" class="fault" role="alert">
-          {fault}
+          {error}
           {layouts.some(({ text }) => STRUCT.test(text)) && (
             <>
               <br />
@@ -69,7 +69,7 @@ export function LayoutEditor({ layouts, edited, fault, onChange }: Editing) {
         </p>
       )}
       {layout !== undefined && (
-        <Editor key={edited} {...{ layout, replace }} isFaulty={fault !== undefined} />
+        <Editor key={edited} {...{ layout, replace }} hasError={error !== undefined} />
       )}
     </section>
   );
@@ -77,11 +77,11 @@ export function LayoutEditor({ layouts, edited, fault, onChange }: Editing) {
 
 function Editor({
   layout: { name, text },
-  isFaulty,
+  hasError,
   replace,
 }: {
   layout: GivenLayout;
-  isFaulty: boolean;
+  hasError: boolean;
   replace(by: readonly GivenLayout[]): void;
 }) {
   const [draft, setDraft] = useState(text);
@@ -99,8 +99,8 @@ function Editor({
         ref={area}
         class="layout-text"
         aria-label={`The layout ${name}`}
-        aria-invalid={isFaulty}
-        aria-describedby={isFaulty ? "layout-fault" : undefined}
+        aria-invalid={hasError}
+        aria-describedby={hasError ? "layout-fault" : undefined}
         autocomplete="off"
         spellcheck={false}
         value={draft}

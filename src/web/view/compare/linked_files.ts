@@ -26,7 +26,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     return { files: [named("a.bin", dump), named("b.bin", dump_b)], layouts: [] };
   });
   const [packed, setPacked] = useState<{ of: FileSet; text: string | null } | null>(null);
-  const [fault, setFault] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   /** The packed files that were last read from the URL or written to it. */
   const known = useRef<string | null>(null);
 
@@ -38,10 +38,10 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
       (unpacked) => {
         // Newer files have replaced these.
         if (known.current !== files) return;
-        setFault(null);
+        setError(null);
         setSet(unpacked);
       },
-      () => setFault("The files of this link can't be read: part of it may be missing."),
+      () => setError("The files of this link can't be read: part of it may be missing."),
     );
   }, [state.files]);
   useEffect(() => {
@@ -60,7 +60,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
   }, [set]);
 
   const put = (to: (before: FileSet) => FileSet) => {
-    setFault(null);
+    setError(null);
     setSet((before) => {
       const next = to(before);
       if (isEmpty(next)) {
@@ -79,8 +79,8 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     link: text === null ? null : `${location.origin}/${fragmentOf(address)}`,
     isTooLarge: packed?.of === set && text === null,
     /** Why the last files were rejected. `put` clears it. */
-    fault,
-    setFault,
+    error,
+    setFault: setError,
   };
 }
 

@@ -17,7 +17,7 @@ interface LabDetails {
 }
 
 /** Offers this oracle's recorded dumps as the expected file. Shows nothing if there are none. */
-export function RecordedDumps({ put, setFault }: FilesState) {
+export function RecordedDumps({ put, setFault: setError }: FilesState) {
   const [labs, setLabs] = useState<readonly ListedLab[]>([]);
   useEffect(() => {
     answerTo("/v1/labs")
@@ -36,7 +36,7 @@ export function RecordedDumps({ put, setFault }: FilesState) {
       const { bytes, ...rules } = await recorded(lab, scenario);
       put(({ files: [, b] }) => ({ files: [{ name: `${scenario}.bin`, bytes }, b], ...rules }));
     } catch (error) {
-      setFault((error as Error).message);
+      setError((error as Error).message);
     }
   };
   return (

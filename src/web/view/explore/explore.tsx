@@ -27,15 +27,15 @@ import { Overview } from "./overview.tsx";
 export function ExploreView({ labs, lab, state, subject: given, change }: ViewProps) {
   const key = JSON.stringify({ ...given, after: null });
   const subject = useMemo(() => JSON.parse(key) as Subject, [key]);
-  const { run: found, fault } = useTimeline(subject, state.unplugged);
+  const { run: found, error } = useTimeline(subject, state.unplugged);
   // For one render after the lab changes, the run is still from the previous lab.
   const run = found?.subject.lab === lab.id ? found : null;
   const { bug } = state;
-  const { run: suspected, fault: bugFault } = useSuspectedRun(subject, bug);
+  const { run: suspected, error: bugError } = useSuspectedRun(subject, bug);
   // The fields of the parameters are folded until the user asks for them.
   const [isFolded, setFolded] = useState(true);
   const root = useFocusRecovery<HTMLDivElement>();
-  const isComplete = bug === null || suspected !== null || bugFault !== null;
+  const isComplete = bug === null || suspected !== null || bugError !== null;
   return (
     <div class="explore" ref={root}>
       <h1 class="unseen">Explore a scenario</h1>
@@ -43,7 +43,7 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
         labs={labs}
         lab={lab}
         subject={subject}
-        fault={fault}
+        error={error}
         hasAfter={false}
         hasCommand={false}
         isFolded={isFolded}
@@ -56,11 +56,11 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
           );
         }}
       />
-      {run === null && fault === null && <p class="hint working">Simulating…</p>}
+      {run === null && error === null && <p class="hint working">Simulating…</p>}
       {run?.timeline.steps === 0 && <p class="hint">The run has no {lab.step_name}s.</p>}
-      {bugFault !== null && (
+      {bugError !== null && (
         <p class="fault" role="alert">
-          {bugFault}
+          {bugError}
         </p>
       )}
       {run !== null && !isComplete && <p class="hint working">Simulating both runs…</p>}

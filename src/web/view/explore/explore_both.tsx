@@ -24,7 +24,7 @@ export function BothRuns({
   const { subject, lab, timeline, tick, goTo } = run;
   const known = divergence.step === tick ? divergence : undefined;
   const input = known ? null : { subject, bug: comparison.bug, step: tick };
-  const { result, fault } = useSettled("compared_step", input);
+  const { result, error } = useSettled("compared_step", input);
   // The previous step stays, under its own heading, until the next one is loaded.
   const latest = useRef<ComparedStep>(divergence);
   latest.current = known ?? (result?.step === tick ? result : latest.current);
@@ -53,14 +53,14 @@ export function BothRuns({
       <h2 id="moment" aria-live="polite">
         {capital(lab.step_name)} {shown.step}
         {shown.cause !== null && `, in both runs: ${shown.cause}`}
-        {shown.step !== tick && fault === null && (
+        {shown.step !== tick && error === null && (
           <span class="hint working" aria-hidden="true">
             {" "}
             Loading…
           </span>
         )}
       </h2>
-      {fault !== null && !known && <p class="fault">{fault}</p>}
+      {error !== null && !known && <p class="fault">{error}</p>}
       <BothSides {...{ lab, shown, comparison }} />
       <Moments {...run} {...{ divergence, comparison }} />
     </section>

@@ -121,7 +121,7 @@ export function Cluster(props: ClusterProps) {
           actions={actionsOf(chosen)}
         />
       )}
-      <p class="hint">{editor.fault ?? hint()}</p>
+      <p class="hint">{editor.error ?? hint()}</p>
     </div>
   );
 }

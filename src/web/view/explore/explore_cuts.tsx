@@ -21,7 +21,7 @@ export interface CutEditor {
   /** Shows the parameters of the scenario, so that the user can change them. */
   open(): void;
   /** Why the last change failed. */
-  readonly fault: string | null;
+  readonly error: string | null;
 }
 
 export interface CutProps {
@@ -39,20 +39,20 @@ export function useCutEditor(
   change: ViewProps["change"],
   setFolded: (isFolded: boolean) => void,
 ): CutEditor {
-  const [fault, setFault] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const goTo = ({ parameters, unplugged }: Recut, tick: number | null) => {
     const next = { lab: subject.lab, scenario: null, parameters, after: null };
     change({ subject: next, unplugged, ...NO_MOMENT, tick }, "push");
   };
   const show = (recut: Recut, tick: number) => {
-    setFault(null);
+    setError(null);
     if (subject.scenario !== null) setFolded(true);
     goTo(recut, tick);
   };
   const recut = (found: Promise<Recut>, tick: number) =>
     found.then(
       (recut) => show(recut, tick),
-      ({ message }: EngineError) => setFault(message),
+      ({ message }: EngineError) => setError(message),
     );
   return {
     switchCut: (to) => recut(ask("switched", { subject, unplugged, change: to }), to.at),
@@ -71,6 +71,6 @@ export function useCutEditor(
       document.querySelector<HTMLElement>(".explore .subject select")?.focus();
       if (cuts !== null) goTo({ parameters: cuts.parameters, unplugged }, null);
     },
-    fault,
+    error,
   };
 }

@@ -20,12 +20,12 @@ export interface SuspectedRun {
 /** Runs the scenario with the bug. Both results are null without a bug, and until the engine has answered. */
 export function useSuspectedRun(subject: Subject, bug: string | null) {
   const requestKey = bug === null ? null : JSON.stringify([subject, bug]);
-  const { key, result, fault } = useAnswer(requestKey, async (): Promise<SuspectedRun> => {
+  const { key, result, error } = useAnswer(requestKey, async (): Promise<SuspectedRun> => {
     const comparison = await ask("departure", { subject, bug: bug as string, sha256: null });
     if (comparison.divergence === null) return { comparison, timeline: null };
     return { comparison, timeline: await ask("timeline", { subject, bug: comparison.bug }) };
   });
-  return key === requestKey ? { run: result, fault } : { run: null, fault: null };
+  return key === requestKey ? { run: result, error } : { run: null, error: null };
 }
 
 function describeParting({ kind, steps, divergence }: Departure, step_name: string): string {

@@ -5,15 +5,15 @@ import { useSettled } from "./explore_hooks.ts";
 /** The space-time diagram of `assay trace`, around the selected step. */
 export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps, "state">) {
   const { from, until } = state;
-  const { result, fault } = useSettled("diagram", { subject, mark: tick, from, until });
+  const { result, error } = useSettled("diagram", { subject, mark: tick, from, until });
   const name = "Space-time diagram";
   const title = result && `${name}, ${lab.step_name}s ${result.from} to ${result.until - 1}`;
   return (
     <section class="diagram">
       <h2>{title ?? name}</h2>
-      {fault !== null && (
+      {error !== null && (
         <p class="hint">
-          Not drawn: {fault}. Use <code>assay trace</code> with <code>--from</code> and{" "}
+          Not drawn: {error}. Use <code>assay trace</code> with <code>--from</code> and{" "}
           <code>--until</code>.
         </p>
       )}

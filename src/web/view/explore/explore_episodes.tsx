@@ -14,7 +14,7 @@ const MAX_LISTED = 24;
 /** Summarises the run as a list of episodes, such as elections and network cuts. */
 export function EpisodeList(props: RunProps) {
   const { timeline, lab, subject, tick, goTo } = props;
-  const { result, fault } = useSettled("episodes", { subject });
+  const { result, error } = useSettled("episodes", { subject });
   const [isWhole, setWhole] = useState(false);
   const [clicked, setClicked] = useState<Episode>();
   const first = useMemo(() => firstStepOf(timeline), [timeline]);
@@ -26,7 +26,7 @@ export function EpisodeList(props: RunProps) {
     if (card !== null && card !== followed.current) reveal(card, list.current as HTMLElement);
     followed.current = card;
   });
-  if (fault !== null) return <p class="hint">{fault}</p>;
+  if (error !== null) return <p class="hint">{error}</p>;
   // Reserves the space, so that nothing moves when the list appears.
   if (result === null)
     return (

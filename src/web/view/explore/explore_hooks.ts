@@ -22,22 +22,22 @@ export interface RunOf {
  * stay in place.
  */
 export function useTimeline(subject: Subject, unplugged: string | null) {
-  type Found = { run: RunOf | null; fault: JobError | null };
-  const [found, setFound] = useState<Found>({ run: null, fault: null });
+  type Found = { run: RunOf | null; error: JobError | null };
+  const [found, setFound] = useState<Found>({ run: null, error: null });
   useEffect(() => {
     let isWanted = true;
     let isDone = false;
-    setFound(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, fault: null }));
+    setFound(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, error: null }));
     const cuts = ask("cuts", { subject, unplugged }).catch(() => null);
     Promise.all([ask("timeline", { subject, bug: null }), cuts]).then(
       ([timeline, cuts]) => {
         isDone = true;
-        if (isWanted) setFound({ run: { subject, timeline, cuts }, fault: null });
+        if (isWanted) setFound({ run: { subject, timeline, cuts }, error: null });
       },
-      ({ fault }: EngineError) => {
+      ({ error }: EngineError) => {
         isDone = true;
         // The last run stays while the user corrects the parameters.
-        if (isWanted) setFound(({ run }) => ({ run, fault }));
+        if (isWanted) setFound(({ run }) => ({ run, error }));
       },
     );
     return () => {
@@ -52,19 +52,19 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
 interface Answered<T> {
   readonly key: string | null;
   readonly result: T | null;
-  readonly fault: string | null;
+  readonly error: string | null;
 }
 
 /** Calls `find` once a new `key` has been stable for `delay` milliseconds, unless it is null. Keeps the previous result meanwhile. */
 export function useAnswer<T>(key: string | null, find: () => Promise<T>, delay = 0): Answered<T> {
-  const [found, setFound] = useState<Answered<T>>({ key: null, result: null, fault: null });
+  const [found, setFound] = useState<Answered<T>>({ key: null, result: null, error: null });
   useEffect(() => {
     if (key === null) return;
     let isWanted = true;
     const start = () => {
       find().then(
-        (result) => isWanted && setFound({ key, result, fault: null }),
-        ({ message }: EngineError) => isWanted && setFound({ key, result: null, fault: message }),
+        (result) => isWanted && setFound({ key, result, error: null }),
+        ({ message }: EngineError) => isWanted && setFound({ key, result: null, error: message }),
       );
     };
     const timer = delay === 0 ? void start() : setTimeout(start, delay);

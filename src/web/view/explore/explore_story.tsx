@@ -24,7 +24,7 @@ interface StoryProps extends RunProps, CutProps {
 export function Story(props: StoryProps) {
   const { slider, cuts, editor, isStale, place, ...run } = props;
   const { timeline, lab, tick } = run;
-  const { story, fault, isFresh } = useStory(run);
+  const { story, error, isFresh } = useStory(run);
   const [chosen, setChosen] = useState<number | null>(null);
   const planned = cuts?.planned ?? [];
   const events = story?.events ?? [];
@@ -81,10 +81,10 @@ export function Story(props: StoryProps) {
         </div>
         {slider}
         <p
-          class={story === null && fault === null ? "caption hint working" : "caption"}
+          class={story === null && error === null ? "caption hint working" : "caption"}
           aria-live="polite"
         >
-          {fault ?? unbroken(sentence ?? nothing)}
+          {error ?? unbroken(sentence ?? nothing)}
         </p>
         <ul class="changed-fields" aria-label="Changed fields">
           {changes.map((line) => (
@@ -105,7 +105,7 @@ export function Story(props: StoryProps) {
 /** The events around the selected step; null until the engine has answered. */
 function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   const [from, setFrom] = useState(0);
-  const { result, fault, isFresh } = useSettled("story", { subject, from });
+  const { result, error, isFresh } = useSettled("story", { subject, from });
   // Until the engine has answered, `result` may be from a scenario with more or fewer nodes.
   const nodes = new Set(result?.logs.map(({ node }) => node)).size;
   const isOfRun = result !== null && nodes === tracks.length;
@@ -115,5 +115,5 @@ function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
     const size = result.until - result.from;
     setFrom(tick >= result.until ? tick : Math.max(0, tick - size + 1));
   }, [result, isOfRun, isLoaded]);
-  return { story: isLoaded ? result : null, fault, isFresh };
+  return { story: isLoaded ? result : null, error, isFresh };
 }

@@ -10,7 +10,7 @@ export type Taken =
   | { readonly name: string; readonly dump: Uint8Array }
   | HeldListing
   | { readonly hash: string }
-  | { readonly fault: string };
+  | { readonly error: string };
 
 /** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
 const HASH_FILE_BYTES = 4_096;
@@ -30,7 +30,7 @@ function listedIn(beginning: GivenText): HeldListing["of"] | null {
 export async function take(file: File): Promise<Taken> {
   if (file.size > LIMITS.body_bytes) {
     return {
-      fault: `${file.name} has ${file.size} bytes; expected at most ${LIMITS.body_bytes}`,
+      error: `${file.name} has ${file.size} bytes; expected at most ${LIMITS.body_bytes}`,
     };
   }
   // Loaded on demand, because the first screen doesn't need it.
@@ -46,7 +46,7 @@ export async function take(file: File): Promise<Taken> {
     if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", listing: dump };
     return { name: file.name, dump };
   } catch {
-    return { fault: `${file.name} cannot be read; expected a file, not a folder` };
+    return { error: `${file.name} cannot be read; expected a file, not a folder` };
   }
 }
 

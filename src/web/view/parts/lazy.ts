@@ -5,14 +5,14 @@ import { renew } from "../../engine/renewal.ts";
 export function useLoaded<T>(
   isWanted: boolean,
   load: () => Promise<T>,
-  onFault: (detail: string) => void,
+  onError: (detail: string) => void,
 ): T | null {
   const [loaded, setLoaded] = useState<{ readonly part: T } | null>(null);
   useEffect(() => {
     if (!isWanted || loaded !== null) return;
     load().then(
       (part) => setLoaded({ part }),
-      ({ message }: Error) => renew() || onFault(message),
+      ({ message }: Error) => renew() || onError(message),
     );
   }, [isWanted, loaded]);
   return loaded?.part ?? null;

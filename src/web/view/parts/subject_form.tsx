@@ -10,7 +10,7 @@ export function SubjectForm({
   labs,
   lab,
   subject,
-  fault,
+  error,
   hasAfter = true,
   hasCommand = true,
   hints = {},
@@ -24,7 +24,7 @@ export function SubjectForm({
   /** The lab of the subject. */
   lab: LabSummary;
   subject: Subject;
-  fault: JobError | null;
+  error: JobError | null;
   /** Whether the user can choose a step before the end of the run. */
   hasAfter?: boolean;
   /** Whether to show the command of a listed scenario. */
@@ -49,9 +49,9 @@ export function SubjectForm({
     const isHere = activeElement === body || form.current?.contains(activeElement);
     if (onCheck === null || !isHere) return;
     form.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
-  }, [fault]);
+  }, [error]);
   const [isUnfolded, setUnfolded] = useState(false);
-  const isOpen = !isBehindButton || isUnfolded || fault !== null;
+  const isOpen = !isBehindButton || isUnfolded || error !== null;
   const check = onCheck !== null && (
     <button type="submit" class="primary">
       Check
@@ -59,7 +59,7 @@ export function SubjectForm({
   );
   const chosen = lab.scenarios.find(({ id }) => id === subject.scenario);
   const values = chosen?.parameters ?? subject.parameters;
-  const others = fault?.items.filter(({ parameter }) => !isShown(lab, subject, parameter)) ?? [];
+  const others = error?.items.filter(({ parameter }) => !isShown(lab, subject, parameter)) ?? [];
   return (
     <form
       ref={form}
@@ -111,7 +111,7 @@ export function SubjectForm({
             </select>
           </label>
           {subject.scenario === null &&
-            (!isFolded || fault !== null) &&
+            (!isFolded || error !== null) &&
             lab.parameters.map((parameter) => (
               <Field
                 key={parameter.name}
@@ -119,7 +119,7 @@ export function SubjectForm({
                 parameter={parameter}
                 hint={hints[parameter.name] ?? hintOf(parameter)}
                 value={subject.parameters[parameter.name] ?? ""}
-                fault={detailOf(fault, parameter.name)}
+                error={detailOf(error, parameter.name)}
                 isLive={onCheck !== null}
                 onChange={(text) => {
                   const { [parameter.name]: _, ...rest } = subject.parameters;
@@ -133,7 +133,7 @@ export function SubjectForm({
               name={`after ${lab.step_name}`}
               hint="the end of the run"
               value={subject.after ?? ""}
-              fault={detailOf(fault, "after")}
+              error={detailOf(error, "after")}
               isLive={onCheck !== null}
               onChange={(text) => onChange({ ...subject, after: text === "" ? null : text })}
             />
@@ -156,8 +156,8 @@ function isShown(lab: LabSummary, { scenario }: Subject, parameter?: string): bo
   return scenario === null && lab.parameters.some(({ name }) => name === parameter);
 }
 
-function detailOf(fault: JobError | null, name: string): string | null {
-  return fault?.items.find(({ parameter }) => parameter === name)?.detail ?? null;
+function detailOf(error: JobError | null, name: string): string | null {
+  return error?.items.find(({ parameter }) => parameter === name)?.detail ?? null;
 }
 
 function hintOf({ required, example, default: other }: ParameterSummary): string {
@@ -169,7 +169,7 @@ function Field({
   parameter,
   hint,
   value,
-  fault,
+  error,
   isLive,
   onChange,
 }: {
@@ -178,7 +178,7 @@ function Field({
   /** Shown while the field is empty. */
   hint: string;
   value: string;
-  fault: string | null;
+  error: string | null;
   /** Whether `onChange` is called for each letter, not only for the finished text. */
   isLive: boolean;
   onChange(text: string): void;
@@ -191,7 +191,7 @@ function Field({
     if (text !== value) onChange(text.trim());
   };
   return (
-    <div class={`field${fault === null ? "" : " faulty"}`}>
+    <div class={`field${error === null ? "" : " faulty"}`}>
       <label for={control}>{name}</label>
       {parameter?.values ? (
         <select
@@ -214,8 +214,8 @@ function Field({
           value={draft ?? value}
           placeholder={hint}
           title={parameter && `${parameter.description} Expected: ${parameter.expected}.`}
-          aria-invalid={fault !== null}
-          aria-describedby={fault === null ? undefined : id}
+          aria-invalid={error !== null}
+          aria-describedby={error === null ? undefined : id}
           onInput={({ currentTarget }) => {
             setDraft(currentTarget.value);
             if (isLive) onChange(currentTarget.value);
@@ -223,9 +223,9 @@ function Field({
           onChange={({ currentTarget }) => commit(currentTarget.value)}
         />
       )}
-      {fault !== null && (
+      {error !== null && (
         <small id={id} role="alert">
-          {fault}
+          {error}
         </small>
       )}
     </div>

@@ -13,16 +13,16 @@ export async function readCommand(
   text: string,
   labs: readonly FirstLab[],
   lab: LabSummary | null,
-): Promise<{ readonly subject: Subject | null; readonly faults: readonly string[] }> {
+): Promise<{ readonly subject: Subject | null; readonly errors: readonly string[] }> {
   const id = labRunBy(text, labs)?.id ?? lab?.id ?? "";
   const of = id === lab?.id ? lab : await ask("lab", { lab: id });
   const command = runCommandIn(text, of);
-  const faults = command?.faults ?? (text.trim() === "" ? [] : [NO_FLAGS]);
-  if (command === null || faults.length > 0) return { subject: null, faults };
+  const errors = command?.errors ?? (text.trim() === "" ? [] : [NO_FLAGS]);
+  if (command === null || errors.length > 0) return { subject: null, errors };
   const { scenario, parameters, after } = command;
   return {
     subject: { lab: of.id, scenario, parameters: scenario === null ? parameters : {}, after },
-    faults,
+    errors,
   };
 }
 
@@ -43,13 +43,13 @@ export function CommandField({
   onInvalid(isUnread: boolean): void;
 }) {
   const id = useId();
-  const [faults, setFaults] = useState<readonly string[]>([]);
+  const [errors, setErrors] = useState<readonly string[]>([]);
   const latest = useRef("");
   const read = async (text: string) => {
     latest.current = text;
-    const { subject, faults: unread } = await readCommand(text, labs, lab);
+    const { subject, errors: unread } = await readCommand(text, labs, lab);
     if (latest.current !== text) return;
-    setFaults(unread);
+    setErrors(unread);
     onInvalid(unread.length > 0);
     if (subject !== null) onSubject(subject);
   };
@@ -62,7 +62,7 @@ export function CommandField({
         autocomplete="off"
         spellcheck={false}
         placeholder={dumpFileLine(lab.scenarios[0]?.command ?? lab.program)}
-        aria-describedby={faults.length > 0 ? `${id}-faults` : (question ?? undefined)}
+        aria-describedby={errors.length > 0 ? `${id}-faults` : (question ?? undefined)}
         onInput={({ currentTarget }) => read(currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
@@ -70,9 +70,9 @@ export function CommandField({
           event.currentTarget.form?.requestSubmit();
         }}
       />
-      {faults.length > 0 && (
+      {errors.length > 0 && (
         <small id={`${id}-faults`} role="alert">
-          {faults.join(" ")}
+          {errors.join(" ")}
         </small>
       )}
     </div>

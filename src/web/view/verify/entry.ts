@@ -56,9 +56,9 @@ export function useEntry({
   const isTyping = typed !== null || asked !== null;
   const isChecking = typed?.before !== undefined;
   const isAnswered = isChecking && answer !== null && answer !== typed.before;
-  const isFault = answer !== null && "items" in answer;
+  const isError = answer !== null && "items" in answer;
   useLayoutEffect(() => {
-    if (isAnswered) put(isFault ? { given, subject: typed.subject } : null);
+    if (isAnswered) put(isError ? { given, subject: typed.subject } : null);
   }, [isAnswered]);
   return {
     subject: typed?.subject ?? shown,

@@ -18,7 +18,7 @@ export function ListingResult({
   lab,
   subject,
   of,
-  reported: { verdict, sentence, tick, answer, blocks, fault = null },
+  reported: { verdict, sentence, tick, answer, blocks, divergence = null },
   isDumpWrong,
   isDiagnosing,
   question,
@@ -58,7 +58,7 @@ export function ListingResult({
         {verdict === "match" && question !== null ? `${sentence} ${RECOGNISED_SCENARIO}` : sentence}
       </Verdict>
       <div class="note meaning">
-        {fault !== null && <p>{fault.sentence}</p>}
+        {divergence !== null && <p>{divergence.sentence}</p>}
         {question}
       </div>
       {tick === null ? (
@@ -68,7 +68,7 @@ export function ListingResult({
           <div>
             <Causes answer={answer} lab={lab} isWorking={isDiagnosing} />
             {isOpen &&
-              fault?.rules.map((rule) => (
+              divergence?.rules.map((rule) => (
                 <details key={rule.id} class="read-rule" open>
                   <summary>The rule</summary>
                   <RuleQuote rule={rule} />
@@ -91,7 +91,7 @@ export function ListingResult({
         </div>
       )}
       {tick !== null && (
-        <details class="note" open={isOpen && fault === null}>
+        <details class="note" open={isOpen && divergence === null}>
           <summary>The wrong lines, and the right run there</summary>
           {rest}
         </details>

@@ -9,9 +9,9 @@ const loadReplay = () => import("./replay.tsx");
 /** Simulates a cause, and shows its run beside the correct run. Shows nothing if they are the same. */
 export function RunOfCause({ lab, input }: { lab: LabSummary; input: Given<"departure"> }) {
   const [unloaded, setUnloaded] = useState<string | null>(null);
-  const { result, fault } = useSettled("departure", input);
+  const { result, error } = useSettled("departure", input);
   const Loaded = useLoaded(true, loadReplay, setUnloaded);
-  const failed = fault ?? unloaded;
+  const failed = error ?? unloaded;
   if (failed !== null) return <p class="hint">Assay can't replay this cause ({failed}).</p>;
   if (result === null || Loaded === null) {
     return <p class="replay hint working">Comparing both runs…</p>;

@@ -43,7 +43,7 @@ export interface HandedOver {
   /** The recognised run; `unknown` if nothing matches; null if the user or a link named the run. */
   readonly recognised: RecognisedSubject | "unknown" | null;
   /** Why the last file or hash was refused. */
-  readonly fault: string | null;
+  readonly error: string | null;
   takeFile(file: File): Promise<void>;
   /** Accepts a dump (optionally with the command that wrote it), digests, an event log, a hash, or files for Compare. */
   takeFiles(files: readonly File[]): Promise<void>;
@@ -72,7 +72,7 @@ const NO_DUMP = {
   at: null,
   finding: null,
   guess: null,
-  faults: [],
+  parseErrors: [],
 };
 
 /** `shown` is the default subject of the first screen. */
@@ -85,7 +85,7 @@ export function useSubmission(
   const [held, setHeld] = useState<HeldDump | null>(() => linkedDump(state));
   const [listing, setListing] = useState<HeldListing | null>(null);
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
-  const [fault, setFault] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const [set, setSet] = useState<readonly HeldInSet[]>([]);
   const [isCheckingFiles, setSorting] = useState(false);
   /** Counts submissions, so that a slow folder never replaces a newer one. */
@@ -98,7 +98,7 @@ export function useSubmission(
     if (taken !== null && "dump" in taken) setHeld({ ...taken, sha256: null });
     else if (taken !== null && "listing" in taken) setListing(taken);
     else {
-      setFault("The file of this link can't be read: part of it may be missing.");
+      setError("The file of this link can't be read: part of it may be missing.");
       change({ files: null });
     }
   });
@@ -109,7 +109,7 @@ export function useSubmission(
 
   const put = useCallback(
     (dump: HeldDump | null, other: HeldListing | null, address: Partial<PageState>) => {
-      setFault(null);
+      setError(null);
       setRecognised(null);
       submissions.current++;
       setSorting(false);
@@ -125,7 +125,7 @@ export function useSubmission(
     (next: Subject) => {
       chosen.current = next;
       setRecognised(null);
-      setFault(null);
+      setError(null);
       change({ tab: "verify", subject: next, at: null, finding: null, guess: null }, "push");
     },
     [change],
@@ -134,7 +134,7 @@ export function useSubmission(
   const takeHash = useCallback(
     (text: string) => {
       const hash = hashInText(text);
-      if (hash === null) setFault(`That is not a SHA-256; expected ${HASH_EXPECTED}.`);
+      if (hash === null) setError(`That is not a SHA-256; expected ${HASH_EXPECTED}.`);
       else put(null, null, { subject: own, sha256: hash });
     },
     [own, put],
@@ -143,8 +143,8 @@ export function useSubmission(
   const takeCommand = useCallback(
     async (text: string): Promise<boolean> => {
       const { readCommand } = await import("./command_field.tsx");
-      const { subject: named, faults } = await readCommand(text, labs, null);
-      if (named === null) setFault(faults.join(" "));
+      const { subject: named, errors } = await readCommand(text, labs, null);
+      if (named === null) setError(errors.join(" "));
       else choose(named);
       return named !== null;
     },
@@ -153,12 +153,12 @@ export function useSubmission(
   const takeFile = useCallback(
     async (file: File) => {
       const taken = await take(file);
-      if ("fault" in taken) return setFault(taken.fault);
+      if ("error" in taken) return setError(taken.error);
       if ("hash" in taken) return takeHash(taken.hash);
       if ("listing" in taken) return put(null, taken, { subject: own });
       const { name, dump } = taken;
       if (dump.length === 0) {
-        return setFault(
+        return setError(
           `${name} is empty: your program wrote nothing to it. Look at its exit code.`,
         );
       }
@@ -183,7 +183,7 @@ export function useSubmission(
         put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside, guess });
       }
       setSet(all);
-      if (taken !== null && "fault" in taken) setFault(taken.fault);
+      if (taken !== null && "error" in taken) setError(taken.error);
     },
     [put],
   );
@@ -209,7 +209,7 @@ export function useSubmission(
           await open(first, all);
           if (others.length === 0) return;
           const note = `Left out, because they aren't named like this lab's dumps: ${others.join(", ")}.`;
-          setFault((before) => (before === null ? note : `${before} ${note}`));
+          setError((before) => (before === null ? note : `${before} ${note}`));
           return;
         }
         // Other files belong in Compare, and so does a layout.
@@ -237,7 +237,7 @@ export function useSubmission(
         const guess = id == null ? null : { id, others: found?.others ?? [] };
         change({ subject: found?.subject ?? shown, guess });
       },
-      ({ message }: EngineError) => isWanted && setFault(message),
+      ({ message }: EngineError) => isWanted && setError(message),
     );
     return () => {
       isWanted = false;
@@ -255,7 +255,7 @@ export function useSubmission(
     isRestored: isRestored && !packed.isUnpacking,
     isTooLarge: packed.isTooLarge,
     recognised,
-    fault,
+    error,
     takeFile,
     takeFiles,
     takeText(text) {
@@ -305,12 +305,12 @@ export function useSubmission(
 /** Checks an example: the dump of a program with a known bug. */
 export function useExample(
   { submitDump }: HandedOver,
-  onFault: (detail: string) => void,
+  onError: (detail: string) => void,
 ): (subject: Subject) => void {
   return (subject) => {
     ask("example", { subject }).then(
       (dump) => submitDump("example.bin", dump, subject),
-      ({ message }: EngineError) => onFault(message),
+      ({ message }: EngineError) => onError(message),
     );
   };
 }

@@ -13,7 +13,7 @@ import type { HeldDump } from "../parts/props.ts";
 
 interface Verification extends Omit<Explained, "report"> {
   readonly verified: Verified | null;
-  readonly fault: JobError | null;
+  readonly error: JobError | null;
   /** Whether the search for causes still goes on. */
   readonly isDiagnosing: boolean;
   /** The report after the search for causes. Rejected if the submission changes first. */
@@ -24,7 +24,7 @@ const NOTHING: Verification = {
   verified: null,
   otherMatches: [],
   dumpSetNote: null,
-  fault: null,
+  error: null,
   isDiagnosing: false,
   complete: new Promise(() => undefined),
 };
@@ -73,7 +73,7 @@ export function useVerification(
       resolve({ report, ...found });
     };
     verify().catch((error: EngineError) => {
-      show({ fault: error.fault });
+      show({ error: error.error });
       reject(error);
     });
     return () => {
@@ -88,7 +88,7 @@ export function useVerification(
 interface ListingState {
   readonly reported: ReportedListing | null;
   readonly isDiagnosing: boolean;
-  readonly fault: JobError | null;
+  readonly error: JobError | null;
 }
 
 /** Checks digests or an event log whenever the file or the subject changes, and diagnoses a mismatch. */
@@ -96,7 +96,7 @@ export function useListing(subject: Subject, held: HeldListing | null): ListingS
   const question = [subject, held];
   const [reported, setReported] = useAnswer<ReportedListing | null>(null, question);
   const [isDiagnosing, setDiagnosing] = useAnswer(false, question);
-  const [fault, setFault] = useAnswer<JobError | null>(null, question);
+  const [error, setError] = useAnswer<JobError | null>(null, question);
   useEffect(() => {
     let isWanted = true;
     const compare = async ({ of, listing }: HeldListing) => {
@@ -110,7 +110,7 @@ export function useListing(subject: Subject, held: HeldListing | null): ListingS
     };
     if (held !== null) {
       compare(held)
-        .catch((error: EngineError) => isWanted && setFault(error.fault))
+        .catch((error: EngineError) => isWanted && setError(error.error))
         .finally(() => isWanted && setDiagnosing(false));
     }
     return () => {
@@ -118,5 +118,5 @@ export function useListing(subject: Subject, held: HeldListing | null): ListingS
       if (held !== null) abandon();
     };
   }, [subject, held]);
-  return { reported, isDiagnosing, fault };
+  return { reported, isDiagnosing, error };
 }

@@ -12,14 +12,14 @@ export function Welcome({
   labs,
   chosen,
   origin,
-  fault,
+  error,
   Copy,
   onLab,
   onFiles,
   onExample,
   onScript,
   onTwoFiles,
-}: Pick<ComponentProps<typeof FileDoor>, "fault" | "onFiles"> & {
+}: Pick<ComponentProps<typeof FileDoor>, "error" | "onFiles"> & {
   labs: readonly FirstLab[];
   /** The id of the lab whose scenarios are shown. */
   chosen: string;
@@ -53,7 +53,7 @@ export function Welcome({
       </p>
       <div class="doors">
         <FileDoor
-          {...{ fault, onFiles }}
+          {...{ error, onFiles }}
           title="Check what your program wrote"
           what="A dump (your program's final state), a folder of dumps, or any two files that should be equal."
         >
@@ -167,7 +167,7 @@ export function TwoFiles({ onClick }: { onClick(): void }) {
 /** The drop zone for dumps, digests, event logs, layouts and hashes. */
 export function FileDoor({
   title,
-  fault,
+  error,
   what = "",
   before = null,
   children = null,
@@ -175,7 +175,7 @@ export function FileDoor({
 }: {
   title: string;
   /** Why the last file or hash was refused. */
-  fault: string | null;
+  error: string | null;
   /** Tells the user which files to drop. */
   what?: string;
   /** Shown above the drop zone. */
@@ -192,9 +192,9 @@ export function FileDoor({
         <FilesButton isPrimary onFiles={onFiles}>
           Drop files here, or choose them
         </FilesButton>
-        {fault !== null && (
+        {error !== null && (
           <p class="fault" role="alert">
-            {fault}
+            {error}
           </p>
         )}
         <p>
