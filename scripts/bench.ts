@@ -51,15 +51,15 @@ async function measureInTurn(
 ): Promise<Figure[]> {
   const times = calls.map((): number[] => []);
   for (let i = 0; i <= runs; i++) {
-    for (const [place, call] of calls.entries()) {
+    for (const [index, call] of calls.entries()) {
       const start = performance.now();
       await call();
-      if (i > 0) times[place]?.push(performance.now() - start);
+      if (i > 0) times[index]?.push(performance.now() - start);
     }
   }
-  return times.map((of) => {
-    of.sort((a, b) => a - b);
-    return { median: of[runs >> 1] as number, minimum: of[0] as number };
+  return times.map((durations) => {
+    durations.sort((a, b) => a - b);
+    return { median: durations[runs >> 1] as number, minimum: durations[0] as number };
   });
 }
 
@@ -135,7 +135,7 @@ async function simulationRows(client: Client): Promise<void> {
       return [{ name: port.name, run }];
     });
     // A run caches its latest dump, so each round simulates again before it encodes.
-    const [simulation, encoding, filling, ...ofPorts] = (await measureInTurn(RUNS, [
+    const [simulation, encoding, filling, ...portTimings] = (await measureInTurn(RUNS, [
       simulate,
       () => client.get("/encode"),
       () => client.get(`/fill?bytes=${bytes}`),
@@ -152,8 +152,8 @@ async function simulationRows(client: Client): Promise<void> {
       filling,
       `the encoder takes ${times} times as long`,
     );
-    for (const [place, { name }] of ports.entries()) {
-      const figure = ofPorts[place] as Figure;
+    for (const [index, { name }] of ports.entries()) {
+      const figure = portTimings[index] as Figure;
       const ratio = ((simulation.median + encoding.median) / figure.median).toFixed(2);
       row(`${name}: all of it, with start and hash`, figure, `ours takes ${ratio} times as long`);
     }

@@ -83,8 +83,8 @@ try {
     const lab = LABS[i % LABS.length] ?? LABS[0];
     const { scenario } = draws.pick(selectCases(lab, "published"));
     const program = programOf(port, lab.program);
-    const said = await examineDamage(tally, draws, oracle.url, program, scenario);
-    console.log(`damaged dump of ${port.name} ${lab.program}: ${said}`);
+    const summary = await examineDamage(tally, draws, oracle.url, program, scenario);
+    console.log(`damaged dump of ${port.name} ${lab.program}: ${summary}`);
   }
   console.log("\nthe curl job of docs/ci.md");
   await examineCurlJob(tally, oracle.url, built);

@@ -45,8 +45,8 @@ async function examineBodies(run: DeepRun): Promise<void> {
   row(`${BODIES - wrong.length}/${BODIES}`, ["bodies answered rightly"]);
 }
 
-const asked = process.argv.slice(2);
-const unknown = asked.find((name) => !(name in PARTS));
+const requestedParts = process.argv.slice(2);
+const unknown = requestedParts.find((name) => !(name in PARTS));
 if (unknown !== undefined) {
   console.error(`there is no part ${unknown}; expected some of ${Object.keys(PARTS).join(", ")}`);
   process.exit(2);
@@ -71,7 +71,7 @@ const ports = () => {
 
 const oracle = await startOracle();
 try {
-  for (const name of asked.length > 0 ? asked : Object.keys(PARTS)) {
+  for (const name of requestedParts.length > 0 ? requestedParts : Object.keys(PARTS)) {
     const { title, examine } = PARTS[name] as Part;
     console.log(`--- ${name}: ${title}`);
     const start = performance.now();

@@ -16,11 +16,11 @@ const ENVIRONMENTS = [
   ["the paid plan", "paid"],
 ] as const;
 
-let isOver = false;
+let isOverLimit = false;
 
 function row(what: string, value: number, unit: string, max: number): void {
   const verdict = value <= max ? `at most ${max}` : `MORE THAN ${max}`;
-  if (value > max) isOver = true;
+  if (value > max) isOverLimit = true;
   console.log(`  ${what.padEnd(44)}${value.toFixed(1).padStart(7)} ${unit}  ${verdict}`);
 }
 
@@ -42,8 +42,8 @@ for (const [name, environment] of ENVIRONMENTS) {
   const folder = join("build/dry_run", environment === "" ? "free" : environment);
   // Files from an earlier run must not count.
   rmSync(folder, { recursive: true, force: true });
-  const said = wrangler("deploy", "--dry-run", "--env", environment, "--outdir", folder);
-  const [upload] = /Total Upload: .*/.exec(said) ?? ["no upload"];
+  const output = wrangler("deploy", "--dry-run", "--env", environment, "--outdir", folder);
+  const [upload] = /Total Upload: .*/.exec(output) ?? ["no upload"];
   console.log(`${name}: ${upload}`);
   const { main, largest, all } = workerSize(folder);
   row("the main module and its imports, gzip", main, "KiB", MAX_KIB);
@@ -52,4 +52,4 @@ for (const [name, environment] of ENVIRONMENTS) {
 }
 if (IS_COUNTED) row("CPU of the start, in workerd", await cpuOfStart(), "ms ", START_MS);
 else console.log("  CPU of the start: left out, there is no /proc here");
-if (isOver) process.exitCode = 1;
+if (isOverLimit) process.exitCode = 1;

@@ -48,10 +48,10 @@ for (let at = 0; at < count; ) {
   if (at % PIECE === 0) console.log(`${at} pairs with ${sum((run) => run.judged.changes)} changes`);
 }
 
-let falsities = 0;
+let falseStatements = 0;
 for (const { subject, judged } of runs) {
   for (const group of [...judged.groups.values()].sort((a, b) => b.count - a.count)) {
-    falsities += group.count;
+    falseStatements += group.count;
     const command = commandFor(subject, group.sample);
     console.log(`\n### ${subject.name}, ${group.kind}: ${group.count}; ${command}`);
     console.log(await smallestOf(subject, group));
@@ -60,7 +60,7 @@ for (const { subject, judged } of runs) {
 const changes = sum((run) => run.judged.changes);
 const failed = sum((run) => run.judged.failed);
 const passed = sum((run) => run.done) - failed;
-console.log(`judge: ${changes} changes, ${falsities} false statements`);
+console.log(`judge: ${changes} changes, ${falseStatements} false statements`);
 // deep.sh and nightly.sh add these counts to their totals, and fail if the line is missing.
 console.log(`judge: ${passed} passed, ${failed} failed`);
-process.exitCode = falsities === 0 ? 0 : 1;
+process.exitCode = falseStatements === 0 ? 0 : 1;

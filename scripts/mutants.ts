@@ -38,7 +38,7 @@ const [command, ...words] = positionals;
 const only = LABS.find(({ id }) => id === words[0]);
 const numbers = only === undefined ? words : words.slice(1);
 const isCount = (text: string): boolean => /^[0-9]{1,6}$/.test(text);
-const isUsage =
+const isValidUsage =
   command === undefined ||
   (["measure", "scores"].includes(command) && words.length === 0) ||
   (command === "update" && words.length === (only === undefined ? 0 : 1)) ||
@@ -46,7 +46,7 @@ const isUsage =
     numbers.length <= 2 &&
     numbers.every(isCount) &&
     isCount(options.seconds));
-if (!isUsage) {
+if (!isValidUsage) {
   console.error(
     "usage: node scripts/mutants.ts [measure | scores | update [LAB] | classify [LAB] [RANDOM [LISTED]] [--seconds N]]",
   );
@@ -72,7 +72,7 @@ async function measure(lab: Lab): Promise<void> {
   console.log(`${lab.id}: ${mutations.count} mutants, ${classes.length} to be tried`);
   for (const id of ["A", "B"]) {
     const scenario = scenarioById(lab, id);
-    const right = timed(() => runOf(scenario).dump());
+    const correct = timed(() => runOf(scenario).dump());
     const instrumented = timed(() => mutations.reach(scenario));
     const reach = mutations.reach(scenario);
     const all = Array.from({ length: mutations.count }, (_, i) => i + 1);
@@ -93,7 +93,7 @@ async function measure(lab: Lab): Promise<void> {
       list.filter((number) => reach.mutations.has(number));
     console.log(
       [
-        `  ${id}: right ${right.toFixed(1)} ms, right and instrumented ${instrumented.toFixed(1)} ms`,
+        `  ${id}: right ${correct.toFixed(1)} ms, right and instrumented ${instrumented.toFixed(1)} ms`,
         `all ${timed(run(all)).toFixed(0)} ms`,
         `the ${reached(all).length} reached ${timed(run(reached(all))).toFixed(0)} ms`,
         `of each class, the ${reached(chosen).length} reached ${timed(run(reached(chosen))).toFixed(0)} ms`,

@@ -36,14 +36,14 @@ const STAND_INS: Readonly<Record<string, string>> = {
 };
 
 /** Redirects imports of the replaced modules. */
-const standIns: Plugin = {
+const replaceModules: Plugin = {
   name: "stand-ins",
   enforce: "pre",
   async resolveId(source, importer) {
     if (importer === undefined) return null;
     const found = await this.resolve(source, importer, { skipSelf: true });
-    const standIn = STAND_INS[found?.id.replace(`${SRC}/`, "") ?? ""];
-    return standIn === undefined ? null : join(SRC, standIn);
+    const replacement = STAND_INS[found?.id.replace(`${SRC}/`, "") ?? ""];
+    return replacement === undefined ? null : join(SRC, replacement);
   },
 };
 
@@ -61,7 +61,7 @@ async function buildCommands(): Promise<void> {
     configFile: false,
     logLevel: "warn",
     publicDir: false,
-    plugins: [standIns, PROTO_PARSER_ALONE, licensePlugins()],
+    plugins: [replaceModules, PROTO_PARSER_ALONE, licensePlugins()],
     ssr: { noExternal: true, external: ["miniflare"] },
     build: {
       ssr: true,

@@ -22,20 +22,20 @@ const RANDOM = 100;
 const SEED = 1;
 
 const words = process.argv.slice(2);
-const seeks = words[0] === "seek" ? Number(words[1]) : 0;
-const patterns = seeks > 0 ? words.slice(2) : words;
+const seekCount = words[0] === "seek" ? Number(words[1]) : 0;
+const patterns = seekCount > 0 ? words.slice(2) : words;
 
 const plants = readPlants();
 const wanted = plants.filter(
   ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
 );
 await buildMutants();
-const right = new Right();
+const expectedHashes = new Right();
 const engine = new Engine();
 /** A sort key that puts bugs in the same file next to each other, so that only this file is recompiled. */
-const place = (plant: Plant): string => [plant.port, ...filesOf(plant)].join(" ");
-const inTurn = wanted.toSorted((a, b) => place(a).localeCompare(place(b), "en"));
-const builds = builtInTurn(inTurn, ({ lab }) => findLab(lab));
+const sortKey = (plant: Plant): string => [plant.port, ...filesOf(plant)].join(" ");
+const buildOrder = wanted.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en"));
+const builds = builtInTurn(buildOrder, ({ lab }) => findLab(lab));
 const programOf = (plant: Plant): Promise<Built> => builds.get(plant) as Promise<Built>;
 const trials = new Map(
   LABS.map((lab) => {
@@ -51,7 +51,7 @@ const trials = new Map(
 );
 const examined = new Map<Plant, Examined>();
 // The engine explains one program while another one runs.
-await inParallel(inTurn, availableParallelism(), async (plant) => {
+await inParallel(buildOrder, availableParallelism(), async (plant) => {
   const trial = trials.get(plant.lab) as Trial;
   // One patch that doesn't compile any more shouldn't cost the whole run.
   const built = await programOf(plant).catch((error: Error) => {
@@ -59,16 +59,16 @@ await inParallel(inTurn, availableParallelism(), async (plant) => {
     return null;
   });
   if (built === null) return;
-  examined.set(plant, await examine(plant, built, trial, right, engine));
+  examined.set(plant, await examine(plant, built, trial, expectedHashes, engine));
   // Save now, in case the script is stopped.
-  right.save();
+  expectedHashes.save();
   engine.save();
   process.stderr.write(`\r\u001b[K${examined.size} of ${wanted.length}: ${plant.id}`);
 });
 const all = wanted.flatMap((plant) => examined.get(plant) ?? []);
 process.stderr.write("\r\u001b[K");
 
-if (seeks > 0) await seek(seeks);
+if (seekCount > 0) await seek(seekCount);
 else {
   console.log(plantedText(LABS, all));
   const unbuilt = wanted.filter((plant) => !examined.has(plant));
@@ -86,11 +86,11 @@ async function seek(count: number): Promise<void> {
       let found: string | null = null;
       for (const { scenario } of scenarios) {
         const [printed] = await printedBy(await programOf(plant), [scenario], "listing");
-        if (printed === (await right.get(scenario, "listing"))) continue;
+        if (printed === (await expectedHashes.get(scenario, "listing"))) continue;
         found = scenario.flags;
         break;
       }
-      right.save();
+      expectedHashes.save();
       console.log(`${plant.id}: ${found ?? `not seen in ${count} random scenarios`}`);
     }
   }

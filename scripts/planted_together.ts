@@ -36,15 +36,15 @@ let wronglyProven = 0;
 for (const line of programs) {
   const planted = plantsOf(line);
   const start = performance.now();
-  const { outcome: said, isProven, names } = await resultOf(planted);
+  const { outcome, isProven, names } = await resultOf(planted);
   const seconds = Math.round((performance.now() - start) / 1000);
-  counts[said]++;
-  if (said === "other" && isProven) wronglyProven++;
+  counts[outcome]++;
+  if (outcome === "other" && isProven) wronglyProven++;
   console.log(
-    `${said.padEnd(7)} ${isProven ? "proven" : "      "} ${seconds} s  ${line}: ${names}`,
+    `${outcome.padEnd(7)} ${isProven ? "proven" : "      "} ${seconds} s  ${line}: ${names}`,
   );
 }
-const figures = Object.entries(counts).map(([said, count]) => `${said} ${count}`);
+const figures = Object.entries(counts).map(([outcome, count]) => `${outcome} ${count}`);
 console.log(`${programs.length} programs: ${figures.join(", ")}; wrongly proven ${wronglyProven}`);
 process.exitCode = wronglyProven > 0 ? 1 : 0;
 
@@ -67,7 +67,7 @@ async function resultOf(planted: readonly Plant[]): Promise<Result> {
   const names = explanations.map(({ changes }) => changes.map(nameOf).join(" + ")).join(" | ");
   const isProven = explanations.some(({ certainty }) => certainty === "proven");
   const sets = explanations.map(({ changes }) => changes);
-  const said = sets.some((set) => isAll(planted, set))
+  const outcome = sets.some((set) => isAll(planted, set))
     ? "all"
     : sets.length === 0
       ? "nothing"
@@ -77,5 +77,5 @@ async function resultOf(planted: readonly Plant[]): Promise<Result> {
   const nearest = answer?.closest
     ? `nearest ${answer.closest.changes.map(nameOf).join(" + ")}`
     : "";
-  return { outcome: said, isProven, names: names || nearest };
+  return { outcome, isProven, names: names || nearest };
 }

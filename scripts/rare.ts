@@ -39,9 +39,9 @@ for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) })
   const { user, system } = process.cpuUsage();
   if (user + system > 1e6 * Number(seconds)) break;
   tried++;
-  const examined = new Examined(scenario, mutations);
-  const numbers = groups.shownBy(examined);
-  const ids = bugsShownBy(examined).filter((bug) => hidden.delete(bug));
+  const runner = new Examined(scenario, mutations);
+  const numbers = groups.shownBy(runner);
+  const ids = bugsShownBy(runner).filter((bug) => hidden.delete(bug));
   for (const number of numbers) shown.add(number);
   if (numbers.length + ids.length > 0) found.push(scenario);
   process.stderr.write(`\r\u001b[K${tried} scenarios tried, ${shown.size} changes shown`);
@@ -60,15 +60,15 @@ while (open.size > 0) {
   console.log(`${best.scenario.flags}\t${best.shows.join(" | ")}`);
 }
 
-function bugsShownBy(examined: Examined): string[] {
-  return bugs.filter((one) => examined.runBug(one).outcome !== "same").map(({ bug }) => bug);
+function bugsShownBy(runner: Examined): string[] {
+  return bugs.filter((one) => runner.runBug(one).outcome !== "same").map(({ bug }) => bug);
 }
 
 /** The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody needs a suite to notice them. */
 function namesShownBy(scenario: Scenario): string[] {
-  const examined = new Examined(scenario, mutations as NonNullable<typeof mutations>);
+  const runner = new Examined(scenario, mutations as NonNullable<typeof mutations>);
   const seen = changes.filter(
-    ({ number }) => shown.has(number) && ["dump", "listing"].includes(examined.outcomeOf(number)),
+    ({ number }) => shown.has(number) && ["dump", "listing"].includes(runner.outcomeOf(number)),
   );
-  return [...new Set([...seen.map(({ sentence }) => sentence), ...bugsShownBy(examined)])];
+  return [...new Set([...seen.map(({ sentence }) => sentence), ...bugsShownBy(runner)])];
 }

@@ -42,42 +42,42 @@ async function dumpOf(scenario: string): Promise<Uint8Array> {
 }
 const [dumpB, dumpD] = [await dumpOf("B"), await dumpOf("D")];
 
-const shown = (selector: string) => (page: Page) => page.locator(selector).first().waitFor();
-const dropped =
+const waitFor = (selector: string) => (page: Page) => page.locator(selector).first().waitFor();
+const dropDump =
   (dump: Uint8Array, selector = ".why[aria-busy=false]") =>
   async (page: Page) => {
     await dropFile(page, "dump.bin", dump);
-    await shown(selector)(page);
+    await waitFor(selector)(page);
   };
 /** Cuts node 4 off from all others in both directions. */
 const OUTAGE = [0, 1, 2, 3].flatMap((other) => [`700,1500,4,${other}`, `700,1500,${other},4`]);
 
 const STATES: Readonly<Record<string, State>> = {
-  "verify-empty": { address: "", reach: shown(".welcome") },
+  "verify-empty": { address: "", reach: waitFor(".welcome") },
   "verify-example": {
     address: "",
     async reach(page) {
       await page.getByRole("button", { name: "Example A ZAB with a bug" }).click();
-      await shown("a.way")(page);
+      await waitFor("a.way")(page);
     },
   },
-  "verify-recognised": { address: "", reach: dropped(dumpB.with(900, 0x77)) },
-  "verify-no-dump": { address: "", reach: dropped(new Uint8Array(64), ".browser") },
+  "verify-recognised": { address: "", reach: dropDump(dumpB.with(900, 0x77)) },
+  "verify-no-dump": { address: "", reach: dropDump(new Uint8Array(64), ".browser") },
   "verify-known-bug": {
     address: "#verify?lab=zab&scenario=D",
-    reach: dropped(dumpD.slice().fill(0, 33, 41), "a.way"),
+    reach: dropDump(dumpD.slice().fill(0, 33, 41), "a.way"),
   },
   "verify-unknown": {
     address: "#verify?lab=zab&scenario=B",
-    reach: dropped(dumpB.with(900, 0x77).with(1700, 1)),
+    reach: dropDump(dumpB.with(900, 0x77).with(1700, 1)),
   },
   "verify-insertion": {
     address: "#verify?lab=zab&scenario=B",
-    reach: dropped(Uint8Array.from([...dumpB.subarray(0, 45), 7, 7, ...dumpB.subarray(45)])),
+    reach: dropDump(Uint8Array.from([...dumpB.subarray(0, 45), 7, 7, ...dumpB.subarray(45)])),
   },
   "verify-other-scenario": {
     address: "#verify?lab=zab&scenario=D",
-    reach: dropped(dumpB),
+    reach: dropDump(dumpB),
   },
   "verify-digests": {
     address: "#verify?lab=zab&scenario=D",
@@ -86,16 +86,16 @@ const STATES: Readonly<Record<string, State>> = {
         .split("\n")
         .map((line, i) => (i < 40 ? line : line.replace(/^(\d+ )./, "$10")));
       await dropFile(page, "digests.txt", new TextEncoder().encode(listing.join("\n")));
-      await shown(".result .verdict")(page);
+      await waitFor(".result .verdict")(page);
     },
   },
   "verify-match": {
     address: "#verify?lab=zab&scenario=D",
-    reach: dropped(dumpD, ".verdict.match"),
+    reach: dropDump(dumpD, ".verdict.match"),
   },
   "verify-no-scenario": {
     address: "#verify?lab=zab&scenario=B2",
-    reach: shown(".fault"),
+    reach: waitFor(".fault"),
   },
   "explore-election": {
     address: `#explore?lab=zab&seed=1&nodes=5&rounds=3000&proposals=12&outage=${OUTAGE.join(",")}`,
@@ -107,58 +107,58 @@ const STATES: Readonly<Record<string, State>> = {
   },
   "explore-diagram": {
     address: "#explore?lab=zab&scenario=A&tick=168",
-    reach: shown(".diagram img"),
+    reach: waitFor(".diagram img"),
   },
   "explore-operations": {
     address: "#explore?lab=kv&scenario=B",
-    reach: shown(".episodes li"),
+    reach: waitFor(".episodes li"),
   },
   "explore-departure": {
     address: "#explore?lab=raft&scenario=K03&bug=commit-any-term",
-    reach: shown(".harm a"),
+    reach: waitFor(".harm a"),
   },
   "explore-other-scenario": {
     address: "#explore?lab=zab&scenario=E&bug=scenario:A",
-    reach: shown(".side-of-run"),
+    reach: waitFor(".side-of-run"),
   },
   "explore-unplugged": {
     address: "#explore?lab=raft&scenario=A&tick=300",
     async reach(page) {
       await page.getByRole("button", { name: "node 1, Leader" }).press("Enter");
       await page.getByRole("button", { name: "Unplug it" }).click();
-      await shown(".stage .off")(page);
+      await waitFor(".stage .off")(page);
       await page.getByRole("button", { name: /Term 2:/ }).click();
       await page.locator(".caption", { hasText: "election timer runs out" }).waitFor();
     },
   },
-  "compare-empty": { address: "#compare", reach: shown(".slot") },
+  "compare-empty": { address: "#compare", reach: waitFor(".slot") },
   "compare-layout": {
     address: "#compare",
     async reach(page) {
       await page.getByRole("button", { name: "Example Two files" }).click();
-      await shown(".result .verdict")(page);
+      await waitFor(".result .verdict")(page);
     },
   },
   "compare-text": {
     address: "#compare",
     async reach(page) {
-      await shown(".slot")(page);
+      await waitFor(".slot")(page);
       const text = (hp: number) => new TextEncoder().encode(`tick 1\nhp ${hp}\ntick 2\n`);
       await dropFiles(page, { "a.log": text(40), "b.log": text(39) });
-      await shown(".lines")(page);
+      await waitFor(".lines")(page);
     },
   },
   "compare-two": {
     address: "#compare?lab=zab",
     async reach(page) {
-      await shown(".slot")(page);
+      await waitFor(".slot")(page);
       await dropFile(page, "right.bin", dumpD);
       await page.getByText("right.bin, 130 bytes").waitFor();
       await dropFile(page, "wrong.bin", dumpD.with(29, 4));
-      await shown(".result .verdict")(page);
+      await waitFor(".result .verdict")(page);
     },
   },
-  suites: { address: "#suites?lab=zab", reach: shown(".scenarios") },
+  suites: { address: "#suites?lab=zab", reach: waitFor(".scenarios") },
 };
 
 /** The pictures in the documents: a state, and the part of it to show. */

@@ -59,9 +59,9 @@ process.exitCode = wronglyProven > 0 ? 1 : 0;
 async function measured(lab: Lab, kind: Kind): Promise<string> {
   const runs = await ChangedRuns.of(lab);
   const pool = (await layoutMutationsOf(lab)).filter(kind.accepts);
-  const right = new Map<string, Seen>();
+  const expectedHashes = new Map<string, Seen>();
   for (const one of listedScenarios(lab)) {
-    right.set(one.id, await seenOf(scenarioOfSuite(lab, one).start()));
+    expectedHashes.set(one.id, await seenOf(scenarioOfSuite(lab, one).start()));
   }
   const counts: Record<Said, number> = { all: 0, part: 0, other: 0, nothing: 0 };
   let proven = 0;
@@ -69,18 +69,20 @@ async function measured(lab: Lab, kind: Kind): Promise<string> {
   for (let made = 0; made < count; ) {
     const members = drawn(pool, kind.size, draws);
     if (!runs.canCombine(members.map(({ part }) => part))) continue;
-    const evidence = await evidenceOf(lab, runs, members, right);
+    const evidence = await evidenceOf(lab, runs, members, expectedHashes);
     if (evidence === null) continue;
     made++;
     const found = await severalGiving(evidence, { work: WORK });
-    const said = saidOf(members, found);
-    counts[said]++;
+    const outcome = saidOf(members, found);
+    counts[outcome]++;
     const isProven = found.sets[0]?.certainty === "proven";
     if (isProven) proven++;
-    if (isProven && said === "other") wronglyProven++;
+    if (isProven && outcome === "other") wronglyProven++;
     const names = found.sets.map((set) => namesOf(set.members).join(" + ")).join(" | ");
     const truth = namesOf(members).join(" + ");
-    console.log(`${lab.id} ${said.padEnd(7)} ${isProven ? "proven" : "      "} ${truth}: ${names}`);
+    console.log(
+      `${lab.id} ${outcome.padEnd(7)} ${isProven ? "proven" : "      "} ${truth}: ${names}`,
+    );
   }
   const { all, part, other, nothing } = counts;
   return `| ${lab.id} | ${kind.name} | ${count} | ${all} | ${part} | ${other} | ${nothing} | ${proven} |`;
@@ -114,14 +116,14 @@ async function evidenceOf(
   lab: Lab,
   runs: ChangedRuns,
   members: readonly Hypothesis[],
-  right: ReadonlyMap<string, Seen>,
+  expectedHashes: ReadonlyMap<string, Seen>,
 ): Promise<Evidence | null> {
   const parts = members.map(({ part }) => part);
   const cases: Evidence["cases"][number][] = [];
   try {
     for (const one of listedScenarios(lab)) {
       const scenario = scenarioOfSuite(lab, one);
-      const expected = right.get(one.id) as Seen;
+      const expected = expectedHashes.get(one.id) as Seen;
       const seen = await seenOf(runs.start(parts, scenario));
       const states = seen.digests.map((sha256, step) => {
         const agrees = sha256 === expected.digests[step];

@@ -121,9 +121,9 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
     progress: (text) =>
       console.error(`${((performance.now() - start) / 1000).toFixed(0).padStart(5)} s  ${text}`),
   });
-  const words = ({ dump, all }: Counts): string => `${all} (${dump} in a final dump)`;
+  const describeCounts = ({ dump, all }: Counts): string => `${all} (${dump} in a final dump)`;
   console.log(
-    `${lab.id}: ${found.scenarios.length} scenarios of ${found.candidates}, beside ${base.length} of the other suites, show ${words(found.shown)} of ${words(found.seen)} mutations that any of these shows`,
+    `${lab.id}: ${found.scenarios.length} scenarios of ${found.candidates}, beside ${base.length} of the other suites, show ${describeCounts(found.shown)} of ${describeCounts(found.seen)} mutations that any of these shows`,
   );
   return found.scenarios;
 }

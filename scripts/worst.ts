@@ -30,7 +30,7 @@ async function show(
   name: string,
   requests: readonly Row[],
   memory: number,
-  isLeft = false,
+  clientsDisconnect = false,
 ): Promise<void> {
   const { status, seconds, cpu, rss, latency } = await costOf(requests);
   const held = await heldBy(requests);
@@ -40,7 +40,7 @@ async function show(
     cpu > GOALS.cpu_seconds ||
     held > memory ||
     (!isCrowd && Math.min(latency.wait, latency.busy) > GOALS.latency_ms) ||
-    !(isLeft ? /^(left|200)(\/(left|200))*$/ : /^[24]\d\d(\/[24]\d\d)*$/).test(status);
+    !(clientsDisconnect ? /^(left|200)(\/(left|200))*$/ : /^[24]\d\d(\/[24]\d\d)*$/).test(status);
   if (isMissed) missed++;
   const figures = [
     name.padEnd(58),
@@ -64,8 +64,8 @@ for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
     AT_ONCE_MB,
   );
 }
-for (const { name, requests, memory_mb, clientsDisconnect: isLeft } of CROWDS) {
-  if (name.includes(wanted)) await show(name, requests, memory_mb, isLeft);
+for (const { name, requests, memory_mb, clientsDisconnect } of CROWDS) {
+  if (name.includes(wanted)) await show(name, requests, memory_mb, clientsDisconnect);
 }
 await stopCachedOracles();
 console.log(missed === 0 ? "every row is within the goals" : `${missed} rows miss a goal`);

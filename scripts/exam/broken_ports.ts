@@ -75,12 +75,12 @@ const MUTATIONS: readonly Mutation[] = [
 
 /** The first step after which a run with a bug differs from the correct run. */
 function firstDivergentStep(scenario: Scenario, bug: string): number {
-  const [right, wrong] = [scenario.start(), scenario.start({ bugs: [{ bug, variant: 0 }] })];
+  const [correct, wrong] = [scenario.start(), scenario.start({ bugs: [{ bug, variant: 0 }] })];
   const input = (run: Run): Uint8Array => run.digestInput();
-  for (let step = 0; step < right.steps; step++) {
-    right.step();
+  for (let step = 0; step < correct.steps; step++) {
+    correct.step();
     wrong.step();
-    if (!areEqual(input(right), input(wrong))) return step;
+    if (!areEqual(input(correct), input(wrong))) return step;
   }
   throw new Error(`${bug} does not show in ${scenario.command}`);
 }
@@ -106,13 +106,14 @@ export async function buildBroken(
   port: Port,
   lab: Lab,
   folder: string,
-  one: Edit,
+  edit: Edit,
 ): Promise<string> {
   cpSync(folderOf(port), folder, { recursive: true });
-  const file = join(folder, one.file);
+  const file = join(folder, edit.file);
   const source = readFileSync(file, "utf8");
-  if (source.split(one.from).length !== 2) throw new Error(`${one.file} has not once ${one.from}`);
-  writeFileSync(file, source.replace(one.from, one.to));
+  if (source.split(edit.from).length !== 2)
+    throw new Error(`${edit.file} has not once ${edit.from}`);
+  writeFileSync(file, source.replace(edit.from, edit.to));
   const words = ["build", "-buildvcs=false", "-o", "build/", `./cmd/${lab.program}`];
   const { status, stderr } = await run("go", words, folder);
   if (status !== 0) throw new Error(`go ${words.join(" ")}: ${stderr}`);
@@ -156,13 +157,13 @@ export async function examineBrokenPorts({ tally, ports }: DeepRun): Promise<voi
     try {
       const program = await buildBroken(go, lab, folder, mutation);
       const { after, bugs } = await bisect(lab, program, scenario);
-      const truth = firstDivergentStep(scenario, mutation.bug);
-      const said = `${lab.step_name} ${after}, ${bugs.join(" or ") || "no bug"}`;
+      const expectedStep = firstDivergentStep(scenario, mutation.bug);
+      const summary = `${lab.step_name} ${after}, ${bugs.join(" or ") || "no bug"}`;
       const isFound = tally.check(
-        after === truth && bugs.includes(mutation.bug),
-        `${lab.program} with ${mutation.bug} is wrong from ${lab.step_name} ${truth} on; bisected to ${said}`,
+        after === expectedStep && bugs.includes(mutation.bug),
+        `${lab.program} with ${mutation.bug} is wrong from ${lab.step_name} ${expectedStep} on; bisected to ${summary}`,
       );
-      row(`${lab.id} ${isFound ? "found" : "NOT FOUND"}`, [said]);
+      row(`${lab.id} ${isFound ? "found" : "NOT FOUND"}`, [summary]);
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -96,13 +96,13 @@ async function buildChanged(port: Port, edit: Edit): Promise<string> {
 async function play(tally: Tally, change: Change, folder: string): Promise<void> {
   const check = (what: string, isCorrect: boolean, log: string) =>
     tally.check(isCorrect, `${change.name}: ${what}\n${log}`);
-  const assay = async (words: readonly string[], code = 0, says = /./) => {
+  const assay = async (words: readonly string[], code = 0, pattern = /./) => {
     const { status, stdout, stderr } = await run(
       process.execPath,
       [join(ROOT, "src/cli/start.js"), ...words],
       ROOT,
     );
-    check(`assay ${words.join(" ")}`, status === code && says.test(stdout), stdout + stderr);
+    check(`assay ${words.join(" ")}`, status === code && pattern.test(stdout), stdout + stderr);
   };
   const option = (program: string) => `--program=${shellWord(program)}`;
   const names = PORTS.map(({ name }) => name);

@@ -25,17 +25,20 @@ export async function examineCheckedPorts(run: DeepRun): Promise<void> {
 async function examineRefusals({ tally }: DeepRun, port: Port): Promise<void> {
   for (const { program } of LABS) {
     const lines = refusedLines(program);
-    const answers = await answersOf(programOf(port, program), lines);
-    const right = lines.filter((line, i) => {
-      const { printed, exitCode } = answers[i] ?? {};
-      const said = `exit code ${exitCode}, printed ${JSON.stringify(printed)}`;
+    const results = await answersOf(programOf(port, program), lines);
+    const passed = lines.filter((line, i) => {
+      const { printed, exitCode } = results[i] ?? {};
+      const summary = `exit code ${exitCode}, printed ${JSON.stringify(printed)}`;
       const isRefused = exitCode === 2 && printed === "";
       return tally.check(
         isRefused,
-        `${port.name}: ${program} ${line}: ${said}; expected a refusal`,
+        `${port.name}: ${program} ${line}: ${summary}; expected a refusal`,
       );
     });
-    row(`${port.name} ${program}`, [mark(right.length, lines.length), "bad command lines refused"]);
+    row(`${port.name} ${program}`, [
+      mark(passed.length, lines.length),
+      "bad command lines refused",
+    ]);
   }
 }
 

@@ -28,8 +28,8 @@ export function examineExampleLab(tally: Tally): void {
       for (const { name: id, outcome, report } of found.cases) {
         const { field = "", culprit = null } = report?.first_divergence ?? {};
         const isFound = /^rows\[\d+\]$/.test(field) && culprit?.text.includes("old board") === true;
-        const isRight = name === "planted" ? isFound : outcome === "passed";
-        tally.check(isRight, `${id} of the ${name}: ${outcome} ${field}`);
+        const isCorrect = name === "planted" ? isFound : outcome === "passed";
+        tally.check(isCorrect, `${id} of the ${name}: ${outcome} ${field}`);
       }
     }
   } catch (error) {

@@ -44,7 +44,7 @@ function examplesOf(block: string): Example[] {
 
 /** Runs a command in a shell that finds `assay`. Returns the output, with the documented URL in place of the real one. */
 function paste(command: string, origin: string, folder: string): Promise<string> {
-  const there = command.replaceAll(DOCUMENTED_ORIGIN, origin);
+  const localCommand = command.replaceAll(DOCUMENTED_ORIGIN, origin);
   const path = [join(ROOT, "bin"), dirname(process.execPath), process.env["PATH"]].join(delimiter);
   const options = {
     cwd: folder,
@@ -53,7 +53,7 @@ function paste(command: string, origin: string, folder: string): Promise<string>
     env: { ...process.env, PATH: path },
   };
   return new Promise((resolve) => {
-    const child = exec(`exec 2>&1; ${there}`, options, (_, printed) => {
+    const child = exec(`exec 2>&1; ${localCommand}`, options, (_, printed) => {
       resolve(onAnyMachine(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
     });
     child.stdin?.end();
@@ -90,7 +90,7 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
     const examples = [...document.matchAll(BLOCKS)].flatMap(([, block]) => examplesOf(block ?? ""));
     if (examples.length === 0) continue;
     all += examples.length;
-    const right = await inTemporaryFolder(document, async (folder) => {
+    const passed = await inTemporaryFolder(document, async (folder) => {
       let count = 0;
       for (const { command, output } of examples) {
         const printed = await paste(command, origin, folder);
@@ -99,7 +99,7 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
       }
       return count;
     });
-    row(path, [mark(right, examples.length)]);
+    row(path, [mark(passed, examples.length)]);
   }
   tally.check(all > 5, `only ${all} examples were found in the documents`);
 }

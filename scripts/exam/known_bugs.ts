@@ -62,11 +62,11 @@ interface Shown {
 /** Every variant of every bug that can be seen in the suites, with the first scenario that reveals it. */
 function shownBugs(lab: Lab): Shown[] {
   const scenarios = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
-  const right = scenarios.map(simulate);
+  const expectedDumps = scenarios.map(simulate);
   return lab.bugs.flatMap(variantsOf).flatMap((variant) => {
     for (const [i, scenario] of scenarios.entries()) {
       const dump = dumpWith(scenario, variant);
-      if (!areEqual(dump, right[i] as Uint8Array)) return [{ variant, scenario, dump }];
+      if (!areEqual(dump, expectedDumps[i] as Uint8Array)) return [{ variant, scenario, dump }];
     }
     return [];
   });

@@ -70,24 +70,24 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
     for (const port of built) {
       const program = programOf(port, lab.program);
       const random = randomCases(lab, draws, RANDOM_RUNS).map(({ scenario }) => scenario);
-      const listed = random.slice(0, LISTED_RUNS);
+      const logged = random.slice(0, LISTED_RUNS);
       const groups = {
         "random runs": await Promise.all(random.map(hashOf)),
-        digests: [...recordedDigests(lab), ...(await Promise.all(listed.map(digestsOf)))],
-        events: await Promise.all(listed.map(eventsOf)),
+        digests: [...recordedDigests(lab), ...(await Promise.all(logged.map(digestsOf)))],
+        events: await Promise.all(logged.map(eventsOf)),
       };
       for (const [name, expected] of Object.entries(groups)) {
         const answers = await answersOf(
           program,
           expected.map(({ flags }) => flags),
         );
-        let right = 0;
+        let passed = 0;
         for (const [i, { flags, sha256 }] of expected.entries()) {
           const printed = answers[i]?.printed ?? "";
           const found = name === "random runs" ? printed : await textSha256(printed);
-          if (tally.check(found === sha256, `${program} ${flags}`)) right++;
+          if (tally.check(found === sha256, `${program} ${flags}`)) passed++;
         }
-        rows.set(name, [...(rows.get(name) ?? []), mark(right, expected.length)]);
+        rows.set(name, [...(rows.get(name) ?? []), mark(passed, expected.length)]);
       }
     }
     for (const [name, marks] of rows) row(`${lab.id} ${name}`, marks);

@@ -4,9 +4,9 @@ export function row(name: string, columns: readonly string[]): void {
 }
 
 /** Formats a pass count as `3/4`, or as `ok` or `FAILED` for a single check. */
-export function mark(right: number, all: number): string {
-  if (all === 1) return right === 1 ? "ok" : "FAILED";
-  return `${right}/${all}`;
+export function mark(passed: number, total: number): string {
+  if (total === 1) return passed === 1 ? "ok" : "FAILED";
+  return `${passed}/${total}`;
 }
 
 /** Seconds since `start`, a value of performance.now(). */

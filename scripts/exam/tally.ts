@@ -5,15 +5,15 @@ export class Tally {
   readonly failures: string[] = [];
 
   /** Counts one check. If it fails, `what` says why. Returns whether it passed. */
-  check(isRight: boolean, what: string): boolean {
-    this.count(isRight ? 1 : 0, 1);
-    if (!isRight) this.failures.push(what);
-    return isRight;
+  check(hasPassed: boolean, what: string): boolean {
+    this.count(hasPassed ? 1 : 0, 1);
+    if (!hasPassed) this.failures.push(what);
+    return hasPassed;
   }
 
   /** Counts checks whose failures are described together. */
-  count(right: number, all: number): void {
-    this.passed += right;
-    this.failed += all - right;
+  count(passed: number, total: number): void {
+    this.passed += passed;
+    this.failed += total - passed;
   }
 }

@@ -119,14 +119,14 @@ async function nextDiff(draws: Draws): Promise<Attempt> {
 /** Two files of a binary format. Most are damaged, and half name their format. Parsing must not change the bytewise verdict. */
 async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
   const { format, ...valid } = await binaryFiles(draws);
-  const spoiled = (bytes: Uint8Array<ArrayBuffer>) => {
+  const corrupt = (bytes: Uint8Array<ArrayBuffer>) => {
     const at = draws.below(bytes.length + 1);
     if (at === bytes.length || draws.below(2) === 0) return damage(draws, bytes);
     return bytes.with(at, draws.pick([0, 0xff, draws.below(256), (bytes[at] as number) + 1]));
   };
-  const expected = draws.below(8) === 0 ? spoiled(valid.expected) : valid.expected;
+  const expected = draws.below(8) === 0 ? corrupt(valid.expected) : valid.expected;
   const actual =
-    draws.below(3) === 0 ? valid.actual : spoiled(draws.pick([expected, valid.actual]));
+    draws.below(3) === 0 ? valid.actual : corrupt(draws.pick([expected, valid.actual]));
   const request = new Response(
     formOf({ expected, actual, ...(draws.below(2) === 0 && { as: format }) }),
   );
@@ -172,7 +172,7 @@ export async function bombard(
   areAllBinary = false,
 ): Promise<string[]> {
   const wrong: string[] = [];
-  const right = subjects();
+  const dumps = subjects();
   let sent = 0;
   const worker = async (): Promise<void> => {
     while (sent < count) {
@@ -180,7 +180,7 @@ export async function bombard(
       const kind = areAllBinary ? 0 : draws.below(10);
       const attempt = await ([nextBinaryDiff, nextDiff, nextDiff][kind] ?? nextVerify)(
         draws,
-        right,
+        dumps,
       );
       const { path, body, headers, checkReport } = attempt;
       const response = await fetch(url + path, { method: "POST", body, headers });

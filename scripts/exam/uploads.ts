@@ -7,13 +7,13 @@ import { row } from "./table.ts";
 function rawRequest(origin: string, request: string): Promise<string> {
   const { hostname, port } = new URL(origin);
   return new Promise((resolve, reject) => {
-    let answer = "";
+    let response = "";
     const socket = connect({ host: hostname, port: Number(port), allowHalfOpen: true });
     socket.setEncoding("latin1");
     socket.on("data", (chunk) => {
-      answer += chunk;
+      response += chunk;
     });
-    socket.on("close", () => resolve(answer.split("\r\n")[0] ?? ""));
+    socket.on("close", () => resolve(response.split("\r\n")[0] ?? ""));
     socket.on("error", reject);
     socket.setTimeout(10_000, () => socket.destroy(new Error("no answer in 10 s")));
     socket.end(request, "latin1");

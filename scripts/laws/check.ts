@@ -98,11 +98,11 @@ function drawOptions(draws: Draws, format: LawFormat): ModelOptions {
   };
 }
 
-function optionsOf(model: ModelOptions, format: LawFormat, above = "") {
+function optionsOf(model: ModelOptions, format: LawFormat, prefix = "") {
   const pathOf = (rule: ModelRule) => {
     const path = format.path(rule) as string;
-    if (above === "" || path.endsWith("=")) return path;
-    return path.startsWith("[") ? above + path : `${above}.${path}`;
+    if (prefix === "" || path.endsWith("=")) return path;
+    return path.startsWith("[") ? prefix + path : `${prefix}.${path}`;
   };
   return {
     ...format.options,

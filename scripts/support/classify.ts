@@ -109,31 +109,31 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   );
   scenarios.forEach((scenario, i) => {
     progress(`${lab.id}: listed scenario ${i + 1} of ${scenarios.length}`);
-    const made = cache.getOrCompute(scenario.flags, () => {
-      const examined = new Examined(scenario, mutations);
+    const results = cache.getOrCompute(scenario.flags, () => {
+      const runner = new Examined(scenario, mutations);
       const numbers = Array.from({ length: mutations.count }, (_, index) => index + 1);
       return {
-        mutants: numbers.map((number) => examined.mutant(number)),
-        bugs: bugs.map(({ bug }) => examined.runBug(bug).signature),
+        mutants: numbers.map((number) => runner.mutant(number)),
+        bugs: bugs.map(({ bug }) => runner.runBug(bug).signature),
       };
     });
-    for (const [index, { outcome, signature }] of made.mutants.entries()) {
+    for (const [index, { outcome, signature }] of results.mutants.entries()) {
       records[index + 1]?.outcomes.add(outcome);
       records[index + 1]?.letters.push(LETTERS[outcome]);
       records[index + 1]?.signatures.push(signature);
     }
     for (const [index, { signatures }] of bugs.entries()) {
-      signatures.push(made.bugs[index] as string);
+      signatures.push(results.bugs[index] as string);
     }
   });
 
   const randoms = randomScenarios(lab, seed);
   const listedFlags = scenarios.map(({ flags }) => flags);
-  const sights = new Records<{ readonly outcomes: readonly Outcome[] }>(lab, "random", {
+  const randomCache = new Records<{ readonly outcomes: readonly Outcome[] }>(lab, "random", {
     seed,
     listedFlags,
   });
-  let looked = 0;
+  let randomRuns = 0;
   for (let i = 0; i < Math.min(random, ONE_BY_ONE) && performance.now() < end; i++) {
     const scenario = randoms.next().value;
     const open = records.flatMap(({ outcomes }, number) =>
@@ -141,25 +141,27 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     );
     if (i % 20 === 0)
       progress(`${lab.id}: random scenario ${i} of ${random}, ${open.length} mutants open`);
-    const { outcomes } = sights.getOrCompute(scenario.flags, () => {
-      const examined = new Examined(scenario, mutations);
-      return { outcomes: open.map((number) => examined.outcomeOf(number)) };
+    const { outcomes } = randomCache.getOrCompute(scenario.flags, () => {
+      const runner = new Examined(scenario, mutations);
+      return { outcomes: open.map((number) => runner.outcomeOf(number)) };
     });
     for (const [index, number] of open.entries()) {
       records[number]?.outcomes.add(outcomes[index] as Outcome);
     }
-    looked++;
+    randomRuns++;
   }
   const unseen = records.flatMap(({ outcomes }, number) =>
     number > 0 && isUnseen(outcomes) ? [number] : [],
   );
   const groups = new GroupedSights(unseen, mutations);
-  for (; looked < random && performance.now() < end; looked++) {
-    if (looked % 200 === 0)
-      progress(`${lab.id}: random scenario ${looked} of ${random}, ${groups.size} mutants unseen`);
-    const examined = new Examined(randoms.next().value, mutations);
-    for (const number of groups.shownBy(examined)) {
-      records[number]?.outcomes.add(examined.outcomeOf(number));
+  for (; randomRuns < random && performance.now() < end; randomRuns++) {
+    if (randomRuns % 200 === 0)
+      progress(
+        `${lab.id}: random scenario ${randomRuns} of ${random}, ${groups.size} mutants unseen`,
+      );
+    const runner = new Examined(randoms.next().value, mutations);
+    for (const number of groups.shownBy(runner)) {
+      records[number]?.outcomes.add(runner.outcomeOf(number));
     }
   }
 
@@ -172,7 +174,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     scenarios: listedScenarios(lab)
       .slice(0, options.listed)
       .map(({ id }) => id),
-    random: looked,
+    random: randomRuns,
     seed,
     unseen: keysOf(
       numbersBy(({ outcomes }) => isUnseen(outcomes)),
@@ -197,11 +199,11 @@ function withDumps(
   const numbers = new Map(ids.map((id, index) => [keyOf(id), index + 1]));
   const rows = classes.map(({ outcomes }) => [...outcomes]);
   for (const [column, scenario] of scenarios.entries()) {
-    const examined = new Examined(scenario, mutations);
+    const runner = new Examined(scenario, mutations);
     for (const [i, { members }] of classes.entries()) {
       const row = rows[i] as string[];
       if (row[column] !== LETTERS.dump) continue;
-      row[column] = examined.letterOfDump(numbers.get(members[0] as string) as number);
+      row[column] = runner.letterOfDump(numbers.get(members[0] as string) as number);
     }
   }
   return classes.map((one, i) => ({ ...one, outcomes: (rows[i] as string[]).join("") }));

@@ -28,15 +28,15 @@ function coversOf(
   size: number,
   bounds: CoverBounds,
 ): number[][] {
-  const having = new Map<bigint, readonly number[]>();
+  const setsByMember = new Map<bigint, readonly number[]>();
   for (let bit = 1n; bit <= everything; bit <<= 1n) {
     if ((everything & bit) === 0n) continue;
-    having.set(
+    setsByMember.set(
       bit,
       sets.flatMap((set, index) => ((set & bit) !== 0n ? [index] : [])),
     );
   }
-  const rarestFirst = [...having].sort(([, a], [, b]) => a.length - b.length);
+  const rarestFirst = [...setsByMember].sort(([, a], [, b]) => a.length - b.length);
   const found: number[][] = [];
   let branches = 0;
   const extend = (chosen: readonly number[], covered: bigint): void => {

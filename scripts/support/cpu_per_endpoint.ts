@@ -110,7 +110,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
     const dumps = new Map<Scenario, Uint8Array[]>();
     for (const { scenario } of SCENARIOS)
       dumps.set(scenario, await wrongDumps(scenario, kind, 3 * REQUESTS));
-    const ask = (scenario: Scenario, serial: number): Ask => {
+    const makeRequest = (scenario: Scenario, serial: number): Ask => {
       const all = dumps.get(scenario) ?? [];
       // Empty parameters make each URL unique, so that no response comes from the cache.
       return posted(
@@ -119,7 +119,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
         () => all[serial % all.length] as Uint8Array,
       );
     };
-    endpoints.push([`verify, ${kind}, looked up`, ask]);
+    endpoints.push([`verify, ${kind}, looked up`, makeRequest]);
   }
   return endpoints;
 }
@@ -164,16 +164,16 @@ export async function cpuRows(): Promise<void> {
 
 async function row(
   { url, cpu }: Counted,
-  [name, ask]: Endpoint,
+  [name, makeRequest]: Endpoint,
   requests: number,
 ): Promise<number> {
   const warmUps = requests / 3;
   const means: Figure[] = [];
   for (const { name: scenario, scenario: one } of SCENARIOS) {
-    const asks = Array.from({ length: requests }, (_, i) => ask(one, 1_000 + i));
-    for (const warmUp of asks.slice(0, warmUps)) await send(url, warmUp);
+    const batch = Array.from({ length: requests }, (_, i) => makeRequest(one, 1_000 + i));
+    for (const warmUp of batch.slice(0, warmUps)) await send(url, warmUp);
     const before = cpu();
-    for (const counted of asks.slice(warmUps)) await send(url, counted);
+    for (const counted of batch.slice(warmUps)) await send(url, counted);
     means.push({ name: scenario, ...since(before, cpu(), requests - warmUps) });
   }
   print(`  ${name}`, means);
@@ -183,7 +183,7 @@ async function row(
 /** Measures the first request to a new isolate, with the last published scenario of each lab. */
 async function firstRow(
   bindings: Readonly<Record<string, number>>,
-  [name, ask]: Endpoint,
+  [name, makeRequest]: Endpoint,
 ): Promise<void> {
   const all: Figure[] = [];
   for (const lab of LABS) {
@@ -197,7 +197,7 @@ async function firstRow(
         // start.
         await send(url, { path: "/openapi.json" });
         const before = cpu();
-        await send(url, ask(one.scenario, 1));
+        await send(url, makeRequest(one.scenario, 1));
         times.push(since(before, cpu(), 1));
       } finally {
         await stop();
@@ -223,8 +223,8 @@ function meanOf(figures: readonly Figure[], of: keyof Cpu): number {
 
 /** Prints the mean values, with and without the other threads, and the highest one. */
 function print(what: string, figures: readonly Figure[]): void {
-  const [dearest] = figures.toSorted((a, b) => b.own - a.own);
-  const shown = [meanOf(figures, "all"), meanOf(figures, "own"), dearest?.own ?? 0];
+  const [slowest] = figures.toSorted((a, b) => b.own - a.own);
+  const shown = [meanOf(figures, "all"), meanOf(figures, "own"), slowest?.own ?? 0];
   const columns = shown.map((cpu) => cpu.toFixed(2).padStart(8)).join("");
-  console.log(`${what.padEnd(62)}${columns}  ${dearest?.name ?? ""}`);
+  console.log(`${what.padEnd(62)}${columns}  ${slowest?.name ?? ""}`);
 }

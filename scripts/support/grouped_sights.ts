@@ -28,12 +28,12 @@ export class GroupedSights {
   }
 
   /** The mutations that this scenario reveals. They aren't tried again. */
-  shownBy(scene: Scene): number[] {
+  shownBy(detector: Scene): number[] {
     const before = this.groups.flat();
-    this.groups = this.groups.flatMap((group) => unseen(group, scene));
+    this.groups = this.groups.flatMap((group) => unseen(group, detector));
     const left = new Set(this.groups.flat());
     if (this.groups.length >= 2 * this.countAfterMerge) {
-      this.groups = this.merge(this.groups, (numbers) => scene.isSeen(numbers));
+      this.groups = this.merge(this.groups, (numbers) => detector.isSeen(numbers));
       this.countAfterMerge = this.groups.length;
     }
     return before.filter((number) => !left.has(number));
@@ -41,28 +41,28 @@ export class GroupedSights {
 
   /** Merges groups, trying each pair once. */
   private merge(groups: readonly Group[], isSeen: Scene["isSeen"]): Group[] {
-    const made: Group[] = [];
+    const merged: Group[] = [];
     for (const group of groups.toSorted((a, b) => b.length - a.length)) {
-      const at = made.findIndex((other) => {
+      const at = merged.findIndex((other) => {
         const both = [...other, ...group];
         return this.mutations.areCompatible(both) && !isSeen(both);
       });
-      if (at < 0) made.push(group);
-      else made[at] = [...(made[at] ?? []), ...group];
+      if (at < 0) merged.push(group);
+      else merged[at] = [...(merged[at] ?? []), ...group];
     }
-    return made;
+    return merged;
   }
 }
 
 /** Drops the members that the scenario detects. Returns the rest, in groups that it doesn't detect. */
-function unseen(group: Group, scene: Scene): Group[] {
-  if (!scene.isSeen(group)) return [group];
+function unseen(group: Group, detector: Scene): Group[] {
+  if (!detector.isSeen(group)) return [group];
   if (group.length === 1) return [];
   const middle = group.length >> 1;
   const halves = [group.slice(0, middle), group.slice(middle)].flatMap((half) =>
-    unseen(half, scene),
+    unseen(half, detector),
   );
   const rest = halves.flat();
   const isAnyShown = rest.length < group.length;
-  return isAnyShown && rest.length > 0 && !scene.isSeen(rest) ? [rest] : halves;
+  return isAnyShown && rest.length > 0 && !detector.isSeen(rest) ? [rest] : halves;
 }

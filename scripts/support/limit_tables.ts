@@ -69,8 +69,8 @@ const SECTIONS: Readonly<Record<string, Bounded>> = {
 };
 
 export function limitTables(): string {
-  const sections = Object.entries(SECTIONS).map(([title, bounded]) => {
-    const rows = Object.entries(bounded).map(([name, what]) => [
+  const sections = Object.entries(SECTIONS).map(([title, descriptions]) => {
+    const rows = Object.entries(descriptions).map(([name, what]) => [
       code(name),
       valueText(name as keyof typeof LIMITS),
       what,

@@ -95,7 +95,7 @@ async function measure(
   requests: number,
 ): Promise<Measured> {
   const deck = kinds.flatMap((kind) => Array<Kind>(kind.share).fill(kind));
-  const answers: { kind: Kind; latency: number }[] = [];
+  const responses: { kind: Kind; latency: number }[] = [];
   let sent = 0;
   const client = async (): Promise<void> => {
     while (sent < requests) {
@@ -109,18 +109,18 @@ async function measure(
       );
       const text = await response.text();
       if (!response.ok) throw new Error(`${kind.name}: ${response.status} ${text}`);
-      answers.push({ kind, latency: performance.now() - start });
+      responses.push({ kind, latency: performance.now() - start });
     }
   };
   const busy = (): number => oracle.cpu().own + oracle.delayed();
   const [start, busyBefore] = [performance.now(), busy()];
   await Promise.all(Array.from({ length: clients }, client));
   const elapsed = performance.now() - start;
-  return { elapsed, idle: Math.max(0, elapsed - (busy() - busyBefore)), responses: answers };
+  return { elapsed, idle: Math.max(0, elapsed - (busy() - busyBefore)), responses };
 }
 
-function medianOf(kind: Kind, { responses: answers }: Measured): number {
-  const latencies = answers.filter((one) => one.kind === kind).map(({ latency }) => latency);
+function medianOf(kind: Kind, { responses }: Measured): number {
+  const latencies = responses.filter((one) => one.kind === kind).map(({ latency }) => latency);
   return latencies.sort((a, b) => a - b)[latencies.length >> 1] ?? 0;
 }
 
@@ -146,15 +146,15 @@ export async function loadRows(): Promise<void> {
       "idle",
       ...cheap.map(({ name }) => name),
     ]);
-    let alone: number | undefined;
+    let singleClientMs: number | undefined;
     for (const clients of CLIENTS) {
       const measured = await measure(oracle, kinds, clients, REQUESTS);
       const { elapsed, idle } = measured;
-      alone ??= elapsed;
+      singleClientMs ??= elapsed;
       print([
         String(clients),
         ((1_000 * REQUESTS) / elapsed).toFixed(0),
-        (alone / elapsed).toFixed(2),
+        (singleClientMs / elapsed).toFixed(2),
         `${((100 * idle) / elapsed).toFixed(0)} %`,
         ...cheap.map((kind) => `${medianOf(kind, measured).toFixed(0)} ms`),
       ]);

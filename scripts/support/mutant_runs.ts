@@ -70,15 +70,16 @@ export class Examined {
   /** The outcome of a mutation. Faster than {@link runMutation}, because it computes no signature. */
   outcomeOf(number: number): Outcome {
     if (!this.reach.mutations.has(number)) return "same";
-    let isListed = true;
+    let digestsMatch = true;
     try {
       const run = this.start(number);
       for (let step = 0; step < this.scenario.steps; step++) {
         run.step();
-        if (isListed) isListed = areEqual(run.digestInput(), this.states[step] as Uint8Array);
+        if (digestsMatch)
+          digestsMatch = areEqual(run.digestInput(), this.states[step] as Uint8Array);
       }
       if (!areEqual(run.dump(), this.dump)) return "dump";
-      return isListed ? "same" : "listing";
+      return digestsMatch ? "same" : "listing";
     } catch (error) {
       if (error instanceof MutantEnded) return error.ending;
       throw error;
@@ -102,7 +103,7 @@ export class Examined {
 
   private compareRun(start: () => Run): Made {
     let hash = 0x811c9dc5;
-    let isListed = true;
+    let digestsMatch = true;
     try {
       const run = start();
       if (run.steps !== this.scenario.steps) throw new Error("another number of steps");
@@ -110,12 +111,12 @@ export class Examined {
         run.step();
         const state = run.digestInput();
         if (areEqual(state, this.states[step] as Uint8Array)) continue;
-        isListed = false;
+        digestsMatch = false;
         hash = mixed(mixedNumber(hash, step), state);
       }
       const dump = run.dump();
       const isSame = areEqual(dump, this.dump);
-      if (isSame && isListed) return SAME;
+      if (isSame && digestsMatch) return SAME;
       const outcome = isSame ? "listing" : "dump";
       return { outcome, signature: `${mixed(hash, dump).toString(36)}.${dump.length}` };
     } catch (error) {

@@ -26,15 +26,15 @@ const LABELS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
  * sends more than `message_limit` messages.
  */
 export function columnOf(
-  right: Run,
+  correct: Run,
   scenario: Scenario,
   variants: readonly VariantOfBug[],
   limits: Pick<RunOptions, "message_limit"> = {},
 ): string {
-  const labels = new Map([[keyOf(right.dump()), SURVIVES]]);
+  const labels = new Map([[keyOf(correct.dump()), SURVIVES]]);
   let column = "";
   for (const variant of variants) {
-    const key = keyOf(dumpWithBug(right, scenario, variant, limits));
+    const key = keyOf(dumpWithBug(correct, scenario, variant, limits));
     const label = labels.get(key) ?? LABELS[labels.size - 1];
     if (label === undefined) throw new Error("more wrong dumps than there are labels for them");
     labels.set(key, label);

@@ -18,40 +18,40 @@ export function withNewScenarios(
   const scenarios = listedScenarios(lab).map(({ id }) => id);
   const added = scenarios.filter((id) => !table.scenarios.includes(id));
   if (added.length === 0) return table;
-  const examined = added.map((id) => new Examined(scenarioById(lab, id), mutations));
-  const signatureOf = (made: readonly Made[]): string =>
-    made.map(({ signature }) => signature).join(" ");
-  const madeOf = (key: string): Made[] => examined.map((one) => one.mutant(numberOf(key)));
+  const runners = added.map((id) => new Examined(scenarioById(lab, id), mutations));
+  const signatureOf = (results: readonly Made[]): string =>
+    results.map(({ signature }) => signature).join(" ");
+  const resultsOf = (key: string): Made[] => runners.map((one) => one.mutant(numberOf(key)));
   const isStillSame = (key: string): boolean =>
-    madeOf(key).every(({ outcome }) => outcome === "same");
+    resultsOf(key).every(({ outcome }) => outcome === "same");
   // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its
   // fuel is spent.
   const isStillBroken = (key: string): boolean =>
-    examined.every((one) => !["dump", "listing"].includes(one.outcomeOf(numberOf(key))));
-  const ofBugs = protocolVariants(lab).map(({ bug, variant }) => ({
+    runners.every((one) => !["dump", "listing"].includes(one.outcomeOf(numberOf(key))));
+  const bugSignatures = protocolVariants(lab).map(({ bug, variant }) => ({
     name: `${bug}:${variant}`,
-    signature: signatureOf(examined.map((one) => one.runBug({ bug, variant }))),
+    signature: signatureOf(runners.map((one) => one.runBug({ bug, variant }))),
   }));
 
   /** Splits a class if the new scenarios tell its members apart. */
   const split = ({ members, outcomes, bugs }: MutationClassRow): MutationClassRow[] => {
     const groups = new Map<string, { results: readonly Made[]; members: string[] }>();
     for (const key of members) {
-      const made = madeOf(key);
-      const signature = signatureOf(made);
-      const group = groups.get(signature) ?? { results: made, members: [] };
+      const results = resultsOf(key);
+      const signature = signatureOf(results);
+      const group = groups.get(signature) ?? { results, members: [] };
       group.members.push(key);
       groups.set(signature, group);
     }
     return [...groups].map(([signature, group]) => {
       const first = numberOf(group.members[0] as string);
       const letters = group.results.map(({ outcome }, i) =>
-        outcome === "dump" ? (examined[i] as Examined).letterOfDump(first) : LETTERS[outcome],
+        outcome === "dump" ? (runners[i] as Examined).letterOfDump(first) : LETTERS[outcome],
       );
       const letterIn = (id: string): string =>
         outcomes[table.scenarios.indexOf(id)] ?? (letters[added.indexOf(id)] as string);
       const isLike = (name: string): boolean =>
-        ofBugs.some((one) => one.name === name && one.signature === signature);
+        bugSignatures.some((one) => one.name === name && one.signature === signature);
       return {
         members: group.members,
         outcomes: scenarios.map(letterIn).join(""),

@@ -58,18 +58,20 @@ function cppCommand(program: string, sources: ReadonlyMap<string, string>): stri
   );
   const standard = [...new Set([...sources.values()].join("").match(/^#include <\w+>/gm))].sort();
   const header = `build/${keyOf([COMPILE, ...standard])}.hpp`;
-  const made = (target: string, command: string): string =>
+  const buildIfMissing = (target: string, command: string): string =>
     `{ [ -f ${target} ] || { ${command} -o build/part && mv build/part ${target}; }; }`;
   const objects = [...sources.keys()]
     .filter((file) => own.test(file))
     .map((file) => ({ file, object: `build/${keyOf([COMPILE, ...textsOf(file, sources)])}.o` }));
   return [
     "mkdir -p build",
-    made(
+    buildIfMissing(
       `${header}.gch`,
       `echo '${standard.join("\n")}' >${header} && ${COMPILE} -x c++-header ${header}`,
     ),
-    ...objects.map(({ file, object }) => made(object, `${COMPILE} -include ${header} -c ${file}`)),
+    ...objects.map(({ file, object }) =>
+      buildIfMissing(object, `${COMPILE} -include ${header} -c ${file}`),
+    ),
     `c++ ${objects.map(({ object }) => object).join(" ")} -o build/${program}`,
   ].join(" && ");
 }

@@ -44,10 +44,12 @@ export class Engine {
   private readonly cache = new FileCache<readonly Claim[]>(`claims/${keyOfFolders(ENGINE)}.json`);
 
   /** The explanations for the wrong output of one scenario, best first. */
-  explainOutput(answer: WrongAnswer): Promise<readonly Claim[]> {
-    const { scenario, dump, listing } = answer;
-    const of = [dump, listing].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
-    return this.cache.getOrCompute(keyOf([scenario.command, ...of]), () => claimsOfAnswer(answer));
+  explainOutput(output: WrongAnswer): Promise<readonly Claim[]> {
+    const { scenario, dump, listing } = output;
+    const hashes = [dump, listing].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
+    return this.cache.getOrCompute(keyOf([scenario.command, ...hashes]), () =>
+      claimsOfAnswer(output),
+    );
   }
 
   /** The explanations for a program, by its output for the lab's suites and then for new scenarios. */

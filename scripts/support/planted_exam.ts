@@ -56,33 +56,34 @@ export async function examine(
   plant: Plant,
   built: Built,
   { lab, groups }: Trial,
-  right: Right,
+  expectedHashes: Right,
   engine: Engine,
 ): Promise<Examined> {
   const own = plant.shown_by === null ? [] : [scenarioOfFlags(lab, plant.shown_by)];
-  const sights = new Map<string, Sight>();
+  const detections = new Map<string, Sight>();
   const suites: SeenCase[] = [];
   let wrong: SeenCase | null = null;
   for (const { name, scenarios } of [...groups, { name: OWN_GROUP, scenarios: own }]) {
     const isSuite = name !== RANDOM_GROUP && name !== OWN_GROUP;
-    const cases = await (isSuite ? casesOfSuite : firstWrong)(built, scenarios, right);
-    sights.set(name, strongest(cases.map(sightOf)));
+    const cases = await (isSuite ? casesOfSuite : firstWrong)(built, scenarios, expectedHashes);
+    detections.set(name, strongest(cases.map(sightOf)));
     if (isSuite) suites.push(...cases);
     wrong ??= cases.find((one) => sightOf(one) !== "nothing") ?? null;
   }
   // Only explain the first failing scenario: explaining all would take longer than the runs, and a single scenario proves nothing.
-  const said = wrong === null ? [] : await engine.explainOutput(await answerIn(built, wrong));
-  const shows = [...sights.values()].some((sight) => sight !== "nothing");
+  const firstClaims =
+    wrong === null ? [] : await engine.explainOutput(await answerIn(built, wrong));
+  const isDetected = [...detections.values()].some((sight) => sight !== "nothing");
   // There is no second diagnosis from final hashes alone, because they can't prove a cause.
-  const concluded = shows ? await engine.explainProgram(lab, built, suites) : [];
+  const concluded = isDetected ? await engine.explainProgram(lab, built, suites) : [];
   return {
     plant,
-    detections: sights,
-    isDetected: shows,
-    first: said[0] ?? null,
+    detections,
+    isDetected,
+    first: firstClaims[0] ?? null,
     concluded: concluded[0] ?? null,
     wronglyProven: [
-      { claims: said, of: wrong?.scenario.command ?? "" },
+      { claims: firstClaims, of: wrong?.scenario.command ?? "" },
       { claims: concluded, of: "the suites" },
     ].flatMap(({ claims, of }) =>
       claims
@@ -96,7 +97,7 @@ export async function examine(
 async function casesOfSuite(
   built: Built,
   scenarios: readonly Scenario[],
-  right: Right,
+  expectedHashes: Right,
 ): Promise<SeenCase[]> {
   const cases: SeenCase[] = [];
   const hashes = await printedBy(built, scenarios, "hash");
@@ -104,8 +105,8 @@ async function casesOfSuite(
   for (const [i, scenario] of scenarios.entries()) {
     const printed = { hash: hashes[i] as string, listing: listings[i] as string };
     const [hash, listing] = [
-      await right.get(scenario, "hash"),
-      await right.get(scenario, "listing"),
+      await expectedHashes.get(scenario, "hash"),
+      await expectedHashes.get(scenario, "listing"),
     ];
     cases.push({ scenario, printed, expected: { hash, listing } });
   }
@@ -116,14 +117,14 @@ async function casesOfSuite(
 async function firstWrong(
   built: Built,
   scenarios: readonly Scenario[],
-  right: Right,
+  expectedHashes: Right,
 ): Promise<SeenCase[]> {
   for (const what of ["hash", "listing"] as const) {
     for (let from = 0; from < scenarios.length; from += AT_ONCE) {
       const some = scenarios.slice(from, from + AT_ONCE);
       const printed = await printedBy(built, some, what);
       for (const [i, scenario] of some.entries()) {
-        const expected = await right.get(scenario, what);
+        const expected = await expectedHashes.get(scenario, what);
         const actual = printed[i] as string;
         if (actual === expected) continue;
         const only = (value: string): Printed =>
@@ -140,9 +141,9 @@ function sightOf({ printed, expected }: SeenCase): Sight {
   return printed.listing === expected.listing ? "nothing" : "listing";
 }
 
-function strongest(sights: readonly Sight[]): Sight {
+function strongest(detections: readonly Sight[]): Sight {
   const order = ["dump", "listing"] as const;
-  return order.find((one) => sights.includes(one)) ?? "nothing";
+  return order.find((one) => detections.includes(one)) ?? "nothing";
 }
 
 /** The complete wrong output in a scenario. */

@@ -45,18 +45,18 @@ export function readPlants(folder: string = PLANTED): Plant[] {
 
 /** Reads a planted bug. `path` is relative to {@link PLANTED}. */
 export function plantOf(path: string, text: string): Plant {
-  const wrong = (what: string): Error => new Error(`${path}: ${what}`);
+  const parseError = (what: string): Error => new Error(`${path}: ${what}`);
   const [, lab, port, name] = /^([a-z]+)\/([a-z]+)\/([a-z0-9-]+)\.patch$/.exec(path) ?? [];
   if (lab === undefined || port === undefined || name === undefined) {
-    throw wrong("expected <lab>/<port>/<name>.patch");
+    throw parseError("expected <lab>/<port>/<name>.patch");
   }
   const [head = "", diff = ""] = text.split(/\n\n(?=--- )/, 2);
-  if (diff === "") throw wrong("expected headers, an empty line and a unified diff");
-  const headers = headersOf(head, wrong);
+  if (diff === "") throw parseError("expected headers, an empty line and a unified diff");
+  const headers = headersOf(head, parseError);
   const title = headers.get("Title") ?? "";
-  if (!/^[a-zA-Z].*\.$/.test(title)) throw wrong("expected Title: and a sentence");
+  if (!/^[a-zA-Z].*\.$/.test(title)) throw parseError("expected Title: and a sentence");
   const rules = listOf(headers.get("Rule"));
-  if (rules.length === 0) throw wrong("expected Rule: and the names of what it gets wrong");
+  if (rules.length === 0) throw parseError("expected Rule: and the names of what it gets wrong");
   return {
     id: `${lab}/${port}/${name}`,
     lab,
@@ -69,15 +69,15 @@ export function plantOf(path: string, text: string): Plant {
   };
 }
 
-function headersOf(head: string, wrong: (what: string) => Error): Map<Header, string> {
+function headersOf(head: string, parseError: (what: string) => Error): Map<Header, string> {
   const headers = new Map<Header, string>();
   for (const line of head.split("\n")) {
     const [, name, value = ""] = /^([A-Z][a-z ]*): (.+)$/.exec(line) ?? [];
     const header = HEADERS.find((one) => one === name);
     if (header === undefined) {
-      throw wrong(`${JSON.stringify(line)} is none of the headers ${HEADERS.join(", ")}`);
+      throw parseError(`${JSON.stringify(line)} is none of the headers ${HEADERS.join(", ")}`);
     }
-    if (headers.has(header)) throw wrong(`${header} stands twice`);
+    if (headers.has(header)) throw parseError(`${header} stands twice`);
     headers.set(header, value);
   }
   return headers;

@@ -52,11 +52,11 @@ function groupsOf([first]: readonly Examined[]): string[] {
 const CELLS: Readonly<Record<Sight, string>> = { dump: "dump", listing: "listing", nothing: "·" };
 
 function cells(groups: readonly string[], one: Examined): string[] {
-  const { plant, isDetected: shows, first, concluded } = one;
-  const said = [first, concluded].map((claim) => saidOf(plant, claim));
+  const { plant, isDetected, first, concluded } = one;
+  const claims = [first, concluded].map((claim) => saidOf(plant, claim));
   return [
     ...groups.map((group) => CELLS[one.detections.get(group) ?? "nothing"]),
-    ...(shows ? said : ["not seen", ""]),
+    ...(isDetected ? claims : ["not seen", ""]),
   ];
 }
 
@@ -78,35 +78,35 @@ function figures(all: readonly Examined[]): (readonly [what: string, count: numb
   const detected = groupsOf(all).flatMap((group): (readonly [string, number])[] => [
     [
       `detected by ${group}, by final hash`,
-      count(({ detections: sights }) => sights.get(group) === "dump"),
+      count(({ detections }) => detections.get(group) === "dump"),
     ],
     [
       `detected by ${group}, by hash or listing`,
-      count(({ detections: sights }) => sights.get(group) !== "nothing"),
+      count(({ detections }) => detections.get(group) !== "nothing"),
     ],
   ]);
-  const saying = (when: string, of: (one: Examined) => Claim | null) => {
-    const having = (certainties: readonly string[], isWanted: boolean | null): number =>
+  const claimTotals = (when: string, of: (one: Examined) => Claim | null) => {
+    const countClaims = (certainties: readonly string[], isWanted: boolean | null): number =>
       count((one) => {
         const claim = of(one);
         if (claim === null || !certainties.includes(claim.certainty)) return false;
         return isWanted === null || isRight(one.plant, claim) === isWanted;
       });
     return [
-      [`${when}: proven, rightly`, having(["proven"], true)],
-      [`${when}: proven, wrongly`, having(["proven"], false)],
-      [`${when}: reproduced by what it is`, having(["reproduces"], true)],
-      [`${when}: reproduced by something else`, having(["reproduces"], false)],
-      [`${when}: consistent, or likely`, having(["consistent", "likely"], null)],
+      [`${when}: proven, rightly`, countClaims(["proven"], true)],
+      [`${when}: proven, wrongly`, countClaims(["proven"], false)],
+      [`${when}: reproduced by what it is`, countClaims(["reproduces"], true)],
+      [`${when}: reproduced by something else`, countClaims(["reproduces"], false)],
+      [`${when}: consistent, or likely`, countClaims(["consistent", "likely"], null)],
       [`${when}: nothing`, count((one) => one.isDetected && of(one) === null)],
     ] as const;
   };
   return [
     ["all", all.length],
-    ["shown by some scenario that was tried", count(({ isDetected: shows }) => shows)],
+    ["shown by some scenario that was tried", count(({ isDetected }) => isDetected)],
     ...detected,
-    ...saying("said first", ({ first }) => first),
-    ...saying("said of the suites", ({ concluded }) => concluded),
+    ...claimTotals("said first", ({ first }) => first),
+    ...claimTotals("said of the suites", ({ concluded }) => concluded),
     ["said to be proven wrongly, in any place", count((one) => one.wronglyProven.length > 0)],
   ];
 }

@@ -23,7 +23,7 @@ interface Cut {
 export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, never> {
   const drawn = () => legalScenario(lab, lab.random(draws));
   const directed = () => legalScenario(lab, (lab.directed ?? lab.random)(draws));
-  const [restless, returning] = [
+  const [interrupted, returning] = [
     () => restlessCluster(lab, draws),
     () => returningLeader(lab, draws),
   ];
@@ -32,11 +32,11 @@ export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, neve
     lab.parameters["outage"] === undefined
       ? [drawn, directed]
       : [
-          restless,
+          interrupted,
           drawn,
-          restless,
+          interrupted,
           directed,
-          restless,
+          interrupted,
           returning,
           shifting,
           shifting,

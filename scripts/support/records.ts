@@ -20,10 +20,10 @@ export class Records<T extends object> {
   private readonly known = new Map<string, T>();
 
   /** `inputs` has everything that the results depend on besides the lab's simulation. */
-  constructor(lab: Lab, name: string, question: unknown) {
+  constructor(lab: Lab, name: string, inputs: unknown) {
     this.file = join(ROOT, "build/suites", `${lab.id}.${name}.jsonl`);
     mkdirSync(dirname(this.file), { recursive: true });
-    const key = keyOf(lab, question);
+    const key = keyOf(lab, inputs);
     const text = existsSync(this.file) ? readFileSync(this.file, "utf8") : "";
     const [first, ...lines] = text.split("\n");
     // The last line may be incomplete if the computation was stopped.
@@ -46,8 +46,8 @@ export class Records<T extends object> {
 }
 
 /** A hash of the inputs and of all sources of the lab's simulation and mutations. */
-function keyOf({ id }: Lab, question: unknown): string {
-  const hash = createHash("sha256").update(JSON.stringify(question));
+function keyOf({ id }: Lab, inputs: unknown): string {
+  const hash = createHash("sha256").update(JSON.stringify(inputs));
   const files = globSync(
     [
       "src/base/*.ts",

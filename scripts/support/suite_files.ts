@@ -70,14 +70,14 @@ export function writeSuites(
   kills: Kills,
   ambiguous: readonly string[],
 ): void {
-  const of = ({ version, scenarios }: FoundSuite): FoundData => ({
+  const serialize = ({ version, scenarios }: FoundSuite): FoundData => ({
     version,
     scenarios: scenarios.map(({ id, title, parameters, sha256, digests_sha256, size_bytes }) =>
       [id, size_bytes, sha256, digests_sha256, queryOf(parameters), title].join(" "),
     ),
   });
   const before = read(file);
-  const [catalogue, thorough] = [of(found.catalogue), of(found.thorough)];
+  const [catalogue, thorough] = [serialize(found.catalogue), serialize(found.thorough)];
   const isUnchanged = catalogue.version === before.catalogue.version;
   const earlier = isUnchanged ? earlierOf(before.thorough, thorough) : {};
   writeData(file, {
@@ -129,7 +129,7 @@ function queryOf(values: Readonly<Record<string, string | number>>): string {
 /** The lab's current suites, as a search would return them. */
 export function foundBefore(lab: Lab): FoundSuites {
   const own = ownScenarios(lab.suites);
-  const of = (id: "catalogue" | "thorough"): FoundSuite => {
+  const currentSuite = (id: "catalogue" | "thorough"): FoundSuite => {
     const suite = suiteById(lab.suites, id);
     if (suite === null) return NOT_SEARCHED;
     return { version: suite.version, scenarios: own.get(suite) ?? [] };
@@ -137,8 +137,8 @@ export function foundBefore(lab: Lab): FoundSuites {
   const listings = lab.scenarios.map(({ id, digests_sha256 }) => [id, digests_sha256] as const);
   return {
     listings: Object.fromEntries(listings),
-    catalogue: of("catalogue"),
-    thorough: of("thorough"),
+    catalogue: currentSuite("catalogue"),
+    thorough: currentSuite("thorough"),
   };
 }
 

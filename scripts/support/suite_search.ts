@@ -92,11 +92,11 @@ class Search {
   private examine(scenario: Scenario, must: readonly number[]): Candidate | null {
     const limits = { message_limit: MESSAGE_LIMIT };
     try {
-      const right = runOf(scenario, limits);
+      const correct = runOf(scenario, limits);
       const required = must.map((index) => this.targets[index] as VariantOfBug);
-      if (columnOf(right, scenario, required, limits).includes(SURVIVES)) return null;
-      const column = columnOf(right, scenario, this.targets, limits);
-      const work = right.messages + scenario.steps + right.dump().length;
+      if (columnOf(correct, scenario, required, limits).includes(SURVIVES)) return null;
+      const column = columnOf(correct, scenario, this.targets, limits);
+      const work = correct.messages + scenario.steps + correct.dump().length;
       const cost = work + COST_OF_A_CHARACTER * scenario.flags.length;
       return { scenario, cost, column, mask: maskOf(column) };
     } catch (error) {
@@ -113,13 +113,14 @@ class Search {
     const rareOf = ({ mask }: Candidate): number[] => rare.filter((index) => has(mask, index));
     for (const index of rare) {
       const { variant } = this.targets[index] as VariantOfBug;
-      const ofIt = (killers[index] ?? []).toSorted((a, b) => a.cost - b.cost);
-      if (ofIt.length === 0) {
+      const cheapestFirst = (killers[index] ?? []).toSorted((a, b) => a.cost - b.cost);
+      if (cheapestFirst.length === 0) {
         throw new Error(`${variant.bug}, reading ${variant.variant}: no scenario found shows it`);
       }
-      for (const killer of ofIt.slice(0, SHRUNK)) this.simplify(killer, () => true, [index]);
+      for (const killer of cheapestFirst.slice(0, SHRUNK))
+        this.simplify(killer, () => true, [index]);
       // Begin with candidates that reveal the most rare variants.
-      const best = ofIt.toSorted((a, b) => rareOf(b).length - rareOf(a).length);
+      const best = cheapestFirst.toSorted((a, b) => rareOf(b).length - rareOf(a).length);
       for (const killer of best.slice(0, SHRUNK)) this.simplify(killer, () => true, rareOf(killer));
     }
   }

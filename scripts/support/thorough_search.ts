@@ -59,7 +59,7 @@ export function searchThorough(
   options: ThoroughOptions,
 ): FoundThorough {
   const flagsOfBase = options.base.map(({ flags }) => flags);
-  const records = new Records<Shown>(lab, "thorough", { seed: options.seed, flagsOfBase });
+  const cache = new Records<Shown>(lab, "thorough", { seed: options.seed, flagsOfBase });
   const end = performance.now() + options.seconds * 1000;
   const all = Array.from({ length: mutations.count }, (_, i) => i + 1);
 
@@ -67,7 +67,7 @@ export function searchThorough(
   const byListing = new Set<number>();
   options.base.forEach((scenario, i) => {
     options.progress(`${lab.id}: scenario ${i + 1} of ${options.base.length} of the other suites`);
-    const shown = records.getOrCompute(scenario.flags, () =>
+    const shown = cache.getOrCompute(scenario.flags, () =>
       shownIn(
         scenario,
         mutations,
@@ -77,16 +77,16 @@ export function searchThorough(
     for (const number of shown.dump) byDump.add(number);
     for (const number of shown.listing) byListing.add(number);
   });
-  const isBaseDump = new Set(byDump);
+  const baseByDump = new Set(byDump);
   const isBaseListing = new Set(byListing);
 
-  const open = all.filter((number) => !isBaseDump.has(number));
+  const open = all.filter((number) => !baseByDump.has(number));
   const times = new Map<number, number>();
   const found: (Shown & { readonly scenario: Scenario })[] = [];
   const draws = new Draws({ hi: 0, lo: options.seed });
   for (let i = 0; i < options.candidates && performance.now() < end; i++) {
     const scenario = candidateOf(lab, draws, i, options.base);
-    const shown = records.getOrCompute(scenario.flags, () =>
+    const shown = cache.getOrCompute(scenario.flags, () =>
       shownIn(
         scenario,
         mutations,
@@ -108,7 +108,7 @@ export function searchThorough(
   }
 
   const isTarget = (number: number, shows: "dump" | "listing"): boolean =>
-    shows === "dump" ? !isBaseDump.has(number) : !byDump.has(number) && !isBaseListing.has(number);
+    shows === "dump" ? !baseByDump.has(number) : !byDump.has(number) && !isBaseListing.has(number);
   const candidates = found.map(
     ({ scenario, dump, listing }): Candidate => ({
       scenario,
@@ -120,7 +120,7 @@ export function searchThorough(
   );
   const chosen = withoutSuperfluous(greedy(candidates, options.max));
   const shownBy = new Set(chosen.flatMap(({ targets }) => [...targets]));
-  const dump = isBaseDump.size + [...shownBy].filter((target) => target.startsWith("d")).length;
+  const dump = baseByDump.size + [...shownBy].filter((target) => target.startsWith("d")).length;
   const shownListing = [...byListing].filter(
     (number) => !byDump.has(number) && (isBaseListing.has(number) || shownBy.has(`l${number}`)),
   ).length;
@@ -185,9 +185,9 @@ function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
 }
 
 function shownIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {
-  const examined = new Examined(scenario, mutations);
-  const sights = numbers.map((number) => [number, examined.outcomeOf(number)] as const);
-  const having = (what: string): number[] =>
-    sights.flatMap(([number, sight]) => (sight === what ? [number] : []));
-  return { dump: having("dump"), listing: having("listing") };
+  const runner = new Examined(scenario, mutations);
+  const outcomes = numbers.map((number) => [number, runner.outcomeOf(number)] as const);
+  const withOutcome = (what: string): number[] =>
+    outcomes.flatMap(([number, outcome]) => (outcome === what ? [number] : []));
+  return { dump: withOutcome("dump"), listing: withOutcome("listing") };
 }

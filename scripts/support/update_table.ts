@@ -60,12 +60,12 @@ export function updated(
   );
   progress(`${lab.id}: ${fresh.length} changes are new`);
   for (const id of table.scenarios) {
-    const examined = new Examined(scenarioById(lab, id), mutations);
+    const runner = new Examined(scenarioById(lab, id), mutations);
     for (const one of fresh) {
-      const result = examined.mutant(one.number);
+      const result = runner.mutant(one.number);
       one.results.push(result);
       one.outcomes +=
-        result.outcome === "dump" ? examined.letterOfDump(one.number) : LETTERS[result.outcome];
+        result.outcome === "dump" ? runner.letterOfDump(one.number) : LETTERS[result.outcome];
     }
   }
   const randoms = randomScenarios(lab, table.seed);
@@ -75,8 +75,8 @@ export function updated(
     const open = fresh.filter(i < ONE_BY_ONE ? (one) => !isSeen(one) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
-    const examined = new Examined(scenario, mutations);
-    for (const { number, randomOutcomes: sights } of open) sights.add(examined.outcomeOf(number));
+    const runner = new Examined(scenario, mutations);
+    for (const { number, randomOutcomes } of open) randomOutcomes.add(runner.outcomeOf(number));
   }
 
   const keysOf = (list: readonly New[]): string[] =>
@@ -95,11 +95,11 @@ export function updated(
   const byNumber = signaturesIn(lab, mutations, table, alike.map(numberOf));
   // Keyed by the class itself: its first member changes when a new one sorts before it.
   const signatures = new Map(alike.map((row) => [row, byNumber.get(numberOf(row))]));
-  for (const { number, results: made, outcomes } of seen) {
+  for (const { number, results, outcomes } of seen) {
     const key = keyOf(mutations.idOf(number));
-    const signature = signatureOf(made);
+    const signature = signatureOf(results);
     // Outcomes in random scenarios alone don't show which mutations are equivalent.
-    const isDetected = made.some(({ outcome }) => outcome !== "same");
+    const isDetected = results.some(({ outcome }) => outcome !== "same");
     const like = classes.find(
       (row) => isDetected && row.outcomes === outcomes && signatures.get(row) === signature,
     );
@@ -122,8 +122,8 @@ export function updated(
   };
 }
 
-function outcomesOf({ results: made, randomOutcomes: sights }: New): Outcome[] {
-  return [...made.map(({ outcome }) => outcome), ...sights];
+function outcomesOf({ results, randomOutcomes }: New): Outcome[] {
+  return [...results.map(({ outcome }) => outcome), ...randomOutcomes];
 }
 
 function isUnseen(one: New): boolean {
@@ -134,8 +134,8 @@ function isSeen(one: New): boolean {
   return outcomesOf(one).some((outcome) => outcome === "dump" || outcome === "listing");
 }
 
-function signatureOf(made: readonly Made[]): string {
-  return made.map(({ signature }) => signature).join(" ");
+function signatureOf(results: readonly Made[]): string {
+  return results.map(({ signature }) => signature).join(" ");
 }
 
 /** Outcomes with the same letter for every wrong dump. */
@@ -151,15 +151,15 @@ function bugsIn(
 ): { bug: BugVariant; outcomes: string; signature: string }[] {
   const bugs = protocolVariants(lab).map((bug) => ({ bug, results: [] as Made[] }));
   for (const id of scenarios) {
-    const examined = new Examined(scenarioById(lab, id), mutations);
-    for (const { bug, results: made } of bugs) made.push(examined.runBug(bug));
+    const runner = new Examined(scenarioById(lab, id), mutations);
+    for (const { bug, results } of bugs) results.push(runner.runBug(bug));
   }
   return bugs
-    .filter(({ results: made }) => made.some(({ outcome }) => outcome !== "same"))
-    .map(({ bug, results: made }) => ({
+    .filter(({ results }) => results.some(({ outcome }) => outcome !== "same"))
+    .map(({ bug, results }) => ({
       bug,
-      outcomes: made.map(({ outcome }) => LETTERS[outcome]).join(""),
-      signature: signatureOf(made),
+      outcomes: results.map(({ outcome }) => LETTERS[outcome]).join(""),
+      signature: signatureOf(results),
     }));
 }
 
@@ -172,8 +172,8 @@ function signaturesIn(
 ): Map<number, string> {
   const found = new Map(numbers.map((number) => [number, [] as Made[]]));
   for (const id of scenarios) {
-    const examined = new Examined(scenarioById(lab, id), mutations);
-    for (const [number, made] of found) made.push(examined.mutant(number));
+    const runner = new Examined(scenarioById(lab, id), mutations);
+    for (const [number, results] of found) results.push(runner.mutant(number));
   }
-  return new Map([...found].map(([number, made]) => [number, signatureOf(made)]));
+  return new Map([...found].map(([number, results]) => [number, signatureOf(results)]));
 }

@@ -23,10 +23,10 @@ const TOOL_SECONDS = 10;
 
 /** Measures a program that starts Node. Throws unless it exits with `code`. */
 export function usedBy(program: string, words: readonly string[], code: number): Used {
-  const marks = `data:text/javascript,${encodeURIComponent(MARKS)}`;
+  const hookUrl = `data:text/javascript,${encodeURIComponent(MARKS)}`;
   // Linux counts a parent's memory towards its forked child, so start the program from a small shell.
   const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
-    env: { ...process.env, NODE_OPTIONS: `--import=${marks}` },
+    env: { ...process.env, NODE_OPTIONS: `--import=${hookUrl}` },
     stdio: ["ignore", "ignore", "inherit", "pipe"],
     encoding: "utf8",
   });

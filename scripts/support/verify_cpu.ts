@@ -40,11 +40,11 @@ function secondsOf({ lab, listed }: Scenario, dump: Uint8Array, runs: number): S
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   const file = join(folder, "dump.bin");
   writeFileSync(file, dump);
-  const marks = `data:text/javascript,${encodeURIComponent(MARKS)}`;
+  const hookUrl = `data:text/javascript,${encodeURIComponent(MARKS)}`;
   const words = ["verify", "--lab", lab.id, "--scenario", listed?.id ?? "", file];
   const figures = Array.from({ length: runs }, (): Seconds => {
     const { output, status } = spawnSync(join(ROOT, "bin/assay"), words, {
-      env: { ...process.env, NODE_OPTIONS: `--import=${marks}` },
+      env: { ...process.env, NODE_OPTIONS: `--import=${hookUrl}` },
       stdio: ["ignore", "pipe", "inherit", "pipe"],
       encoding: "utf8",
     });

@@ -20,9 +20,9 @@ export interface Cost {
 
 async function send(
   { url, ...init }: PreparedRequest,
-  leaves: number | undefined,
+  disconnectMs: number | undefined,
 ): Promise<string> {
-  const signal = AbortSignal.timeout(leaves ?? PATIENCE_MS);
+  const signal = AbortSignal.timeout(disconnectMs ?? PATIENCE_MS);
   try {
     const response = await fetch(url, { ...init, signal });
     for await (const _ of response.body ?? []);
@@ -30,16 +30,16 @@ async function send(
   } catch (error) {
     const { name, message, cause } = error as Error;
     if (name !== "TimeoutError") return `failed: ${message}: ${cause}`;
-    return leaves === undefined ? "no answer" : "left";
+    return disconnectMs === undefined ? "no answer" : "left";
   }
 }
 
 /** Calls `sample` repeatedly until the returned function is called. */
-function watching(look: () => void | Promise<void>, milliseconds: number): () => Promise<void> {
+function watching(sample: () => void | Promise<void>, milliseconds: number): () => Promise<void> {
   let isOver = false;
   const ended = (async () => {
     while (!isOver) {
-      await look();
+      await sample();
       await pause(milliseconds);
     }
   })();
@@ -54,11 +54,11 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
   return withOracle(false, rows, async ({ origin, pid }) => {
     const requests = await prepared(origin, rows);
     const small = requests.filter((_, i) => rows[i]?.isSmall === true);
-    const further = await prepared(origin, [{ name: "", path: "/v1/labs" }]);
-    const others = await smallSender({ pid, requests: small.length === 0 ? further : small });
+    const probe = await prepared(origin, [{ name: "", path: "/v1/labs" }]);
+    const others = await smallSender({ pid, requests: small.length === 0 ? probe : small });
     const idle = megabytesOf(pid);
     let max = idle;
-    const endWatching = watching(() => {
+    const stopPolling = watching(() => {
       max = Math.max(max, megabytesOf(pid));
     }, 2);
     const [cpu, start] = [cpuOf(pid), performance.now()];
@@ -68,7 +68,7 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
     );
     const seconds = (performance.now() - start) / 1000;
     const latency = await others.end();
-    await endWatching();
+    await stopPolling();
     return {
       status: [...new Set(statuses)].join("/"),
       seconds,
@@ -87,11 +87,11 @@ export async function heldBy(rows: readonly Row[]): Promise<number> {
     await inspector.collectGarbage(async () => (await fetch(`${origin}/healthz`)).text());
     const idle = await inspector.held();
     let max = idle;
-    const endWatching = watching(async () => {
+    const stopPolling = watching(async () => {
       max = Math.max(max, await inspector.held());
     }, 5);
     await Promise.all(requests.map((one, i) => send(one, rows[i]?.disconnect_ms)));
-    await endWatching();
+    await stopPolling();
     inspector.close();
     return max - idle;
   });

@@ -15,7 +15,7 @@ export interface Crowd {
   readonly clientsDisconnect?: boolean;
 }
 
-const named = (text: string): Row => LAB_ROWS.find(({ name }) => name.startsWith(text)) as Row;
+const findRow = (text: string): Row => LAB_ROWS.find(({ name }) => name.startsWith(text)) as Row;
 /** Uses another seed, so that no two requests need the same dump. */
 const seeded = (row: Row, i: number): Row => ({
   ...row,
@@ -69,18 +69,18 @@ export const CROWDS: readonly Crowd[] = [
   },
   {
     name: "32 gzip bombs",
-    requests: times(32, () => named("verify of a gzip bomb")),
+    requests: times(32, () => findRow("verify of a gzip bomb")),
     memory_mb: AT_ONCE_MB,
   },
   {
     name: "16 dumps of 26 MB, of 16 seeds",
-    requests: times(16, (i) => seeded(named("zab expected, a dump of 26 MB"), i)),
+    requests: times(16, (i) => seeded(findRow("zab expected, a dump of 26 MB"), i)),
     memory_mb: AT_ONCE_MB,
   },
   {
     name: "32 clients that leave within half a second",
     requests: times(32, (i) => ({
-      ...seeded(named("kv expected, the dump of a million keys"), i),
+      ...seeded(findRow("kv expected, the dump of a million keys"), i),
       disconnect_ms: 20 * i,
     })),
     memory_mb: AT_ONCE_MB,

@@ -103,7 +103,7 @@ const others = (count: number, node: number): number[] =>
 /** Rows for a lab in which a leader replicates a log. Several need an election, or cut the leader off. */
 function rowsOfLogs(id: string): Row[] {
   const lab = LABS.find((one) => one.id === id) as Lab;
-  const of = `/v1/labs/${id}`;
+  const base = `/v1/labs/${id}`;
   const crowded = "seed=1&nodes=64&rounds=100000&proposals=78000";
   const crowd = firstLeader(lab, crowded);
   // The leader never hears from a quorum, so nothing is committed.
@@ -117,81 +117,81 @@ function rowsOfLogs(id: string): Row[] {
   const late = `seed=7&nodes=3&rounds=20000&proposals=5000&outage=${ALL_CUT.replaceAll("508", "12000")}`;
   const { leader, tick } = firstLeader(lab, late);
   const time = `${tick + 1},${tick + 1_000}`;
-  const parting = `${late},${cutOff(leader, others(2, leader), time, true)}`;
+  const diverging = `${late},${cutOff(leader, others(2, leader), time, true)}`;
   return [
     {
       name: `${id} trace, a burst of events`,
-      path: `${of}/trace?${BURST}&from=508&until=530&stride=100&events=1`,
+      path: `${base}/trace?${BURST}&from=508&until=530&stride=100&events=1`,
     },
     {
       name: `${id} trace.svg, a burst of events`,
-      path: `${of}/trace.svg?${BURST}&from=500&until=530`,
+      path: `${base}/trace.svg?${BURST}&from=500&until=530`,
     },
     {
       name: `${id} expected, as many messages as are allowed`,
-      path: `${of}/expected?${crowded}`,
+      path: `${base}/expected?${crowded}`,
     },
     {
       name: `${id} expected, a leader that too few of many nodes answer`,
-      path: `${of}/expected?${crowded}&outage=${unanswered}`,
+      path: `${base}/expected?${crowded}&outage=${unanswered}`,
     },
     {
       name: `${id} expected, as many messages under way as are allowed`,
-      path: `${of}/expected?${BOTH_CUT}`,
+      path: `${base}/expected?${BOTH_CUT}`,
     },
     {
       name: `${id} expected, logs that are too long for a dump`,
-      path: `${of}/expected?seed=1&nodes=3&rounds=2000000&proposals=900000`,
+      path: `${base}/expected?seed=1&nodes=3&rounds=2000000&proposals=900000`,
     },
     {
       name: `${id} expected, as many ticks as are allowed`,
-      path: `${of}/expected?seed=1&nodes=1&rounds=2000000&proposals=1000000`,
+      path: `${base}/expected?seed=1&nodes=1&rounds=2000000&proposals=1000000`,
     },
     {
       name: `${id} expected, many ticks of many nodes that hear nothing`,
-      path: `${of}/expected?seed=1&nodes=64&rounds=2000000&proposals=0`,
+      path: `${base}/expected?seed=1&nodes=64&rounds=2000000&proposals=0`,
     },
     {
       name: `${id} expected, as many outages as are allowed`,
-      path: `${of}/expected`,
+      path: `${base}/expected`,
       body: () => `seed=1&nodes=2&rounds=2000000&proposals=6000&outage=${TURNS}`,
       headers: FORM,
     },
     {
       name: `${id} expected, a dump of many MB`,
-      path: `${of}/expected?seed=7&nodes=5&rounds=2000000&proposals=110000&format=dump`,
+      path: `${base}/expected?seed=7&nodes=5&rounds=2000000&proposals=110000&format=dump`,
     },
     {
       name: `${id} digests, as many bytes as are hashed`,
-      path: `${of}/digests?seed=7&nodes=5&rounds=20000&proposals=1000`,
+      path: `${base}/digests?seed=7&nodes=5&rounds=20000&proposals=1000`,
     },
     {
       name: `${id} digests/verify of the same`,
-      path: `${of}/digests/verify?seed=7&nodes=5&rounds=20000&proposals=1000`,
+      path: `${base}/digests/verify?seed=7&nodes=5&rounds=20000&proposals=1000`,
       body: () => listing(0, LIMITS.digest_lines),
       headers: TEXT,
     },
     {
       name: `${id} verify of one byte, every bug`,
-      path: `${of}/verify?seed=7&nodes=5&rounds=4000&proposals=100`,
+      path: `${base}/verify?seed=7&nodes=5&rounds=4000&proposals=100`,
       body: () => "x",
       headers: DUMP,
     },
     {
       name: `${id} verify of one byte, every bug, logs that part`,
-      path: `${of}/verify?${parting}`,
+      path: `${base}/verify?${diverging}`,
       body: () => "x",
       headers: DUMP,
     },
     {
       name: `${id} verify of zeros, as long as the dump`,
-      path: `${of}/verify?seed=7&nodes=5&rounds=20000&proposals=2000`,
+      path: `${base}/verify?seed=7&nodes=5&rounds=20000&proposals=2000`,
       body: () => new Uint8Array(200_000),
       headers: DUMP,
     },
     {
       name: `${id} bisect with as many hashes as are allowed`,
-      path: `${of}/bisect?seed=7&nodes=5&rounds=100000&proposals=10000`,
+      path: `${base}/bisect?seed=7&nodes=5&rounds=100000&proposals=10000`,
       body: () => hashes(99_800),
       headers: TEXT,
     },

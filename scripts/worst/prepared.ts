@@ -13,13 +13,13 @@ export async function prepared(
   origin: string,
   rows: readonly Row[],
 ): Promise<readonly PreparedRequest[]> {
-  const made = new Map<Row["body"], Promise<Pick<PreparedRequest, "headers" | "body">>>();
+  const bodies = new Map<Row["body"], Promise<Pick<PreparedRequest, "headers" | "body">>>();
   return Promise.all(
     rows.map(async ({ path, body, headers }) => {
       const url = origin + path;
       if (body === undefined) return { url, method: "GET", headers: {}, body: null };
-      const known = made.get(body) ?? encoded(body);
-      made.set(body, known);
+      const known = bodies.get(body) ?? encoded(body);
+      bodies.set(body, known);
       const { headers: own, body: bytes } = await known;
       return { url, method: "POST", headers: { ...own, ...headers }, body: bytes };
     }),

@@ -26,8 +26,8 @@ interface Sender {
 const WARM = 30;
 
 /** Sends small requests from a thread of their own, so that large requests don't delay them. Resolves when the thread is ready. */
-export async function smallSender(given: Given): Promise<Sender> {
-  const thread = new Worker(new URL(import.meta.url), { workerData: given });
+export async function smallSender(options: Given): Promise<Sender> {
+  const thread = new Worker(new URL(import.meta.url), { workerData: options });
   await once(thread, "message");
   const latency = once(thread, "message");
   return {
@@ -59,9 +59,9 @@ async function latencyOf(
 }
 
 /** The quantile of the latencies: 0.5 is the median, 1 the maximum. */
-function atPlace(latencies: readonly Latency[], place: number): Latency {
+function atPlace(latencies: readonly Latency[], fraction: number): Latency {
   const of = (values: readonly number[]): number =>
-    values.toSorted((a, b) => a - b)[Math.ceil(place * values.length) - 1] ?? 0;
+    values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1] ?? 0;
   return {
     wait: of(latencies.map(({ wait }) => wait)),
     busy: of(latencies.map(({ busy }) => busy)),

@@ -30,13 +30,13 @@ export async function withOracle<T>(
   rows: readonly Row[],
   use: (oracle: StartedOracle) => Promise<T>,
 ): Promise<T> {
-  const leavesNothing = rows.every((row) => row.isStateless);
-  if (!leavesNothing) await stopCachedOracles();
+  const isStateless = rows.every((row) => row.isStateless);
+  if (!isStateless) await stopCachedOracles();
   const oracle = cached.get(isInspected) ?? (await started(isInspected));
   cached.delete(isInspected);
   try {
     const found = await use(oracle);
-    if (leavesNothing && (await answers(oracle))) cached.set(isInspected, oracle);
+    if (isStateless && (await answers(oracle))) cached.set(isInspected, oracle);
     return found;
   } finally {
     if (!cached.has(isInspected)) await oracle.stop();

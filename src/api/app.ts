@@ -37,17 +37,17 @@ export function createApp(registry: Registry = REGISTRY): Hono {
 
 /** Wraps an endpoint in its middleware, in order: logging, response cache, URL check, CORS, rate limit, common headers. */
 function handlerOf(endpoint: Endpoint, registry: Registry) {
-  const hot = hotAnswersOf(registry);
+  const cache = hotAnswersOf(registry);
   const access = accessOf(endpoint.path);
   return logged(endpoint.operationId, registry, async (c) => {
     const isPost = c.req.method === "POST";
-    const cached = isPost ? await hot.getByBody(c) : c.req.method === "GET" ? hot.get(c) : null;
+    const cached = isPost ? await cache.getByBody(c) : c.req.method === "GET" ? cache.get(c) : null;
     if (cached !== null) return cached;
     requireUrl(c.req.url);
     if (isPost) allowReaders(c, access);
     if (isExpensive(endpoint)) await admit(c);
     const response = await endpoint.respond(c, registry);
-    return hot.store(c, withHeaders(c, response));
+    return cache.store(c, withHeaders(c, response));
   });
 }
 

@@ -6,7 +6,7 @@ interface NodeGlobals {
 }
 
 /** Node's `memcmp`; null in other runtimes. On blocks of BLOCK bytes, it is several times as fast as a loop. */
-const compareAtOnce = (globalThis as NodeGlobals).Buffer?.compare ?? null;
+const nativeCompare = (globalThis as NodeGlobals).Buffer?.compare ?? null;
 const BLOCK = 1 << 16;
 
 export function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {
@@ -42,11 +42,11 @@ export function equalBefore(
 
 /** Like {@link equalAfter}, but counts only whole blocks. Returns 0 outside of Node. */
 function inEqualBlocks(one: DataView, i: number, other: DataView, j: number, max: number): number {
-  if (compareAtOnce === null) return 0;
+  if (nativeCompare === null) return 0;
   const block = ({ buffer, byteOffset }: DataView, at: number) =>
     new Uint8Array(buffer, byteOffset + at, BLOCK);
   let size = 0;
-  while (size + BLOCK <= max && compareAtOnce(block(one, i + size), block(other, j + size)) === 0)
+  while (size + BLOCK <= max && nativeCompare(block(one, i + size), block(other, j + size)) === 0)
     size += BLOCK;
   return size;
 }

@@ -29,8 +29,8 @@ const AMONG_LINES = [
  */
 export function hashInText(text: string): string | null {
   const words = text.trim();
-  const alone = (PLAIN.exec(words) ?? TAGGED.exec(words))?.[1];
-  if (alone !== undefined) return alone.toLowerCase();
+  const singleLineHash = (PLAIN.exec(words) ?? TAGGED.exec(words))?.[1];
+  if (singleLineHash !== undefined) return singleLineHash.toLowerCase();
   if (words.length > MAX_CHARACTERS) return null;
   const lines = words.replace(/[ \t\r]+$/gm, "");
   const [found, other] = AMONG_LINES.flatMap((pattern) => [...lines.matchAll(pattern)]);

@@ -17,7 +17,7 @@ const { process, navigator } = globalThis as Globals;
  * Node's synchronous hash; null where WebCrypto is used. In Node, WebCrypto passes every state to another thread, which takes
  * longer than hashing a small one. In workerd, WebCrypto is the faster one for small states.
  */
-const hashAtOnce =
+const hashSync =
   navigator?.userAgent === "Cloudflare-Workers"
     ? null
     : (process?.getBuiltinModule?.("node:crypto")?.hash ?? null);
@@ -29,7 +29,7 @@ export async function sha256(bytes: Uint8Array): Promise<Uint8Array> {
 
 /** The SHA-256 of `bytes`: 64 lower-case hex digits. */
 export async function sha256Hex(bytes: Uint8Array): Promise<string> {
-  return hashAtOnce === null ? hex(await sha256(bytes)) : hashAtOnce("sha256", bytes, "hex");
+  return hashSync === null ? hex(await sha256(bytes)) : hashSync("sha256", bytes, "hex");
 }
 
 /** The SHA-256 of a text in UTF-8: 64 lower-case hex digits. */

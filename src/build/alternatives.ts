@@ -61,36 +61,36 @@ const ASSIGNMENTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The replacements for an expression, by its node type. */
-export function alternatives(node: Node, place: MutationSite): Alternative[] {
+export function alternatives(node: Node, site: MutationSite): Alternative[] {
   switch (node.type) {
     case "BinaryExpression":
-      return ofBinary(node, place);
+      return ofBinary(node, site);
     case "LogicalExpression":
-      return ofLogical(node, place);
+      return ofLogical(node, site);
     case "UnaryExpression":
-      return ofUnary(node, place);
+      return ofUnary(node, site);
     case "UpdateExpression":
-      return ofUpdate(node, place);
+      return ofUpdate(node, site);
     case "AssignmentExpression":
-      return ofAssignment(node, place);
+      return ofAssignment(node, site);
     case "CallExpression":
     case "NewExpression":
-      return ofCall(node, place);
+      return ofCall(node, site);
     case "Literal":
-      return ofLiteral(node, place);
+      return ofLiteral(node, site);
     case "MemberExpression":
-      return isRead(node, place) ? ofField(node, place) : [];
+      return isRead(node, site) ? ofField(node, site) : [];
     case "Identifier":
-      return isRead(node, place) ? ofParameter(node, place) : [];
+      return isRead(node, site) ? ofParameter(node, site) : [];
     default:
       return [];
   }
 }
 
 /** Alternatives for the condition of an `if`, a `?:` or a loop: always true, always false, or negated. */
-export function ofCondition(node: Node, place: MutationSite, isLoop: boolean): Alternative[] {
-  if (isRule(node, place) || bare(node).type === "Literal") return [];
-  const test = code(node, place);
+export function ofCondition(node: Node, site: MutationSite, isLoop: boolean): Alternative[] {
+  if (isRule(node, site) || bare(node).type === "Literal") return [];
+  const test = code(node, site);
   const found: Alternative[] = [
     {
       mutator: "condition-false",
@@ -136,24 +136,24 @@ function isRuleName(node: Node, rules: ReadonlySet<string>): boolean {
 const DECLARING = /^(VariableDeclarator|PropertyDefinition|Property|AssignmentPattern)$/;
 
 /** "`b` instead of `a`", with the surrounding expression if it is short. */
-function replaced(node: Node, text: string, place: MutationSite): Phrase {
-  const around = place.ancestors.at(-1);
-  const named = around && nameOf(around["id"] ?? around["key"] ?? around["left"] ?? around);
-  if (around !== undefined && DECLARING.test(around.type) && named !== null) {
-    return phrase`${named as string} is ${text} in place of ${code(node, place)}`;
+function replaced(node: Node, text: string, site: MutationSite): Phrase {
+  const parent = site.ancestors.at(-1);
+  const named = parent && nameOf(parent["id"] ?? parent["key"] ?? parent["left"] ?? parent);
+  if (parent !== undefined && DECLARING.test(parent.type) && named !== null) {
+    return phrase`${named as string} is ${text} in place of ${code(node, site)}`;
   }
   const shows = /^(Binary|Logical|Assignment|Call|Unary|Member|Conditional|New)Expression$/;
-  if (around !== undefined && shows.test(around.type) && isShort(code(around, place))) {
-    const { source } = place;
+  if (parent !== undefined && shows.test(parent.type) && isShort(code(parent, site))) {
+    const { source } = site;
     const whole =
-      source.slice(around.start, node.start) + text + source.slice(node.end, around.end);
-    return phrase`${whole} instead of ${code(around, place)}`;
+      source.slice(parent.start, node.start) + text + source.slice(node.end, parent.end);
+    return phrase`${whole} instead of ${code(parent, site)}`;
   }
-  return phrase`${text} instead of ${code(node, place)}`;
+  return phrase`${text} instead of ${code(node, site)}`;
 }
 
-function instead(mutator: string, node: Node, text: string, place: MutationSite): Alternative {
-  const what = phrase`${text} instead of ${code(node, place)}`;
+function instead(mutator: string, node: Node, text: string, site: MutationSite): Alternative {
+  const what = phrase`${text} instead of ${code(node, site)}`;
   return { mutator, text, what };
 }
 
@@ -161,14 +161,14 @@ function withoutOperand(
   remaining: Node,
   dropped: Node,
   node: Node,
-  place: MutationSite,
+  site: MutationSite,
 ): Alternative {
-  const what = phrase`${code(dropped, place)} is left out of ${code(node, place)}`;
-  return { mutator: "operand-left-out", text: code(remaining, place), what };
+  const what = phrase`${code(dropped, site)} is left out of ${code(node, site)}`;
+  return { mutator: "operand-left-out", text: code(remaining, site), what };
 }
 
-function withOperator(node: Node, operator: string, place: MutationSite): string {
-  return `${code(node["left"], place)} ${operator} ${code(node["right"], place)}`;
+function withOperator(node: Node, operator: string, site: MutationSite): string {
+  return `${code(node["left"], site)} ${operator} ${code(node["right"], site)}`;
 }
 
 /** Whether it is `x | 0` or `x >>> 0`, the usual conversions to a 32-bit integer in JavaScript. */
@@ -176,7 +176,7 @@ function isCoercion({ operator, right }: Node): boolean {
   return ["|", ">>>"].includes(operator) && right.type === "Literal" && right.value === 0;
 }
 
-function ofBinary(node: Node, place: MutationSite): Alternative[] {
+function ofBinary(node: Node, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const relations = RELATIONS[operator];
   if (relations !== undefined) {
@@ -187,65 +187,65 @@ function ofBinary(node: Node, place: MutationSite): Alternative[] {
     });
     const fitting = isOrdered ? relations : relations.slice(0, 1);
     return fitting.map((other) => ({
-      ...instead("comparison", node, withOperator(node, other, place), place),
+      ...instead("comparison", node, withOperator(node, other, site), site),
       negatesEquality: TURNED.includes(operator) && TURNED.includes(other),
     }));
   }
   if (isCoercion(node)) {
-    const signed = `${code(left, place)} >> 0`;
-    return operator === ">>>" ? [instead("signed-shift", node, signed, place)] : [];
+    const signed = `${code(left, site)} >> 0`;
+    return operator === ">>>" ? [instead("signed-shift", node, signed, site)] : [];
   }
   const found = (ARITHMETIC[operator] ?? []).map((other) =>
     instead(
       operator === ">>>" && other === ">>" ? "signed-shift" : "arithmetic",
       node,
-      withOperator(node, other, place),
-      place,
+      withOperator(node, other, site),
+      site,
     ),
   );
-  found.push(withoutOperand(left, right, node, place));
-  if (COMMUTATIVE.includes(operator)) found.push(withoutOperand(right, left, node, place));
+  found.push(withoutOperand(left, right, node, site));
+  if (COMMUTATIVE.includes(operator)) found.push(withoutOperand(right, left, node, site));
   return found;
 }
 
-function ofLogical(node: Node, place: MutationSite): Alternative[] {
+function ofLogical(node: Node, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const found: Alternative[] = [];
-  const hasRule = [left, right].some((side) => isRule(side, place));
+  const hasRule = [left, right].some((side) => isRule(side, site));
   if (operator !== "??" && !hasRule) {
     const other = operator === "&&" ? "||" : "&&";
-    found.push(instead("logic", node, withOperator(node, other, place), place));
+    found.push(instead("logic", node, withOperator(node, other, site), site));
   }
   // Leaving out the left side of `??` ignores the given value. Leaving out the right side leaves no default.
-  if (operator !== "??" && !isRule(right, place)) {
-    found.push(withoutOperand(left, right, node, place));
+  if (operator !== "??" && !isRule(right, site)) {
+    found.push(withoutOperand(left, right, node, site));
   }
-  if (!isRule(left, place)) found.push(withoutOperand(right, left, node, place));
+  if (!isRule(left, site)) found.push(withoutOperand(right, left, node, site));
   return found;
 }
 
-function ofUnary(node: Node, place: MutationSite): Alternative[] {
-  if (!["-", "!", "~"].includes(node["operator"]) || isRule(node, place)) return [];
-  return [instead("sign-left-out", node, code(node["argument"], place), place)];
+function ofUnary(node: Node, site: MutationSite): Alternative[] {
+  if (!["-", "!", "~"].includes(node["operator"]) || isRule(node, site)) return [];
+  return [instead("sign-left-out", node, code(node["argument"], site), site)];
 }
 
-function ofUpdate(node: Node, place: MutationSite): Alternative[] {
-  const argument = code(node["argument"], place);
+function ofUpdate(node: Node, site: MutationSite): Alternative[] {
+  const argument = code(node["argument"], site);
   const other = node["operator"] === "++" ? "--" : "++";
   const same = node["prefix"] ? `${other}${argument}` : `${argument}${other}`;
-  const found = [instead("update", node, same, place)];
-  if (place.ancestors.at(-1)?.type !== "ExpressionStatement") {
+  const found = [instead("update", node, same, site)];
+  if (site.ancestors.at(-1)?.type !== "ExpressionStatement") {
     const moved = node["prefix"]
       ? `${argument}${node["operator"]}`
       : `${node["operator"]}${argument}`;
-    found.push(instead("update", node, moved, place));
+    found.push(instead("update", node, moved, site));
   }
   return found;
 }
 
-function ofAssignment(node: Node, place: MutationSite): Alternative[] {
+function ofAssignment(node: Node, site: MutationSite): Alternative[] {
   return (ASSIGNMENTS[node["operator"]] ?? []).map((other) =>
-    instead("assignment", node, withOperator(node, other, place), place),
+    instead("assignment", node, withOperator(node, other, site), site),
   );
 }
 
@@ -258,35 +258,35 @@ const EXCHANGED: Readonly<Record<string, string>> = {
 /** Methods that change the order of a list. */
 const ORDERING = ["sort", "toSorted", "reverse", "toReversed"];
 
-function ofCall(node: Node, place: MutationSite): Alternative[] {
+function ofCall(node: Node, site: MutationSite): Alternative[] {
   const { callee, arguments: args } = node as unknown as { callee: Node; arguments: Node[] };
-  const name = code(callee, place);
-  const list = args.map((argument) => code(argument, place));
+  const name = code(callee, site);
+  const list = args.map((argument) => code(argument, site));
   const found: Alternative[] = [];
   const other = EXCHANGED[name];
   if (other !== undefined) {
-    found.push(instead("min-max", node, `${other}(${list.join(", ")})`, place));
+    found.push(instead("min-max", node, `${other}(${list.join(", ")})`, site));
   }
   if (/^Math\.(min|max)$/.test(name) && list.length > 1) {
     for (let i = 0; i < list.length; i++) {
       const fewer = list.toSpliced(i, 1);
       const text = fewer.length === 1 ? (fewer[0] as string) : `${name}(${fewer.join(", ")})`;
-      const what = phrase`${list[i] as string} is left out of ${code(node, place)}`;
+      const what = phrase`${list[i] as string} is left out of ${code(node, site)}`;
       found.push({ mutator: "operand-left-out", text, what });
     }
   }
   if (callee.type === "MemberExpression" && ORDERING.includes(nameOf(callee) ?? "")) {
-    found.push(instead("order-left-out", node, code(callee["object"], place), place));
+    found.push(instead("order-left-out", node, code(callee["object"], site), site));
   }
   if (name.startsWith("Math.") && name !== "Math.imul") return found;
   for (let i = 0; i + 1 < args.length; i++) {
     const [a, b] = [args[i] as Node, args[i + 1] as Node];
-    if (!isSameType(callee, i, place) || list[i] === list[i + 1]) continue;
+    if (!isSameType(callee, i, site) || list[i] === list[i + 1]) continue;
     if ([a, b].some((one) => isNamedConstant(one) || bare(one).type === "Literal")) continue;
     const exchanged = list.with(i, list[i + 1] as string).with(i + 1, list[i] as string);
     const made = node.type === "NewExpression" ? "new " : "";
     found.push(
-      instead("arguments-exchanged", node, `${made}${name}(${exchanged.join(", ")})`, place),
+      instead("arguments-exchanged", node, `${made}${name}(${exchanged.join(", ")})`, site),
     );
   }
   return found;
@@ -303,23 +303,23 @@ function isNamedConstant(node: Node): boolean {
   return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
 }
 
-function ofLiteral(node: Node, place: MutationSite): Alternative[] {
+function ofLiteral(node: Node, site: MutationSite): Alternative[] {
   const { value, raw } = node;
-  const around = place.ancestors.at(-1);
-  const isInitial = /^Property/.test(around?.type ?? "") || isConstant(place);
+  const parent = site.ancestors.at(-1);
+  const isInitial = /^Property/.test(parent?.type ?? "") || isConstant(site);
   const off = (text: string, mutator: string): Alternative => ({
     mutator,
     text,
-    what: replaced(node, text, place),
+    what: replaced(node, text, site),
     ...(isInitial && typeof value === "number" && { values: [text, raw] }),
   });
   if (typeof value === "boolean") return [off(String(!value), "boolean")];
   if (typeof value !== "number" || !/^(0x[0-9a-f_]+|[0-9_]+)$/i.test(raw)) return [];
-  if (around?.type === "BinaryExpression" && isCoercion(around) && around["right"] === node) {
+  if (parent?.type === "BinaryExpression" && isCoercion(parent) && parent["right"] === node) {
     return [];
   }
   // The initial size of an array isn't a rule.
-  if (around?.type === "NewExpression") return [];
+  if (parent?.type === "NewExpression") return [];
   const written = (number: number): string =>
     raw.startsWith("0x") ? `0x${number.toString(16)}` : String(number);
   const more = off(written(value + 1), "constant-plus-one");
@@ -333,8 +333,8 @@ function isConstant({ ancestors: [first, ...others] }: MutationSite): boolean {
 
 /** Whether the value is read here, not called, assigned or declared. */
 function isRead(node: Node, { ancestors }: MutationSite): boolean {
-  const around = ancestors.at(-1);
-  switch (around?.type) {
+  const parent = ancestors.at(-1);
+  switch (parent?.type) {
     case "BinaryExpression":
     case "LogicalExpression":
     case "ReturnStatement":
@@ -343,33 +343,33 @@ function isRead(node: Node, { ancestors }: MutationSite): boolean {
       return true;
     case "CallExpression":
     case "NewExpression":
-      return around["callee"] !== node;
+      return parent["callee"] !== node;
     case "AssignmentExpression":
-      return around["right"] === node;
+      return parent["right"] === node;
     case "VariableDeclarator":
-      return around["init"] === node;
+      return parent["init"] === node;
     case "MemberExpression":
-      return around["object"] === node;
+      return parent["object"] === node;
     default:
       return false;
   }
 }
 
-function ofField(node: Node, place: MutationSite): Alternative[] {
+function ofField(node: Node, site: MutationSite): Alternative[] {
   const name = ownField(node);
   if (name === null) return [];
-  return alike(name, place.fields).map((other) => ({
+  return alike(name, site.fields).map((other) => ({
     mutator: "other-field",
     text: `this.${other}`,
-    what: replaced(node, `this.${other}`, place),
+    what: replaced(node, `this.${other}`, site),
   }));
 }
 
-function ofParameter(node: Node, place: MutationSite): Alternative[] {
-  return alike(node["name"], place.parameters).map((other) => ({
+function ofParameter(node: Node, site: MutationSite): Alternative[] {
+  return alike(node["name"], site.parameters).map((other) => ({
     mutator: "other-parameter",
     text: other,
-    what: replaced(node, other, place),
+    what: replaced(node, other, site),
   }));
 }
 

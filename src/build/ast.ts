@@ -58,8 +58,8 @@ export function isFunction({ type }: Node): boolean {
 
 /** The expression without surrounding parentheses and type assertions. */
 export function bare(node: Node): Node {
-  const isAround = node.type === "ParenthesizedExpression" || TYPED.includes(node.type);
-  return isAround ? bare(node["expression"]) : node;
+  const isWrapper = node.type === "ParenthesizedExpression" || TYPED.includes(node.type);
+  return isWrapper ? bare(node["expression"]) : node;
 }
 
 /** `a` for `a`, `this.a` and `b.c.a`; null for other expressions. */
@@ -92,7 +92,7 @@ export function importsOf({ program }: Source): string[] {
     const kind = statement["importKind"] ?? statement["exportKind"];
     const specifiers = (statement["specifiers"] ?? []) as Node[];
     const isTyped = ({ importKind }: Node): boolean => importKind === "type";
-    const isMereType = kind === "type" || (specifiers.length > 0 && specifiers.every(isTyped));
-    return from === null || isMereType ? [] : [from["value"]];
+    const isTypeOnly = kind === "type" || (specifiers.length > 0 && specifiers.every(isTyped));
+    return from === null || isTypeOnly ? [] : [from["value"]];
   });
 }

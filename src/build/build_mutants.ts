@@ -107,7 +107,7 @@ function replace(file: string, text: string): void {
 /** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
 export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
   const { simulation, sources } = await publishedSources(lab, read);
-  const found: Found = {
+  const state: Found = {
     specification: new Specification(
       [`${lab}.md`, "kernel.md"].map((name) => ({
         name,
@@ -134,14 +134,14 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
   for (const path of copied) {
     const source = sources.get(path);
     const file = { path, only: simulation.only[path] };
-    const body = source === undefined ? read(path) : new Instrumenter(file, source, found).run();
+    const body = source === undefined ? read(path) : new Instrumenter(file, source, state).run();
     const text = redirected(`import { $ } from "SWITCH";\n${asCurrent(body)}`, lab, path, copied);
     const { code } = transformSync(path, text, { lang: "ts", target: "esnext" });
     modules.set(outputOf(path), code);
   }
-  modules.set("switch.js", switchModule(found));
-  modules.set("index.js", indexModule(lab, found.mutations));
-  return { mutations: found.mutations, regions: found.regions + 1, modules };
+  modules.set("switch.js", switchModule(state));
+  modules.set("index.js", indexModule(lab, state.mutations));
+  return { mutations: state.mutations, regions: state.regions + 1, modules };
 }
 
 function readSource(path: string): string {
@@ -252,8 +252,8 @@ function redirected(code: string, lab: string, path: string, copied: ReadonlySet
         : copied.has(wanted)
           ? join(GENERATED, lab, outputOf(wanted))
           : join(SRC, wanted);
-    const way = relative(here, target);
-    return `${word} "${way.startsWith(".") ? way : `./${way}`}"`;
+    const specifier = relative(here, target);
+    return `${word} "${specifier.startsWith(".") ? specifier : `./${specifier}`}"`;
   });
 }
 

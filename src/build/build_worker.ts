@@ -39,8 +39,8 @@ interface Span {
 }
 
 /** The source ranges of DOC_PROPERTIES in calls of defineEndpoint, in order. Handlers are skipped. */
-function saidIn(node: unknown, isGiven: boolean): Span[] {
-  if (Array.isArray(node)) return node.flatMap((one) => saidIn(one, isGiven));
+function saidIn(node: unknown, isInEndpoint: boolean): Span[] {
+  if (Array.isArray(node)) return node.flatMap((one) => saidIn(one, isInEndpoint));
   if (typeof node !== "object" || node === null) return [];
   const { type, callee, key, start, end } = node as {
     type?: string;
@@ -49,12 +49,12 @@ function saidIn(node: unknown, isGiven: boolean): Span[] {
     start: number;
     end: number;
   };
-  if (isGiven && type === "Property") {
+  if (isInEndpoint && type === "Property") {
     if (SAID.has(key?.name ?? "")) return [{ start, end }];
     if (key?.name === "handle") return [];
   }
   const isCall = type === "CallExpression" && callee?.name === "defineEndpoint";
-  return Object.values(node).flatMap((child) => saidIn(child, isGiven || isCall));
+  return Object.values(node).flatMap((child) => saidIn(child, isInEndpoint || isCall));
 }
 
 /**

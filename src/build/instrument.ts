@@ -166,10 +166,10 @@ export class Instrumenter {
   private disabledDepth = 0;
   private inConstant = false;
 
-  constructor(file: SimulationFile, source: Source, found: Found) {
+  constructor(file: SimulationFile, source: Source, state: Found) {
     this.file = file;
     this.source = source;
-    this.state = found;
+    this.state = state;
     this.scope = { name: "", section: null, fields: NO_TYPES, parameters: NO_TYPES };
   }
 
@@ -439,7 +439,7 @@ export class Instrumenter {
   private emitBothVersions(
     statements: readonly Node[],
     write: () => string,
-    apart: Changed | null,
+    copy: Changed | null,
   ): string {
     const { mutations } = this.state;
     const first = mutations.length;
@@ -451,9 +451,9 @@ export class Instrumenter {
     for (const mutant of own) mutant.body = body;
     const plain = this.withoutMutations(() => this.statements(statements));
     const unchanged = `if ($.b[${body}] === 0) {${plain}\nreturn;}\n`;
-    if (apart === null) return unchanged + changed;
-    this.pendingCopies += `\n${apart.head} {${changed}}`;
-    return `${unchanged}return ${apart.call};`;
+    if (copy === null) return unchanged + changed;
+    this.pendingCopies += `\n${copy.head} {${changed}}`;
+    return `${unchanged}return ${copy.call};`;
   }
 
   private mayBeEmptied(around: Node, statements: readonly Node[]): boolean {
@@ -558,10 +558,10 @@ export class Instrumenter {
 
   private statement(node: Node): string {
     if (this.isBookkeeping(node)) return this.withoutMutations(() => this.emit(node));
-    const isLeft =
+    const canOmit =
       node.type === "ExpressionStatement" ||
       (/^(Return|Break|Continue)Statement$/.test(node.type) && this.hasSiblings(node));
-    if (!isLeft || (node.type === "ReturnStatement" && node["argument"] !== null))
+    if (!canOmit || (node.type === "ReturnStatement" && node["argument"] !== null))
       return this.emit(node);
     const number = this.register(node, {
       mutator: "statement-left-out",
@@ -707,19 +707,19 @@ export class Instrumenter {
   /** Records a mutation and returns its number; null if mutations are disabled here. */
   private register(
     node: Node,
-    { mutator, text, what, values, negatesEquality: isTurned = false }: Alternative,
+    { mutator, text, what, values, negatesEquality = false }: Alternative,
   ): number | null {
     if (!this.canMutate()) return null;
-    const { state: found, scope } = this;
-    if (this.region.id === null) this.region.id = ++found.regions;
-    const number = found.mutations.length + 1;
+    const { state, scope } = this;
+    if (this.region.id === null) this.region.id = ++state.regions;
+    const number = state.mutations.length + 1;
     const file = this.file.path;
     const before = this.source.text.slice(0, node.start);
-    const where = found.specification.nameOf(scope.name);
-    const words = { ...what, code: what.code.map((one) => found.specification.withNames(one)) };
-    const { halves, memory, messages } = found.own;
+    const where = state.specification.nameOf(scope.name);
+    const words = { ...what, code: what.code.map((one) => state.specification.withNames(one)) };
+    const { halves, memory, messages } = state.own;
     const isOurs = [file, this.names.join(".")].some((one) => messages.includes(one));
-    found.mutations.push({
+    state.mutations.push({
       number,
       id: this.idOf(node, mutator, text),
       file,
@@ -729,7 +729,7 @@ export class Instrumenter {
       mutator,
       sentence: this.sentence(where, words),
       rule: this.ruleOf(node, where, words, values),
-      rank: plausibilityRank(isTurned ? "condition-negated" : mutator, isOurs),
+      rank: plausibilityRank(negatesEquality ? "condition-negated" : mutator, isOurs),
       ofHalves: this.names.some((name) => halves.includes(name)),
       ofMemory: this.mentions(node, memory),
       region: this.region.id,
@@ -772,9 +772,9 @@ export class Instrumenter {
     const call = isGuard ? around["consequent"] : node;
     const called = isCallStatement(call) ? nameOf(call["expression"]["callee"]) : null;
     const missing = called === null ? null : specification.nameOf(asPublished(called));
-    const isOfCalled = missing !== null && places[missing]?.isCalledByAll === undefined;
+    const blamesCallee = missing !== null && places[missing]?.isCalledByAll === undefined;
     return {
-      breaks: isOfCalled && Object.hasOwn(places, missing) ? missing : (place ?? where),
+      breaks: blamesCallee && Object.hasOwn(places, missing) ? missing : (place ?? where),
       place,
       is_spoken: isSpoken(words, (name) => specification.has(name)),
       values: values ?? null,

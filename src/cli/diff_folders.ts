@@ -74,11 +74,13 @@ export async function diffFolders(
   const [first, ...others] = wrong;
   const agree = `${plural(agreeing, "file")} ${agreeing === 1 ? "agrees" : "agree"}`;
   // Several wrong files get a table, and a single mismatch has its report. A single uncompared file is only named here.
-  const alone = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
+  const singleFileNote = isMatch && first !== undefined ? `; ${first.name} ${first.finding}` : "";
   // Files that weren't compared aren't known to differ.
   const isUndecided = wrong.length === errors.length;
   const total =
-    others.length > 0 ? `, ${wrong.length} ${isUndecided ? "not compared" : "don't"}` : alone;
+    others.length > 0
+      ? `, ${wrong.length} ${isUndecided ? "not compared" : "don't"}`
+      : singleFileNote;
   const [tone, verdict] =
     first === undefined
       ? (["good", "MATCH"] as const)

@@ -2,7 +2,7 @@ import { fstatSync, writeSync } from "node:fs";
 import { Writable } from "node:stream";
 
 const PAUSE_MILLISECONDS = 5;
-const clock = new Int32Array(new SharedArrayBuffer(4));
+const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
 /**
  * Synchronous standard output to a file or a pipe. Node's own file stream ignores a partial write, so a full disk goes unnoticed.
@@ -32,7 +32,7 @@ class FileStream extends Writable {
     } catch (error) {
       // The pipe is full, and another process that shares it has made it non-blocking.
       if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
-      Atomics.wait(clock, 0, 0, PAUSE_MILLISECONDS);
+      Atomics.wait(sleepCell, 0, 0, PAUSE_MILLISECONDS);
       return 0;
     }
   }

@@ -43,15 +43,15 @@ function guarded(id: number): () => void {
 
 /** Runs `work`, and guards the processes that it starts until they end. */
 export async function guardingChildren<T>(work: () => Promise<T>): Promise<T> {
-  const note = (message: unknown): void => {
+  const onChild = (message: unknown): void => {
     const { process: child } = message as { readonly process: ChildProcess };
     child.once("spawn", () => child.once("exit", guarded(child.pid as number)));
   };
   startGuard();
-  subscribe("child_process", note);
+  subscribe("child_process", onChild);
   try {
     return await work();
   } finally {
-    unsubscribe("child_process", note);
+    unsubscribe("child_process", onChild);
   }
 }

@@ -20,11 +20,11 @@ export function pastedArguments(
   words: readonly (string | null)[],
   as: string | undefined,
 ): (NamedFile | null)[] {
-  const looks = words.map((word) => (word === null ? null : lookOf(word, as)));
+  const kinds = words.map((word) => (word === null ? null : lookOf(word, as)));
   // If another argument is a file, an ambiguous word is treated as a file name too.
-  const isMeant = looks.includes("bytes") || (isDecoding(as) && !looks.includes(null));
-  const isRefused = (look: Look | null) => look === "name" || (look === "either" && !isMeant);
-  const refused = words[looks.findIndex(isRefused)];
+  const expectsBytes = kinds.includes("bytes") || (isDecoding(as) && !kinds.includes(null));
+  const isRefused = (kind: Look | null) => kind === "name" || (kind === "either" && !expectsBytes);
+  const refused = words[kinds.findIndex(isRefused)];
   if (refused != null)
     throw new UsageError(`${shorten(refused, 200)}: no such file${adviceOn(refused)}`);
   const names = words.map((word) =>

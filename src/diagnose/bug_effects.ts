@@ -33,9 +33,9 @@ export async function effectsOfBug(
   { sha256 = null, runContext, max }: EffectOptions = {},
 ): Promise<BugEffects> {
   const variants = await changedScenarios(scenario, name);
-  const giving =
+  const matchingVariant =
     variants.length > 1 && sha256 ? await givingDump(variants, sha256, runContext) : null;
-  for (const changed of giving === null ? variants : [giving]) {
+  for (const changed of matchingVariant === null ? variants : [matchingVariant]) {
     if (changed.kind === "written") continue;
     const departure = await runInSlices(
       findDeparture(scenario, changed.simulated, max),
@@ -46,7 +46,7 @@ export async function effectsOfBug(
       changed.kind === "run" ? await harmOfBug(scenario, changed.name, runContext) : null;
     return { changed, departure, harm };
   }
-  return { changed: giving ?? variants[0], departure: null, harm: null };
+  return { changed: matchingVariant ?? variants[0], departure: null, harm: null };
 }
 
 /** Adds the simulated effects to the first finding, if that finding explains all evidence. Skipped on a small budget. */
@@ -84,8 +84,8 @@ function nameOfRun({ bugs, changes: [change] }: Finding): string | null {
     if (change === undefined || change.of === "layout") return null;
     return change.of === "simulation" ? change.id : `${change.of}:${change.id}`;
   }
-  const ofRun = bugs.filter(({ kind }) => kind === "protocol");
-  return ofRun.map(({ id }) => id).join("+") || null;
+  const protocolBugs = bugs.filter(({ kind }) => kind === "protocol");
+  return protocolBugs.map(({ id }) => id).join("+") || null;
 }
 
 async function givingDump(

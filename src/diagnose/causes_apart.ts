@@ -31,7 +31,7 @@ export async function bestScenario(
     ...all.filter((one) => !isKnownBug(one)).slice(0, LIMITS.listed_classes),
   ];
   // An upper bound for each scenario: assume that every unknown dump differs from all others.
-  const hopeful = listedScenarios(lab)
+  const ranked = listedScenarios(lab)
     .filter(({ id }) => !seen.has(id))
     .map((listed) => {
       const letters = lettersOf(rivals, (one) => recorded(lab, one, listed) ?? one.id);
@@ -40,7 +40,7 @@ export async function bestScenario(
     .toSorted((a, b) => b.max - a.max);
   let steps = SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
   let best = { id: null as string | null, pairs: 0 };
-  for (const { listed, max } of hopeful) {
+  for (const { listed, max } of ranked) {
     if (max <= best.pairs) break;
     const scenario = scenarioOfSuite(lab, listed);
     const ran = new Map<Hypothesis, string>();

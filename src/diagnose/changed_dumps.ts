@@ -35,29 +35,29 @@ export class ChangedDumps {
   ): Promise<Matches<Hypothesis>> {
     const found: Hypothesis[] = [];
     let tried = 0;
-    const ended = (what: "every-change" | "more-changes", why: LeftOut["why"]) => {
+    const stopEarly = (what: "every-change" | "more-changes", why: LeftOut["why"]) => {
       return { found, tried, leftOut: [{ what, why }] };
     };
     // This takes some hundred runs, so it needs the full budget.
-    if (runContext?.diagnosis_work !== undefined) return ended("every-change", "small-budget");
+    if (runContext?.diagnosis_work !== undefined) return stopEarly("every-change", "small-budget");
     const patience = runContext?.patience ?? 1;
     let work = patience * LIMITS.changed_work;
     let bytes = patience * LIMITS.changed_bytes;
     if (right === null || workOf(right) * MIN_RUNS > work) {
-      return ended("every-change", "large-run");
+      return stopEarly("every-change", "large-run");
     }
     const { changes } = await hypothesesOf(this.expected.scenario.lab);
     for (const change of changes) {
       if (this.mayGive(change, sha256)) {
-        if (work < workOf(right)) return ended("more-changes", "work-spent");
-        if (bytes < 0) return ended("more-changes", "bytes-spent");
+        if (work < workOf(right)) return stopEarly("more-changes", "work-spent");
+        if (bytes < 0) return stopEarly("more-changes", "bytes-spent");
         // Count the work of earlier results too, so that a submission always gets the same answer.
-        const made =
+        const result =
           this.results.get(change) ?? (await this.runMutation(change, right, runContext));
-        this.results.set(change, made);
-        work -= made.work;
-        bytes -= made.bytes;
-        if (made.sha256 === sha256) found.push(change);
+        this.results.set(change, result);
+        work -= result.work;
+        bytes -= result.bytes;
+        if (result.sha256 === sha256) found.push(change);
       }
       tried += change.changes;
     }

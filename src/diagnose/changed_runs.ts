@@ -54,7 +54,7 @@ export function limitedBy(work: number, patience: number): ChangedRunOptions {
   return { patience, message_limit: Math.min(LIMITS.messages, messages) };
 }
 
-const known = new WeakMap<Lab, ChangedRuns>();
+const runsByLab = new WeakMap<Lab, ChangedRuns>();
 
 /** Simulates a lab with known bugs or mutations applied. */
 export class ChangedRuns {
@@ -75,8 +75,8 @@ export class ChangedRuns {
 
   static async of(lab: Lab): Promise<ChangedRuns> {
     const mutations = await mutationsOf(lab);
-    const runs = known.get(lab) ?? new ChangedRuns(lab, mutations);
-    known.set(lab, runs);
+    const runs = runsByLab.get(lab) ?? new ChangedRuns(lab, mutations);
+    runsByLab.set(lab, runs);
     return runs;
   }
 
@@ -92,18 +92,18 @@ export class ChangedRuns {
   /** Starts a run with all the changes applied. The run throws a MutantEnded if it can't continue. */
   start(parts: readonly ChangedPart[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
     const { patience = PATIENT, fuel, ...others } = options;
-    const asked = this.scenarioOf(parts, scenario);
+    const effective = this.scenarioOf(parts, scenario);
     const numbers = numbersOf(parts);
     const changed = { ...others, ...changedRules(parts) };
     const isLimited = fuel === undefined && Number.isFinite(patience);
     const run =
       numbers.length > 0 && this.mutations !== null
-        ? this.mutations.startAll(asked, numbers, {
+        ? this.mutations.startAll(effective, numbers, {
             ...changed,
             ...(isLimited && { fuel: this.fuelOf(scenario, patience) }),
             ...(fuel !== undefined && { fuel }),
           })
-        : asked.start(changed);
+        : effective.start(changed);
     const encoding = this.encodingOf(parts);
     const written = encoding === null ? run : new WrittenRun(run, encoding);
     const transportBug = parts.find((part) => part.of === "carrying")?.transportBug;
@@ -136,19 +136,19 @@ export class ChangedRuns {
     options: RunOptions = {},
   ): ReadonlySet<number> | null {
     if (this.mutations === null) return null;
-    const asked = this.scenarioOf(parts, scenario);
-    const range = { from: 0, until: Math.min(until, asked.steps), includesStart: true };
+    const effective = this.scenarioOf(parts, scenario);
+    const range = { from: 0, until: Math.min(until, effective.steps), includesStart: true };
     const fuel = this.fuelOf(scenario, PATIENT);
     const changed = { ...options, ...changedRules(parts), fuel };
-    return this.mutations.coveredInSteps(asked, numbersOf(parts), range, changed);
+    return this.mutations.coveredInSteps(effective, numbersOf(parts), range, changed);
   }
 
   private scenarioOf(parts: readonly ChangedPart[], scenario: Scenario): Scenario {
-    let asked = scenario;
+    let effective = scenario;
     for (const part of parts) {
-      if (part.of === "parameters") asked = part.change.of(asked) ?? asked;
+      if (part.of === "parameters") effective = part.change.of(effective) ?? effective;
     }
-    return asked;
+    return effective;
   }
 
   private fuelOf(scenario: Scenario, patience: number): number {
@@ -179,24 +179,24 @@ export class ChangedRuns {
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
   encodingOf(parts: readonly ChangedPart[]): Encoding | null {
-    const writing = parts.filter(isWriting);
-    const [only, second] = writing;
+    const encodingChanges = parts.filter(isWriting);
+    const [only, second] = encodingChanges;
     if (only === undefined) return null;
     if (second === undefined) return ownEncoding(only);
-    const key = writing.map(nameOfPart).join(" ");
+    const key = encodingChanges.map(nameOfPart).join(" ");
     const cached = this.layouts.get(key);
     if (cached !== undefined) return cached;
-    const made = this.makeEncoding(writing);
+    const made = this.makeEncoding(encodingChanges);
     this.layouts.set(key, made);
     return made;
   }
 
   private makeEncoding(parts: readonly ChangedPart[]): Encoding | null {
     this.changesByBug ??= this.mapBugsToChanges();
-    const { changesByBug: named, lab } = this;
+    const { changesByBug, lab } = this;
     // A part with its own layout comes first. The mutations are then applied to it.
     const rankOf = (part: ChangedPart): number => {
-      if (part.of === "encoding") return named.has(part.reading.bug) ? 1 : 0;
+      if (part.of === "encoding") return changesByBug.has(part.reading.bug) ? 1 : 0;
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
     };
     const [first, ...others] = parts.toSorted((a, b) => rankOf(a) - rankOf(b));

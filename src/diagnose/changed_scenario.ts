@@ -61,10 +61,10 @@ function changed(
   const of = (some: readonly ChangedPart[]): Scenario => {
     const bugs = some.flatMap((part) => (part.of === "rules" ? [part.reading] : []));
     // A program that misreads a parameter runs another scenario, unless the mistake has no effect on this one.
-    const [taken] = some.flatMap((part) =>
+    const [misreadScenario] = some.flatMap((part) =>
       part.of === "parameters" ? (part.change.of(scenario) ?? []) : [],
     );
-    if (taken !== undefined) return asked(taken, scenario);
+    if (misreadScenario !== undefined) return asked(misreadScenario, scenario);
     if (some.length === 0) return scenario;
     // This is a single run, not a search, so only the usual limits apply.
     const patience = Number.POSITIVE_INFINITY;
@@ -74,10 +74,10 @@ function changed(
       bugs: some.some(({ of }) => of === "simulation") ? null : bugs,
     };
   };
-  const acting = parts.filter((part) => !isWriting(part));
-  const kind = acting.length === 0 ? "written" : "run";
-  const run = of(acting);
-  const isMutant = acting.some((part) => part.of === "simulation");
+  const behaviourChanges = parts.filter((part) => !isWriting(part));
+  const kind = behaviourChanges.length === 0 ? "written" : "run";
+  const run = of(behaviourChanges);
+  const isMutant = behaviourChanges.some((part) => part.of === "simulation");
   const simulated: Scenario = isMutant
     ? { ...run, start: (options) => shownRun(run.start(options)) }
     : run;

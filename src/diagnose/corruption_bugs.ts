@@ -10,11 +10,11 @@ export function recognised(text: BugText): Bug {
 
 const ANY_PROGRAM = dumpFileLine("PROGRAM");
 
-const throughCmd = (program: string) => `Write it with cmd: cmd /c "${program}".`;
+const cmdAdvice = (program: string) => `Write it with cmd: cmd /c "${program}".`;
 
 /** The fix of a bug. `program` is the command line that wrote the dump, if that is known. */
 export function fixOf(bug: Bug, program = ANY_PROGRAM): string {
-  return bug.id === POWERSHELL.id ? throughCmd(program) : bug.fix;
+  return bug.id === POWERSHELL.id ? cmdAdvice(program) : bug.fix;
 }
 
 export const POWERSHELL = recognised({
@@ -26,7 +26,7 @@ export const POWERSHELL = recognised({
     "0D 0A at the end, and other line ends. Before version 6 also FF FE before the dump, and twice as many bytes.",
   cause: `${ANY_PROGRAM} in the PowerShell of Windows.`,
   runbook: null,
-  fix: throughCmd(ANY_PROGRAM),
+  fix: cmdAdvice(ANY_PROGRAM),
 });
 
 export const REENCODED = recognised({

@@ -10,8 +10,7 @@ export async function damageBetween(expected: Uint8Array, actual: Uint8Array): P
   // Files aren't sent with curl -d. In an unknown format, more text may be more data.
   const excluded = [FORM, STRAY_TEXT];
   return (
-    (await waysOf(actual)).find(
-      ({ bug, matches: isOf }) => !excluded.includes(bug) && isOf(expected),
-    )?.bug ?? null
+    (await waysOf(actual)).find(({ bug, matches }) => !excluded.includes(bug) && matches(expected))
+      ?.bug ?? null
   );
 }

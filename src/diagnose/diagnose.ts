@@ -75,8 +75,8 @@ export async function diagnose(
     indexed: SingleCauses | null,
     runContext: RunContext | undefined,
   ) {
-    const diagnosing = new Diagnosing(expected, mismatch, registry, suspects, runContext, changes);
-    const found = await diagnosing.run(indexed);
+    const diagnoser = new Diagnosing(expected, mismatch, registry, suspects, runContext, changes);
+    const found = await diagnoser.run(indexed);
     return effects ? withEffects(found, scenario, { sha256, runContext }) : found;
   }
   const indexed = await lookUpCauses(scenario, sha256, runContext);
@@ -142,25 +142,25 @@ class Diagnosing {
     const foreign = await this.detectOtherLab(indexed !== null);
     if (foreign !== null) return this.buildDiagnosis([foreign], []);
     this.corruptions = this.arrived === null ? [] : await waysOf(this.arrived, this.registry);
-    const trial = this.createMatcher();
-    if (trial === null) this.detectCorruption();
+    const matcher = this.createMatcher();
+    if (matcher === null) this.detectCorruption();
     else {
-      const isSubmitted = (dump: Uint8Array) => this.matchesSubmission(trial, dump);
+      const isSubmitted = (dump: Uint8Array) => this.matchesSubmission(matcher, dump);
       const { suspects, mismatch, runContext } = this;
-      await this.tryTransportBugs(trial);
+      await this.tryTransportBugs(matcher);
       await this.trySingleCauses(
-        trial,
+        matcher,
         indexed ?? searchedCauses(suspects, mismatch.sha256, isSubmitted, runContext),
       );
-      if (this.isUnexplained) await this.pairs(trial);
+      if (this.isUnexplained) await this.pairs(matcher);
     }
     const classes = classesOf(
       this.bugMatches.flatMap(({ bugs }) => (bugs.length === 1 ? bugs : [])),
       this.changes,
     );
-    const findings = await this.exactFindings(classes, trial);
+    const findings = await this.exactFindings(classes, matcher);
     if (this.isUnexplained) {
-      if (trial !== null && !this.isExplainedByShape)
+      if (matcher !== null && !this.isExplainedByShape)
         findings.push(...(await this.partialFindings()));
       const wrapped = this.corruptionFindings();
       findings.push(...(wrapped.length > 0 ? wrapped : this.likelyFindings()));
@@ -208,9 +208,9 @@ class Diagnosing {
   /** Detects a dump of another lab, which no bug of this lab can explain. */
   private async detectOtherLab(isIndexed: boolean): Promise<Finding | null> {
     if (this.arrived === null) return null;
-    const begun = labBegunIn(this.registry, this.arrived);
+    const magicLab = labBegunIn(this.registry, this.arrived);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
-    if (begun === null ? isIndexed : begun.id === this.lab.id) return null;
+    if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
     const found = await recognise(this.arrived, this.registry, this.runContext);
     if (found === null || !found.is_certain || found.lab.id === this.lab.id) return null;
     const { lab, scenario, is_right } = found;
@@ -244,7 +244,7 @@ class Diagnosing {
   /** Findings for the bugs that give the submission, and then for unnamed changes, the likeliest first. */
   private async exactFindings(
     classes: readonly ChangeClass[],
-    trial: Trial | null,
+    matcher: Trial | null,
   ): Promise<Finding[]> {
     const findings: Finding[] = [];
     for (const { bugs, support } of this.bugMatches) {
@@ -256,7 +256,7 @@ class Diagnosing {
     }
     const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
     for (const one of unnamed.slice(0, LIMITS.listed_classes)) {
-      const support = (trial as Trial).support;
+      const support = (matcher as Trial).support;
       findings.push({
         certainty: "reproduces",
         bugs: [],
@@ -287,21 +287,21 @@ class Diagnosing {
   }
 
   /** Checks whether the submission is the expected dump, corrupted in transport. */
-  private async tryTransportBugs(trial: Trial): Promise<void> {
+  private async tryTransportBugs(matcher: Trial): Promise<void> {
     this.detectEmptyOrTruncated();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
-    for (const bug of await this.transportBugs(trial, dump))
-      this.addTransportMatch(bug, trial.support);
+    for (const bug of await this.transportBugs(matcher, dump))
+      this.addTransportMatch(bug, matcher.support);
     const printed = this.mismatch.isHash ? printedByPowerShell(dump) : null;
-    if (printed !== null && (await this.matchesSubmission(trial, printed))) {
-      this.addMatch([POWERSHELL], trial.support);
+    if (printed !== null && (await this.matchesSubmission(matcher, printed))) {
+      this.addMatch([POWERSHELL], matcher.support);
     }
   }
 
-  private async trySingleCauses(trial: Trial, causes: SingleCauses): Promise<void> {
+  private async trySingleCauses(matcher: Trial, causes: SingleCauses): Promise<void> {
     for (const bug of this.recordSearch("bugs", await causes.bugs()))
-      this.addMatch([bug], trial.support);
+      this.addMatch([bug], matcher.support);
     await this.recogniseByHash();
     const found = this.recordSearch("scenarios", await causes.scenarios());
     if (found.length > 0) this.addMatch([WRONG_SCENARIO], { kind: "other-scenarios", found });
@@ -319,16 +319,16 @@ class Diagnosing {
     return matches.found;
   }
 
-  private async matchesSubmission(trial: Trial, bytes: Uint8Array): Promise<boolean> {
+  private async matchesSubmission(matcher: Trial, bytes: Uint8Array): Promise<boolean> {
     if (this.runContext?.counter.shouldYieldAfter(unitsOfDump(bytes.length)))
       await this.runContext.pause();
-    return trial.matches(bytes);
+    return matcher.matches(bytes);
   }
 
-  private async transportBugs(trial: Trial, bytes: Uint8Array): Promise<Bug[]> {
+  private async transportBugs(matcher: Trial, bytes: Uint8Array): Promise<Bug[]> {
     const units = TRANSPORT_BUGS.length * unitsOfDump(bytes.length);
     if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
-    return trial.transportBugs(bytes);
+    return matcher.transportBugs(bytes);
   }
 
   private encodings(): Promise<readonly Suspect[]> {
@@ -362,8 +362,8 @@ class Diagnosing {
   private detectCorruption(): void {
     if (this.arrived === null) return;
     const support = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
-    for (const { bug, matches: isOf } of this.corruptions) {
-      if (isOf(this.expected.dump)) this.addTransportMatch(bug, support);
+    for (const { bug, matches } of this.corruptions) {
+      if (matches(this.expected.dump)) this.addTransportMatch(bug, support);
     }
     this.tried.bugs += this.corruptions.length;
   }
@@ -376,7 +376,7 @@ class Diagnosing {
     const isDump = (bytes: Uint8Array | null): boolean =>
       size > 0 && bytes !== null && firstDifference(bytes, dump) >= size;
     return this.corruptions
-      .filter(({ restored: undone }) => isDump(undone))
+      .filter(({ restored }) => isDump(restored))
       .map(({ bug }) => {
         const support = { kind: "undone", bug } as const;
         const nothing = { bugs: [], changes: [], changes_total: 0, confirm: [] };
@@ -410,23 +410,23 @@ class Diagnosing {
     this.addMatch([WRONG_STEP], { kind: "other-steps", found, total });
   }
 
-  private async pairs(trial: Trial): Promise<void> {
+  private async pairs(matcher: Trial): Promise<void> {
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
       this.tried.pairs++;
-      for (const transportBug of await this.transportBugs(trial, bytes)) {
-        this.addMatch([...bugs, transportBug], trial.support);
+      for (const transportBug of await this.transportBugs(matcher, bytes)) {
+        this.addMatch([...bugs, transportBug], matcher.support);
       }
     }
     // A correct dump may be corrupted twice in transport.
     for (const { bug, bytes } of carriedDumps(this.expected.dump)) {
       this.tried.pairs++;
-      for (const second of await this.transportBugs(trial, bytes.slice())) {
-        if (second !== bug) this.addMatch([bug, second], trial.support);
+      for (const second of await this.transportBugs(matcher, bytes.slice())) {
+        if (second !== bug) this.addMatch([bug, second], matcher.support);
       }
     }
     for (const { bugs, bytes } of await this.loadSuspects(this.suspects.pairs())) {
       this.tried.pairs++;
-      if (await this.matchesSubmission(trial, bytes)) this.addMatch(bugs, trial.support);
+      if (await this.matchesSubmission(matcher, bytes)) this.addMatch(bugs, matcher.support);
     }
   }
 
@@ -435,20 +435,20 @@ class Diagnosing {
     const { bytes } = this.mismatch;
     if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
     const { field_map } = this.lab;
-    const scales = new DumpScorer(field_map, this.expected.dump, bytes);
-    const weighed: { suspect: Suspect; found: Explanation }[] = [];
+    const scorer = new DumpScorer(field_map, this.expected.dump, bytes);
+    const scored: { suspect: Suspect; found: Explanation }[] = [];
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
       const units = WEIGHING * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
-      const found = scales.score(map, suspect.bytes);
-      if (found !== null) weighed.push({ suspect, found });
+      const found = scorer.score(map, suspect.bytes);
+      if (found !== null) scored.push({ suspect, found });
     }
-    weighed.sort((a, b) => a.found.differing - b.found.differing);
+    scored.sort((a, b) => a.found.differing - b.found.differing);
     // Only keep the best variant of each bug.
-    const best = new Map(weighed.toReversed().map((one) => [one.suspect.bugs[0], one]));
-    return weighed
+    const best = new Map(scored.toReversed().map((one) => [one.suspect.bugs[0], one]));
+    return scored
       .filter((one) => best.get(one.suspect.bugs[0]) === one)
       .slice(0, LIMITS.consistent_findings)
       .map(({ suspect, found }) => partial(suspect.bugs, found));

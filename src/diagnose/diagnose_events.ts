@@ -24,15 +24,15 @@ export async function diagnoseEvents(
   await runContext?.queue?.();
   const { bugs, changes } = await hypothesesOf(scenario.lab);
   const correctWork = await workOfRight(scenario, runContext);
-  const briefly = limitedBy(correctWork, 1);
+  const lowLimits = limitedBy(correctWork, 1);
   // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
   // whole log.
-  const patiently = limitedBy(correctWork + seen.events.count, PATIENT);
+  const highLimits = limitedBy(correctWork + seen.events.count, PATIENT);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
   const counter = runContext?.counter ?? new YieldCounter();
-  function* comparedFrom(hypothesis: Hypothesis, from: number, options = briefly): Work<number> {
+  function* comparedFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
     // Yield between runs: there are thousands, and most are too short to reach a yield point.
     if (counter.shouldYieldAfter(UNITS_OF_A_RUN)) yield;
     const run = unlessEnded(() => hypothesis.start(scenario, options));
@@ -46,13 +46,13 @@ export async function diagnoseEvents(
   }
   /** For each hypothesis, the first step in which its run differs from the event log. */
   function* reachesOf(hypotheses: readonly Hypothesis[]): Work<number[]> {
-    const reaches: number[] = [];
+    const divergentSteps: number[] = [];
     for (const one of hypotheses) {
       // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
       const isBeyond = (yield* comparedFrom(one, seen.wrong)) > seen.wrong;
-      reaches.push(isBeyond ? yield* comparedFrom(one, seen.from, patiently) : seen.wrong);
+      divergentSteps.push(isBeyond ? yield* comparedFrom(one, seen.from, highLimits) : seen.wrong);
     }
-    return reaches;
+    return divergentSteps;
   }
   let [found, best]: [Hypothesis[], number] = [[], seen.wrong + 1];
   for (const hypothesis of [...bugs, ...changes]) {
@@ -61,10 +61,10 @@ export async function diagnoseEvents(
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
     for (const one of each) await one.prepare?.(scenario, runContext);
-    const reaches = await runInSlices(reachesOf(each), runContext);
-    const max = Math.max(...reaches);
+    const divergentSteps = await runInSlices(reachesOf(each), runContext);
+    const max = Math.max(...divergentSteps);
     if (max > best) [found, best] = [[], max];
-    if (max === best) found.push(only(each.filter((_, i) => reaches[i] === max)));
+    if (max === best) found.push(only(each.filter((_, i) => divergentSteps[i] === max)));
     tried.changes += hypothesis.changes;
     if (hypothesis.changes === 0) tried.bugs.add(hypothesis.bugs[0]);
   }

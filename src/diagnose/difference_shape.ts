@@ -150,8 +150,9 @@ export function shapeOf(
 }
 
 /** `fieldCount` is the number of fields of the same kind in the dump. */
-function damagedByte({ first }: Comparison, alike: number): DifferenceShape | null {
-  if (first === null || first.leaf === null || !isFarOff(first.leaf, first, alike)) return null;
+function damagedByte({ first }: Comparison, fieldCount: number): DifferenceShape | null {
+  if (first === null || first.leaf === null || !isFarOff(first.leaf, first, fieldCount))
+    return null;
   const { offset } = first;
   const at = offset - first.field_offset;
   const flipped = (first.expected[at] as number) ^ (first.actual[at] as number);
@@ -168,18 +169,18 @@ type First = NonNullable<Comparison["first"]>;
 function isFarOff(
   leaf: NonNullable<First["leaf"]>,
   { expected, actual }: First,
-  alike: number,
+  fieldCount: number,
 ): boolean {
   const { type, names } = leaf;
   if (!isIntegerType(type)) {
-    return !isPrintable(actual) || (alike > 1 && !isOtherNumber(expected, actual));
+    return !isPrintable(actual) || (fieldCount > 1 && !isOtherNumber(expected, actual));
   }
   const [inExpected, inActual] = [expected, actual].map((bytes) =>
     readInteger(type, viewOf(bytes), 0),
   );
   if (names !== null) return names[inActual as number] === undefined;
-  const more = (inExpected as number) - (inActual as number);
-  return more >= FAR || more <= -FAR;
+  const delta = (inExpected as number) - (inActual as number);
+  return delta >= FAR || delta <= -FAR;
 }
 
 function isPrintable(bytes: Uint8Array): boolean {

@@ -38,11 +38,11 @@ function* drawnFor({ lab, cases }: Evidence, candidate: Candidate): Generator<Sc
   for (let i = 0; i < DRAWN; i++) {
     if (i % DRAWS_PER_SLICE === DRAWS_PER_SLICE - 1) yield null;
     const random = i % 8 < 4 ? lab.random(draws) : (lab.directed ?? lab.random)(draws);
-    const given =
+    const parameters =
       failing.length === 0 || i % 4 === 0
         ? random
         : varied(lab, draws.pick(failing).scenario, random, draws);
-    const scenario = legalScenario(lab, given);
+    const scenario = legalScenario(lab, parameters);
     if (scenario === null || scenario.listed !== null || known.has(scenario.flags)) continue;
     if (scenario.steps === 0 || scenario.steps > STEPS) continue;
     known.add(scenario.flags);
@@ -57,17 +57,17 @@ function varied(
   other: ReadonlyMap<string, string>,
   draws: Draws,
 ): Map<string, string> {
-  const given = new Map(query);
+  const parameters = new Map(query);
   const isOnlySeed = draws.below(2) === 0;
   for (const [name, parameter] of Object.entries(lab.parameters)) {
     if (parameter.is_opt_in) continue;
-    const text = given.get(name);
-    if (parameter.type.name === "u64") given.set(name, draws.u64());
+    const text = parameters.get(name);
+    if (parameter.type.name === "u64") parameters.set(name, draws.u64());
     else if (isOnlySeed || draws.below(3) > 0) continue;
-    else if (text !== undefined && isNumber(parameter)) given.set(name, near(text, draws));
-    else if (other.has(name)) given.set(name, other.get(name) as string);
+    else if (text !== undefined && isNumber(parameter)) parameters.set(name, near(text, draws));
+    else if (other.has(name)) parameters.set(name, other.get(name) as string);
   }
-  return given;
+  return parameters;
 }
 
 function isNumber({ type }: Parameter<unknown>): boolean {
@@ -145,11 +145,11 @@ export async function freshScenarios(
   const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, RIVALS);
   const seen = new Set(evidence.cases.map(({ scenario }) => scenario.flags));
   const drawn: Drawn[] = [];
-  let left = work;
+  let remainingWork = work;
   let wrongs = 0;
   for (const scenario of drawnFor(evidence, first)) {
     const enough = wrongs >= missing("wrong") ? WEIGHED : MAX_WEIGHED;
-    if (drawn.length >= enough || left <= 0) break;
+    if (drawn.length >= enough || remainingWork <= 0) break;
     if (scenario === null) {
       await runContext?.pause();
       continue;
@@ -158,7 +158,7 @@ export async function freshScenarios(
     const startRight = () => scenario.start({ message_limit: MESSAGES });
     const right = await runInSlices(outcomeOf(startRight, LOOKING), runContext);
     const outcome = (one: Candidate): Promise<number | null> => {
-      left -= scenario.steps;
+      remainingWork -= scenario.steps;
       const parts = one.map(({ part }) => part);
       const start = () =>
         runs.start(parts, scenario, { message_limit: MESSAGES, fuel: LIMITS.fresh_fuel });
@@ -203,12 +203,12 @@ async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
     ids.map((id) => of.precomputedOutcome(id));
   const isSame = (other: Hypothesis): boolean =>
     other.id === one.id || other.bugs.some((bug) => one.bugs.includes(bug));
-  const tabled = changes.filter(({ part }) => part.of === "simulation");
-  const known = tabled.find(isSame);
+  const mutations = changes.filter(({ part }) => part.of === "simulation");
+  const known = mutations.find(isSame);
   if (known === undefined) return [];
   const own = outcomes(known);
   const alike = (known.members?.each ?? []).filter(({ id }) => id !== one.id).slice(0, ALIKE);
-  const others = tabled
+  const others = mutations
     .filter((other) => !isSame(other))
     .map((other) => {
       const apart = outcomes(other).filter((outcome, i) => outcome !== own[i]).length;

@@ -81,8 +81,8 @@ export class Guide {
     this.work = work;
     const { after, steps } = scenario;
     const end = { step: after ?? steps - 1, of: "dump" as const, isEnd: after === null };
-    const asked = final === null ? [] : [{ ...final, ...end }];
-    this.checkpoints = [...states, ...asked].toSorted((a, b) => a.step - b.step);
+    const finalCheckpoints = final === null ? [] : [{ ...final, ...end }];
+    this.checkpoints = [...states, ...finalCheckpoints].toSorted((a, b) => a.step - b.step);
     this.listing = listing?.sha256 ?? null;
     this.runs = context.runs;
     this.budget = context.budget;
@@ -124,7 +124,7 @@ export class Guide {
    */
   async matchingEncodings(
     parts: readonly ChangedPart[],
-    ways: readonly ChangedPart[],
+    encodings: readonly ChangedPart[],
     base: Profile,
   ): Promise<ChangedPart[]> {
     const checkpoint = this.checkpoints[base.agreeing];
@@ -132,20 +132,22 @@ export class Guide {
     const found: ChangedPart[] = [];
     let [run, units]: [Run | null, number] = [null, 0];
     try {
-      const acting = parts.filter((part) => !isWriting(part));
-      run = this.start(acting);
+      const behaviourChanges = parts.filter((part) => !isWriting(part));
+      run = this.start(behaviourChanges);
       if (!(await this.advanceTo(run, checkpoint))) return [];
-      const written = (way: ChangedPart | null): Uint8Array => {
-        const encoding = this.runs.encodingOf(way === null ? parts : [...parts, way]) ?? undefined;
+      const encode = (encodingChange: ChangedPart | null): Uint8Array => {
+        const encoding =
+          this.runs.encodingOf(encodingChange === null ? parts : [...parts, encodingChange]) ??
+          undefined;
         const state = run as Run;
         return checkpoint.of === "dump" ? state.dump(encoding) : state.digestInput(encoding);
       };
-      if (fingerprint(written(null)) === base.fingerprints[base.agreeing]) return [];
-      for (const way of ways) {
-        if (!this.runs.canCombine([...parts, way])) continue;
-        const state = written(way);
+      if (fingerprint(encode(null)) === base.fingerprints[base.agreeing]) return [];
+      for (const encodingChange of encodings) {
+        if (!this.runs.canCombine([...parts, encodingChange])) continue;
+        const state = encode(encodingChange);
         units += await this.stateCost(state);
-        if ((await sha256Hex(state)) === checkpoint.sha256) found.push(way);
+        if ((await sha256Hex(state)) === checkpoint.sha256) found.push(encodingChange);
       }
     } catch (error) {
       if (!isEnded(error)) throw error;
@@ -164,12 +166,12 @@ export class Guide {
     let agreeing = 0;
     let run: Run | null = null;
     let units = 0;
-    const lost = (step: number): Agreement => ({ agreeing, total, step });
+    const divergedAt = (step: number): Agreement => ({ agreeing, total, step });
     try {
       run = this.start(parts);
       for (const checkpoint of this.checkpoints) {
         const { step, of, sha256 } = checkpoint;
-        if (!(await this.advanceTo(run, checkpoint))) return lost(step);
+        if (!(await this.advanceTo(run, checkpoint))) return divergedAt(step);
         const state = of === "dump" ? run.dump() : run.digestInput();
         units += await this.stateCost(state);
         const known = base?.fingerprints[agreeing];
@@ -177,27 +179,28 @@ export class Guide {
           const own = fingerprint(state);
           fingerprints?.push(own);
           if (known !== undefined && agreeing < (base as Profile).agreeing) {
-            if (own !== known) return lost(step);
+            if (own !== known) return divergedAt(step);
             agreeing++;
             continue;
           }
           // This run repeats the wrong state of `base`.
-          if (known !== undefined && own === known) return lost(step);
+          if (known !== undefined && own === known) return divergedAt(step);
         }
-        if ((await stateSha256(state)) !== sha256) return lost(step);
+        if ((await stateSha256(state)) !== sha256) return divergedAt(step);
         agreeing++;
       }
       if (this.listing !== null) {
         run.release?.();
         units += this.work;
-        if ((await this.listingOf(parts)) !== this.listing) return lost(this.scenario.steps - 1);
+        if ((await this.listingOf(parts)) !== this.listing)
+          return divergedAt(this.scenario.steps - 1);
         agreeing++;
       }
       return { agreeing, total, step: null };
     } catch (error) {
       // The simulated run crashed or hung, but the program did neither.
       if (isEnded(error)) {
-        return lost(run?.step_index ?? 0);
+        return divergedAt(run?.step_index ?? 0);
       }
       throw error;
     } finally {

@@ -68,7 +68,7 @@ export interface Hypothesis {
 export interface Members {
   readonly each: readonly Hypothesis[];
   /** Narrows the class to a non-empty subset. Its first mutation runs on behalf of the rest. */
-  only(left: readonly Hypothesis[]): Hypothesis;
+  only(remaining: readonly Hypothesis[]): Hypothesis;
 }
 
 /** Every hypothesis of a lab: variants of known bugs, and mutations, the likeliest first. */
@@ -77,13 +77,13 @@ export interface Hypotheses {
   readonly changes: readonly Hypothesis[];
 }
 
-const known = new WeakMap<Lab, Hypotheses>();
+const hypothesesByLab = new WeakMap<Lab, Hypotheses>();
 
 export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
   const runs = await ChangedRuns.of(lab);
   const classes = (await runs.mutations?.classes()) ?? [];
-  const hypotheses = known.get(lab) ?? make(runs, classes);
-  known.set(lab, hypotheses);
+  const hypotheses = hypothesesByLab.get(lab) ?? make(runs, classes);
+  hypothesesByLab.set(lab, hypotheses);
   return hypotheses;
 }
 
@@ -258,7 +258,8 @@ class SimulationChange implements Hypothesis {
     const each = this.of.members.map((number) => of([number]));
     return {
       each,
-      only: (left) => of(this.of.members.filter((_, i) => left.includes(each[i] as Hypothesis))),
+      only: (remaining) =>
+        of(this.of.members.filter((_, i) => remaining.includes(each[i] as Hypothesis))),
     };
   }
 

@@ -13,36 +13,36 @@ const UNITS_OF_A_FAILURE = 10_000;
  * run doesn't finish. `correctRun` must be finished; encoding changes reuse it instead of simulating.
  */
 export async function dumpOfHypothesis(
-  one: Hypothesis,
+  hypothesis: Hypothesis,
   scenario: Scenario,
   right: Run,
   runContext: RunContext | undefined,
   limits: ChangedRunOptions = limitedBy(workOf(right), 1),
 ): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
-  const { part } = one;
+  const { part } = hypothesis;
   if (part.of === "layout") return { dump: right.dump(part.change), work: 0 };
   if (part.of === "encoding") return { dump: right.dump(part.reading), work: 0 };
-  await one.prepare?.(scenario, runContext);
+  await hypothesis.prepare?.(scenario, runContext);
   let run: Run | null = null;
   let work = 0;
-  const isSliceFull = (besides = 0): boolean => {
+  const shouldYield = (extra = 0): boolean => {
     const before = work;
     work = run === null ? 0 : workOf(run);
-    return runContext?.counter.shouldYieldAfter(DEARER * (work - before) + besides) === true;
+    return runContext?.counter.shouldYieldAfter(DEARER * (work - before) + extra) === true;
   };
   try {
-    run = one.start(scenario, limits);
+    run = hypothesis.start(scenario, limits);
     if (run === null) return { dump: null, work };
     const until = scenario.after === null ? run.steps : scenario.after + 1;
     while (run.step_index < until) {
       run.step();
-      if (isSliceFull()) await runContext?.pause();
+      if (shouldYield()) await runContext?.pause();
     }
     return { dump: run.dump(), work };
   } catch (error) {
     if (!isEnded(error)) throw error;
     // Several failing runs may follow each other.
-    if (isSliceFull(UNITS_OF_A_FAILURE)) await runContext?.pause();
+    if (shouldYield(UNITS_OF_A_FAILURE)) await runContext?.pause();
     return { dump: null, work };
   } finally {
     run?.release?.();

@@ -51,16 +51,16 @@ export class NamedChanges {
   /** Most changes match no bug in the first state, so later scenarios are seldom run. */
   private find(change: ByteChange): Bug | null {
     let { readings } = this;
-    let isSeen = false;
+    let changesDump = false;
     for (const [i, scenario] of this.scenarios.entries()) {
       const state = this.states[i] ?? finalState(scenario);
       this.states[i] = state;
       const dump = state.run.dump(change);
-      isSeen ||= !areEqual(dump, state.right);
+      changesDump ||= !areEqual(dump, state.right);
       readings = readings.filter(({ encoding }) => areEqual(dumpOf(state, encoding), dump));
       if (readings.length === 0) return null;
     }
-    return isSeen ? (readings[0]?.bug ?? null) : null;
+    return changesDump ? (readings[0]?.bug ?? null) : null;
   }
 }
 

@@ -114,9 +114,9 @@ async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | nu
   for (const { magic, load } of registry) {
     if (magic === null || dump.length <= magic.length) continue;
     const lab = await load();
-    const mended = concatenated([utf8Bytes(magic), dump.subarray(magic.length)]);
-    if (dumpParseError(lab.field_map, mended) !== null) continue;
-    const sha256 = await sha256Hex(mended);
+    const repaired = concatenated([utf8Bytes(magic), dump.subarray(magic.length)]);
+    if (dumpParseError(lab.field_map, repaired) !== null) continue;
+    const sha256 = await sha256Hex(repaired);
     if (listedScenarios(lab).some((one) => one.sha256 === sha256)) return lab;
     found.push({ lab, mismatches: countMismatches(magic, dump) });
   }
@@ -133,14 +133,14 @@ export async function recognise(
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Recognised | null> {
-  const begun = labBegunIn(registry, dump);
-  if (begun !== null) return inLab(await begun.load(), dump, true, runContext);
+  const exact = labBegunIn(registry, dump);
+  if (exact !== null) return inLab(await exact.load(), dump, true, runContext);
   for (const sent of await sentAs(dump, registry)) {
     const entry = labBegunIn(registry, sent);
     if (entry !== null) return inLab(await entry.load(), sent, true, runContext);
   }
-  const meant = labMeantIn(registry, dump);
-  const lab = meant === null ? await labReadIn(registry, dump) : await meant.load();
+  const closest = labMeantIn(registry, dump);
+  const lab = closest === null ? await labReadIn(registry, dump) : await closest.load();
   return lab && inLab(lab, dump, false, runContext);
 }
 
@@ -169,7 +169,7 @@ function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
 /** The possible originals of a dump that arrived as text or compressed. */
 async function sentAs(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
   if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
-  return (await waysOf(arrived, registry)).flatMap((way) => way.restored ?? []);
+  return (await waysOf(arrived, registry)).flatMap((corruption) => corruption.restored ?? []);
 }
 
 async function inLab(
@@ -185,8 +185,8 @@ async function inLab(
   const byHash = byExpectedHash(lab, sha256);
   if (byHash !== null) return { ...byHash, shown };
   const possible = listed.filter((one) => isPossible(one, shown));
-  const isCut = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
-  const whole = isCut
+  const isTruncated = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
+  const whole = isTruncated
     ? await cutOffFrom(lab, possible, dump, runContext)
     : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
@@ -196,7 +196,7 @@ async function inLab(
       ? null
       : await byIndex(lab, possible, sha256, runContext);
   if (indexed !== null) return { ...found, ...indexed, is_right: false };
-  const similar = await mostSimilar(lab, possible, dump, isCut ? null : shown, runContext);
+  const similar = await mostSimilar(lab, possible, dump, isTruncated ? null : shown, runContext);
   const fitting: SuiteScenario[] = [];
   if (
     is_certain &&
@@ -205,11 +205,11 @@ async function inLab(
   ) {
     // A bug may change a dump beyond recognition, so published scenarios are always tried. They come first, as more people run them.
     const tried = possible.filter((one) => similar.includes(one) || lab.scenarios.includes(one));
-    const isWhole = (own: Uint8Array) => areEqual(own, dump);
+    const matchesExactly = (own: Uint8Array) => areEqual(own, dump);
     // Less than half of a dump fits too many runs.
-    const isBegun = (own: Uint8Array) =>
-      own.length <= 2 * dump.length && isWhole(own.subarray(0, dump.length));
-    for (const fits of isCut ? [isWhole, isBegun] : [isWhole]) {
+    const matchesPrefix = (own: Uint8Array) =>
+      own.length <= 2 * dump.length && matchesExactly(own.subarray(0, dump.length));
+    for (const fits of isTruncated ? [matchesExactly, matchesPrefix] : [matchesExactly]) {
       for (const one of tried)
         if (await isGivenByBug(lab, one, fits, runContext)) fitting.push(one);
       if (fitting.length > 0) break;
@@ -308,12 +308,12 @@ async function mostSimilar(
   runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
   const given = piecesOf(dump);
-  const startOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
+  const bonusOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
   const comparedBytes = shown === null ? dump.length : MAX_BYTES;
   const candidates = scenarios
     .map((scenario) => {
       const total = piecesIn(Math.min(scenario.size_bytes, comparedBytes));
-      return { scenario, max: maxLikeness(given.total, total) + startOf(scenario) };
+      return { scenario, max: maxLikeness(given.total, total) + bonusOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
   if (runContext?.diagnosis_work !== undefined)
@@ -325,7 +325,7 @@ async function mostSimilar(
     if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
     best.push({
       scenario,
-      score: likeness(given, piecesOf(right.subarray(0, comparedBytes))) + startOf(scenario),
+      score: likeness(given, piecesOf(right.subarray(0, comparedBytes))) + bonusOf(scenario),
     });
     best.sort((a, b) => b.score - a.score);
   }

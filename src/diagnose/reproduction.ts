@@ -25,18 +25,18 @@ export interface Reproduction {
 }
 
 /** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
-const works = new WeakMap<Scenario, number>();
+const workByScenario = new WeakMap<Scenario, number>();
 
 /** The work of the correct run of a scenario. */
 export async function workOfRight(
   scenario: Scenario,
   runContext: RunContext | undefined,
 ): Promise<number> {
-  const known = works.get(scenario);
+  const known = workByScenario.get(scenario);
   if (known !== undefined) return known;
   const run = await runInSlices(runScenario(scenario), runContext);
   const work = workOf(run);
-  works.set(scenario, work);
+  workByScenario.set(scenario, work);
   run.release?.();
   if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_RUN + work)) await runContext.pause();
   return work;
@@ -123,21 +123,21 @@ class Reproducer {
     const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
     for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
-      const giving = await this.matchAllCases(hypothesis, cases);
-      const isSpent = giving !== null && giving.cases < cases.length;
+      const matching = await this.matchAllCases(hypothesis, cases);
+      const isSpent = matching !== null && matching.cases < cases.length;
       if (isSpent) {
         this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });
         // The budget is spent. If nothing else was found, report a hypothesis that reproduced at least half of the suites' cases.
-        const isWrongGiven = cases.slice(0, giving.cases).some(({ seen }) => isWrong(seen));
-        const isTelling = isWrongGiven && 2 * giving.cases >= suites;
-        if (found.length > 0 || !isTelling) break;
+        const matchesFailedCase = cases.slice(0, matching.cases).some(({ seen }) => isWrong(seen));
+        const isWorthReporting = matchesFailedCase && 2 * matching.cases >= suites;
+        if (found.length > 0 || !isWorthReporting) break;
         this.leftOut.push({ what: "more-observations", why: "work-spent" });
-        const given = new Set(cases.slice(0, giving.cases).map(({ seen }) => seen));
+        const given = new Set(cases.slice(0, matching.cases).map(({ seen }) => seen));
         on = { ...on, cases: on.cases.filter((one) => given.has(one)) };
       }
       if (hypothesis.changes > 0) tried.changes += hypothesis.changes;
       else for (const { id } of hypothesis.bugs) tried.bugs.add(id);
-      if (giving !== null) found.push(giving.hypothesis);
+      if (matching !== null) found.push(matching.hypothesis);
       if (isSpent) break;
     }
     const byEvents = await this.filterByEvents(found, cases);
@@ -163,22 +163,23 @@ class Reproducer {
     const listed = cases.filter(({ seen }) => (seen.events ?? null) !== null);
     if (listed.length === 0 || found.length === 0) return { found, messages: "unseen" };
     const wrong = listed.filter(({ seen }) => isWrong(seen));
-    const giving: Hypothesis[] = [];
+    const matching: Hypothesis[] = [];
     let isSpent = false;
     for (const hypothesis of found) {
       const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
-      const left: Hypothesis[] = [];
+      const remaining: Hypothesis[] = [];
       // One member must give the events of all runs. To save time, the others are only compared in the wrong runs.
       for (const member of each) {
-        const given = await this.matchesEvents(member, left.length === 0 ? listed : wrong);
+        const given = await this.matchesEvents(member, remaining.length === 0 ? listed : wrong);
         isSpent ||= given === null;
-        if (given !== false) left.push(member);
+        if (given !== false) remaining.push(member);
       }
-      if (left.length > 0) giving.push(left.length < each.length ? only(left) : hypothesis);
+      if (remaining.length > 0)
+        matching.push(remaining.length < each.length ? only(remaining) : hypothesis);
     }
-    if (giving.length === 0) return { found, messages: "other" };
+    if (matching.length === 0) return { found, messages: "other" };
     if (isSpent) this.leftOut.push({ what: "more-events", why: "work-spent" });
-    return { found: giving, messages: isSpent ? "unseen" : "same" };
+    return { found: matching, messages: isSpent ? "unseen" : "same" };
   }
 
   /** Null if the budget is spent before all cases have been compared. */
@@ -192,11 +193,11 @@ class Reproducer {
       const key = `${hypothesis.id} events`;
       const isKnown = this.memory.get(seen)?.has(key) === true;
       if (!isKnown && this.work < OBSERVED * work) return null;
-      const isGiven = await this.memoise(seen, key, async () => {
+      const isReproduced = await this.memoise(seen, key, async () => {
         this.work -= OBSERVED * work;
         return givesEvents(start, seen, this.runContext);
       });
-      if (!isGiven) return false;
+      if (!isReproduced) return false;
     }
     return true;
   }
@@ -225,9 +226,9 @@ class Reproducer {
     const cost = ({ seen, work }: Weighed): number =>
       (firstWrong(seen) === null ? HASHED : 1) * work;
     // Cases that are too expensive to run for every hypothesis come last.
-    const isDear = (one: Weighed): boolean => one.work * MIN_RUNS > this.work;
+    const isExpensive = (one: Weighed): boolean => one.work * MIN_RUNS > this.work;
     const rank = (one: Weighed): number => {
-      if (isDear(one)) return 4;
+      if (isExpensive(one)) return 4;
       return (one.seen.scenario.listed === null ? 2 : 0) + (isWrong(one.seen) ? 0 : 1);
     };
     return cases.toSorted((a, b) => rank(a) - rank(b) || cost(a) - cost(b));
@@ -239,25 +240,26 @@ class Reproducer {
     cases: readonly Weighed[],
   ): Promise<Giving | null> {
     if (cases.some(({ seen }) => isContradicted(hypothesis, seen))) return null;
-    let left = hypothesis;
+    let remaining = hypothesis;
     for (const [index, one] of cases.entries()) {
       // A class's mutations are equivalent in scenarios with precomputed outcomes, but may differ in others.
       const { listed } = one.seen.scenario;
-      const isTabled = listed !== null && left.precomputedOutcome(listed.id) !== null;
-      const members = isTabled ? undefined : left.members;
-      const giving: Hypothesis[] = [];
-      for (const member of members?.each ?? [left]) {
-        if (this.work < one.work || this.bytes < 0) return { hypothesis: left, cases: index };
+      const isPrecomputed = listed !== null && remaining.precomputedOutcome(listed.id) !== null;
+      const members = isPrecomputed ? undefined : remaining.members;
+      const matching: Hypothesis[] = [];
+      for (const member of members?.each ?? [remaining]) {
+        if (this.work < one.work || this.bytes < 0) return { hypothesis: remaining, cases: index };
         // A hypothesis gets higher limits once it has reproduced a case.
         const patience = index === 0 ? 1 : PATIENT;
         const key = `${member.id} ${patience}`;
         const find = () => this.matchesCase(member, one, patience);
-        if (await this.memoise(one.seen, key, find)) giving.push(member);
+        if (await this.memoise(one.seen, key, find)) matching.push(member);
       }
-      if (giving.length === 0) return null;
-      if (members !== undefined && giving.length < members.each.length) left = members.only(giving);
+      if (matching.length === 0) return null;
+      if (members !== undefined && matching.length < members.each.length)
+        remaining = members.only(matching);
     }
-    return { hypothesis: left, cases: cases.length };
+    return { hypothesis: remaining, cases: cases.length };
   }
 
   /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
@@ -312,8 +314,10 @@ class Reproducer {
       }
     };
     const end = scenario.after ?? run.steps - 1;
-    const asked = final === null ? [] : [{ ...final, step: end, of: "dump" as const }];
-    for (const { step, of, sha256 } of [...states, ...asked].toSorted((a, b) => a.step - b.step)) {
+    const finalStates = final === null ? [] : [{ ...final, step: end, of: "dump" as const }];
+    for (const { step, of, sha256 } of [...states, ...finalStates].toSorted(
+      (a, b) => a.step - b.step,
+    )) {
       await list(step + 1);
       if ((await hashes[of].after(step)) !== sha256) return false;
     }

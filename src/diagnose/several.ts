@@ -199,16 +199,16 @@ class SetSearch {
     const made: { matcher: Guide; cost: number }[] = [];
     for (const seen of this.evidence.cases) {
       const work = await this.workOf(seen);
-      const guide = new Guide(seen, work, { runs, budget, runContext });
-      if (!guide.isWrong) {
-        made.push({ matcher: guide, cost: Number.MAX_SAFE_INTEGER / 2 + work });
+      const matcher = new Guide(seen, work, { runs, budget, runContext });
+      if (!matcher.isWrong) {
+        made.push({ matcher, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
       }
-      const cost = costOf(guide, await this.agreementOf(root, guide));
-      made.push({ matcher: guide, cost });
+      const cost = costOf(matcher, await this.agreementOf(root, matcher));
+      made.push({ matcher, cost });
     }
-    this.matchers = made.toSorted((a, b) => a.cost - b.cost).map(({ matcher: guide }) => guide);
-    this.sample = this.matchers.filter((guide) => guide.isWrong).slice(0, SAMPLE);
+    this.matchers = made.toSorted((a, b) => a.cost - b.cost).map(({ matcher }) => matcher);
+    this.sample = this.matchers.filter((matcher) => matcher.isWrong).slice(0, SAMPLE);
   }
 
   /**
@@ -216,14 +216,14 @@ class SetSearch {
    * of the bugs, such as a wrongly encoded field.
    */
   private async extendSample(node: Node): Promise<void> {
-    const open: { matcher: Guide; cost: number }[] = [];
-    for (const guide of this.matchers) {
-      if (!guide.isWrong || this.sample.includes(guide)) continue;
-      const agreement = await this.agreementOf(node, guide);
-      if (agreement.step !== null) open.push({ matcher: guide, cost: costOf(guide, agreement) });
+    const unexplained: { matcher: Guide; cost: number }[] = [];
+    for (const matcher of this.matchers) {
+      if (!matcher.isWrong || this.sample.includes(matcher)) continue;
+      const agreement = await this.agreementOf(node, matcher);
+      if (agreement.step !== null) unexplained.push({ matcher, cost: costOf(matcher, agreement) });
     }
-    const cheapest = open.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE);
-    this.sample.push(...cheapest.map(({ matcher: guide }) => guide));
+    const cheapest = unexplained.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE);
+    this.sample.push(...cheapest.map(({ matcher }) => matcher));
   }
 
   private async workOf({ scenario }: CaseEvidence): Promise<number> {
@@ -258,15 +258,15 @@ class SetSearch {
   private async expand(node: Node): Promise<void> {
     this.expanded.add(keyOf(node.members));
     const accepted = new Set<Hypothesis>();
-    for (const guide of await this.unexplainedCases(node)) {
-      const base = await guide.profile(node.parts);
-      const passed = this.reachedMutations(node, guide, base);
+    for (const matcher of await this.unexplainedCases(node)) {
+      const base = await matcher.profile(node.parts);
+      const reached = this.reachedMutations(node, matcher, base);
       for (const one of this.singles) {
-        if (accepted.has(one) || !this.isWorthTrying(node, one, guide, passed)) continue;
+        if (accepted.has(one) || !this.isWorthTrying(node, one, matcher, reached)) continue;
         if (this.isSpent()) return;
         this.sets++;
         const parts = [...node.parts, one.part];
-        if ((await guide.improvementOver(parts, base)) === null) continue;
+        if ((await matcher.improvementOver(parts, base)) === null) continue;
         accepted.add(one);
         await this.accept([...node.members, one]);
       }
@@ -279,43 +279,43 @@ class SetSearch {
    * from the first state on, and so hides other changes.
    */
   private async expandByTwo(node: Node): Promise<void> {
-    const [guide] = await this.unexplainedCases(node);
-    if (guide === undefined) return;
-    const base = await guide.profile(node.parts);
-    const passed = this.reachedMutations(node, guide, base);
-    const ways = this.singles.filter(({ part }) => isWriting(part));
+    const [matcher] = await this.unexplainedCases(node);
+    if (matcher === undefined) return;
+    const base = await matcher.profile(node.parts);
+    const reached = this.reachedMutations(node, matcher, base);
+    const encodings = this.singles.filter(({ part }) => isWriting(part));
     for (const one of this.singles) {
-      if (!this.isWorthTrying(node, one, guide, passed)) continue;
+      if (!this.isWorthTrying(node, one, matcher, reached)) continue;
       if (this.isSpent()) return;
       const parts = [...node.parts, one.part];
-      const fit = await guide.matchingEncodings(
+      const fit = await matcher.matchingEncodings(
         parts,
-        ways.filter((way) => !isSameBug(one, way)).map(({ part }) => part),
+        encodings.filter((encoding) => !isSameBug(one, encoding)).map(({ part }) => part),
         base,
       );
-      this.sets += ways.length;
-      for (const way of ways.filter(({ part }) => fit.includes(part))) {
-        await this.accept([...node.members, one, way]);
+      this.sets += encodings.length;
+      for (const encoding of encodings.filter(({ part }) => fit.includes(part))) {
+        await this.accept([...node.members, one, encoding]);
       }
     }
   }
 
-  private reachedMutations(node: Node, guide: Guide, base: Profile): ReadonlySet<number> | null {
-    const until = (base.step ?? guide.scenario.steps - 1) + 1;
-    this.budget.left -= Math.ceil((guide.work * until) / Math.max(1, guide.scenario.steps));
-    return this.runs.reachedMutations(node.parts, guide.scenario, until);
+  private reachedMutations(node: Node, matcher: Guide, base: Profile): ReadonlySet<number> | null {
+    const until = (base.step ?? matcher.scenario.steps - 1) + 1;
+    this.budget.left -= Math.ceil((matcher.work * until) / Math.max(1, matcher.scenario.steps));
+    return this.runs.reachedMutations(node.parts, matcher.scenario, until);
   }
 
   private isWorthTrying(
     { members, parts }: Node,
     one: Hypothesis,
     { scenario: { listed } }: Guide,
-    passed: ReadonlySet<number> | null,
+    reached: ReadonlySet<number> | null,
   ): boolean {
     if (members.some((member) => isSameBug(member, one))) return false;
     const { part } = one;
     if (part.of === "simulation") {
-      if (passed?.has(part.number) === false) return false;
+      if (reached?.has(part.number) === false) return false;
       const known =
         listed === null || members.length > 0 ? null : one.precomputedOutcome(listed.id);
       if (known === ".") return false;
@@ -325,21 +325,23 @@ class SetSearch {
 
   /** Picks a few cases that the set doesn't reproduce yet, for testing its extensions. */
   private async unexplainedCases(node: Node): Promise<readonly Guide[]> {
-    const open: Guide[] = [];
-    for (const guide of this.sample) {
-      if ((await this.agreementOf(node, guide)).step !== null) open.push(guide);
-      if (open.length === TRIED_IN) break;
+    const unexplained: Guide[] = [];
+    for (const matcher of this.sample) {
+      if ((await this.agreementOf(node, matcher)).step !== null) unexplained.push(matcher);
+      if (unexplained.length === TRIED_IN) break;
     }
-    return open.length > 0 || node.unexplainedCase === null ? open : [node.unexplainedCase];
+    return unexplained.length > 0 || node.unexplainedCase === null
+      ? unexplained
+      : [node.unexplainedCase];
   }
 
   /** Cached without the fingerprints to save memory, because many sets are accepted. */
-  private async agreementOf(node: Node, guide: Guide): Promise<Agreement> {
-    const cached = node.agreements.get(guide);
+  private async agreementOf(node: Node, matcher: Guide): Promise<Agreement> {
+    const cached = node.agreements.get(matcher);
     if (cached !== undefined) return cached;
-    const { agreeing, total, step } = await guide.profile(node.parts);
+    const { agreeing, total, step } = await matcher.profile(node.parts);
     const made = { agreeing, total, step };
-    node.agreements.set(guide, made);
+    node.agreements.set(matcher, made);
     return made;
   }
 
@@ -350,14 +352,14 @@ class SetSearch {
     this.seen.add(key);
     this.accepted++;
     const node = nodeOf(members);
-    let isGiven = await this.rate(node);
-    if (isGiven) node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
+    let isReproduced = await this.rate(node);
+    if (isReproduced) node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
     if (node.unexplainedCase?.isWrong) {
       await this.extendSample(node);
-      isGiven = await this.rate(node);
+      isReproduced = await this.rate(node);
     }
     if (this.best === null || this.isBefore(node, this.best)) this.best = node;
-    if (!isGiven || node.unexplainedCase !== null) {
+    if (!isReproduced || node.unexplainedCase !== null) {
       if (members.length < this.max) this.queue.push(node);
       return;
     }
@@ -368,19 +370,19 @@ class SetSearch {
 
   /** Scores a set by the sample. Returns whether it reproduces all of it. */
   private async rate(node: Node): Promise<boolean> {
-    let isGiven = true;
+    let isReproduced = true;
     node.score = 0;
-    for (const guide of this.sample) {
-      const { agreeing, total, step } = await this.agreementOf(node, guide);
+    for (const matcher of this.sample) {
+      const { agreeing, total, step } = await this.agreementOf(node, matcher);
       node.score += Math.floor((1000 * agreeing) / Math.max(1, total));
-      if (step !== null) isGiven = false;
+      if (step !== null) isReproduced = false;
     }
-    return isGiven;
+    return isReproduced;
   }
 
   /** The first case that a set doesn't reproduce; null if there is none. */
   private async firstUnexplainedCase(parts: readonly ChangedPart[]): Promise<Guide | null> {
-    for (const guide of this.matchers) if (!(await guide.reproduces(parts))) return guide;
+    for (const matcher of this.matchers) if (!(await matcher.reproduces(parts))) return matcher;
     return null;
   }
 
@@ -417,14 +419,14 @@ class SetSearch {
   private closest(): Closest | null {
     const { best } = this;
     if (best === null) return null;
-    const seen = this.sample.flatMap((guide) => {
-      const agreement = best.agreements.get(guide);
-      return agreement === undefined ? [] : [{ matcher: guide, agreement }];
+    const seen = this.sample.flatMap((matcher) => {
+      const agreement = best.agreements.get(matcher);
+      return agreement === undefined ? [] : [{ matcher, agreement }];
     });
-    const open = seen.find(({ agreement }) => agreement.step !== null);
-    const scenario = open?.matcher.scenario ?? best.unexplainedCase?.scenario;
+    const unexplained = seen.find(({ agreement }) => agreement.step !== null);
+    const scenario = unexplained?.matcher.scenario ?? best.unexplainedCase?.scenario;
     if (scenario === undefined) return null;
-    const { agreeing = 0, total = 0, step = null } = open?.agreement ?? {};
+    const { agreeing = 0, total = 0, step = null } = unexplained?.agreement ?? {};
     const given = seen.filter(({ agreement }) => agreement.step === null).length;
     // Without a whole scenario, a longer agreement may be chance.
     if (given === 0) return null;
@@ -439,11 +441,14 @@ class SetSearch {
 }
 
 /** The cost of adding a change to a set in a case: the run up to where the set differs. */
-function costOf(guide: Guide, { step }: Agreement): number {
-  const { work, scenario, hasIntermediateStates: isGuiding } = guide;
+function costOf(matcher: Guide, { step }: Agreement): number {
+  const { work, scenario, hasIntermediateStates } = matcher;
   const until = Math.ceil((work * ((step ?? 0) + 1)) / Math.max(1, scenario.steps));
   // Prefer cases with intermediate states, because they show where a run diverges.
-  return until * (isGuiding ? 1 : 8) + (isTelling(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4);
+  return (
+    until * (hasIntermediateStates ? 1 : 8) +
+    (isTelling(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4)
+  );
 }
 
 function isSameBug(a: Hypothesis, b: Hypothesis): boolean {

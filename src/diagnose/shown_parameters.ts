@@ -73,13 +73,13 @@ export function lacksMost(shown: readonly ShownValue[], right: readonly ShownVal
 
 /** Infers parameters from digests that cover `steps` steps and begin like those of `scenario`. */
 export function shownByDigests(lab: Lab, scenario: SuiteScenario, steps: number): ShownValue[] {
-  const isOfSteps = (name: string): boolean =>
+  const isStepCount = (name: string): boolean =>
     lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);
   const same = (lab.shown_parameters ?? []).filter(({ is_least }) => !is_least);
   return [
     ...same.map(({ name }) => ({ name, value: Number(scenario.parameters[name]) })),
     ...Object.keys(lab.parameters)
-      .filter(isOfSteps)
+      .filter(isStepCount)
       .map((name) => ({ name, value: steps })),
   ].map((one) => ({ ...one, is_least: false, is_counted: false }));
 }

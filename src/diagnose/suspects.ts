@@ -47,21 +47,21 @@ interface BuggyRun extends Suspect {
   readonly run: Run | null;
 }
 
-const known = new WeakMap<Expected, Suspects>();
+const suspectsCache = new WeakMap<Expected, Suspects>();
 
 /**
  * Removes an expected dump's suspects from the cache, or creates them. A concurrent diagnosis gets its own instance, because this
  * one may be incomplete.
  */
 export function takeSuspects(expected: Expected, work?: number): Suspects {
-  const cached = known.get(expected);
-  known.delete(expected);
+  const cached = suspectsCache.get(expected);
+  suspectsCache.delete(expected);
   return cached ?? new Suspects(expected, work);
 }
 
 /** Caches the suspects for the next submission, for the lifetime of the expected dump. */
 export function giveBackSuspects(expected: Expected, suspects: Suspects): void {
-  known.set(expected, suspects);
+  suspectsCache.set(expected, suspects);
 }
 
 /** The wrong dumps that somebody might submit for an expected one. Each kind is made on first use. */
@@ -309,8 +309,8 @@ export class Suspects {
     if (cached !== undefined) return cached;
     const before = this.budget.leftOut.length;
     const suspects = yield* make();
-    const lineup = { suspects, leftOut: this.budget.leftOut.slice(before) };
-    this.groups.set(name, lineup);
-    return lineup;
+    const group = { suspects, leftOut: this.budget.leftOut.slice(before) };
+    this.groups.set(name, group);
+    return group;
   }
 }

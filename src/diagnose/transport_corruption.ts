@@ -29,7 +29,7 @@ export async function waysOf(
   registry?: Registry,
 ): Promise<TransportCorruption[]> {
   const magics = registry?.flatMap(({ magic }) => magic ?? []) ?? [];
-  const ways: TransportCorruption[] = [
+  const corruptions: TransportCorruption[] = [
     {
       bug: FORM,
       matches: (dump) => [false, true].some((isOlder) => isStripped(dump, arrived, isOlder)),
@@ -42,23 +42,27 @@ export async function waysOf(
       restored: withoutLeadingText(arrived, magics),
     },
   ];
-  const undone = (by: Bug, bytes: Uint8Array | null): void => {
+  const addRestored = (by: Bug, bytes: Uint8Array | null): void => {
     if (bytes !== null && bytes.length > 0) {
-      ways.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
+      corruptions.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
     }
   };
-  undone(GZIP, await inflated(arrived));
+  addRestored(GZIP, await inflated(arrived));
   const isWide = encodingOf(arrived) !== "utf-8";
-  if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return ways;
+  if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return corruptions;
   const { text, isUnicode } = new GivenText(arrived);
-  if (!isUnicode) return ways;
-  for (const { bug, bytes } of printedDumps(text)) undone(bug, bytes);
+  if (!isUnicode) return corruptions;
+  for (const { bug, bytes } of printedDumps(text)) addRestored(bug, bytes);
   const given = { text, isWide };
   const printed = isWide ? asPrinted(text) : null;
-  ways.push({ bug: POWERSHELL, matches: (dump) => isPrinted(given, dump), restored: printed });
+  corruptions.push({
+    bug: POWERSHELL,
+    matches: (dump) => isPrinted(given, dump),
+    restored: printed,
+  });
   if (!isWide)
-    ways.push({ bug: REENCODED, matches: (dump) => isEncoded(given, dump), restored: null });
-  return ways;
+    corruptions.push({ bug: REENCODED, matches: (dump) => isEncoded(given, dump), restored: null });
+  return corruptions;
 }
 
 /** Before version 8, curl reads a file in chunks of at most this size, which end with a line. */
@@ -69,16 +73,16 @@ const FORM_CHUNK_BYTES = 255;
  * removed the rest of the chunk after such a byte.
  */
 function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): boolean {
-  let [length, end, isOver] = [0, 0, false];
+  let [length, end, isSkipping] = [0, 0, false];
   for (let i = 0; i < dump.length; i++) {
     const byte = dump[i] as number;
     if (i === end) {
       const line = dump.indexOf(LINE_FEED, i) + 1;
       end = Math.min(i + FORM_CHUNK_BYTES, line === 0 ? dump.length : line);
-      isOver = false;
+      isSkipping = false;
     }
-    if (byte === NUL || byte === LINE_FEED || byte === CARRIAGE_RETURN) isOver = isOlder;
-    else if (!isOver && byte !== arrived[length++]) return false;
+    if (byte === NUL || byte === LINE_FEED || byte === CARRIAGE_RETURN) isSkipping = isOlder;
+    else if (!isSkipping && byte !== arrived[length++]) return false;
   }
   return length === arrived.length && length < dump.length;
 }

@@ -27,15 +27,15 @@ function withCarriageReturns(dump: Uint8Array): Uint8Array {
 }
 
 /** A dump as hex text. Every line ends with a newline, including the last. */
-function hexLines(dump: Uint8Array, bytesOfLine: number): Uint8Array {
-  const lines = Math.ceil(dump.length / bytesOfLine);
+function hexLines(dump: Uint8Array, bytesPerLine: number): Uint8Array {
+  const lines = Math.ceil(dump.length / bytesPerLine);
   const result = new Uint8Array(2 * dump.length + lines);
   let length = 0;
   for (let i = 0; i < dump.length; i++) {
     const byte = dump[i] as number;
     result[length++] = HEX_DIGITS[byte >> 4] as number;
     result[length++] = HEX_DIGITS[byte & 15] as number;
-    if ((i + 1) % bytesOfLine === 0 || i + 1 === dump.length) result[length++] = NEWLINE;
+    if ((i + 1) % bytesPerLine === 0 || i + 1 === dump.length) result[length++] = NEWLINE;
   }
   return result;
 }
@@ -202,7 +202,7 @@ export const WRONG_LAB = recognised({
 });
 
 const carried = CARRIED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
-const hashed = HASHED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
+const hashingBugs = HASHED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
 
 export const HEX_TEXT = carried.find(({ id }) => id === "hex-text")?.bug as Bug;
 
@@ -215,7 +215,7 @@ export const TRANSPORT_BUGS: readonly Bug[] = [
   WRONG_SCENARIO,
   WRONG_STEP,
   WRONG_LAB,
-  ...hashed.map(({ bug }) => bug),
+  ...hashingBugs.map(({ bug }) => bug),
 ];
 
 /** A transport bug inside a program: it changes the dump before it is printed or hashed. */
@@ -231,11 +231,11 @@ export interface TransportBug {
 export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = carried.flatMap(
   ({ bug, readings }) =>
     readings.flatMap((carry, variant) =>
-      [false, true].map((isOfStates) => ({
-        id: `${bug.id}/${variant}${isOfStates ? "/states" : ""}`,
+      [false, true].map((affectsDigests) => ({
+        id: `${bug.id}/${variant}${affectsDigests ? "/states" : ""}`,
         bug,
         carry,
-        affectsDigests: isOfStates,
+        affectsDigests,
       })),
     ),
 );
@@ -273,7 +273,7 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
 
 /** Yields the bytes that each hashing bug would hash instead of the dump. */
 export function* hashedInstead(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
-  for (const { bug, readings } of hashed) {
+  for (const { bug, readings } of hashingBugs) {
     for (const variant of readings) yield { bug, bytes: variant(dump, sha256) };
   }
 }

@@ -27,8 +27,8 @@ export class DumpTrial implements Trial {
   private readonly budget: Budget;
   private readonly corruptions: readonly TransportCorruption[];
 
-  constructor(submitted: Uint8Array, ways: readonly TransportCorruption[], budget: Budget) {
-    this.corruptions = ways;
+  constructor(submitted: Uint8Array, corruptions: readonly TransportCorruption[], budget: Budget) {
+    this.corruptions = corruptions;
     this.submitted = submitted;
     this.budget = budget;
     this.support = { kind: "same-bytes", size_bytes: submitted.length };
@@ -39,7 +39,9 @@ export class DumpTrial implements Trial {
   }
 
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {
-    const found = this.corruptions.filter((way) => way.matches(dump)).map(({ bug }) => bug);
+    const found = this.corruptions
+      .filter((corruption) => corruption.matches(dump))
+      .map(({ bug }) => bug);
     // The bugs below never make a dump shorter.
     if (
       this.submitted.length < dump.length ||

@@ -17,12 +17,12 @@ function byPath(fields: readonly ReadField[]): Map<string, Uint8Array> {
 
 /** Compares two dumps field by field; null if one of them can't be read by `map`. */
 function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): Explanation | null {
-  const [ofA, ofB] = [fieldsOf(map, a), fieldsOf(map, b)];
-  if (ofA === null || ofB === null) return null;
-  const expected = byPath(ofA);
+  const [fieldsA, fieldsB] = [fieldsOf(map, a), fieldsOf(map, b)];
+  if (fieldsA === null || fieldsB === null) return null;
+  const expected = byPath(fieldsA);
   let agreeing = 0;
   let first: string | null = null;
-  for (const { path, bytes } of ofB) {
+  for (const { path, bytes } of fieldsB) {
     const other = expected.get(path);
     const isEqual =
       other?.length === bytes.length && firstDifference(other, bytes) === bytes.length;
@@ -30,8 +30,8 @@ function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): Explanation
     else first ??= path;
   }
   // A field that only one of them has counts as a difference.
-  const differing = Math.max(ofA.length, ofB.length) - agreeing;
-  return { agreeing, differing, first: first ?? (ofA[ofB.length]?.path as string) };
+  const differing = Math.max(fieldsA.length, fieldsB.length) - agreeing;
+  return { agreeing, differing, first: first ?? (fieldsA[fieldsB.length]?.path as string) };
 }
 
 /**

@@ -492,21 +492,14 @@ class Differ {
         return of === "members" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
       };
       const [i, j] = firstMoved(partners);
-      const parting = [
+      const divergence = [
         sideOf(this.expected, expected.parts[expected.from + i] as number),
         sideOf(this.actual, actual.parts[actual.from + j] as number),
       ] as const;
       const areSorted =
         looksSorted(this.expected, one, expected.parts, expected.from + i, key) &&
         looksSorted(this.actual, other, actual.parts, actual.from + j, key);
-      listed = {
-        of,
-        count: actual.parts.length,
-        isWhole: false,
-        key,
-        areSorted,
-        divergence: parting,
-      };
+      listed = { of, count: actual.parts.length, isWhole: false, key, areSorted, divergence };
       return listed;
     };
     const finding = {

@@ -39,12 +39,12 @@ export function areSavedAlike([one, other]: Contents): boolean {
   return one.encoding === other.encoding && one.hasMark === other.hasMark;
 }
 
-function textsOf(files: Files, isSure: boolean): Contents | null {
+function textsOf(files: Files, forceText: boolean): Contents | null {
   const [one, other] = files.map(
-    (bytes) => wideText(bytes) ?? (isSure || isText(bytes) ? narrowText(bytes) : null),
+    (bytes) => wideText(bytes) ?? (forceText || isText(bytes) ? narrowText(bytes) : null),
   );
   if (!one || !other) return null;
-  if (isSure || one.encoding === "UTF-8" || other.encoding === "UTF-8") return [one, other];
+  if (forceText || one.encoding === "UTF-8" || other.encoding === "UTF-8") return [one, other];
   // Dumps of small numbers look like UTF-16 too, but have no byte order mark.
   if (!one.hasMark || !other.hasMark) return null;
   // If the texts differ only in byte order, a binary comparison is more useful.

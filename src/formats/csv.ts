@@ -253,11 +253,11 @@ class CsvTree implements Tree {
   show(node: number, from = 0): string {
     const start = this.start(node);
     const end = this.end(node);
-    const hasLoneReturn =
+    const endsInBareReturn =
       node < 0 && this.dialect.lineEnd === RETURN && this.bytes[end - 1] === RETURN;
     const bytes = this.bytes.subarray(
       start,
-      hasLoneReturn ? end - 1 : textEnd(this.bytes, start, end),
+      endsInBareReturn ? end - 1 : textEnd(this.bytes, start, end),
     );
     const text = node < 0 ? bytes : unquoted(bytes);
     const plain = node >= 0 && text.length <= LONGEST_NUMBER ? excerpt(text) : "";

@@ -159,9 +159,11 @@ export function kindOfFiles(
   const areTexts = contents[0].encoding !== null;
   function* rows() {
     if (!areTexts) return;
-    const promised = FORMATS.filter((row) => as === undefined && isPromised(row, fileNames ?? []));
-    yield* promised;
-    for (const row of FORMATS) if (!promised.includes(row) && fits(row)) yield row;
+    const byExtension = FORMATS.filter(
+      (row) => as === undefined && isPromised(row, fileNames ?? []),
+    );
+    yield* byExtension;
+    for (const row of FORMATS) if (!byExtension.includes(row) && fits(row)) yield row;
   }
   return { contents, rows, binary: candidatesFor(files, as, fileNames ?? [], areTexts) };
 }
@@ -188,10 +190,10 @@ function candidatesFor(
   const named = BINARY_FORMATS.find(({ name }) => name === as);
   const wrapper = BINARY_FORMATS.find((row) => row.isWrapper && allFit(row.magic));
   // PEM is text itself, so a text format applies to the file rather than its unpacked content.
-  const isOfContent = named
+  const appliesToContent = named
     ? wrapper !== named
     : !wrapper?.isText && FORMATS.some(({ name }) => name === as);
-  if (wrapper && isOfContent) return [{ row: wrapper, sign: "magic" }];
+  if (wrapper && appliesToContent) return [{ row: wrapper, sign: "magic" }];
   if (as !== undefined) return named === undefined ? [] : [{ row: named, sign: "option" }];
   const by = (sign: Sign, fits: (row: BinaryRow) => boolean) =>
     BINARY_FORMATS.filter(fits).map((row) => ({ row, sign }));

@@ -50,9 +50,9 @@ export class Selection {
     this.ignored = ignored;
     this.only = only;
     this.tolerance = tolerance;
-    const begun = (rules: readonly Rule[]) =>
+    const activate = (rules: readonly Rule[]) =>
       rules.flatMap((rule) => (rule.path === null ? [] : [{ rule, rest: rule.path }]));
-    this.root = scopeOf(begun(ignored), begun(only), only.length > 0);
+    this.root = scopeOf(activate(ignored), activate(only), only.length > 0);
   }
 
   /** The same selection with other rules. Formats use it, so that no other option gets lost on its way to the differ. */
@@ -88,20 +88,20 @@ export class Selection {
     counter = new YieldCounter(),
     isInPacked?: IsInPacked,
   ): Work<Rule[]> {
-    const idle: Rule[] = [];
+    const unmatched: Rule[] = [];
     for (const rule of this.only) {
-      if (!(yield* isInAny(trees, rule, this.root, counter, isInPacked))) idle.push(rule);
+      if (!(yield* isInAny(trees, rule, this.root, counter, isInPacked))) unmatched.push(rule);
     }
-    return idle;
+    return unmatched;
   }
 
   /** The rules of `ignored` whose paths none of these trees has. */
   *absent(trees: readonly Tree[], counter = new YieldCounter()): Work<Rule[]> {
-    const idle: Rule[] = [];
+    const unmatched: Rule[] = [];
     for (const rule of this.ignored) {
-      if (!(yield* isInAny(trees, rule, null, counter))) idle.push(rule);
+      if (!(yield* isInAny(trees, rule, null, counter))) unmatched.push(rule);
     }
-    return idle;
+    return unmatched;
   }
 }
 

@@ -19,8 +19,8 @@ export function recordedVersions({ sha256 }: RecordedLab): Versions {
 /** Compares a program's dump with the expected dump. `name` labels the dump in messages; `reproduce` has commands to rerun it. */
 export async function checkRecorded(
   lab: RecordedLab,
-  one: RecordedCase,
-  right: RightDump & { readonly name?: string },
+  testCase: RecordedCase,
+  expected: RightDump & { readonly name?: string },
   dump: Uint8Array,
   name: string,
   reproduce: Report["reproduce"],
@@ -29,24 +29,26 @@ export async function checkRecorded(
 ): Promise<Report> {
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.
-  const named = one.expected && { fileNames: [one.expected.path, one.expected.path] as const };
+  const named = testCase.expected && {
+    fileNames: [testCase.expected.path, testCase.expected.path] as const,
+  };
   const findings = await compareLabDumps(
-    [right.dump, dump],
+    [expected.dump, dump],
     layout,
     { ...settings, ...named },
     runContext,
   );
   const names = {
-    expected: right.name ?? nameOfRight(one, right),
+    expected: expected.name ?? nameOfRight(testCase, expected),
     actual: name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
   return {
     ...reportOfFiles(findings, names, reproduce.program),
     lab: lab.id,
-    scenario: one.name,
-    after: right.after ?? null,
-    provenance: right.provenance,
+    scenario: testCase.name,
+    after: expected.after ?? null,
+    provenance: expected.provenance,
     versions: recordedVersions(lab),
     reproduce,
   };
@@ -71,25 +73,25 @@ export function compareLabDumps(
  */
 export function checkRecordedHash(
   lab: RecordedLab,
-  one: RecordedCase,
-  right: RightDump,
+  testCase: RecordedCase,
+  expected: RightDump,
   sha256: string,
   reproduce: Report["reproduce"],
 ): Report {
-  const isRight = sha256 === right.sha256;
-  if (!isRight && lab.ignored.length > 0) {
+  const isMatch = sha256 === expected.sha256;
+  if (!isMatch && lab.ignored.length > 0) {
     const detail = `this isn't the hash of the right dump, but ${mayDiffer(lab)}; send the dump itself`;
     throw new Problem("invalid-parameters", [{ parameter: "sha256", detail }]);
   }
   return {
     schema_version: SCHEMA_VERSION,
-    verdict: isRight ? "match" : "mismatch",
+    verdict: isMatch ? "match" : "mismatch",
     lab: lab.id,
-    scenario: one.name,
+    scenario: testCase.name,
     parameters: {},
-    after: right.after ?? null,
-    provenance: right.provenance,
-    expected: { sha256: right.sha256, size_bytes: right.dump.length },
+    after: expected.after ?? null,
+    provenance: expected.provenance,
+    expected: { sha256: expected.sha256, size_bytes: expected.dump.length },
     actual: { sha256, size_bytes: null },
     first_divergence: null,
     differences: null,
@@ -100,7 +102,7 @@ export function checkRecordedHash(
     unseen: null,
     versions: recordedVersions(lab),
     files: {
-      expected: nameOfRight(one, right),
+      expected: nameOfRight(testCase, expected),
       actual: "the hash",
       read_as: lab.layout === null ? "bytes" : "layout",
       doc: null,

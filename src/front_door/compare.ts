@@ -147,22 +147,23 @@ export class Comparer {
     runContext?: RunContext,
   ): Promise<ComparedPair> {
     const { context, layout } = this;
-    const wordOf = (file: Compared) => file.argument ?? file.name;
+    const argumentOf = (file: Compared) => file.argument ?? file.name;
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
     const lab = await this.labOf(dumps);
     // Identical files match, whatever their format.
-    const isAsked =
+    const mustDetectFormat =
       lab === null && layout === null && needsFormat(this.options) && !areEqual(...dumps);
     const hasFormat =
-      !isAsked || (await haveFormat(dumps, { as: this.format, fileNames: names }, runContext));
+      !mustDetectFormat ||
+      (await haveFormat(dumps, { as: this.format, fileNames: names }, runContext));
     const ignore = this.options.ignore?.filter(
       (name) => !context.isLenient || this.canIgnore(name, lab, hasFormat),
     );
     const options = { ...this.options, ignore };
     if (lab === null) {
       const command = diffCommand(
-        [a, b].map(wordOf),
+        [a, b].map(argumentOf),
         { ...options, lab: undefined },
         context.assay,
       );
@@ -170,14 +171,14 @@ export class Comparer {
       const found = await compareBytes(files, runContext).catch(refuseNothing);
       await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
       // An explicit format bypasses the lab's layout, so the files may still fit it.
-      const outgrown =
+      const misfitLab =
         context.arePeers &&
         layout === null &&
         this.format === undefined &&
         (this.lab ?? labBegunIn(context.registry, a.bytes));
-      if (outgrown) {
+      if (misfitLab) {
         found.report.files?.notes.push(
-          `neither dump fits the built-in layout of ${outgrown.id}; to name the fields, edit the layout that assay export writes`,
+          `neither dump fits the built-in layout of ${misfitLab.id}; to name the fields, edit the layout that assay export writes`,
         );
       }
       return { ...found, lab, ignored: ignore ?? [] };
@@ -185,7 +186,7 @@ export class Comparer {
     const { spans } = ignoringOf(options, lab);
     const commandFor = (isSwapped: boolean) =>
       diffCommand(
-        (isSwapped ? [b, a] : [a, b]).map(wordOf),
+        (isSwapped ? [b, a] : [a, b]).map(argumentOf),
         { ...options, lab: lab.id },
         context.assay,
       );

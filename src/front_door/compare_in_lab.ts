@@ -28,8 +28,8 @@ export async function compareInLab(
   const [a, b] = names;
   const whole = await checkDumps(lab, dumps, isOrdered, runContext).catch((error) => {
     if (!(error instanceof UnreadableDumps)) throw error;
-    const [ofA, ofB] = error.parseErrors;
-    const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${ofA}; in ${b} ${ofB}`;
+    const [errorA, errorB] = error.parseErrors;
+    const detail = `neither file reads as a dump of ${lab.id}: in ${a} ${errorA}; in ${b} ${errorB}`;
     throw new Problem("invalid-parameters", [{ parameter: "expected", detail }]);
   });
   const { swapped } = whole;

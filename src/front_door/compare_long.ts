@@ -116,23 +116,23 @@ class BlockComparer {
       one.slice(from, until),
       other.slice(from, until),
     ];
-    let [right, wrong] = [0, Math.max(block[0].length, block[1].length)];
-    while (wrong - right > 1) {
-      const middle = (right + wrong) >>> 1;
-      if (await this.agrees(cut(block, 0, middle))) right = middle;
+    let [matching, wrong] = [0, Math.max(block[0].length, block[1].length)];
+    while (wrong - matching > 1) {
+      const middle = (matching + wrong) >>> 1;
+      if (await this.agrees(cut(block, 0, middle))) matching = middle;
       else wrong = middle;
     }
     await this.confirmDifference(cut(block, 0, wrong));
-    const [one, other] = block.map((entries) => entries[right - 1]?.lines.at(-1));
-    const after = cut(longer, right, wrong + ENTRIES_AFTER);
-    const shared = block[1].slice(Math.max(0, right - 1), right);
+    const [one, other] = block.map((entries) => entries[matching - 1]?.lines.at(-1));
+    const after = cut(longer, matching, wrong + ENTRIES_AFTER);
+    const shared = block[1].slice(Math.max(0, matching - 1), matching);
     const number = endOf(shared).line;
     const before =
       one && other && areEqual(one, other)
         ? `both have line ${number}`
         : `line ${number} still agrees`;
     const last = Math.max(...after.map((entries) => endOf(entries).line));
-    return this.reportOn(cut(longer, Math.max(0, right - 1), wrong + ENTRIES_AFTER), [
+    return this.reportOn(cut(longer, Math.max(0, matching - 1), wrong + ENTRIES_AFTER), [
       other === undefined ? "the first lines differ" : `${before}: ${shownLine(other)}`,
       `nothing was compared after line ${last}; the hashes are those of the bytes read until there`,
     ]);

@@ -37,9 +37,9 @@ export async function decodedFiles<const Files extends readonly NamedFile[]>(
   as: string | undefined,
   runContext?: RunContext,
 ): Promise<{ readonly [I in keyof Files]: DecodedFile }> {
-  const isAsked = isDecoding(as);
+  const shouldDecode = isDecoding(as);
   const decoded =
-    isAsked || files.some(({ isPasted }) => isPasted)
+    shouldDecode || files.some(({ isPasted }) => isPasted)
       ? await decode(files, as, runContext)
       : files.map(undecoded);
   return decoded as { readonly [I in keyof Files]: DecodedFile };

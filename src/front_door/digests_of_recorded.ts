@@ -25,11 +25,11 @@ export function recordedDigestsReport(
   const again =
     at === undefined ? -1 : expectedWords.findIndex((word, i) => i > at && word === actualWords[i]);
   const lines = expectedWords.length;
-  const isCut = last < until - 1;
+  const isTruncated = last < until - 1;
   const extra_lines = actual.words.length - lines;
   return {
     schema_version: SCHEMA_VERSION,
-    verdict: verdictOf(at !== undefined, isCut, extra_lines, lines < expected.words.length),
+    verdict: verdictOf(at !== undefined, isTruncated, extra_lines, lines < expected.words.length),
     lab: lab.id,
     scenario: name,
     parameters: {},
@@ -40,7 +40,7 @@ export function recordedDigestsReport(
       first_step: actual.first,
       last_step: lines === 0 ? null : end,
       stride: 1,
-      missing_from: isCut ? Math.max(from, last + 1) : null,
+      missing_from: isTruncated ? Math.max(from, last + 1) : null,
       missing_lines: expected.words.length - lines,
       extra_lines,
     },
@@ -67,12 +67,12 @@ export function recordedDigestsReport(
 
 function verdictOf(
   isWrong: boolean,
-  isCut: boolean,
+  isTruncated: boolean,
   extraLines: number,
   isPart: boolean,
 ): DigestsReport["verdict"] {
   if (isWrong) return "mismatch";
-  if (isCut) return "truncated";
+  if (isTruncated) return "truncated";
   if (extraLines > 0) return "trailing-lines";
   return isPart ? "partial" : "match";
 }

@@ -33,15 +33,15 @@ export function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): 
 }
 
 /** Makes a wrong field that satisfies `isCause` the report's first divergence. Null if the first wrong node has no such field. */
-export function reportOnField(report: Report, isBehind: FieldTest): Report | null {
+export function reportOnField(report: Report, isCause: FieldTest): Report | null {
   const { first_divergence: first, differences } = report;
   if (first === null) return null;
-  if (isBehind(first.field) || first.shift !== undefined) return report;
+  if (isCause(first.field) || first.shift !== undefined) return report;
   const found = differences?.groups
     .flatMap(({ node, fields }) => (node === first.node ? fields : []))
     // The list also has fields that were only shifted.
     .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
-    .find((one) => isBehind(one.field));
+    .find((one) => isCause(one.field));
   if (found === undefined) return null;
   const shown = { ...first, ...found, expected_bytes: "", actual_bytes: "" };
   return { ...report, first_divergence: shown, alignment: null };
@@ -55,8 +55,10 @@ export function intervalBehind(
   const wrong = wrongEvent(first);
   const column = contentRuleOf(scenario.lab, first)?.column;
   if (column !== undefined) return finished(intervalBefore(scenario, wrong, column));
-  const isOfRole = scenario.lab.timers?.some(({ name, role }) => role && name === wrong["timer"]);
-  if (!isOfRole) return null;
+  const isRoleTimer = scenario.lab.timers?.some(
+    ({ name, role }) => role && name === wrong["timer"],
+  );
+  if (!isRoleTimer) return null;
   const actions = finished(actionsBefore(scenario, wrong));
   return actions.length === 0 ? null : { since: null, actions };
 }

@@ -38,14 +38,14 @@ export function* advance(run: Run, until: number): Work<void> {
  */
 export function* runScenario(scenario: Scenario, options?: RunOptions): Work<Run> {
   const run = scenario.start(options);
-  let isRun = false;
+  let isFinished = false;
   try {
     yield* advance(run, lastStepOf(scenario, run));
-    isRun = true;
+    isFinished = true;
     return run;
   } finally {
     // After an error, or if the caller stops early, nobody else can release the run.
-    if (!isRun) run.release?.();
+    if (!isFinished) run.release?.();
   }
 }
 

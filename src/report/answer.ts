@@ -158,8 +158,8 @@ function causesOfDump(report: Report): Cause[] {
   const { diagnosis, first_divergence: first } = report;
   const closest = closestCauses(diagnosis);
   if (first === null || isExplained({ causes: closest })) return closest;
-  const ofFiles = causeOfFiles(report);
-  if (ofFiles !== null) return [plainCause("files", ofFiles, "reproduces")];
+  const filesCause = causeOfFiles(report);
+  if (filesCause !== null) return [plainCause("files", filesCause, "reproduces")];
   if (isOfOwnFiles(report)) return [];
   const { shapes, culprit } = likelyIn(report);
   if (first.shift !== undefined) {
@@ -177,8 +177,9 @@ function causesOfDump(report: Report): Cause[] {
     ...(isSeen ? [plainCause(culprit.id, culprit.text)] : []),
   ];
   // A dump whose very first field is wrong may be another file altogether.
-  const isOpen = causes.length === 0 && report.verdict === "mismatch" && first.field_offset > 0;
-  if (!isOpen || diagnosis?.unreadable === undefined) return causes;
+  const isUnexplained =
+    causes.length === 0 && report.verdict === "mismatch" && first.field_offset > 0;
+  if (!isUnexplained || diagnosis?.unreadable === undefined) return causes;
   const unreadable = {
     ...plainCause("unreadable", "The dump is written wrongly, or was damaged"),
     kind: "encoding" as const,

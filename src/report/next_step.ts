@@ -32,21 +32,21 @@ export type Need =
   | "command";
 
 /** Null if the report can't suggest anything, as for two files of the user's own. */
-export function needOf(report: Report, answer: ReportSummary): Need | null {
+export function needOf(report: Report, summary: ReportSummary): Need | null {
   const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
-  const { causes } = answer;
+  const { causes } = summary;
   if (verdict === "match") return null;
-  const isSingle = isExplained(answer) && causes.length === 1;
+  const isSingle = isExplained(summary) && causes.length === 1;
   if (first === null && !isSingle) return "dump";
   // Only in a lab is the dump a program's standard output.
   const isOfLab = files === undefined || provenance !== "given";
-  const isStray = !isExplained(answer) && !files?.elements && !files?.finding;
+  const isStray = !isExplained(summary) && !files?.elements && !files?.finding;
   if (verdict === "trailing-bytes" && isOfLab && isStray) return "dump-alone";
   if (!/^(published|computed)$/.test(provenance)) return null;
   // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
-  const isMiswritten = !isExplained(answer) && causes[0]?.kind === "encoding";
-  if (isSingle || isOfWriting(answer) || isMiswritten) return "fix";
-  if (isExplained(answer) && decidingScenario(diagnosis) !== null) return "scenario";
+  const isMiswritten = !isExplained(summary) && causes[0]?.kind === "encoding";
+  if (isSingle || isOfWriting(summary) || isMiswritten) return "fix";
+  if (isExplained(summary) && decidingScenario(diagnosis) !== null) return "scenario";
   const isOtherRun = first?.field_offset === 0 || causes[0]?.id === "other-parameter";
   return isOtherRun ? "command" : "step";
 }
@@ -68,14 +68,14 @@ function fixOf({ causes: [first] }: ReportSummary): string {
 }
 
 /** The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl. */
-export function nextOfDump(report: Report, answer: ReportSummary, isWeb = false): Next | null {
-  switch (needOf(report, answer)) {
+export function nextOfDump(report: Report, summary: ReportSummary, isWeb = false): Next | null {
+  switch (needOf(report, summary)) {
     case null:
       return nextOfMatch(report);
     case "fix":
       // The program is correct, so the cause's fix is the only step.
-      if (answer.causes[0]?.kind === "transport") return null;
-      return said(`${fixOf(answer)}, and check the new dump.`);
+      if (summary.causes[0]?.kind === "transport") return null;
+      return said(`${fixOf(summary)}, and check the new dump.`);
     case "dump":
       return said("Submit the dump itself to see the first wrong field.");
     case "dump-alone":
@@ -180,15 +180,15 @@ export function answerOfDiagnosis(
   hasAssay: boolean,
 ): ReportSummary {
   if (diagnosis === null) return NO_ANSWER;
-  const answer = {
+  const summary = {
     ...NO_ANSWER,
     seen,
     causes: closestCauses(diagnosis),
     untried: untriedOf(diagnosis),
   };
-  return isExplained(answer)
-    ? { ...answer, next: moreEvidence(diagnosis, answer, hasAssay) }
-    : answer;
+  return isExplained(summary)
+    ? { ...summary, next: moreEvidence(diagnosis, summary, hasAssay) }
+    : summary;
 }
 
 /** The members shared by reports on digests and on event logs. */
@@ -204,24 +204,25 @@ export function answerOfListing(
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
 ): ReportSummary {
-  const answer = answerOfDiagnosis(diagnosis, `these ${of}`, hasAssay);
-  if (diagnosis === null || isExplained(answer)) return answer;
-  if (answer.causes.length > 0) {
+  const summary = answerOfDiagnosis(diagnosis, `these ${of}`, hasAssay);
+  if (diagnosis === null || isExplained(summary)) return summary;
+  if (summary.causes.length > 0) {
     // Only a complete search shows that one bug isn't enough.
-    const more = answer.untried === undefined ? " Another bug may then show." : "";
-    return { ...answer, next: said(`${fixOf(answer)} and check again.${more}`) };
+    const more = summary.untried === undefined ? " Another bug may then show." : "";
+    return { ...summary, next: said(`${fixOf(summary)} and check again.${more}`) };
   }
-  if (hasAssay) return { ...answer, next: explain({ lab, program: programIn(reproduce.program) }) };
+  if (hasAssay)
+    return { ...summary, next: explain({ lab, program: programIn(reproduce.program) }) };
   const next = said("Submit the program's --events to see the first wrong event and its rule.");
-  return of === "digests" ? { ...answer, next } : answer;
+  return of === "digests" ? { ...summary, next } : summary;
 }
 
 /** Suggests a run that would narrow down the causes or prove the only one; null if the bug just needs fixing. */
-function moreEvidence(diagnosis: DiagnosisDocument, answer: ReportSummary, hasAssay: boolean) {
+function moreEvidence(diagnosis: DiagnosisDocument, summary: ReportSummary, hasAssay: boolean) {
   const { next } = diagnosis;
-  const [first] = answer.causes;
+  const [first] = summary.causes;
   const isDone = first !== undefined && isSure(first) && next?.ask !== "events";
-  if (isDone || isOfWriting(answer)) return null;
+  if (isDone || isOfWriting(summary)) return null;
   const apart = tellApart(diagnosis);
   if (apart !== null || next === null) return apart;
   if (hasAssay) return said(next.why);

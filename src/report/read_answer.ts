@@ -13,10 +13,10 @@ export type ParsedResponse<T> =
   | { readonly isRead: false; readonly parseError: string };
 
 /** Upgrades a response to the current schema and validates it. */
-export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResponse<T> {
-  const result = lenient(schema).safeParse(upgradeResponse(answer));
+export function readAnswer<T>(schema: z.ZodType<T>, response: unknown): ParsedResponse<T> {
+  const result = lenient(schema).safeParse(upgradeResponse(response));
   if (result.success) return { isRead: true, value: result.data as T };
-  const version = (answer as { schema_version?: unknown } | null)?.schema_version;
+  const version = (response as { schema_version?: unknown } | null)?.schema_version;
   if (Number.isInteger(version) && version !== SCHEMA_VERSION) {
     const parseError = `its schema_version is ${version}; expected ${SCHEMA_VERSION}, that of this version`;
     return { isRead: false, parseError };
@@ -26,12 +26,12 @@ export function readAnswer<T>(schema: z.ZodType<T>, answer: unknown): ParsedResp
   return { isRead: false, parseError: `${place}${issue?.message ?? "no answer"}` };
 }
 
-const known = new WeakMap<z.core.$ZodType, z.core.$ZodType>();
+const lenientSchemas = new WeakMap<z.core.$ZodType, z.core.$ZodType>();
 
 /** The same schema, but its objects may have unknown members, which are dropped. */
 function lenient(schema: z.core.$ZodType): z.ZodType {
-  const made = known.get(schema) ?? loosened(schema as z.core.$ZodTypes);
-  known.set(schema, made);
+  const made = lenientSchemas.get(schema) ?? loosened(schema as z.core.$ZodTypes);
+  lenientSchemas.set(schema, made);
   return made as z.ZodType;
 }
 

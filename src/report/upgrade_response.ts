@@ -11,11 +11,11 @@ type Members = Readonly<Record<string, unknown>>;
 /** Adds the members that an older response lacks. Returns any other value unchanged. */
 export function upgradeResponse(response: unknown): unknown {
   if (!isObject(response) || !("versions" in response)) return response;
-  const today = "schema_version" in response ? response : ofVersion1(response);
-  const { diagnosis, actual, first_divergence: first } = today;
-  if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return today;
+  const upgraded = "schema_version" in response ? response : ofVersion1(response);
+  const { diagnosis, actual, first_divergence: first } = upgraded;
+  if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return upgraded;
   const isHash = isObject(actual) && actual["size_bytes"] === null;
-  const whole = !("actual" in today) ? "output" : isHash ? "hash" : "dump";
+  const whole = !("actual" in upgraded) ? "output" : isHash ? "hash" : "dump";
   // Older responses lack `runbook`, so such findings are recognised by their text, which equals that of the culprit row.
   const row = isObject(first) && isObject(first["culprit"]) ? first["culprit"] : {};
   const findings = findingsOf(diagnosis).map((one) => ({
@@ -23,7 +23,7 @@ export function upgradeResponse(response: unknown): unknown {
     runbook: one["explanation"] === row["text"] ? row["id"] : null,
     ...one,
   }));
-  return { ...today, diagnosis: { ...diagnosis, findings } };
+  return { ...upgraded, diagnosis: { ...diagnosis, findings } };
 }
 
 /** Bugs that were recognised without a run. */

@@ -9,7 +9,7 @@ export async function changedDump(
   of: MutationDescription["of"],
   sentence: RegExp,
 ): Promise<Uint8Array> {
-  const right = dumpWith(scenario);
+  const expected = dumpWith(scenario);
   for (const change of (await hypothesesOf(scenario.lab)).changes) {
     if (change.part.of !== of || change.bugs.length > 0) continue;
     if (of === "simulation" && change.precomputedOutcome(scenario.listed?.id ?? "") !== "d")
@@ -18,7 +18,7 @@ export async function changedDump(
     const run = change.start(scenario);
     if (run === null) continue;
     while (run.step_index < run.steps) run.step();
-    if (!areEqual(run.dump(), right)) return run.dump();
+    if (!areEqual(run.dump(), expected)) return run.dump();
   }
   throw new Error(`no change of the ${of} matches ${sentence}`);
 }

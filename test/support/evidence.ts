@@ -81,13 +81,13 @@ export async function examEvidence(
 
 /** The evidence from the digests of a single scenario. */
 export async function digestsEvidence(program: Program, scenario: Scenario): Promise<Evidence> {
-  const right = (await seenOf(scenario.start())).digests;
+  const expected = (await seenOf(scenario.start())).digests;
   const { digests } = await seenOf(program(scenario));
   const states = digests.map((sha256, step) => ({
     step,
     sha256,
     of: "digest" as const,
-    agrees: sha256 === right[step],
+    agrees: sha256 === expected[step],
   }));
   return { lab: scenario.lab, cases: [{ scenario, final: null, listing: null, states }] };
 }

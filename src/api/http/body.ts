@@ -35,24 +35,24 @@ export function planBody(headers: Headers): BodyPlan {
  */
 export async function readBody(
   request: Request,
-  { isGzip, declaredDigests: promised }: BodyPlan,
+  { isGzip, declaredDigests }: BodyPlan,
   limit: number,
   sink: Take,
 ): Promise<void> {
-  const digests = promised.map(({ algorithm }) => new StreamedDigest(algorithm));
-  const inflation = isGzip ? await inflationInto(new Intake(INFLATED, limit, sink)) : null;
+  const digests = declaredDigests.map(({ algorithm }) => new StreamedDigest(algorithm));
+  const inflater = isGzip ? await inflationInto(new Intake(INFLATED, limit, sink)) : null;
   const wire = new Intake(WIRE, limit, async (chunk) => {
     for (const digest of digests) await digest.write(chunk);
-    await (inflation === null ? sink(chunk) : inflation.push(chunk));
+    await (inflater === null ? sink(chunk) : inflater.push(chunk));
   });
   if (isSmall(request)) await readAtOnce(request, wire);
   else if (request.body !== null) await readAll(request.body, wire);
-  inflation?.finish();
+  inflater?.finish();
 
   for (const [i, digest] of digests.entries()) {
     const actual = await digest.finish();
-    const promise = promised[i];
-    if (promise !== undefined) checkDigest(promise, actual);
+    const declared = declaredDigests[i];
+    if (declared !== undefined) checkDigest(declared, actual);
   }
 }
 

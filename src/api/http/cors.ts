@@ -29,7 +29,7 @@ const preflightOf = (allowMethods: string[]) =>
     maxAge: 86_400,
   });
 /** Handles preflight requests from same-origin and localhost pages. The allowed headers are those that MCP clients send. */
-const preflightOfOwnPages = cors({
+const ownOriginPreflight = cors({
   origin: (origin, { req }) => (isOwnOrigin(origin, req.url) ? origin : null),
   allowMethods: ["POST"],
   allowHeaders: [
@@ -45,15 +45,15 @@ const preflightOfOwnPages = cors({
   maxAge: 86_400,
 });
 /** The allowed origin for each POST request. */
-const readers = new WeakMap<Request, string>();
+const allowedOrigins = new WeakMap<Request, string>();
 
 /** The handler of OPTIONS for a path. */
 export function preflight({ methods, isForOwnPages }: PathAccess) {
   const allow = [...methods, "OPTIONS"].join(", ");
-  const others = isForOwnPages ? preflightOfOwnPages : null;
-  const invite = methods.includes("GET") ? preflightOf([...methods]) : others;
+  const others = isForOwnPages ? ownOriginPreflight : null;
+  const corsHandler = methods.includes("GET") ? preflightOf([...methods]) : others;
   return async (c: Context): Promise<Response> => {
-    const response = (await invite?.(c, async () => {})) ?? c.body(null, 204);
+    const response = (await corsHandler?.(c, async () => {})) ?? c.body(null, 204);
     response.headers.set("Allow", allow);
     return response;
   };
@@ -62,12 +62,12 @@ export function preflight({ methods, isForOwnPages }: PathAccess) {
 /** Records which origin may read the response to a POST, including an error response. */
 export function allowReaders({ req }: Context, { methods, isForOwnPages }: PathAccess): void {
   if (methods.includes("GET")) {
-    readers.set(req.raw, ORIGIN);
+    allowedOrigins.set(req.raw, ORIGIN);
     return;
   }
   const origin = req.header("Origin");
   if (isForOwnPages && origin !== undefined && isOwnOrigin(origin, req.url)) {
-    readers.set(req.raw, origin);
+    allowedOrigins.set(req.raw, origin);
   }
 }
 
@@ -76,9 +76,9 @@ export function isRead({ req }: Context): boolean {
 }
 
 export function setCorsHeaders(c: Context, { headers }: Response): void {
-  const reader = isRead(c) ? ORIGIN : readers.get(c.req.raw);
-  if (reader === undefined) return;
-  headers.set("Access-Control-Allow-Origin", reader);
+  const allowedOrigin = isRead(c) ? ORIGIN : allowedOrigins.get(c.req.raw);
+  if (allowedOrigin === undefined) return;
+  headers.set("Access-Control-Allow-Origin", allowedOrigin);
   headers.set("access-control-expose-headers", EXPOSED_TEXT);
-  if (reader !== ORIGIN) headers.append("Vary", "Origin");
+  if (allowedOrigin !== ORIGIN) headers.append("Vary", "Origin");
 }

@@ -8,7 +8,7 @@ import {
   type OptionValue,
   optionsFrom,
 } from "../../front_door/compare_options.ts";
-import { MULTIPART_TYPE, rightCommand } from "./diff_url.ts";
+import { exampleDiffRequest, MULTIPART_TYPE } from "./diff_url.ts";
 import { type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
@@ -51,7 +51,7 @@ export async function readDiffForm(
 ): Promise<DiffForm> {
   const type = request.headers.get("Content-Type");
   if (type === null) {
-    const detail = `there is no Content-Type; expected ${MULTIPART_TYPE} (${rightCommand(originOf(request.url))})`;
+    const detail = `there is no Content-Type; expected ${MULTIPART_TYPE} (${exampleDiffRequest(originOf(request.url))})`;
     throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
   }
   const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER}`;
@@ -59,15 +59,15 @@ export async function readDiffForm(
   const parts = readParts(type, body, LIMITS.diff_parts);
   const given = Map.groupBy(parts, ({ name }) => name);
   const problems = [...given].flatMap(([name, all]) => validateParts(name, all));
-  const [right] = given.get("expected") ?? [];
-  const [other] = given.get("actual") ?? [];
-  if (right === undefined) problems.push(partIssue("expected", missing("expected")));
-  if (other === undefined) problems.push(partIssue("actual", missing("actual")));
-  if (problems.length > 0 || right === undefined || other === undefined) {
+  const [expected] = given.get("expected") ?? [];
+  const [actual] = given.get("actual") ?? [];
+  if (expected === undefined) problems.push(partIssue("expected", missing("expected")));
+  if (actual === undefined) problems.push(partIssue("actual", missing("actual")));
+  if (problems.length > 0 || expected === undefined || actual === undefined) {
     throw new Problem("invalid-body", problems);
   }
   const options = optionsFrom((option) => valueIn(given.get(option.name) ?? [], option));
-  return { expected: right, actual: other, options };
+  return { expected, actual, options };
 }
 
 function valueIn(parts: readonly FormPart[], option: CompareOption): OptionValue | undefined {

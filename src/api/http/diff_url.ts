@@ -9,5 +9,5 @@ export function diffUrl(origin: string): string {
 }
 
 /** An example of a correct request, for error messages. */
-export const rightCommand = (origin: string): string =>
+export const exampleDiffRequest = (origin: string): string =>
   `two files, as by curl -F expected=@A -F actual=@B ${diffUrl(origin)}`;

@@ -41,7 +41,7 @@ export function parseContentDigest(header: string): PromisedDigest[] {
   } catch {
     throw malformed("is not a dictionary of RFC 9651");
   }
-  const promised: PromisedDigest[] = [];
+  const declared: PromisedDigest[] = [];
   for (const [name, [value]] of dictionary) {
     if (!Object.hasOwn(ALGORITHMS, name)) continue;
     if (!(value instanceof ArrayBuffer)) throw malformed(`has no byte sequence for ${name}`);
@@ -50,10 +50,10 @@ export function parseContentDigest(header: string): PromisedDigest[] {
     if (value.byteLength !== size) {
       throw malformed(`has ${value.byteLength} bytes for ${name}, not ${size}`);
     }
-    promised.push({ algorithm, digest: new Uint8Array(value) });
+    declared.push({ algorithm, digest: new Uint8Array(value) });
   }
-  if (promised.length === 0) throw malformed("names neither sha-256 nor sha-512");
-  return promised;
+  if (declared.length === 0) throw malformed("names neither sha-256 nor sha-512");
+  return declared;
 }
 
 /** Bodies up to this size are hashed in one call, because setting up a stream costs more than hashing them. */

@@ -16,13 +16,13 @@ import type { RequestRunContext } from "./request_run_context.ts";
 export type Origin = "computed" | "cached";
 
 /** Weak references to the dumps in use, so that concurrent requests share them. */
-const held = new Map<string, WeakRef<Expected>>();
+const liveDumps = new Map<string, WeakRef<Expected>>();
 /** At this many entries, dead references are removed. */
 const HELD_ENTRIES = 100;
 
 /** Memory budget for recently used dumps. */
 const HOT_BYTES = 8 * 1024 * 1024;
-const hot = new RecentlyUsed<Expected>(HOT_BYTES);
+const recentDumps = new RecentlyUsed<Expected>(HOT_BYTES);
 /** Estimated overhead per dump: its scenario and everything derived from it. */
 const ENTRY_BYTES = 4 * 1024;
 /** Larger dumps don't enter the LRU cache. */
@@ -39,7 +39,7 @@ export async function expectedOf(
 ): Promise<{ expected: Expected; origin: Origin }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
-  const shared = held.get(key)?.deref();
+  const shared = liveDumps.get(key)?.deref();
   if (shared !== undefined) {
     warm(key, shared);
     return { expected: shared, origin: "cached" };
@@ -73,16 +73,17 @@ async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promis
 
 /** Caches a dump. If another request has computed it first, returns that copy, so that both share its diagnosis results. */
 function hold(key: string, made: Expected): Expected {
-  const expected = held.get(key)?.deref() ?? made;
-  if (held.size >= HELD_ENTRIES) {
-    for (const [other, reference] of held) if (reference.deref() === undefined) held.delete(other);
+  const expected = liveDumps.get(key)?.deref() ?? made;
+  if (liveDumps.size >= HELD_ENTRIES) {
+    for (const [other, reference] of liveDumps)
+      if (reference.deref() === undefined) liveDumps.delete(other);
   }
-  held.set(key, new WeakRef(expected));
+  liveDumps.set(key, new WeakRef(expected));
   warm(key, expected);
   return expected;
 }
 
 function warm(key: string, expected: Expected): void {
   const bytes = expected.dump.byteLength + ENTRY_BYTES;
-  if (bytes <= LARGEST_HOT) hot.use(key, expected, bytes);
+  if (bytes <= LARGEST_HOT) recentDumps.use(key, expected, bytes);
 }

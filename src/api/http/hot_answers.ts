@@ -41,9 +41,9 @@ export class HotAnswers {
   get(c: Context): Response | null {
     const { raw } = c.req;
     const key = keyOf(raw);
-    const [answer] = this.entries.peek(key) ?? [];
-    if (answer === undefined || raw.headers.has("If-None-Match")) return null;
-    return this.serve(key, answer);
+    const [entry] = this.entries.peek(key) ?? [];
+    if (entry === undefined || raw.headers.has("If-None-Match")) return null;
+    return this.serve(key, entry);
   }
 
   /**
@@ -55,10 +55,10 @@ export class HotAnswers {
     const { headers } = raw;
     const key = keyOf(raw);
     const candidates = (this.entries.peek(key) ?? []).filter(
-      ({ submitted: to }) =>
-        to !== null &&
-        headers.get("Content-Length") === String(to.dump.length) &&
-        headers.get("Content-Type") === to.contentType,
+      ({ submitted }) =>
+        submitted !== null &&
+        headers.get("Content-Length") === String(submitted.dump.length) &&
+        headers.get("Content-Type") === submitted.contentType,
     );
     if (
       candidates.length === 0 ||
@@ -70,28 +70,29 @@ export class HotAnswers {
     const body = await raw.arrayBuffer().catch(() => null);
     // Reading the body failed. The handler will fail too, and report the error.
     if (body === null) return null;
-    const answer = candidates.find(
-      ({ submitted: to }) => to && areEqual(new Uint8Array(body), to.dump),
+    const entry = candidates.find(
+      ({ submitted }) => submitted && areEqual(new Uint8Array(body), submitted.dump),
     );
-    if (answer !== undefined) return this.serve(key, answer);
+    if (entry !== undefined) return this.serve(key, entry);
     const { url, method, signal } = raw;
     c.req.raw = new Request(url, { method, headers, body, signal });
     return null;
   }
 
   /** Moves a response to the front of its key's list, replacing any entry for the same request body. */
-  private use(key: string, answer: CachedResponse): void {
+  private use(key: string, entry: CachedResponse): void {
     const others = (this.entries.peek(key) ?? []).filter(
-      ({ submitted: to }) => to && answer.submitted && !areEqual(to.dump, answer.submitted.dump),
+      ({ submitted }) =>
+        submitted && entry.submitted && !areEqual(submitted.dump, entry.submitted.dump),
     );
-    const retained = [answer, ...others].slice(0, MAX_BODIES);
+    const retained = [entry, ...others].slice(0, MAX_BODIES);
     const bytes = retained.reduce((sum, one) => sum + one.bytes, 0);
     this.entries.use(key, retained, bytes);
   }
 
-  private serve(key: string, answer: CachedResponse): Response {
-    this.use(key, answer);
-    const { status, headers, body } = answer;
+  private serve(key: string, entry: CachedResponse): Response {
+    this.use(key, entry);
+    const { status, headers, body } = entry;
     return new Response(body, { status, headers });
   }
 
@@ -112,11 +113,11 @@ export class HotAnswers {
     const key = keyOf(c.req.raw);
     const contentType = c.req.raw.headers.get("Content-Type");
     // A submission may be a view of a much larger buffer.
-    const to = dump === null ? null : { dump: dump.slice(), contentType };
+    const submitted = dump === null ? null : { dump: dump.slice(), contentType };
     const size = body.byteLength + (dump?.length ?? 0);
     const bytes = size + 2 * (key.length + (contentType?.length ?? 0)) + HEADERS_BYTES;
-    const answer = { status, headers: new Headers(headers), body, bytes, submitted: to };
-    if (bytes <= MAX_ENTRY_BYTES) this.use(key, answer);
+    const entry = { status, headers: new Headers(headers), body, bytes, submitted };
+    if (bytes <= MAX_ENTRY_BYTES) this.use(key, entry);
     return new Response(body, { status, headers });
   }
 }

@@ -11,9 +11,9 @@ export async function readIndexFile(c: Context, path: string): Promise<string | 
   const known = files.get(path);
   if (known !== undefined) return known;
   try {
-    const answer = await ASSETS.fetch(new Request(`https://assets.invalid${path}`));
-    const text = await answer.text();
-    if (!answer.ok) return null;
+    const response = await ASSETS.fetch(new Request(`https://assets.invalid${path}`));
+    const text = await response.text();
+    if (!response.ok) return null;
     files.set(path, text);
     return text;
   } catch {

@@ -22,9 +22,9 @@ export type BodyShape<T> = (value: unknown, path: Path, issues: ValidationIssue[
 /** Accepts every value. */
 export const anything: BodyShape<unknown> = (value) => value;
 
-function holds<T>(isOf: (value: unknown) => boolean): BodyShape<T> {
+function holds<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
   return (value, path, issues) => {
-    if (!isOf(value)) issues.push({ path, what: null });
+    if (!isValid(value)) issues.push({ path, what: null });
     return value as T;
   };
 }
@@ -44,9 +44,9 @@ export function choiceOf<const T extends string | null>(...values: readonly T[])
 
 export function either<A, B>(one: BodyShape<A>, other: BodyShape<B>): BodyShape<A | B> {
   return (value, path, issues) => {
-    const ofOne: ValidationIssue[] = [];
-    const read = one(value, path, ofOne);
-    return ofOne.length === 0 ? read : other(value, path, issues);
+    const firstIssues: ValidationIssue[] = [];
+    const read = one(value, path, firstIssues);
+    return firstIssues.length === 0 ? read : other(value, path, issues);
   };
 }
 

@@ -51,14 +51,14 @@ export function failed(error: Error, c: Context): Response {
 export function logged(
   operation: string,
   registry: Registry,
-  answer: (c: Context) => Promise<Response>,
+  handle: (c: Context) => Promise<Response>,
 ) {
   return async (c: Context): Promise<Response> => {
-    if (!isLogged(c)) return answer(c);
+    if (!isLogged(c)) return handle(c);
     const id = c.req.param("lab");
     const lab = registry.find((one) => one.id === id)?.id ?? null;
     try {
-      const response = await answer(c);
+      const response = await handle(c);
       const { status, headers } = response;
       logRequest(c, { operation, lab, status, code: null }, headers);
       return response;

@@ -25,28 +25,28 @@ export async function pageFile(
   path: string,
   headers: Readonly<Record<string, string>>,
 ): Promise<Response | null> {
-  const answer = await asset(c, path, c.req.raw.headers);
-  if (answer === null) return null;
-  const response = new Response(answer.body, answer);
+  const assetResponse = await asset(c, path, c.req.raw.headers);
+  if (assetResponse === null) return null;
+  const response = new Response(assetResponse.body, assetResponse);
   for (const [name, value] of Object.entries(headers)) response.headers.set(name, value);
   return response;
 }
 
 /** Serves a document that is built with the web UI. Throws `not-found` if the Worker runs without these assets. */
 export async function builtDocument(c: Context, path: string, type: string): Promise<Response> {
-  const answer = await asset(c, path, new Headers());
-  if (answer === null || answer.body === null) {
+  const assetResponse = await asset(c, path, new Headers());
+  if (assetResponse === null || assetResponse.body === null) {
     throw new Problem("not-found", [
       { detail: `this oracle was built without ${path}; npm run page builds it` },
     ]);
   }
-  return apiResponse(answer.body, 200, { "Content-Type": type, ...DOCUMENT_CACHE });
+  return apiResponse(assetResponse.body, 200, { "Content-Type": type, ...DOCUMENT_CACHE });
 }
 
 async function asset(c: Context, path: string, headers: Headers): Promise<Response | null> {
   const { ASSETS: assets } = bindingsOf(c);
   if (assets === undefined) return null;
   const request = new Request(new URL(path, c.req.url), { method: c.req.method, headers });
-  const answer = await assets.fetch(request);
-  return answer.status === 404 ? null : answer;
+  const assetResponse = await assets.fetch(request);
+  return assetResponse.status === 404 ? null : assetResponse;
 }

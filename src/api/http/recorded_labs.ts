@@ -19,10 +19,10 @@ async function asset(c: Context, path: string): Promise<Response | null> {
   const { LABS, ASSETS } = bindingsOf(c);
   const url = new URL("https://assets.invalid");
   url.pathname = path.split("/").map(encodeURIComponent).join("/");
-  const answer = await (LABS ?? ASSETS)?.fetch(new Request(url));
-  if (answer?.ok) return answer;
+  const response = await (LABS ?? ASSETS)?.fetch(new Request(url));
+  if (response?.ok) return response;
   // An unread response would keep its connection open.
-  await answer?.body?.cancel();
+  await response?.body?.cancel();
   return null;
 }
 

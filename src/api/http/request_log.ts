@@ -23,9 +23,9 @@ export function isLogged(c: Context): boolean {
  * Logs a request as one line of JSON. It contains nothing that the client wrote, only names from our registries and numbers.
  * `pieces` is how often the request paused for others (base/work.ts).
  */
-export function logRequest(c: Context, answered: Answered, headers: Headers): void {
+export function logRequest(c: Context, entry: Answered, headers: Headers): void {
   const verdict = headers.get("Assay-Verdict");
   const from = headers.get("Assay-Expected");
   const pieces = (c.get(PIECES) as number | undefined) ?? 0;
-  console.log(JSON.stringify({ ...answered, verdict, expected: from, pieces }));
+  console.log(JSON.stringify({ ...entry, verdict, expected: from, pieces }));
 }

@@ -107,10 +107,10 @@ export class RequestRunContext implements RunContext {
    * Holds the request's memory while its response is streamed. Call the returned function when everything has been sent. Calls
    * `abort` if the client is too slow while other requests wait.
    */
-  beginStreaming(breakOff: () => void): () => void {
+  beginStreaming(abort: () => void): () => void {
     this.isSending = true;
     scheduler.hold(this.task, MUCH_MEMORY);
-    this.task.keepAlive(TRANSFER_MS, breakOff);
+    this.task.keepAlive(TRANSFER_MS, abort);
     return () => this.end(true);
   }
 
@@ -120,8 +120,8 @@ export class RequestRunContext implements RunContext {
   }
 
   /** Registers a callback for the end of the request, for example to free memory. */
-  onEnd(ending: () => void): void {
-    this.cleanups.push(ending);
+  onEnd(cleanup: () => void): void {
+    this.cleanups.push(cleanup);
   }
 
   /** Ends the request. If the response is still being streamed, only gives up the turn. */
@@ -131,7 +131,7 @@ export class RequestRunContext implements RunContext {
       return;
     }
     this.isSending = false;
-    for (const ending of this.cleanups.splice(0)) ending();
+    for (const cleanup of this.cleanups.splice(0)) cleanup();
     scheduler.leave(this.task);
   }
 

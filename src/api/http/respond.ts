@@ -35,18 +35,18 @@ export async function textInChunks(
   chunks: Iterable<string>,
   runContext: RequestRunContext,
 ): Promise<ReadableStream<Uint8Array>> {
-  const made: Uint8Array[] = [];
+  const buffered: Uint8Array[] = [];
   let text = "";
   for (const chunk of chunks) {
     text += chunk;
     if (text.length < CHUNK_BYTES && chunk !== "") continue;
-    if (text !== "") made.push(ENCODER.encode(text));
+    if (text !== "") buffered.push(ENCODER.encode(text));
     text = "";
     await runContext.pause();
   }
-  if (text !== "") made.push(ENCODER.encode(text));
-  const size = made.reduce((sum, { length }) => sum + length, 0);
-  return streamed(() => made.shift() ?? null, size, runContext);
+  if (text !== "") buffered.push(ENCODER.encode(text));
+  const size = buffered.reduce((sum, { length }) => sum + length, 0);
+  return streamed(() => buffered.shift() ?? null, size, runContext);
 }
 
 /** For responses that depend on the request body. */
@@ -96,11 +96,11 @@ function streamed(
   runContext: RequestRunContext,
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
-  const breakOff = (): void => {
+  const abort = (): void => {
     stream?.error(new Error("the client took this answer too slowly while others waited"));
     whenSent();
   };
-  const whenSent = size > LARGE_BODY ? runContext.beginStreaming(breakOff) : () => {};
+  const whenSent = size > LARGE_BODY ? runContext.beginStreaming(abort) : () => {};
   const chunks = new ReadableStream<Uint8Array>({
     start(controller) {
       stream = controller;

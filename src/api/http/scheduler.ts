@@ -91,7 +91,7 @@ export class Scheduler {
   private turnsRequested = 0;
 
   /** Waits for a turn, and for the claimed memory if the task doesn't hold it yet. Returns false after `timeoutMs`. */
-  async turn(task: Task, claim: Claim | null, patienceMs: number): Promise<boolean> {
+  async turn(task: Task, claim: Claim | null, timeoutMs: number): Promise<boolean> {
     task.rank = this.rankOf(task);
     const wait: Wait = {
       task,
@@ -100,7 +100,7 @@ export class Scheduler {
       wake() {},
     };
     this.enqueue(wait);
-    const heartbeat = this.startHeartbeat(wait, patienceMs);
+    const heartbeat = this.startHeartbeat(wait, timeoutMs);
     while (wait.isGranted === null) {
       await new Promise<void>((resolve) => {
         wait.wake = resolve;
@@ -145,9 +145,9 @@ export class Scheduler {
     this.dispatch();
   }
 
-  private startHeartbeat(wait: Wait, patienceMs: number) {
+  private startHeartbeat(wait: Wait, timeoutMs: number) {
     const { task, claim } = wait;
-    const giveUpAt = Date.now() + patienceMs;
+    const giveUpAt = Date.now() + timeoutMs;
     let lastSeen = this.running;
     return setInterval(() => {
       if (wait.isGranted !== null) return;
@@ -189,8 +189,8 @@ export class Scheduler {
     if (this.running !== null) return;
     // Claims on a pool are granted in order. Otherwise small claims could starve a large one.
     const full = new Set<Pool>();
-    const line = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
-    for (const wait of line) {
+    const queue = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
+    for (const wait of queue) {
       const { claim } = wait;
       if (claim !== null && (full.has(claim.pool) || !this.tryFit(claim))) full.add(claim.pool);
       else {

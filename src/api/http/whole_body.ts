@@ -31,8 +31,8 @@ export async function readWhole(
     const take = (chunk: Uint8Array): void => {
       const needed = length + chunk.length;
       if (needed > whole.length) {
-        const room = Math.min(max, Math.max(needed, 2 * whole.length));
-        whole = new Uint8Array(whole.buffer.transfer(room));
+        const capacity = Math.min(max, Math.max(needed, 2 * whole.length));
+        whole = new Uint8Array(whole.buffer.transfer(capacity));
       }
       whole.set(chunk, length);
       length = needed;

@@ -19,7 +19,7 @@ import {
  */
 
 /** Calls the API as a client would. */
-export type AskApi = (ask: Ask) => Promise<Response>;
+export type AskApi = (request: Ask) => Promise<Response>;
 
 const INSTRUCTIONS =
   "Assay is a conformance oracle: it runs a deterministic simulation itself and knows what the bytes of a program's dump must be. " +
@@ -39,10 +39,10 @@ export function answerMcp(
   { headers }: Request,
   body: RpcBody,
   labs: readonly string[],
-  askApi: AskApi,
+  callApi: AskApi,
 ): Promise<Response> {
   return answerBody(headers, body, async (request) => {
-    const result = await resultOf(request, toolsOf(labs), askApi);
+    const result = await resultOf(request, toolsOf(labs), callApi);
     if (!request.isModern) return result;
     return { ...result, resultType: "complete", _meta: { [`${META}serverInfo`]: SERVER } };
   });
@@ -51,7 +51,7 @@ export function answerMcp(
 async function resultOf(
   { method, params, isModern }: RpcRequest,
   tools: readonly Tool[],
-  askApi: AskApi,
+  callApi: AskApi,
 ): Promise<object> {
   if (method === "tools/list") {
     const listed = tools.map(({ name, title, description, input }) => {
@@ -62,7 +62,7 @@ async function resultOf(
   if (method === "tools/call") {
     const { name, arguments: given = {} } = params;
     const tool = tools.find((one) => one.name === name);
-    if (tool !== undefined && isObject(given)) return answered(tool, given, askApi);
+    if (tool !== undefined && isObject(given)) return answered(tool, given, callApi);
     const names = tools.map((one) => one.name).join(", ");
     throw new RpcError("params", `expected a name, one of ${names}, and arguments as an object`);
   }
@@ -81,10 +81,10 @@ async function resultOf(
   throw new RpcError("method", "Method not found");
 }
 
-async function answered(tool: Tool, given: Arguments, askApi: AskApi): Promise<Content> {
+async function answered(tool: Tool, given: Arguments, callApi: AskApi): Promise<Content> {
   try {
     checkArgument(tool.input, given);
-    const response = await askApi(tool.toRequest(given));
+    const response = await callApi(tool.toRequest(given));
     const text = await textOf(response);
     if (text === null) {
       return failure(

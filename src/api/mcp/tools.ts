@@ -232,7 +232,7 @@ function verifying(given: Arguments): Ask {
     );
   }
   const submission = String(given[name]);
-  const asked = { format: "text", ...given, details: given["details"] ? 1 : undefined };
+  const query = { format: "text", ...given, details: given["details"] ? 1 : undefined };
   if (name === "digests" || name === "events") {
     if (given["after"] !== undefined) {
       throw new ArgumentError(
@@ -240,9 +240,9 @@ function verifying(given: Arguments): Ask {
       );
     }
     const type = "application/octet-stream";
-    return { path: pathOf(`${name}/verify`, asked, ["format", "details"]), type, body: submission };
+    return { path: pathOf(`${name}/verify`, query, ["format", "details"]), type, body: submission };
   }
-  const path = pathOf("verify", asked, ["after", "format", "details"]);
+  const path = pathOf("verify", query, ["after", "format", "details"]);
   if (name === "sha256") {
     return { path, type: "application/json", body: JSON.stringify({ sha256: submission }) };
   }

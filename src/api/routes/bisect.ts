@@ -161,9 +161,9 @@ export const bisect = defineEndpoint({
 function readObject(
   scenario: Scenario,
   text: string,
-  ofQuery: StateKind | undefined,
+  kindInQuery: StateKind | undefined,
 ): { known: KnownState[]; of: StateKind } {
-  if (ofQuery !== undefined) {
+  if (kindInQuery !== undefined) {
     throw refused("of", "of is given in the query; with JSON, expected it as a member of the body");
   }
   const { digests, of } = parseJson(text, bisectRequestShape, EXPECTED);

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { MULTIPART_TYPE, rightCommand } from "../http/diff_url.ts";
+import { exampleDiffRequest, MULTIPART_TYPE } from "../http/diff_url.ts";
 import { originOf } from "../http/origin.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { formSchema } from "./diff_schema.ts";
@@ -19,7 +19,7 @@ export const diff = defineEndpoint({
   takes: "nothing",
   requestBody: {
     description: `A form. Each dump has at most ${LIMITS.diffed_dump_bytes} bytes. Content-Encoding may be gzip.`,
-    content: { [MULTIPART_TYPE]: { schema: formSchema, is: rightCommand } },
+    content: { [MULTIPART_TYPE]: { schema: formSchema, is: exampleDiffRequest } },
   },
   headers: BODY_HEADERS,
   responses: REPORT_RESPONSES,

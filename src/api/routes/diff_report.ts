@@ -36,8 +36,8 @@ export async function reportOnTwo(
   const context = { registry, runContext, layoutSteps: LIMITS.served_layout_steps };
   const report = await compare(expected, actual, options, context).catch((error) => {
     // Here the options are parts of the body.
-    const isOfOption = error instanceof Problem && error.code === "invalid-parameters";
-    throw isOfOption ? new Problem("invalid-body", error.items) : error;
+    const isOptionError = error instanceof Problem && error.code === "invalid-parameters";
+    throw isOptionError ? new Problem("invalid-body", error.items) : error;
   });
   const reproduce = { ...report.reproduce, curl: curlOf(form, origin) };
   return { report: { ...report, reproduce }, isDetailed: options.details === true };

@@ -152,13 +152,13 @@ async function read(
   runContext: RequestRunContext,
   readScenario: ReadScenario | undefined,
 ) {
-  const isOfRun = lab !== null && (takes === "run" || takes === "state");
-  const others = isOfRun ? lab.parameters(takes) : [];
+  const takesScenario = lab !== null && (takes === "run" || takes === "state");
+  const others = takesScenario ? lab.parameters(takes) : [];
   const body = readScenario === undefined ? null : String(await readScenario(runContext));
   if (body !== null) await runContext.beginReading(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
   const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
-  const run = isOfRun ? lab.runOf(given) : null;
+  const run = takesScenario ? lab.runOf(given) : null;
   const bodyType =
     requestBody === undefined
       ? ""

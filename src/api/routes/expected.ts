@@ -58,8 +58,10 @@ export const getExpected = defineEndpoint({
   async handle(call) {
     const { scenario, query, runContext } = call;
     const format = OTHER_NAMES[query.format] ?? (query.format as Format);
-    const about = await scenario.metadata();
-    return answer(call, format, (right) => expectedResponse(format, about, right, runContext));
+    const metadata = await scenario.metadata();
+    return answer(call, format, (expected) =>
+      expectedResponse(format, metadata, expected, runContext),
+    );
   },
 });
 
@@ -108,18 +110,18 @@ const HOT_DUMP_BYTES = 16 * 1024;
 function answer(
   { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
   variant: string,
-  render: (right: RightDump) => Response,
+  render: (expected: RightDump) => Response,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
-    const { origin, ...right } = await scenario.dump();
-    const response = render(right);
-    response.headers.set("Assay-Provenance", right.provenance);
+    const { origin, ...expected } = await scenario.dump();
+    const response = render(expected);
+    response.headers.set("Assay-Provenance", expected.provenance);
     if (origin !== undefined) response.headers.set("Assay-Expected", origin);
     // With ignored fields, a correct dump may have a different hash.
     const { ignored } = scenario;
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
-    const isCacheable = origin === "cached" && right.dump.length <= HOT_DUMP_BYTES;
+    const isCacheable = origin === "cached" && expected.dump.length <= HOT_DUMP_BYTES;
     if (isCacheable && c.req.method !== "POST") hotAnswersOf(registry).markCacheable(response);
     return response;
   });
@@ -127,16 +129,16 @@ function answer(
 
 function expectedResponse(
   format: Format,
-  about: AboutCase,
+  metadata: AboutCase,
   { dump, sha256, provenance }: RightDump,
   runContext: RequestRunContext,
 ): Response {
   if (format === "text") return textResponse(sha256);
   if (format === "json") {
-    const right = { sha256, size_bytes: dump.length, provenance };
-    return jsonResponse({ ...about, ...right });
+    const expected = { sha256, size_bytes: dump.length, provenance };
+    return jsonResponse({ ...metadata, ...expected });
   }
-  const { lab, scenario, after } = about;
+  const { lab, scenario, after } = metadata;
   const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
   const body = dump.length > LARGE_BODY ? inChunks(dump, runContext) : dump;
   return new Response(body as BodyInit, {

@@ -82,9 +82,9 @@ export const explainProgram = defineEndpoint({
     const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, runContext);
     await runContext.beginReading(text);
     const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
-    const seen = observationsOf(lab, observations);
+    const parsed = observationsOf(lab, observations);
     checkTimerFits(lab, timer_fits);
-    runContext.declareCost(Math.max(0, ...seen.map(({ scenario }) => scenario.weight)));
+    runContext.declareCost(Math.max(0, ...parsed.map(({ scenario }) => scenario.weight)));
     const limits = {
       work: LIMITS.messages,
       steps: LIMITS.rounds,
@@ -97,7 +97,12 @@ export const explainProgram = defineEndpoint({
       import("../../report/explain/explain_markdown.ts"),
     ]);
     const fresh_work = LIMITS.fresh_work;
-    const answer = await explain(lab, seen, { runContext, limits, fresh_work, timer_fits }, origin);
+    const answer = await explain(
+      lab,
+      parsed,
+      { runContext, limits, fresh_work, timer_fits },
+      origin,
+    );
     if (format !== "markdown")
       return jsonOrText(format, answer, () => renderAnswerText(lab, answer, details === true));
     const headers = { ...NOT_STORED, "Content-Type": "text/markdown; charset=utf-8" };

@@ -37,8 +37,8 @@ export const healthz = defineEndpoint({
   takes: "nothing",
   responses: { 200: { description: "The oracle works", content: json(healthSchema) } },
   async handle({ registry }) {
-    const derived = known.get(registry) ?? [];
-    known.set(registry, derived);
+    const derived = checkedByRegistry.get(registry) ?? [];
+    checkedByRegistry.set(registry, derived);
     const next = registry[derived.length];
     if (next !== undefined) derived.push(await derive(await next.load()));
     return jsonResponse({ status: "ok", engine: ENGINE_VERSION, derived }, 200, {
@@ -50,7 +50,7 @@ export const healthz = defineEndpoint({
 type Derived = z.infer<typeof healthSchema>["derived"];
 
 /** The hashes that this isolate has checked. Monitors call often, so each lab is simulated only once. */
-const known = new WeakMap<Registry, Derived>();
+const checkedByRegistry = new WeakMap<Registry, Derived>();
 
 /** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
 async function derive(lab: Lab): Promise<Derived[number]> {

@@ -57,6 +57,6 @@ const DECLARED: readonly Endpoint[] = [
 /** Every endpoint of the API. GET endpoints for runs also accept POST, with the scenario as the body. */
 export const ENDPOINTS: readonly Endpoint[] = DECLARED.flatMap((endpoint) => {
   const { method, takes } = endpoint;
-  const isOfRun = takes === "run" || takes === "state";
-  return method === "GET" && isOfRun ? [endpoint, byBody(endpoint)] : [endpoint];
+  const takesScenario = takes === "run" || takes === "state";
+  return method === "GET" && takesScenario ? [endpoint, byBody(endpoint)] : [endpoint];
 });

@@ -72,14 +72,14 @@ export async function fileOfRecorded(
 ): Promise<Response> {
   const { id } = served;
   const { cases, layout, options, hasInputs } = await usable(id, openServedLab(c, served));
-  const isOfLab =
+  const isLabFile =
     [CASES, MANIFEST, CONFIG_FILE].includes(path) ||
     (hasInputs && path === FILE_LIST) ||
     cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
     options.proto?.some(({ name }) => path === name) ||
     cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
     [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
-  const file = isOfLab ? await labFile(c, id, path) : null;
+  const file = isLabFile ? await labFile(c, id, path) : null;
   if (file === null) {
     const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
     throw new Problem("not-found", [{ parameter: "path", detail }]);
@@ -183,7 +183,7 @@ function recordedRun(
   const urlOf = (path: string, format: string): string =>
     `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${queryValue(one.name)}&format=${format}'`;
   const dump = () => usable(id, goldenOf(lab, one));
-  const rightDigests = async (): Promise<DigestList> => {
+  const expectedDigests = async (): Promise<DigestList> => {
     const digests = await usable(id, goldenDigestsOf(lab, one));
     if (digests !== null) return digests;
     const detail = `${id} has no recorded digests for ${one.name}`;
@@ -201,7 +201,7 @@ function recordedRun(
     }),
     dump,
     async *digests({ from = 0, until = Number.POSITIVE_INFINITY, stride = 1 }) {
-      const { first, words } = await rightDigests();
+      const { first, words } = await expectedDigests();
       yield* words
         .map((sha256, i) => ({ step: first + i, sha256 }))
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
@@ -242,7 +242,7 @@ function recordedRun(
       );
     },
     async checkDigests() {
-      const expected = await rightDigests();
+      const expected = await expectedDigests();
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
       const report = recordedDigestsReport(lab, one, expected, stepsOfRun(text, expected), {
         program: `${command} --digests > digests.txt`,

@@ -166,13 +166,13 @@ function scenarioParameters(lab: Lab | null): Json[] {
     "A scenario of a suite. Send either this or the lab's parameters.",
     { type: "string", enum: listedScenarios(lab).map(({ id }) => id) },
   );
-  const ofLab = Object.entries(lab.parameters).map(([name, parameter]) => {
+  const labParameters = Object.entries(lab.parameters).map(([name, parameter]) => {
     const { description, type, required, example } = parameter;
     const need = required ? "Required unless scenario is given." : `Default: ${parameter.default}.`;
     const words = `${description} Expected: ${type.expected}. ${need}`;
     return { ...optional(name, "query", words, textSchema(type)), example };
   });
-  return [scenario, ...ofLab];
+  return [scenario, ...labParameters];
 }
 
 function textSchema({ pattern, values }: ParameterType<unknown>): Json {

@@ -48,7 +48,7 @@ export const hashesSchema = z
   })
   .meta({ id: "SuiteHashes" });
 
-const answerSchema = z
+const scoredSuiteSchema = z
   .strictObject({
     lab: z.string(),
     scenarios: z.array(
@@ -96,10 +96,10 @@ export const scoreSuite = defineEndpoint({
   },
   headers: BODY_HEADERS,
   responses: {
-    200: { description: "The score", content: json(answerSchema, "text/plain") },
+    200: { description: "The score", content: json(scoredSuiteSchema, "text/plain") },
     422: {
       description: "With fail=1: the score, if a scenario didn't pass",
-      content: json(answerSchema, "text/plain"),
+      content: json(scoredSuiteSchema, "text/plain"),
     },
   },
   async handle({ c, registry, lab, query, bodyType, runContext }) {
@@ -132,7 +132,7 @@ async function scoredDocument(
   hashes: HashesOfSuite,
   registry: Registry,
   runContext: RunContext,
-): Promise<z.infer<typeof answerSchema>> {
+): Promise<z.infer<typeof scoredSuiteSchema>> {
   const { checkHashes } = await import("../../diagnose/check/check_suite.ts");
   const checked = await checkHashes(lab, suite, hashes, registry, runContext);
   const scenarios = checked.scenarios.map((one) => {
@@ -163,7 +163,7 @@ async function scoredDocument(
 }
 
 function renderScored(
-  { lab, scenarios, score }: z.infer<typeof answerSchema>,
+  { lab, scenarios, score }: z.infer<typeof scoredSuiteSchema>,
   conclusion: readonly string[],
   isPassed: boolean,
   latest: Suite,

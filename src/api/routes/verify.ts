@@ -63,14 +63,10 @@ export const verify = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ registry, scenario, query, bodyType }) {
     const until = DEPTHS[query.diagnosis ?? "1"];
-    const {
-      report,
-      command,
-      cacheableDump: lasting,
-    } = await scenario.check(bodyType === JSON_TYPE, until);
+    const { report, command, cacheableDump } = await scenario.check(bodyType === JSON_TYPE, until);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
-    if (lasting !== null) hotAnswersOf(registry).markCacheable(response, lasting);
+    if (cacheableDump !== null) hotAnswersOf(registry).markCacheable(response, cacheableDump);
     return response;
   },
 });
@@ -122,12 +118,12 @@ function known(found: Recognised | null, dump: Uint8Array | null) {
       guess: guessOf(found),
     };
   }
-  const way = "name the scenario with POST /v1/labs/{lab}/verify";
-  let detail = `the body doesn't begin like a dump of any lab; ${way}`;
+  const advice = "name the scenario with POST /v1/labs/{lab}/verify";
+  let detail = `the body doesn't begin like a dump of any lab; ${advice}`;
   if (found?.ambiguous_with !== undefined) {
     const why = describeAmbiguity(found.ambiguous_with);
     detail = `the body identifies no scenario: ${why}; name yours with POST /v1/labs/${found.lab.id}/verify?scenario=ID`;
-  } else if (dump === null) detail = `no listed scenario has this hash; ${way}`;
+  } else if (dump === null) detail = `no listed scenario has this hash; ${advice}`;
   else if (found !== null) {
     const { lab, shown } = found;
     const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${describeShown(shown)}`;

@@ -35,12 +35,12 @@ export function readFlagTable(
   const separator = (declared as Separator | undefined) ?? separatorOf(text);
   const rows = rowsOf(text, separator ?? "\t");
   const at = rows.findIndex(({ cells }) => orderOf(cells) !== null);
-  const isHeaded = at >= 0 && rows.slice(0, at).every(isTitle);
-  const heading = isHeaded ? (rows[at]?.cells ?? []) : null;
+  const hasHeading = at >= 0 && rows.slice(0, at).every(isTitle);
+  const heading = hasHeading ? (rows[at]?.cells ?? []) : null;
   const found = heading && orderOf(heading);
   // Names may be aligned with several tabs, so their column index can differ from the heading's.
   const order = separator === "\t" && found?.join() === "0,1" ? null : found;
-  return rows.slice(isHeaded ? at + 1 : 0).map(({ line, cells }) => {
+  return rows.slice(hasHeading ? at + 1 : 0).map(({ line, cells }) => {
     const [flags = "", ...others] = order === null ? cells : order.map((at) => cells[at] ?? "");
     if (FORMULA_ERROR.test(flags)) {
       const name = others.find((cell) => cell !== "");

@@ -54,8 +54,8 @@ export class SubmittedLines {
   /** Ends the text. The last line may lack its LF. */
   async finish(): Promise<void> {
     if (this.head !== null) await this.begin(this.head);
-    const words = this.length === 0 ? null : this.currentLine();
-    if (words !== null) await this.take(words);
+    const content = this.length === 0 ? null : this.currentLine();
+    if (content !== null) await this.take(content);
   }
 
   /** An error that names the current line. `what` says what is wrong with it. */
@@ -80,8 +80,8 @@ export class SubmittedLines {
       const end = chunk.indexOf(LINE_FEED, start);
       this.append(chunk.subarray(start, end < 0 ? chunk.length : end));
       if (end < 0) return;
-      const words = this.currentLine();
-      if (words !== null) await this.take(words);
+      const content = this.currentLine();
+      if (content !== null) await this.take(content);
       this.endLine();
       start = end + 1;
     }
@@ -90,8 +90,8 @@ export class SubmittedLines {
   private append(bytes: Uint8Array): void {
     if (this.length + bytes.length > this.pending.length) {
       const before = this.pending.subarray(0, this.length);
-      const isEndless = [before, bytes].some((part) => part.includes(CARRIAGE_RETURN));
-      const why = isEndless ? ": the lines end with CR alone, not with LF" : "";
+      const hasCarriageReturn = [before, bytes].some((part) => part.includes(CARRIAGE_RETURN));
+      const why = hasCarriageReturn ? ": the lines end with CR alone, not with LF" : "";
       throw this.malformed(`has more than ${this.pending.length} bytes${why}`);
     }
     this.pending.set(bytes, this.length);
@@ -102,14 +102,14 @@ export class SubmittedLines {
   private currentLine(): Uint8Array | null {
     const line = this.pending.subarray(0, this.length);
     if (this.isExact && line.at(-1) === CARRIAGE_RETURN) throw this.malformed("ends with CR LF");
-    const words = this.isExact ? line : trimmed(line);
-    if (!this.isExact && saysNothing(words)) {
+    const content = this.isExact ? line : trimmed(line);
+    if (!this.isExact && saysNothing(content)) {
       if (this.number - this.count <= LIMITS.silent_lines) return null;
       const others = `like ${LIMITS.silent_lines} lines before it`;
       throw this.malformed(`is empty or a comment, ${others}`);
     }
     this.count++;
-    return words;
+    return content;
   }
 
   private endLine(): void {
@@ -123,9 +123,9 @@ export class SubmittedLines {
 /** The bytes that an ignorable line can start with: `#`, `,`, `;` and the `s` of `sep=`. */
 const SILENT = new Set([0x23, 0x2c, 0x3b, 0x73, 0x53]);
 
-function saysNothing(words: Uint8Array): boolean {
-  const [first] = words;
-  return first === undefined || (SILENT.has(first) && isSilent(new TextDecoder().decode(words)));
+function saysNothing(content: Uint8Array): boolean {
+  const [first] = content;
+  return first === undefined || (SILENT.has(first) && isSilent(new TextDecoder().decode(content)));
 }
 
 /** A line without surrounding white space and byte-order mark. */

@@ -30,32 +30,32 @@ import { linesBefore } from "./lines_before.ts";
 
 /** Bisects a case of a recorded lab: against the reference program if there is one, else against the recorded digests. */
 export function bisectRecordedLab(
-  asked: FolderLine,
+  context: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
 ): Promise<ReportedCase> {
-  const steps = wholeNumber(asked.line, "steps", null, 1, 2 ** 40);
-  return asked.expectedDumps.reference === null
-    ? byRecordedDigests(asked, program, one)
-    : bisect(new StepsOfReference(asked, program, one, steps));
+  const steps = wholeNumber(context.line, "steps", null, 1, 2 ** 40);
+  return context.expectedDumps.reference === null
+    ? byRecordedDigests(context, program, one)
+    : bisect(new StepsOfReference(context, program, one, steps));
 }
 
 /** Only final dumps are recorded, so there is nothing to search. A normal exam of the case finds the first wrong digest. */
 async function byRecordedDigests(
-  asked: FolderLine,
+  context: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
 ): Promise<ReportedCase> {
-  const { line, lab, expectedDumps: right } = asked;
+  const { line, lab, expectedDumps } = context;
   const known = lab.manifest?.program ?? "";
   const example = known === "" ? "" : `, such as ${shellWord(known)}`;
   const refuse = (why: string): never => {
     throw new UsageError(`--reference is missing; expected the right program${example}. ${why}`);
   };
-  if (!ignoresNothing(asked.settings)) return refuse("Recorded digests cover what may differ");
-  const expected = await right.digestsOf(one);
+  if (!ignoresNothing(context.settings)) return refuse("Recorded digests cover what may differ");
+  const expected = await expectedDumps.digestsOf(one);
   if (expected === null) return refuse("Without it, bisect needs recorded digests");
-  const examined = new RecordedLabProgram(asked, program);
+  const examined = new RecordedLabProgram(context, program);
   const { digests } = examined;
   const result = await examined.examine(one);
   if (result.outcome !== "trouble" && result.listing === undefined) {
@@ -77,12 +77,12 @@ async function byRecordedDigests(
   const again = listing?.agrees_again ?? null;
   const called = { assay: line.assay, program: program.command };
   const reference = known || "REFERENCE";
-  const next = folderCommand("bisect", called, folderOf(asked), one.name, { reference });
-  const isRightAtTheEnd = isListingFailure(result);
+  const next = folderCommand("bisect", called, folderOf(context), one.name, { reference });
+  const isFinalDumpCorrect = isListingFailure(result);
   const sentence = [
     `the first wrong step is ${step}, by --digests`,
     ...(again === null ? [] : [`step ${again} is right again`]),
-    ...(isRightAtTheEnd ? ["the final dump is right"] : []),
+    ...(isFinalDumpCorrect ? ["the final dump is right"] : []),
   ];
   const advice = labelled(
     "next",
@@ -90,7 +90,7 @@ async function byRecordedDigests(
     next,
   );
   const text = (paint: Paint, isDetailed?: boolean): string => {
-    const shown = isRightAtTheEnd ? [] : [renderText(report, paint, isDetailed).trimEnd()];
+    const shown = isFinalDumpCorrect ? [] : [renderText(report, paint, isDetailed).trimEnd()];
     return `${[sentence.join("; "), ...shown, advice.join("\n")].join("\n\n")}\n`;
   };
   return { ...result, text };
@@ -122,18 +122,18 @@ class StepsOfReference implements SteppedCase {
   /** Appended to the sentence that names the wrong step. */
   private remark = "";
 
-  constructor(asked: FolderLine, program: OwnProgram, one: RecordedCase, steps: number | null) {
+  constructor(context: FolderLine, program: OwnProgram, one: RecordedCase, steps: number | null) {
     this.command = program.dumpCommand(one);
-    this.context = asked;
+    this.context = context;
     this.program = program;
     this.one = one;
     this.steps = steps;
   }
 
   async begin() {
-    const { context: asked, program, one } = this;
-    const expected = await asked.expectedDumps.digestsOf(one);
-    const failure = asked.expectedDumps.digestsFailure(one);
+    const { context, program, one } = this;
+    const expected = await context.expectedDumps.digestsOf(one);
+    const failure = context.expectedDumps.digestsFailure(one);
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
     const printed = await new ProgramDigests(program).of(one);
     if (printed !== null && "kind" in printed && printed.kind === "bad-output") {
@@ -143,14 +143,14 @@ class StepsOfReference implements SteppedCase {
     const run = this.stepsOf(expected ?? actual);
     const check = expected && actual && (await compareDigests(expected, actual));
     const isAlike =
-      ignoresNothing(asked.settings) && check && areComparable(expected, actual, check);
+      ignoresNothing(context.settings) && check && areComparable(expected, actual, check);
     if (isAlike) this.digests = { listing: check };
     if (isAlike && (await this.dumpsConfirm(run, check.first_step))) {
       this.remark = ", by --digests";
       return { ...run, byDigests: { step: check.first_step, isComplete: true } };
     }
-    const doubt = await this.checkDumpAfterSupport(run, expected);
-    if (doubt !== null) this.remark = `. But ${doubt}`;
+    const warning = await this.checkDumpAfterSupport(run, expected);
+    if (warning !== null) this.remark = `. But ${warning}`;
     return { ...run, byDigests: null };
   }
 
@@ -173,14 +173,14 @@ class StepsOfReference implements SteppedCase {
   }
 
   async checkEnd() {
-    const { context: asked, program, one, digests } = this;
+    const { context, program, one, digests } = this;
     const dump = await program.dump(one);
     if (!Buffer.isBuffer(dump)) throw new ProgramFailure(dump);
     const report = await checkRecordedDump(
-      asked,
+      context,
       program,
       one,
-      await asked.expectedDumps.dumpOf(one),
+      await context.expectedDumps.dumpOf(one),
       dump,
     );
     const isOther = digests.listing?.verdict === "mismatch";
@@ -204,12 +204,12 @@ class StepsOfReference implements SteppedCase {
   }
 
   private async reportOn(step: number, note: string): Promise<ReportedCase> {
-    const { context: asked, program, one } = this;
-    const { expected: right, dump } = this.wrong as BothStates;
-    const difference = await stateDifference(asked, right.dump, dump);
+    const { context, program, one } = this;
+    const { expected, dump } = this.wrong as BothStates;
+    const difference = await stateDifference(context, expected.dump, dump);
     const { only = [], line = null } = difference ?? {};
-    const settings = { ...asked.settings, only };
-    const report = await checkRecordedDump({ ...asked, settings }, program, one, right, dump);
+    const settings = { ...context.settings, only };
+    const report = await checkRecordedDump({ ...context, settings }, program, one, expected, dump);
     const before = line === null ? [] : linesBefore(dump, line);
     const more = textOf([[block("before", ...before)]]);
     return wrongState(program.dumpCommand(one, step), note, report, more);
@@ -230,34 +230,34 @@ class StepsOfReference implements SteppedCase {
     const others = [...new Set([last, Math.min(first + 1, last)])].filter((step) => step !== first);
     if (others.length === 0) return null;
     const start = await this.statesAfter(first);
-    let [isRightStill, isStill] = [true, true];
+    let [isReferenceConstant, isConstant] = [true, true];
     let end = start;
     for (const step of others) {
       const states = await this.statesAfter(step);
-      isRightStill &&= await agree(start.expected.dump, states.expected.dump);
-      isStill &&= await agree(start.dump, states.dump);
+      isReferenceConstant &&= await agree(start.expected.dump, states.expected.dump);
+      isConstant &&= await agree(start.dump, states.dump);
       if (step === last) end = states;
-      if (!isRightStill && !isStill) return null;
+      if (!isReferenceConstant && !isConstant) return null;
     }
     const same = `the same dump after step ${first} as after step ${last}`;
     const words = expected?.words ?? [];
-    const isStillByDigests = words.length > 0 && words.every((word) => word === words[0]);
+    const areDigestsConstant = words.length > 0 && words.every((word) => word === words[0]);
     const why = "it ignores --dump-after, or its state never changes";
-    if (isRightStill && !isStillByDigests)
+    if (isReferenceConstant && !areDigestsConstant)
       throw new ProgramFailure(badOutput(`the reference writes ${same}: ${why}`));
-    if (!isStill || isRightStill) return null;
-    const doubt = `the program writes ${same}: ${why}`;
-    if (await this.isWrong(end)) return doubt;
-    throw new ProgramFailure(badOutput(doubt));
+    if (!isConstant || isReferenceConstant) return null;
+    const warning = `the program writes ${same}: ${why}`;
+    if (await this.isWrong(end)) return warning;
+    throw new ProgramFailure(badOutput(warning));
   }
 
   private async statesAfter(step: number): Promise<BothStates> {
-    const { context: asked, one, program } = this;
-    const [right, dump] = await Promise.all([
-      asked.expectedDumps.dumpOf(one, step),
+    const { context, one, program } = this;
+    const [expected, dump] = await Promise.all([
+      context.expectedDumps.dumpOf(one, step),
       program.dump(one, step),
     ]);
-    if (Buffer.isBuffer(dump)) return { expected: right, dump };
+    if (Buffer.isBuffer(dump)) return { expected, dump };
     throw failureWithFlag(outputFlag(step), dump);
   }
 

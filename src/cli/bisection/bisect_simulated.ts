@@ -56,10 +56,10 @@ export class SimulatedSteps implements SteppedCase {
   /** The first wrong state, once the oracle has named it. */
   private wrong: WrongState | null = null;
 
-  constructor(examined: Examined, scenario: Scenario) {
+  constructor(target: Examined, scenario: Scenario) {
     this.step_name = scenario.lab.step_name;
-    this.command = commandOf(examined.program, scenario);
-    this.target = examined;
+    this.command = commandOf(target.program, scenario);
+    this.target = target;
     this.scenario = scenario;
   }
 
@@ -137,16 +137,12 @@ export class SimulatedSteps implements SteppedCase {
 
   /** Returns null if the program refuses --digests. */
   private async byDigests(): Promise<SearchedStep | null> {
-    const { scenario, step_name, target: examined } = this;
+    const { scenario, step_name, target } = this;
     const { steps, flags } = scenario;
     let report: DigestsReport;
     try {
       this.runs++;
-      report = await examined.oracle.onListing(
-        scenario,
-        fedBy(examined, `${flags} --digests`),
-        true,
-      );
+      report = await target.oracle.onListing(scenario, fedBy(target, `${flags} --digests`), true);
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (error.trouble.kind === "refused") return null;
@@ -174,7 +170,7 @@ export class SimulatedSteps implements SteppedCase {
       );
     }
     // A nondeterministic program may reach the same final state through different intermediate ones.
-    const differing = await differingListings(examined, scenario);
+    const differing = await differingListings(target, scenario);
     if (differing !== null) refuse(differing.message);
     if (steps <= LIMITS.kept_lines) this.runs += COMPARED_RUNS;
     const { step, actual_sha256: sha256, agrees_again, shift } = first;
@@ -231,14 +227,14 @@ function refuse(message: string): never {
  * don't explain the other states.
  */
 function diagnosedBy(
-  ofAll: DiagnosisDocument | null,
-  { diagnosis: ofState }: Report,
+  runDiagnosis: DiagnosisDocument | null,
+  { diagnosis: stateDiagnosis }: Report,
   final: Report,
 ): DiagnosisDocument | null {
-  if (ofAll === null || isReproduced(ofAll)) return ofAll ?? ofState;
-  const inTheEnd = reproducingFindings(final).map(bugOf);
-  const findings = (ofState?.findings ?? []).filter((finding) =>
-    isReproducing(finding) ? finding.with !== null && inTheEnd.includes(bugOf(finding)) : true,
+  if (runDiagnosis === null || isReproduced(runDiagnosis)) return runDiagnosis ?? stateDiagnosis;
+  const finalHashBugs = reproducingFindings(final).map(bugOf);
+  const findings = (stateDiagnosis?.findings ?? []).filter((finding) =>
+    isReproducing(finding) ? finding.with !== null && finalHashBugs.includes(bugOf(finding)) : true,
   );
-  return { ...ofAll, findings };
+  return { ...runDiagnosis, findings };
 }

@@ -47,21 +47,21 @@ export async function run(call: Invocation): Promise<number> {
   const { caseOfLine, OF_DUMPS, readFolderLine } = await import("../lab_folder/folder_line.ts");
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
   const { recordedVersions } = await import("../../front_door/check_recorded.ts");
-  const asked = await readFolderLine(folder, call, [
+  const context = await readFolderLine(folder, call, [
     "program",
     "steps",
     ...OF_DUMPS,
     ...OF_REPORTS,
   ]);
-  const { line, lab } = asked;
+  const { line, lab } = context;
   checkOutputs(line);
   if (lab.hasInputs)
     throw new UsageError(
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
     );
   const program = new OwnProgram(programOf(line), timeoutOf(line));
-  const one = caseOfLine(asked);
-  const found = await bisectRecordedLab(asked, program, one);
+  const one = caseOfLine(context);
+  const found = await bisectRecordedLab(context, program, one);
   return write(line, lab.id, one.name, recordedVersions(lab), found);
 }
 
@@ -72,13 +72,13 @@ async function ofSimulated(call: Invocation): Promise<number> {
   const program = programOf(line);
   const scenario = scenarioOf(line, lab);
   if (scenario.steps === 0) throw new UsageError(`the run has no ${lab.step_name} to look into`);
-  const examined = {
+  const target = {
     program,
     timeoutMilliseconds: timeoutOf(line),
     checker: await checkerOf(line),
     oracle: stateOracleOf(line.text("endpoint")),
   };
-  const found = await bisect(new SimulatedSteps(examined, scenario));
+  const found = await bisect(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
   return write(line, lab.id, name, await versionsBehind([found], lab), found);
 }

@@ -19,19 +19,19 @@ const FORMATS = { hash: null, dump: null, annotated: null, digests: null };
 
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
-  const takes = ["after", "format", "output"] as const;
-  const usual = { format: "hash" };
+  const optionNames = ["after", "format", "output"] as const;
+  const syntax = { format: "hash" };
   if (folder === null) {
-    const line = await readScenarioLine(call, takes, usual);
+    const line = await readScenarioLine(call, optionNames, syntax);
     checkOutputs(line, FORMATS);
     const lab = await labOf(line);
     const { after, ...scenario } = scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
   const { caseOfLine, readFolderLine, stepOfLine } = await import("../lab_folder/folder_line.ts");
-  const asked = await readFolderLine(folder, call, takes, usual);
-  checkOutputs(asked.line, FORMATS);
-  return print(asked.line, asked.expectedDumps, caseOfLine(asked), stepOfLine(asked.line));
+  const context = await readFolderLine(folder, call, optionNames, syntax);
+  checkOutputs(context.line, FORMATS);
+  return print(context.line, context.expectedDumps, caseOfLine(context), stepOfLine(context.line));
 }
 
 async function print<Case>(

@@ -99,8 +99,8 @@ function fromSavedText(file: string, name: string): ProgramStruct | null {
 }
 
 /** `State.units.pos` for `((struct State *)0)->units[0].pos[0]`, the expression that we ask gdb about if a struct has no name. */
-function memberName(asked: string): string {
-  return asked.replace(/^\(\((?:struct )?(.*?) \*\)0\)->/, "$1.").replaceAll("[0]", "");
+function memberName(expression: string): string {
+  return expression.replace(/^\(\((?:struct )?(.*?) \*\)0\)->/, "$1.").replaceAll("[0]", "");
 }
 
 /** Whether the file is text, and so the output of gdb. */

@@ -36,7 +36,7 @@ export async function run({ args }: Invocation): Promise<number> {
     throw new UsageError("a lab and a bug are expected: LAB BUG FLAGS…");
   }
   const lab = await builtInLab(labId);
-  const change = changeOf(lab, bugId);
+  const injected = changeOf(lab, bugId);
   const { words: others, from, until } = withoutRange(words);
   const { flags, output, step } = split(others);
   const scenario = scenarioIn(lab, flags);
@@ -45,19 +45,19 @@ export async function run({ args }: Invocation): Promise<number> {
   }
   switch (output) {
     case "--events":
-      printEvents(scenario, eventRangeOf(scenario, from, until), change);
+      printEvents(scenario, eventRangeOf(scenario, from, until), injected);
       break;
     case "--digests":
-      await printDigests(scenario, change);
+      await printDigests(scenario, injected);
       break;
     case "--dump":
-      process.stdout.write(dumpOf(scenario, change));
+      process.stdout.write(dumpOf(scenario, injected));
       break;
     case "--dump-after":
-      process.stdout.write(dumpOf(afterStep(scenario, step), change));
+      process.stdout.write(dumpOf(afterStep(scenario, step), injected));
       break;
     default:
-      process.stdout.write(await sha256Hex(dumpOf(scenario, change)));
+      process.stdout.write(await sha256Hex(dumpOf(scenario, injected)));
   }
   return EXIT.match;
 }
@@ -98,15 +98,15 @@ function changeOf(lab: Lab, text: string): Change {
   if (lab.timer_constants?.misreading(text))
     return { options: { misreading: text }, encoding: undefined };
   const readings = text.split("+").map((one) => readingIn(lab, one));
-  const of = (kind: BugKind): BugVariant[] =>
+  const variantsOfKind = (kind: BugKind): BugVariant[] =>
     readings.flatMap(({ bug, reading }) => (bug.kind === kind ? [reading] : []));
-  const [encoding, second] = of("encoding");
+  const [encoding, second] = variantsOfKind("encoding");
   if (second !== undefined) {
     throw new UsageError(
       `${JSON.stringify(text)} has more than one bug of encoding; expected one at most`,
     );
   }
-  return { options: { bugs: of("protocol") }, encoding };
+  return { options: { bugs: variantsOfKind("protocol") }, encoding };
 }
 
 function readingIn(lab: Lab, text: string): { readonly bug: Bug; readonly reading: BugVariant } {
@@ -160,10 +160,10 @@ function dumpOf(scenario: Scenario, { options, encoding }: Change): Uint8Array {
   return runOf(scenario, options).dump(encoding);
 }
 
-async function printDigests(scenario: Scenario, change: Change): Promise<void> {
+async function printDigests(scenario: Scenario, injected: Change): Promise<void> {
   const whole = { from: 0, until: scenario.steps, stride: 1 };
   const lines: string[] = [];
-  const digests = digestsOf(scenario, whole, { ...change, byteLimit: Number.POSITIVE_INFINITY });
+  const digests = digestsOf(scenario, whole, { ...injected, byteLimit: Number.POSITIVE_INFINITY });
   for await (const { step, sha256 } of digests) lines.push(`${step} ${sha256}\n`);
   process.stdout.write(lines.join(""));
 }

@@ -84,10 +84,10 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   }
   const all = lab.cases.map((one) => folderCase(lab, one));
   const updated = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const asked = await folderLineOf(line, folder, lab);
+  const context = await folderLineOf(line, folder, lab);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (other: RecordedCase) => updated.some(({ one }) => one === other);
-  const recorder = { context: asked, golden, program, mayChange };
+  const recorder = { context, golden, program, mayChange };
   const selected = select(all, { scenario: line.text("scenario") });
   let done = 0;
   const recorded = await inParallel(selected, jobsOf(line), async ({ one, name }) => {
@@ -97,7 +97,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   });
   const listings = (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
   const cases = recorded.map(({ result }) => result);
-  const exam = examOfFolder(asked, program, "recording", cases);
+  const exam = examOfFolder(context, program, "recording", cases);
   tellOrphans("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
     textOf(recorded, listings, folder, paint, isDetailed),

@@ -42,8 +42,8 @@ const RENDERINGS: Renderings<[Scenario, CommandLine]> = {
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const takes = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
-  const line = await readScenarioLine(call, [...takes, "format", "output"]);
+  const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
+  const line = await readScenarioLine(call, [...optionNames, "format", "output"]);
   checkOutputs(line, RENDERINGS);
   writeFormats(line, RENDERINGS, scenarioOf(line, await labOf(line)), line);
   return EXIT.match;

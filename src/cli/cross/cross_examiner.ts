@@ -39,8 +39,8 @@ export class CrossExaminer<One extends NamedCase> {
   }
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
-  async examineAll(cases: readonly One[], pacing: Pacing): Promise<Map<One, Case>> {
-    const { jobs, interruption, isLast } = pacing;
+  async examineAll(cases: readonly One[], schedule: Pacing): Promise<Map<One, Case>> {
+    const { jobs, interruption, isLast } = schedule;
     const results = new Map<One, Case>();
     let isStopped = false;
     const examine = async (one: One): Promise<void> => {

@@ -49,10 +49,10 @@ export async function crossRandomFlags(
   plan: Omit<RandomPlan, "reference" | "programs">,
   interruption: Interruption,
 ): Promise<number> {
-  const { context: asked, count, jobs } = plan;
-  const examiner = new CrossExaminer<DrawnCase>(folderCrossLab(asked), asked.line);
+  const { context, count, jobs } = plan;
+  const examiner = new CrossExaminer<DrawnCase>(folderCrossLab(context), context.line);
   const caseOf = (drawn: DrawnFlags) => ({
-    ...folderCase(asked.lab, caseOfFlags(flagText(drawn))),
+    ...folderCase(context.lab, caseOfFlags(flagText(drawn))),
     drawn,
   });
   const tried = new Set<string>();
@@ -72,10 +72,10 @@ export async function crossRandomFlags(
   );
   const reason = lastWords(refused[0]?.trouble?.stderr ?? "");
   const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
-  const suite = `random --seed ${asked.line.text("seed") ?? "1"}`;
+  const suite = `random --seed ${context.line.text("seed") ?? "1"}`;
   const notes = refused.length === 0 ? [] : [note];
   return writeCrossExam(
-    asked.line,
+    context.line,
     examiner,
     { suite, cases, not_run: 0, notes, isRandom: true },
     interruption,

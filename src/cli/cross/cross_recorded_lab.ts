@@ -20,8 +20,8 @@ import {
 } from "./cross_lab.ts";
 
 /** Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which programs match them. */
-export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
-  const { lab, settings } = asked;
+export function folderCrossLab(context: FolderLine): CrossLab<FolderCase> {
+  const { lab, settings } = context;
   return {
     id: lab.id,
     versions: recordedVersions(lab),
@@ -45,7 +45,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
       const side = { name, sha256, dump: dumpOf(expected), provenance: "reference" } as const;
       const reproduce = {
         program: saveDumpsCommand([expected, actual], one),
-        assay: diffCommandOf(asked, [expected, actual]),
+        assay: diffCommandOf(context, [expected, actual]),
         curl: null,
         expected_dump: null,
         page: null,
@@ -65,9 +65,9 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
 
     async baselineOf({ one }, outputs) {
       const recorded =
-        asked.isAdHocCase || one.isRejected
+        context.isAdHocCase || one.isRejected
           ? null
-          : await asked.expectedDumps.of(one).catch(unlessUnrecorded);
+          : await context.expectedDumps.of(one).catch(unlessUnrecorded);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
@@ -76,7 +76,7 @@ export function folderCrossLab(asked: FolderLine): CrossLab<FolderCase> {
           if (typeof step === "number") return false;
         }
         if (output.sha256 === dump.sha256) return true;
-        const report = await checkRecordedDump(asked, output.program, one, dump, dumpOf(output));
+        const report = await checkRecordedDump(context, output.program, one, dump, dumpOf(output));
         return report.verdict === "match";
       };
       const agreeing: string[] = [];

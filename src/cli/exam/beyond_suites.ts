@@ -23,13 +23,14 @@ export async function lookBeyondSuites(
   lab: Lab,
   observer: Pick<ProgramObserver, "observe" | "fullObservation">,
   jobs: number,
-  mayGoOn: () => boolean,
+  shouldContinue: () => boolean,
 ): Promise<Beyond> {
-  if (lab.large !== undefined && mayGoOn()) {
+  if (lab.large !== undefined && shouldContinue()) {
     const large = lab.scenario(lab.large);
     await observer.observe([large], jobs);
-    const seen = observer.fullObservation(large);
-    if (seen !== null && (await isWrong(seen))) return { scenarios: 1, wrong: [large] };
+    const observation = observer.fullObservation(large);
+    if (observation !== null && (await isWrong(observation)))
+      return { scenarios: 1, wrong: [large] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
   const drawn = Array.from({ length: DRAWN }, (_, i) => {
@@ -38,15 +39,15 @@ export async function lookBeyondSuites(
   });
   const small = drawn.filter(({ steps, weight }) => steps > 0 && weight <= WEIGHT);
   let scenarios = 0;
-  for (let i = 0; i < small.length && mayGoOn(); i += AT_ONCE) {
-    const some = small.slice(i, i + AT_ONCE);
-    await observer.observe(some, jobs);
+  for (let i = 0; i < small.length && shouldContinue(); i += AT_ONCE) {
+    const batch = small.slice(i, i + AT_ONCE);
+    await observer.observe(batch, jobs);
     const wrong: Scenario[] = [];
-    for (const scenario of some) {
-      const seen = observer.fullObservation(scenario);
-      if (seen === null) continue;
+    for (const scenario of batch) {
+      const observation = observer.fullObservation(scenario);
+      if (observation === null) continue;
       scenarios++;
-      if (await isWrong(seen)) wrong.push(scenario);
+      if (await isWrong(observation)) wrong.push(scenario);
     }
     if (wrong.length > 0) return { scenarios, wrong };
   }

@@ -37,12 +37,12 @@ import {
 export async function examRecordedLab(
   folder: string,
   call: Invocation,
-  takes: readonly OptionName[],
+  optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<FolderCase>> {
-  const asked = await readFolderLine(folder, call, [...takes, ...OF_DUMPS], {
+  const context = await readFolderLine(folder, call, [...optionNames, ...OF_DUMPS], {
     repeated: ["program"],
   });
-  const { line, lab, expectedDumps: right } = asked;
+  const { line, lab, expectedDumps } = context;
   checkOutputs(line);
   const suite = line.text("suite") ?? "published";
   const own = (command: string) => new OwnProgram(command, timeoutOf(line));
@@ -52,18 +52,22 @@ export async function examRecordedLab(
     suite,
     cases: lab.cases.map((one) => folderCase(lab, one)),
     commandOf: (program, { one }) => own(program).dumpCommand(one),
-    crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(asked),
+    crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async examinersOf(programs) {
-      if (right.reference === null && lab.manifest === null && lab.cases.some(needsRecording)) {
+      if (
+        expectedDumps.reference === null &&
+        lab.manifest === null &&
+        lab.cases.some(needsRecording)
+      ) {
         throw new UsageError(
           `${folder} has no recorded dumps; run assay record, or give --reference CMD`,
         );
       }
-      const isAll = !asked.isAdHocCase && suite === "published";
+      const isAll = !context.isAdHocCase && suite === "published";
       if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
-      const rightOf = keeping(jobsOf(line), (one) => right.of(one));
-      return programs.map((program) => new RecordedLabProgram(asked, own(program), rightOf));
+      const expectedOf = keeping(jobsOf(line), (one) => expectedDumps.of(one));
+      return programs.map((program) => new RecordedLabProgram(context, own(program), expectedOf));
     },
   };
 }
@@ -90,14 +94,14 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   private readonly expectedOf: (one: RecordedCase) => Promise<RightCase>;
 
   constructor(
-    asked: FolderLine,
+    context: FolderLine,
     program: OwnProgram,
-    rightOf = (one: RecordedCase) => asked.expectedDumps.of(one),
+    expectedOf = (one: RecordedCase) => context.expectedDumps.of(one),
   ) {
     this.program = program;
     this.digests = new ProgramDigests(program);
-    this.context = asked;
-    this.expectedOf = rightOf;
+    this.context = context;
+    this.expectedOf = expectedOf;
   }
 
   /** Examines the program on one case, outside an exam. */
@@ -106,11 +110,11 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   }
 
   async run({ one }: FolderCase) {
-    const { context: asked, program } = this;
+    const { context, program } = this;
     const command = program.dumpCommand(one);
-    let right: RightCase | null;
+    let expected: RightCase | null;
     try {
-      right = one.isRejected ? null : await this.expectedOf(one);
+      expected = one.isRejected ? null : await this.expectedOf(one);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       const trouble = { kind: "oracle", message: error.message, stderr: "" } as const;
@@ -119,17 +123,17 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     const start = performance.now();
     const dump = await program.dump(one);
     const seconds = (performance.now() - start) / 1000;
-    if (right === null) return { command, seconds, trouble: checkRejection(dump) };
+    if (expected === null) return { command, seconds, trouble: checkRejection(dump) };
     if (!Buffer.isBuffer(dump)) return { command, seconds, trouble: dump };
-    const report = await checkRecordedDump(asked, program, one, right.dump, dump);
+    const report = await checkRecordedDump(context, program, one, expected.dump, dump);
     const compareDigests = async () => {
-      const isCovered = right.digests !== null && !ignoresNothing(asked.settings);
+      const isCovered = expected.digests !== null && !ignoresNothing(context.settings);
       const obstacle = isCovered
         ? "digests also cover what may differ"
-        : asked.expectedDumps.digestsFailure(one);
+        : context.expectedDumps.digestsFailure(one);
       const compared =
         obstacle === null
-          ? await this.digests.compare(one, right.digests, dump)
+          ? await this.digests.compare(one, expected.digests, dump)
           : uncompared(obstacle);
       return { ...compared, command: program.digestsCommand(one) };
     };
@@ -148,31 +152,31 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     results: readonly Examined<FolderCase>[],
     interruption: Interruption,
   ): Promise<ExamFindings> {
-    const { context: asked, program } = this;
-    const facts = { versions: recordedVersions(asked.lab), lacks: this.digests.lacks };
-    const folder = (lacks_steps: boolean) => ({ ...folderOf(asked), lacks_steps });
+    const { context, program } = this;
+    const facts = { versions: recordedVersions(context.lab), lacks: this.digests.lacks };
+    const folder = (lacks_steps: boolean) => ({ ...folderOf(context), lacks_steps });
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
     if (failed === undefined || interruption.isOver) return { ...facts, folder: folder(false) };
     const { one } = failed.one;
-    const random = await randomIn(asked, program, one, failed.result);
+    const nondeterminism = await randomIn(context, program, one, failed.result);
     const isCounted =
       interruption.isOver ||
-      (await asked.expectedDumps.digestsOf(one)) !== null ||
+      (await context.expectedDumps.digestsOf(one)) !== null ||
       (await digestsOfProgram(program, one)) !== null;
     const hasSteps = isCounted || (await this.showsEarlierState(one));
     return {
       ...facts,
       folder: { ...folder(!isCounted), ...(!hasSteps && { is_stepless: true }) },
-      ...(random && { differing_runs: random }),
+      ...(nondeterminism && { differing_runs: nondeterminism }),
     };
   }
 
   /** Whether the program has --dump-after, and doesn't just ignore it. */
   private async showsEarlierState(one: RecordedCase): Promise<boolean> {
     if (one.input !== undefined) return false;
-    const { context: asked, program } = this;
+    const { context, program } = this;
     const [first, last] = [await program.dump(one, 0), await program.dump(one)];
     if (!Buffer.isBuffer(first) || !Buffer.isBuffer(last)) return false;
-    return (await changedBetween(asked.lab.layout, first, last, asked.settings)) !== null;
+    return (await changedBetween(context.lab.layout, first, last, context.settings)) !== null;
   }
 }

@@ -37,9 +37,9 @@ import { findRefusedFlags } from "./refused_flags.ts";
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
 export async function simulatedExam(
   call: Invocation,
-  takes: readonly OptionName[],
+  optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<SuiteCase>> {
-  const line = readCommandLine(call, takes, { repeated: ["program"] });
+  const line = readCommandLine(call, optionNames, { repeated: ["program"] });
   checkOutputs(line);
   const lab = await labOf(line);
   const suite = line.text("suite") ?? defaultSuite(lab, line.text("scenario"));
@@ -84,18 +84,18 @@ interface Asked {
 type Results = readonly Examined<SuiteCase>[];
 
 /** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
-export async function findingsOf(asked: Asked, results: Results): Promise<ExamFindings> {
-  const { lab, suite } = asked;
+export async function findingsOf(context: Asked, results: Results): Promise<ExamFindings> {
+  const { lab, suite } = context;
   const cases = results.map(({ result }) => result);
   const versions = await versionsBehind(cases, lab);
   const score = await scoreOfExam(lab, suite, cases);
-  const random = await differingRunsIn(asked, results);
-  const lacks = await lackedFlags(asked, results);
+  const nondeterminism = await differingRunsIn(context, results);
+  const lacks = await lackedFlags(context, results);
   const refused = scenariosOf(results, ({ trouble }) => trouble?.kind === "refused");
   const accepted = scenariosOf(results, ({ trouble }) => trouble?.kind !== "refused");
   const found = { versions, score, lacks, ...findRefusedFlags(lab, refused, accepted) };
-  if (random !== null) return { ...found, differing_runs: random };
-  return { ...found, conclusion: await causeOfFailures(asked, results, lacks) };
+  if (nondeterminism !== null) return { ...found, differing_runs: nondeterminism };
+  return { ...found, conclusion: await causeOfFailures(context, results, lacks) };
 }
 
 /** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
@@ -119,17 +119,17 @@ async function causeOfFailures(
   lacks: readonly string[],
 ): Promise<Conclusion | null> {
   let end = Number.POSITIVE_INFINITY;
-  const giveSeconds = (seconds: number): void => {
+  const resetDeadline = (seconds: number): void => {
     end = performance.now() + 1000 * seconds;
   };
   const isOver = (): boolean => interruption.isOver || performance.now() > end;
   let observer = new ProgramObserver(examination, lacks.length > 0, isOver);
-  const asked: AskedProgram = {
+  const program: AskedProgram = {
     isOver,
     async observe(scenarios) {
       // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
-      if (end === Number.POSITIVE_INFINITY) giveSeconds(SECONDS);
+      if (end === Number.POSITIVE_INFINITY) resetDeadline(SECONDS);
       const fresh = scenarios.filter(({ listed }) => listed === null).length;
       if (fresh > 1) notice(`assay exam: tests the cause on ${plural(fresh, "new scenario")}`);
       const known = observer.observations.length;
@@ -142,12 +142,12 @@ async function causeOfFailures(
   const seen = evidenceOfExam(lab, results);
   const diagnose = (evidence: Evidence) =>
     interruption.unlessInterrupted(async () => {
-      const found = await diagnoseAndConfirm(evidence, asked, options);
+      const found = await diagnoseAndConfirm(evidence, program, options);
       return found && withEffectsIn(evidence, found, interruption.runContext);
     });
   let diagnosis = await diagnose(seen);
   if (diagnosis === null && interruption.isOver) return null;
-  giveSeconds(DIVERGENCE_SEARCH_SECONDS);
+  resetDeadline(DIVERGENCE_SEARCH_SECONDS);
   const finder = new DivergenceFinder(examination, observer.lacks);
   if (!isKnownBug(diagnosis)) {
     const wrong = wrongRunsIn(examination, results);
@@ -158,7 +158,7 @@ async function causeOfFailures(
   const isSettled = isSuiteSeen(seen) && diagnosis?.findings.some(isReproducing);
   if (timer_fits.length > 0 && !isSettled) {
     observer = observer.fork();
-    giveSeconds(SECONDS);
+    resetDeadline(SECONDS);
     diagnosis = (await diagnose({ ...seen, timer_fits })) ?? diagnosis;
   }
   const cases = results.map(({ result }) => result);

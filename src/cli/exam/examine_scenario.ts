@@ -177,11 +177,11 @@ async function askForDump(
 async function misprinted(
   checker: Checker,
   scenario: Scenario,
-  { message, intended: meant }: Exclude<PrintedHash, { kind: "hash" }>,
+  { message, intended }: Exclude<PrintedHash, { kind: "hash" }>,
 ): Promise<string> {
-  if (meant === null) return message;
-  const { verdict } = await checker.onHash(scenario, meant.sha256, "place");
-  const what = meant.as === "dump" ? "the dump" : "the hash itself";
+  if (intended === null) return message;
+  const { verdict } = await checker.onHash(scenario, intended.sha256, "place");
+  const what = intended.as === "dump" ? "the dump" : "the hash itself";
   return `${message}; ${what} is ${verdict === "match" ? "right" : "wrong"}`;
 }
 

@@ -137,8 +137,8 @@ export class Explaining {
       message,
     }));
     const hasOtherHash = facts.contract.broken.some(({ id }) => id === "dump");
-    const isOpen = answer.explanations.length === 0 && !faults[0]?.is_foundation;
-    const ofDump = isOpen ? await this.diagnoseDump(observer, lacks) : {};
+    const isUnexplained = answer.explanations.length === 0 && !faults[0]?.is_foundation;
+    const dumpFindings = isUnexplained ? await this.diagnoseDump(observer, lacks) : {};
     const refused = observer.trouble
       .filter((one) => one.trouble.kind === "refused")
       .map((one) => one.scenario);
@@ -148,7 +148,7 @@ export class Explaining {
     return {
       ...facts,
       ...findRefusedFlags(lab, refused, accepted),
-      ...((hasOtherHash || answerSeenInDump(ofDump.dump) !== null) && ofDump),
+      ...((hasOtherHash || answerSeenInDump(dumpFindings.dump) !== null) && dumpFindings),
       is_ended,
       spent_budget: is_ended && !interruption.isOver ? this.input.seconds : null,
       trouble,
@@ -174,12 +174,12 @@ export class Explaining {
     if (scenarios.length === 0) return;
     const { interruption, seconds, jobs } = this.input;
     say("looks for what goes wrong first");
-    const mayGoOn = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
+    const shouldContinue = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
     const wrong = scenarios
       .map((one) => observer.fullObservation(one))
       .filter((one) => one !== null);
     const onNew = (sentence: string): void => say(`wrong: ${sentence}`);
-    await this.faults?.search(wrong.map(wrongRunOf), { jobs, shouldContinue: mayGoOn, onNew });
+    await this.faults?.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
   }
 
   /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
@@ -197,8 +197,8 @@ export class Explaining {
       .slice(0, REPEATED)
       .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
     const finder = new DivergenceFinder(examination, lacks);
-    const mayGoOn = (): boolean => !interruption.isOver;
-    await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue: mayGoOn });
+    const shouldContinue = (): boolean => !interruption.isOver;
+    await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue });
     const dump = await this.diagnoseDump(observer, lacks);
     return { is_ended: false, trouble: [], ...NOTHING, faults: [...finder.divergences], ...dump };
   }
@@ -330,11 +330,11 @@ export class Explaining {
   /** Looks for the shortest scenario with correct states but a wrong event. */
   private async lookForWrongEvents(observer: ProgramObserver): Promise<void> {
     const { interruption, seconds } = this.input;
-    const mayGoOn = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
+    const shouldContinue = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
     for (const seen of observer.observations.toSorted(
       (a, b) => a.scenario.steps - b.scenario.steps,
     )) {
-      if (!mayGoOn()) return;
+      if (!shouldContinue()) return;
       if (await hasRightEvents(seen)) continue;
       await this.findDivergences(observer, [seen.scenario]);
       return;
@@ -390,8 +390,8 @@ export class Explaining {
     say("all suites pass: tries random scenarios");
     const isInTime = interruption.startTimeLimit(seconds / 2);
     const other = observer.fork();
-    const mayGoOn = (): boolean => isInTime() && observer.trouble.length === 0;
-    const { scenarios, wrong } = await lookBeyondSuites(lab, other, jobs, mayGoOn);
+    const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
+    const { scenarios, wrong } = await lookBeyondSuites(lab, other, jobs, shouldContinue);
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);

@@ -134,11 +134,11 @@ export class DivergenceFinder {
   /** Searches failing scenarios, the shortest first. Calls `onNew` for each new kind of divergence. */
   async search(
     wrong: readonly WrongRun[],
-    { jobs, shouldContinue: mayGoOn, onNew }: Looking,
+    { jobs, shouldContinue, onNew }: Looking,
   ): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
     await inParallel(sorted, jobs, async (one) => {
-      if (!mayGoOn()) return;
+      if (!shouldContinue()) return;
       const { scenario } = one;
       for (const [i, { divergence, command }] of (await this.divergencesIn(one)).entries()) {
         this.fits.push(...(divergence.timer?.fits ?? []));

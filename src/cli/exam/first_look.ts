@@ -27,14 +27,14 @@ export async function firstLook(
   observer: ProgramObserver,
 ): Promise<string[]> {
   const isInTime = interruption.startTimeLimit(SECONDS);
-  const mayGoOn = (): boolean => isInTime() && observer.trouble.length === 0;
+  const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
   const small = listedScenarios(lab)
     .map((one) => scenarioOfSuite(lab, one))
     .toSorted((a, b) => a.steps - b.steps);
-  for (let i = 0; i < small.length && mayGoOn(); i += jobs) {
-    const some = small.slice(i, i + jobs);
-    await observer.observe(some, jobs);
-    const wrong = some
+  for (let i = 0; i < small.length && shouldContinue(); i += jobs) {
+    const batch = small.slice(i, i + jobs);
+    await observer.observe(batch, jobs);
+    const wrong = batch
       .map((one) => observer.fullObservation(one))
       .find((one) => one !== null && isWrongBySuite(one));
     if (!wrong) continue;
@@ -64,6 +64,7 @@ export function isWrongBySuite({
   digests_sha256,
 }: Observation): boolean {
   if (listed === null) return false;
-  const isOther = (own: string | null, right: string): boolean => own !== null && own !== right;
+  const isOther = (actual: string | null, expected: string): boolean =>
+    actual !== null && actual !== expected;
   return isOther(sha256, listed.sha256) || isOther(digests_sha256, listed.digests_sha256);
 }

@@ -12,12 +12,12 @@ import { digestsOfProgram } from "./program_digests.ts";
  * is the program's failed case.
  */
 export async function randomIn(
-  { lab, expectedDumps: right, settings }: FolderLine,
+  { lab, expectedDumps, settings }: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
   result: Case,
 ): Promise<Exam["differing_runs"] | null> {
-  const { reference } = right;
+  const { reference } = expectedDumps;
   const suspects = { "the program": program, ...(reference && { "the reference": reference }) };
   for (const [who, suspect] of Object.entries(suspects)) {
     const dump = await suspect.dump(one);

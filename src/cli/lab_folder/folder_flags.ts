@@ -8,7 +8,7 @@ import { labFolderOf, optionIn } from "./lab_option.ts";
 /** Replaces `--lab FOLDER` with flags for the lab's layout and options, limited to `optionNames`. The lab needs no cases. */
 export async function withOptionsOfFolder(
   call: Invocation,
-  takes: readonly string[] = ["layout"],
+  optionNames: readonly string[] = ["layout"],
 ): Promise<Invocation> {
   const option = optionIn(call.args, "lab");
   const folder = labFolderOf(option?.value);
@@ -18,7 +18,9 @@ export async function withOptionsOfFolder(
     : [{ name: "layout", word: `--layout=${join(folder, LAYOUT_FILE)}` }];
   // As in an exam, --ignore adds to the lab's list, and any other flag replaces the lab's.
   const words = flags
-    .filter(({ name }) => takes.includes(name) && (name === "ignore" || !optionIn(call.args, name)))
+    .filter(
+      ({ name }) => optionNames.includes(name) && (name === "ignore" || !optionIn(call.args, name)),
+    )
     .map(({ word }) => word);
   return { ...call, args: call.args.toSpliced(option.at, option.size, ...words) };
 }

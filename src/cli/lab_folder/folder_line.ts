@@ -63,30 +63,30 @@ export async function folderLineOf(
   line: CommandLine,
   folder: string,
   lab: RecordedLab,
-  isGiven = false,
+  isAdHocCase = false,
 ): Promise<FolderLine> {
   const timeout = timeoutOf(line);
   const typed = line.text("reference");
   const reference = typed === undefined ? null : new OwnProgram(programWord(typed), timeout);
   tellWarnings(folder, lab);
-  const right = new RightDumps(folder, lab, reference);
+  const expectedDumps = new RightDumps(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
   await inFolder(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
   const settings = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
-  return { line, folder, isAdHocCase: isGiven, lab, expectedDumps: right, settings };
+  return { line, folder, isAdHocCase, lab, expectedDumps, settings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
 export async function readFolderLine(
   folder: string,
   call: Invocation,
-  takes: readonly OptionName[],
+  optionNames: readonly OptionName[],
   syntax: LineSyntax = {},
 ): Promise<FolderLine> {
   const { args } = call;
   const end = endOfOptions(args);
-  const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...takes] as const;
+  const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...optionNames] as const;
   const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
   // The URL of a served lab already names the oracle.
   if (line.text("endpoint") !== undefined && !isServedLab(folder)) {
@@ -98,17 +98,20 @@ export async function readFolderLine(
     .slice(end + 1)
     .map(shellWord)
     .join(" ");
-  const isGiven = end < args.length;
-  if (isGiven && line.text("reference") === undefined && !line.has("cross")) {
+  const isAdHocCase = end < args.length;
+  if (isAdHocCase && line.text("reference") === undefined && !line.has("cross")) {
     throw new UsageError(
       "flags after -- need --reference CMD, which gives the right dump for them",
     );
   }
-  if (isGiven && line.text("scenario") !== undefined) {
+  if (isAdHocCase && line.text("scenario") !== undefined) {
     throw new UsageError("--scenario is given beside flags after --; expected one or the other");
   }
-  const lab = await openLabFolder(folder, isGiven ? () => [caseOfFlags(flags)] : suiteOfLine(line));
-  return folderLineOf(line, folder, lab, isGiven);
+  const lab = await openLabFolder(
+    folder,
+    isAdHocCase ? () => [caseOfFlags(flags)] : suiteOfLine(line),
+  );
+  return folderLineOf(line, folder, lab, isAdHocCase);
 }
 
 /** A case with the name by which it is selected and reported: `orchard/spring`. */
@@ -139,17 +142,17 @@ export function ignoresNothing({
 /** The lab's path and options, from which reports build follow-up commands. */
 export function folderOf({
   folder,
-  isAdHocCase: isGiven,
+  isAdHocCase,
   lab,
-  expectedDumps: right,
+  expectedDumps,
   line,
 }: FolderLine): NonNullable<Exam["folder"]> {
   const ignored = line.texts("ignore");
   const options = dumpOptionsIn(line).filter(([name]) => name !== "ignore");
   return {
     path: folder,
-    flags: isGiven ? (lab.cases[0]?.flags ?? "") : null,
-    reference: right.reference?.command ?? null,
+    flags: isAdHocCase ? (lab.cases[0]?.flags ?? "") : null,
+    reference: expectedDumps.reference?.command ?? null,
     recorded_by: lab.manifest?.program ?? null,
     ...(ignored.length > 0 && { ignored: [...ignored] }),
     ...(options.length > 0 && { options: options.map(([name, value]) => ({ name, value })) }),

@@ -16,7 +16,7 @@ const SILENCE_MILLISECONDS = 60_000;
 export async function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
-  silence = SILENCE_MILLISECONDS,
+  staleMilliseconds = SILENCE_MILLISECONDS,
 ): Promise<T> {
   const file = join(folder, FILE);
   const own = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
@@ -29,8 +29,8 @@ export async function withFolderLock<T>(
     if (owner === null) continue;
     if (owner.heartbeat !== known.heartbeat)
       known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
-    const isSilent = performance.now() - known.since > silence;
-    if (isSilent || isDead(owner.text)) {
+    const isStale = performance.now() - known.since > staleMilliseconds;
+    if (isStale || isDead(owner.text)) {
       remove(file, owner.text);
       continue;
     }
@@ -40,7 +40,7 @@ export async function withFolderLock<T>(
     }
     await setTimeout(ASK_AGAIN_MILLISECONDS);
   }
-  const signs = setInterval(() => {
+  const heartbeatTimer = setInterval(() => {
     const now = new Date();
     try {
       utimesSync(file, now, now);
@@ -53,7 +53,7 @@ export async function withFolderLock<T>(
   try {
     return await work();
   } finally {
-    clearInterval(signs);
+    clearInterval(heartbeatTimer);
     process.off("exit", end);
     end();
   }

@@ -11,25 +11,25 @@ import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 
 /** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
-  const takes = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
-  const asked = await readFolderLine(folder, call, takes, { positionals: 1 });
-  const { line, lab, expectedDumps: right } = asked;
+  const optionNames = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
+  const context = await readFolderLine(folder, call, optionNames, { positionals: 1 });
+  const { line, lab, expectedDumps } = context;
   checkOutputs(line);
-  const one = caseOfLine(asked);
+  const one = caseOfLine(context);
   const after = stepOfLine(line);
-  const given = givenIn(line, LIMITS.file_bytes);
+  const input = givenIn(line, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
   const program = new OwnProgram("PROGRAM", 0);
-  const reproduce = recordedLabCommands(asked, program, one, after);
-  const expected = await right.dumpOf(one, after);
+  const reproduce = recordedLabCommands(context, program, one, after);
+  const expected = await expectedDumps.dumpOf(one, after);
   const ignored = [
     ...lab.ignored,
     ...ignoredBy({ ignore: line.texts("ignore"), tolerance: line.texts("tolerance") }),
   ];
   const report =
-    "sha256" in given
-      ? checkRecordedHash({ ...lab, ignored }, one, expected, given.sha256, reproduce)
-      : await checkRecordedDump(asked, program, one, expected, given.dump, line.positionals[0]);
+    "sha256" in input
+      ? checkRecordedHash({ ...lab, ignored }, one, expected, input.sha256, reproduce)
+      : await checkRecordedDump(context, program, one, expected, input.dump, line.positionals[0]);
   const name = `${lab.id}/${one.name}`;
   return writeReport(line, report, { name, command: reproduce.program, files: line.positionals });
 }

@@ -48,8 +48,8 @@ export const remoteStates = (endpoint: string): StateOracle => ({
       [lines, from] = [[], until];
       if (reports.some(({ first_divergence }) => first_divergence !== null)) return;
       const path = `digests/verify?${queryOf(scenario)}${options}`;
-      const posted = { path, body, type: "text/plain" };
-      reports.push(await askOnScenario(endpoint, scenario, posted, digestsReportSchema));
+      const request = { path, body, type: "text/plain" };
+      reports.push(await askOnScenario(endpoint, scenario, request, digestsReportSchema));
     };
     const take = async (line: Uint8Array): Promise<void> => {
       lines.push(`${Buffer.from(line).toString("latin1")}\n`);
@@ -65,8 +65,8 @@ export const remoteStates = (endpoint: string): StateOracle => ({
 
   onDumps(scenario, known) {
     const body = JSON.stringify({ digests: known, of: "dump" });
-    const posted = { path: `bisect?${queryOf(scenario)}`, body, type: "application/json" };
-    return askOnScenario(endpoint, scenario, posted, bisectAnswerSchema);
+    const request = { path: `bisect?${queryOf(scenario)}`, body, type: "application/json" };
+    return askOnScenario(endpoint, scenario, request, bisectAnswerSchema);
   },
 });
 

@@ -18,7 +18,7 @@ export interface ExplainOracle {
   ask(
     lab: Lab,
     observations: readonly Observation[],
-    asking: Asking,
+    queryOptions: Asking,
   ): Promise<ExplainAnswer | null>;
 }
 
@@ -40,23 +40,23 @@ class LocalExplainOracle implements ExplainOracle {
   async ask(
     lab: Lab,
     observations: readonly Observation[],
-    asking: Asking,
+    queryOptions: Asking,
   ): Promise<ExplainAnswer | null> {
     // Once combinations are tried, Ctrl-C must not abort the call: the results of single mutations would be lost.
-    let isOpen = true;
+    let isAbortable = true;
     const onSeveral = (): void => {
-      isOpen = false;
-      asking.onSeveral?.();
+      isAbortable = false;
+      queryOptions.onSeveral?.();
     };
     // Yields to the event loop, so that Ctrl-C is handled.
     const pause = async (): Promise<void> => {
       await setImmediate();
-      if (isOpen && asking.isEnded?.() === true) throw new Ended();
+      if (isAbortable && queryOptions.isEnded?.() === true) throw new Ended();
     };
     const runContext = { counter: new YieldCounter(), pause };
     const { memory } = this;
     const more = { single: LOCAL_BUDGET, several_work: SEVERAL_WORK, memory };
-    const options = { runContext, ...more, ...asking, onSeveral };
+    const options = { runContext, ...more, ...queryOptions, onSeveral };
     try {
       return await explain(lab, observations, options);
     } catch (error) {
@@ -97,9 +97,9 @@ class RemoteExplainOracle implements ExplainOracle {
     const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
     const sent = observations.map((one) => asSent(one, hasEvents));
     const body = JSON.stringify({ observations: sent, ...(hasTimers && { timer_fits }) });
-    const posted = { path: "explain", body, type: "application/json" };
+    const request = { path: "explain", body, type: "application/json" };
     try {
-      return await askOnLab(this.endpoint, lab, posted, explainAnswerSchema);
+      return await askOnLab(this.endpoint, lab, request, explainAnswerSchema);
     } catch (error) {
       if (!(error instanceof RefusedError) || !(hasTimers || hasEvents)) throw error;
       if (hasTimers) this.takesTimers = false;

@@ -13,8 +13,8 @@ type OnPlace = (report: Report) => void;
 /** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
   /** A remote oracle sends a single response, so it never calls `onMismatch`. */
-  onHash(scenario: Scenario, sha256: string, until: Depth, onPlace?: OnPlace): Promise<Report>;
-  onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onPlace?: OnPlace): Promise<Report>;
+  onHash(scenario: Scenario, sha256: string, until: Depth, onMismatch?: OnPlace): Promise<Report>;
+  onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onMismatch?: OnPlace): Promise<Report>;
 }
 
 /** The oracle of `--endpoint`, or the engine in this process. `runContext` says how far that engine searches, and when it pauses. */
@@ -33,7 +33,7 @@ export function stateOracleOf(endpoint: string | undefined): StateOracle {
     return url === null ? LOCAL_STATES : remoteStates(url);
   };
   return {
-    onListing: async (...asked) => (await load()).onListing(...asked),
-    onDumps: async (...asked) => (await load()).onDumps(...asked),
+    onListing: async (...args) => (await load()).onListing(...args),
+    onDumps: async (...args) => (await load()).onDumps(...args),
   };
 }

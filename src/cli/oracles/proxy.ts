@@ -46,14 +46,14 @@ function configureProxy(protocol: string): boolean {
 async function fetchWithoutTunnel(url: string, init: RequestInit): Promise<Response> {
   const { method, signal, body } = init;
   const headers = Object.fromEntries(new Headers(init.headers));
-  const answer = await new Promise<http.IncomingMessage>((resolve, reject) => {
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     http
       .request(url, { method, headers, signal: signal ?? undefined }, resolve)
       .on("error", reject)
       .end(body);
   });
-  return new Response(Readable.toWeb(answer) as ReadableStream, {
-    status: answer.statusCode as number,
-    headers: answer.headers as Record<string, string>,
+  return new Response(Readable.toWeb(response) as ReadableStream, {
+    status: response.statusCode as number,
+    headers: response.headers as Record<string, string>,
   });
 }

@@ -74,17 +74,17 @@ type Subject = Pick<Report, "lab" | "scenario" | "parameters">;
 export async function askOnScenario<T extends Subject>(
   endpoint: string,
   scenario: Scenario,
-  posted: Posted,
+  request: Posted,
   schema: z.ZodType<T>,
 ): Promise<T> {
-  const answer = await askOnLab(endpoint, scenario.lab, posted, schema);
-  if (isOnScenario(answer, scenario)) return answer;
+  const response = await askOnLab(endpoint, scenario.lab, request, schema);
+  if (isOnScenario(response, scenario)) return response;
   throw new OracleError(`${endpoint} answered for another scenario`);
 }
 
 /** Listed scenarios are compared by id, as their parameters may come in another order. */
-function isOnScenario(answer: Subject, { lab, listed, parameters }: Scenario): boolean {
-  if (answer.lab !== lab.id) return false;
-  if (listed !== null) return answer.scenario === listed.id;
-  return isDeepStrictEqual(answer.parameters, { ...parameters });
+function isOnScenario(response: Subject, { lab, listed, parameters }: Scenario): boolean {
+  if (response.lab !== lab.id) return false;
+  if (listed !== null) return response.scenario === listed.id;
+  return isDeepStrictEqual(response.parameters, { ...parameters });
 }

@@ -37,9 +37,9 @@ export class Retrier {
     for (let waits = 0; ; waits++) {
       await this.sleep(Math.max(0, this.busyUntil - Date.now()));
       try {
-        const answer = await request();
+        const response = await request();
         this.hasGivenUp = false;
-        return answer;
+        return response;
       } catch (error) {
         if (!(error instanceof TransientError)) throw error;
         const seconds = error.retryAfter ?? PAUSE_SECONDS[waits] ?? Number.POSITIVE_INFINITY;

@@ -2,18 +2,18 @@ import { UsageError } from "../usage.ts";
 
 const VARIABLE = "ASSAY_HEADERS";
 
-let given = "";
+let userHeaders = "";
 
 /** Removes the user's headers from the environment, so that programs under test don't inherit them: they may be secrets. */
 export function takeHeaders(environment: NodeJS.ProcessEnv): void {
-  given = environment[VARIABLE] ?? "";
+  userHeaders = environment[VARIABLE] ?? "";
   delete environment[VARIABLE];
 }
 
 /** Adds the user's headers to those of a request. Throws a UsageError that doesn't quote any value. */
 export function withSentHeaders(own: RequestInit["headers"]): Headers {
   const headers = new Headers(own);
-  for (const [i, line] of given.split("\n").entries()) {
+  for (const [i, line] of userHeaders.split("\n").entries()) {
     if (line.trim() === "") continue;
     const [, name = "", value = ""] =
       /^\s*([\w!#$%&'*+.^`|~-]+):\s*([\t\x20-\x7e]*?)\s*$/.exec(line) ?? [];
@@ -30,12 +30,12 @@ export function withSentHeaders(own: RequestInit["headers"]): Headers {
 
 /** Advice for an oracle that redirects to a login. */
 export function loginAdvice(): string {
-  return given.trim() === ""
+  return userHeaders.trim() === ""
     ? `If it asks for a login, put the headers that it wants into the variable ${VARIABLE}`
     : `It didn't accept the headers in ${VARIABLE}, or has another address`;
 }
 
 /** Whether requests carry the user's headers, which no other host may see. */
 export function hasSentHeaders(): boolean {
-  return given.trim() !== "";
+  return userHeaders.trim() !== "";
 }

@@ -25,21 +25,21 @@ export async function contractChecks(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<ContractCheck[]> {
-  const examined = new Examined(timed, scenario);
-  const hash = await checkHash(examined);
+  const runner = new Examined(timed, scenario);
+  const hash = await checkHash(runner);
   // If the program doesn't run, nothing else can be checked.
-  if (hash === null) return examined.checks;
+  if (hash === null) return runner.checks;
   // A nondeterministic program would fail the consistency checks too; reporting that adds nothing.
-  if (await checkRuns(examined)) {
-    await checkOrder(examined, hash.plain);
-    const hasDumpAfter = await checkDumps(examined, hash);
-    await checkDigests(examined, hasDumpAfter);
-    await checkEvents(examined);
+  if (await checkRuns(runner)) {
+    await checkOrder(runner, hash.plain);
+    const hasDumpAfter = await checkDumps(runner, hash);
+    await checkDigests(runner, hasDumpAfter);
+    await checkEvents(runner);
   }
   for (const { id, promise, args } of refusals(scenario)) {
-    examined.addCheck(id, promise, args, refused(await examined.run(args)));
+    runner.addCheck(id, promise, args, refused(await runner.run(args)));
   }
-  return examined.checks;
+  return runner.checks;
 }
 
 /** Runs the program under test, and collects the results of the checks. */
@@ -54,8 +54,8 @@ class Examined {
   }
 
   /** Runs the program. With `onChunk`, the output is streamed instead of buffered, and may have any length. */
-  run(args: string, look?: (chunk: Buffer) => void): Promise<ProgramResult> {
-    const sink = look && (async (chunk: Buffer): Promise<void> => look(chunk));
+  run(args: string, onChunk?: (chunk: Buffer) => void): Promise<ProgramResult> {
+    const sink = onChunk && (async (chunk: Buffer): Promise<void> => onChunk(chunk));
     return runProgram(this.timed, args, sink);
   }
 
@@ -71,49 +71,49 @@ interface Printed {
 }
 
 /** Returns null if the program doesn't run. */
-async function checkHash(examined: Examined): Promise<Printed | null> {
-  const { scenario } = examined;
+async function checkHash(runner: Examined): Promise<Printed | null> {
+  const { scenario } = runner;
   const { flags } = scenario;
   const promise = "64 lower-case hex digits and nothing else on standard output";
-  const plain = await examined.run(flags);
+  const plain = await runner.run(flags);
   if (plain.kind === "trouble") {
-    examined.addCheck("hash", promise, flags, troubled(plain));
+    runner.addCheck("hash", promise, flags, troubled(plain));
     return null;
   }
   const hash = await readPrintedHash(scenario, plain.stdout);
-  examined.addCheck("hash", promise, flags, hash.kind === "hash" ? PASSED : broken(hash.message));
+  runner.addCheck("hash", promise, flags, hash.kind === "hash" ? PASSED : broken(hash.message));
   return { plain: plain.stdout, sha256: hash.kind === "hash" ? hash.sha256 : digitsOf(hash) };
 }
 
 /** Checks that several runs print the same. If they don't, that is reported first. */
-async function checkRuns(examined: Examined): Promise<boolean> {
-  const { timed, scenario, checks } = examined;
+async function checkRuns(runner: Examined): Promise<boolean> {
+  const { timed, scenario, checks } = runner;
   const differing = await differingRuns(timed, scenario);
   const [id, promise] = ["deterministic", "several runs of a command print the same"];
-  if (differing === null) examined.addCheck(id, promise, scenario.flags, PASSED);
+  if (differing === null) runner.addCheck(id, promise, scenario.flags, PASSED);
   else checks.unshift({ id, promise, outcome: "broken", ...differing });
   return differing === null;
 }
 
-async function checkOrder(examined: Examined, plain: Buffer): Promise<void> {
-  const turned = turnedFlags(examined.scenario);
-  const result = await examined.run(turned);
+async function checkOrder(runner: Examined, plain: Buffer): Promise<void> {
+  const reversed = turnedFlags(runner.scenario);
+  const result = await runner.run(reversed);
   const isSame = result.kind === "output" && Buffer.compare(result.stdout, plain) === 0;
   const finding = isSame ? PASSED : broken("standard output differs");
-  examined.addCheck(
+  runner.addCheck(
     "any-order",
     "the order of the flags makes no difference",
-    turned,
+    reversed,
     result.kind === "trouble" ? troubled(result) : finding,
   );
 }
 
 /** Checks that the hash belongs to the dump. Returns whether the program has --dump-after. */
 async function checkDumps(
-  examined: Examined,
+  runner: Examined,
   hash: { readonly sha256: string | null },
 ): Promise<boolean> {
-  const { flags, steps, lab } = examined.scenario;
+  const { flags, steps, lab } = runner.scenario;
   const agreesWithHash = async (result: ProgramResult): Promise<Finding> => {
     if (result.kind === "trouble") return troubled(result);
     const sha256 = await sha256Hex(result.stdout);
@@ -125,13 +125,13 @@ async function checkDumps(
   };
   const dumpFlags = `${flags} --dump`;
   const dumpPromise = "the hash is the SHA-256 of what --dump prints";
-  const dump = await examined.run(dumpFlags);
-  examined.addCheck("dump", dumpPromise, dumpFlags, await agreesWithHash(dump));
+  const dump = await runner.run(dumpFlags);
+  runner.addCheck("dump", dumpPromise, dumpFlags, await agreesWithHash(dump));
 
   const last = `${flags} --dump-after ${steps - 1}`;
-  const lastDump = await examined.run(last);
+  const lastDump = await runner.run(last);
   const hasDumpAfter = !isRefusal(lastDump);
-  examined.addCheck(
+  runner.addCheck(
     "dump-after",
     `--dump-after T prints the state after ${lab.step_name} T; after the last, that is the final dump`,
     last,
@@ -140,63 +140,63 @@ async function checkDumps(
   if (!hasDumpAfter) return false;
   const beyond = `${flags} --dump-after ${steps}`;
   const promise = `--dump-after ${steps} is refused: the ${lab.step_name}s are 0 .. ${steps - 1}`;
-  examined.addCheck("dump-after-range", promise, beyond, refused(await examined.run(beyond)));
+  runner.addCheck("dump-after-range", promise, beyond, refused(await runner.run(beyond)));
   return true;
 }
 
 /** Checks the form of --digests, and compares two of its lines with the output of --dump-after. */
-async function checkDigests(examined: Examined, hasDumpAfter: boolean): Promise<void> {
-  const { scenario } = examined;
+async function checkDigests(runner: Examined, hasDumpAfter: boolean): Promise<void> {
+  const { scenario } = runner;
   const { flags, steps, lab } = scenario;
   const listing = `${flags} --digests`;
   const formPromise = `--digests prints a line for each ${lab.step_name}, its number from 0, a space and 64 hex digits`;
   const [middle, last] = [Math.floor((steps - 1) / 2), steps - 1];
-  const form = new ListingForm([middle, last]);
-  const digests = await examined.run(listing, (chunk) => form.push(chunk));
+  const validator = new ListingForm([middle, last]);
+  const digests = await runner.run(listing, (chunk) => validator.push(chunk));
   if (digests.kind === "trouble") {
     const finding = isRefusal(digests) ? absent("--digests") : troubled(digests);
-    examined.addCheck("digests", formPromise, listing, finding);
+    runner.addCheck("digests", formPromise, listing, finding);
     return;
   }
-  const parseError = form.parseError ?? lengthError(form, steps);
-  examined.addCheck(
+  const parseError = validator.parseError ?? lengthError(validator, steps);
+  runner.addCheck(
     "digests",
     formPromise,
     listing,
     parseError === null ? PASSED : broken(parseError),
   );
   if (parseError !== null || !hasDumpAfter) return;
-  for (const [step, digest] of form.digests) {
+  for (const [step, digest] of validator.digests) {
     const parts = dumpsOfDigest(scenario, step);
     if (!(await isOrdered(parts, step))) continue;
-    const finding = await agreesWithDigest(parts, step, digest, (args) => examined.run(args));
+    const finding = await agreesWithDigest(parts, step, digest, (args) => runner.run(args));
     const promise = `--digests and --dump-after agree after ${lab.step_name} ${step}`;
-    examined.addCheck(`digest-of-${step === last ? "last" : "middle"}`, promise, listing, finding);
+    runner.addCheck(`digest-of-${step === last ? "last" : "middle"}`, promise, listing, finding);
   }
 }
 
 /** Checks that --events prints events of the lab in the order of their steps, and that a range gives only its own events. */
-async function checkEvents(examined: Examined): Promise<void> {
-  const { scenario } = examined;
+async function checkEvents(runner: Examined): Promise<void> {
+  const { scenario } = runner;
   const { flags, steps, lab } = scenario;
   const args = `${flags} --events`;
   const promise = `--events prints a line of JSON for each event, in the order of their ${lab.step_name}s`;
   const range = { from: Math.floor(steps / 2), until: Math.ceil((steps * 3) / 4) };
-  const form = new EventsForm(scenario, range);
-  const printed = await examined.run(args, (chunk) => form.push(chunk));
+  const validator = new EventsForm(scenario, range);
+  const printed = await runner.run(args, (chunk) => validator.push(chunk));
   if (printed.kind === "trouble") {
     const finding = isRefusal(printed) ? absent("--events") : troubled(printed);
-    examined.addCheck("events", promise, args, finding);
+    runner.addCheck("events", promise, args, finding);
     return;
   }
-  const { parseError } = form;
-  examined.addCheck("events", promise, args, parseError === null ? PASSED : broken(parseError));
+  const { parseError } = validator;
+  runner.addCheck("events", promise, args, parseError === null ? PASSED : broken(parseError));
   if (parseError !== null) return;
   const partArgs = `${flags} ${eventFlags(scenario, range)}`;
   const hash = createHash("sha256");
-  const part = await examined.run(partArgs, (chunk) => void hash.update(chunk));
-  const isSame = hash.digest("hex") === form.hashOfRange();
-  examined.addCheck(
+  const part = await runner.run(partArgs, (chunk) => void hash.update(chunk));
+  const isSame = hash.digest("hex") === validator.hashOfRange();
+  runner.addCheck(
     "events-of-a-part",
     "--events-from and --events-until select lines of --events",
     partArgs,

@@ -55,8 +55,8 @@ function launcher(folder: string, address: string, headerBytes: number): void {
   const { connect } = process.getBuiltinModule("node:net");
   const { closeSync, constants, openSync, rmSync } = process.getBuiltinModule("node:fs");
   const groups = new Map<number, number>();
-  const tell = (news: News): void => {
-    if (process.connected) process.send?.(news);
+  const tell = (event: News): void => {
+    if (process.connected) process.send?.(event);
   };
   const connection = (header: string): Promise<Socket> =>
     new Promise((resolve, reject) => {
@@ -141,10 +141,10 @@ class Expected {
   readonly ending = new Awaited<ProcessEnd>();
   readonly streams = [new Awaited<Socket>(), new Awaited<Socket>()] as const;
 
-  handleEvent(news: News): void {
-    if ("pid" in news) this.group.resolve(news.pid);
-    else if ("error" in news) this.group.reject(new Error(news.error));
-    else this.ending.resolve(news);
+  handleEvent(event: News): void {
+    if ("pid" in event) this.group.resolve(event.pid);
+    else if ("error" in event) this.group.reject(new Error(event.error));
+    else this.ending.resolve(event);
   }
 }
 
@@ -227,7 +227,7 @@ class Launcher {
       detached: true,
       env,
     });
-    this.child.on("message", (news: News) => this.pending.get(news.id)?.handleEvent(news));
+    this.child.on("message", (event: News) => this.pending.get(event.id)?.handleEvent(event));
     this.child.on("error", (error) => this.end(error));
     this.child.on("exit", () => this.end(new Error("the process that starts programs has ended")));
     this.child.unref();
@@ -241,8 +241,8 @@ class Launcher {
     stdin?: string,
   ): Promise<StartedProgram> {
     const id = ++this.lastId;
-    const expected = new Expected();
-    this.pending.set(id, expected);
+    const pending = new Expected();
+    this.pending.set(id, pending);
     // Otherwise nothing would keep this process running until the program has ended.
     this.child.channel?.ref();
     const forget = (): void => {
@@ -253,18 +253,18 @@ class Launcher {
     };
     const unread: (NamedPipe | null)[] = [];
     try {
-      for (const _ of expected.streams) unread.push(this.pipes.take());
+      for (const _ of pending.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
       const words = plainWords(line);
       this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies Start);
-      const group = await expected.group.promise;
-      for (const stream of expected.streams) {
+      const group = await pending.group.promise;
+      for (const stream of pending.streams) {
         const pipe = unread.shift();
         if (pipe) stream.resolve(pipe.read());
       }
-      const [stdout, stderr] = expected.streams;
+      const [stdout, stderr] = pending.streams;
       const streams = [await stdout.promise, await stderr.promise] as const;
-      const program = new StartedProgram(group, streams, expected.ending.promise, forget);
+      const program = new StartedProgram(group, streams, pending.ending.promise, forget);
       this.programs.set(id, program);
       if (id <= this.lastCancelledId) program.kill();
       return program;

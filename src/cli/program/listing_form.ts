@@ -47,9 +47,9 @@ export class ListingForm {
 
 /** The error in the format or line count of a complete --digests output; null if it is valid. */
 export function digestsParseError(listing: Buffer, steps: number): string | null {
-  const form = new ListingForm();
-  form.push(listing);
-  return form.parseError ?? lengthError(form, steps);
+  const validator = new ListingForm();
+  validator.push(listing);
+  return validator.parseError ?? lengthError(validator, steps);
 }
 
 export function lengthError({ lines }: ListingForm, steps: number): string | null {
@@ -99,7 +99,7 @@ export class EventsForm {
   /** The step of a line. For an invalid line, stores the error and returns null. */
   private tickOf(line: string, index: number): number | null {
     const { lab, steps } = this.scenario;
-    const { previousTick: before } = this;
+    const { previousTick } = this;
     const refuse = (what: string): null => {
       this.wrong = `line ${index + 1} ${what}`;
       return null;
@@ -108,8 +108,8 @@ export class EventsForm {
       const tick = readEvent(lab, line)["tick"] as number;
       const found = `is of ${lab.step_name} ${tick}`;
       if (tick >= steps) return refuse(`${found}; expected one below ${steps}`);
-      if (tick >= before) return tick;
-      return refuse(`${found}; expected ${before}, as the line before, or a later one`);
+      if (tick >= previousTick) return tick;
+      return refuse(`${found}; expected ${previousTick}, as the line before, or a later one`);
     } catch (error) {
       if (error instanceof LineParseError) return refuse(error.message);
       throw error;

@@ -36,8 +36,8 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
       ...(end === "" ? [] : [`${LINE_ENDS[end]} after the hash`]),
     ];
     const message = `the program printed ${defects.join(", and ")}; ${EXPECTED}`;
-    const meant = { sha256: digits.toLowerCase(), as: "digits" } as const;
-    return { kind: "bad-output", message, intended: meant };
+    const intended = { sha256: digits.toLowerCase(), as: "digits" } as const;
+    return { kind: "bad-output", message, intended };
   }
   if (text === "") {
     const message = `the program printed nothing to standard output; ${EXPECTED}`;
@@ -45,10 +45,10 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
   }
   const shown = JSON.stringify(text.slice(0, 80));
   const printed = `the program printed ${stdout.length} bytes`;
-  const meant = { sha256: await sha256Hex(stdout), as: "dump" } as const;
+  const intended = { sha256: await sha256Hex(stdout), as: "dump" } as const;
   if (isDump(scenario, stdout)) {
     const message = `${printed} that read as a dump; ${EXPECTED}, the SHA-256 of the dump: the dump itself is for --dump`;
-    return { kind: "bad-output", message, intended: meant };
+    return { kind: "bad-output", message, intended };
   }
   const [hashLine, secondHashLine] = text.match(/^[0-9a-f]{64}$/gm) ?? [];
   if (hashLine !== undefined && secondHashLine === undefined && hashLine !== text.trim()) {
@@ -67,6 +67,6 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
 function isDump(scenario: Scenario, bytes: Uint8Array): boolean {
   if (bytes.length === 0) return false;
   const { lab } = scenario;
-  const isBegun = labBegunIn(registryOf([lab]), bytes) !== null;
-  return isBegun || dumpParseError(lab.field_map, bytes) === null;
+  const hasMagic = labBegunIn(registryOf([lab]), bytes) !== null;
+  return hasMagic || dumpParseError(lab.field_map, bytes) === null;
 }

@@ -30,9 +30,9 @@ export function failureOf(
   }
   if (code === REFUSED) {
     // A shell also uses this exit code for a syntax error.
-    const unread = cachedSyntaxError(command, args);
-    if (unread !== null) {
-      return { kind: "not-started", message: `the shell cannot read the command: ${unread}` };
+    const syntaxError = cachedSyntaxError(command, args);
+    if (syntaxError !== null) {
+      return { kind: "not-started", message: `the shell cannot read the command: ${syntaxError}` };
     }
     if (!GO_CRASH.test(stderr)) {
       return { kind: "refused", message: "the program refused its flags (exit code 2)" };

@@ -112,17 +112,17 @@ export class ProgramObserver {
     const { flags, steps } = final.scenario;
     if (this.lacksDigests) return final;
 
-    const asked = `${flags} --digests`;
-    const listing = await runProgram(this.timed, asked);
+    const args = `${flags} --digests`;
+    const listing = await runProgram(this.timed, args);
     if (listing.kind === "trouble") {
       if (listing.trouble.kind === "refused") this.lacksDigests = true;
-      else this.troubled(final, asked, listing.trouble);
+      else this.troubled(final, args, listing.trouble);
       return final;
     }
     const parseError = digestsParseError(listing.stdout, steps);
     if (parseError !== null) {
       const message = `--digests prints invalid output: ${parseError}`;
-      return this.troubled(final, asked, badOutput(message, listing.stderr));
+      return this.troubled(final, args, badOutput(message, listing.stderr));
     }
     const lines = listing.stdout.toString("latin1").trimEnd().split("\n");
     return {
@@ -159,9 +159,9 @@ async function printedEvents(
   const lines = printed.stdout.toString("latin1").split("\n");
   if (lines.at(-1) === "") lines.pop();
   if (lines.length > LIMITS.verified_events) return null;
-  const form = new Form(lab);
+  const normaliser = new Form(lab);
   try {
-    const text = lines.map((line) => `${form.normalise(line)}\n`).join("");
+    const text = lines.map((line) => `${normaliser.normalise(line)}\n`).join("");
     return await sha256Hex(Buffer.from(text, "latin1"));
   } catch (error) {
     if (!(error instanceof LineParseError)) throw error;

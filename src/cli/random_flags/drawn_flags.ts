@@ -72,11 +72,11 @@ function drawNumber(
   const kind = draws.below(4);
   if (kind < 2) return from + belowBig(to - from + 1n, draws);
   const power = draws.pick(POWERS) + BigInt(draws.between(-1, 1));
-  const odd =
+  const boundary =
     kind === 2
       ? draws.pick([0n, 1n, -1n, from, from + 1n, to, to - 1n])
       : draws.pick([power, -power]);
-  return odd >= from && odd <= to ? odd : from + belowBig(to - from + 1n, draws);
+  return boundary >= from && boundary <= to ? boundary : from + belowBig(to - from + 1n, draws);
 }
 
 function belowBig(bound: bigint, draws: Draws): bigint {

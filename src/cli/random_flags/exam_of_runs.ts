@@ -24,33 +24,33 @@ export async function examOfRuns(
   index: number,
   seed: string,
 ): Promise<Exam> {
-  const { context: asked } = plan;
+  const { context } = plan;
   const program = plan.programs[index] as OwnProgram;
-  const { groups: ways, agreed, both_failed, failure } = programs[index] as ProgramRuns;
-  const examined = new RecordedLabProgram(asked, program);
+  const { groups, agreed, both_failed, failure } = programs[index] as ProgramRuns;
+  const examined = new RecordedLabProgram(context, program);
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
-  for (const { flags } of ways.slice(0, REPORTED_WAYS)) {
+  for (const { flags } of groups.slice(0, REPORTED_WAYS)) {
     const one = caseOfFlags(flagText(flags));
-    differing ??= await randomIn(asked, program, one, await examined.examine(one));
+    differing ??= await randomIn(context, program, one, await examined.examine(one));
   }
   const cases: Case[] = [];
   const found: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
-  for (const way of differing === null ? ways.slice(0, REPORTED_WAYS) : []) {
-    const one = caseOfFlags(flagText(await smallestFlags(plan, program, way)));
+  for (const group of differing === null ? groups.slice(0, REPORTED_WAYS) : []) {
+    const one = caseOfFlags(flagText(await smallestFlags(plan, program, group)));
     const { flags } = one;
     // Two groups may shrink to the same flags.
     if (found.some((known) => known.flags === flags)) continue;
     first ??= one;
     cases.push(await examined.examine(one));
-    found.push({ flags, runs: way.runs });
+    found.push({ flags, runs: group.runs });
   }
-  const lab = { ...asked.lab, cases: first === null ? [] : [first] };
-  const differed = ways.reduce((sum, way) => sum + way.runs, 0);
+  const lab = { ...context.lab, cases: first === null ? [] : [first] };
+  const differed = groups.reduce((sum, group) => sum + group.runs, 0);
   return {
-    ...examOfFolder(asked, program, "random", cases, {
-      folder: folderOf({ ...asked, lab }),
+    ...examOfFolder(context, program, "random", cases, {
+      folder: folderOf({ ...context, lab }),
       ...(differing && { differing_runs: differing }),
     }),
     random: {
@@ -61,7 +61,7 @@ export async function examOfRuns(
       both_failed,
       failure,
       differed,
-      ways: ways.length,
+      ways: groups.length,
       found,
     },
   };
@@ -70,14 +70,14 @@ export async function examOfRuns(
 function smallestFlags(
   plan: RandomPlan,
   program: OwnProgram,
-  { signature: way, place, flags }: FoundWay,
+  { signature, place, flags }: FoundWay,
 ): Promise<DrawnFlags> {
   return shrinkFlags(flags, plan.jobs, async (candidate) => {
     if (plan.isInterrupted()) return false;
     const [comparison] = await compareRun(plan, [program], candidate);
     return (
       comparison?.kind === "differ" &&
-      comparison.signature === way &&
+      comparison.signature === signature &&
       (place === undefined || comparison.place === place)
     );
   });

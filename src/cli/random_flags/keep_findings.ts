@@ -14,10 +14,10 @@ import type { RandomPlan } from "./random_runs.ts";
  * flags. Flags for which the reference gives no dump can't be a case.
  */
 export async function keepFindings(
-  { context: asked, reference }: RandomPlan,
+  { context, reference }: RandomPlan,
   exams: readonly Exam[],
 ): Promise<ReadonlyMap<string, string>> {
-  const { folder } = asked;
+  const { folder } = context;
   const known = existsSync(join(folder, CASES)) ? (await openLabFolder(folder)).cases : [];
   const names = new Map(known.map(({ name, flags }) => [flags, name]));
   const found = exams.flatMap(({ cases, random }) =>
@@ -29,7 +29,7 @@ export async function keepFindings(
   if (added.length === 0) return names;
   addLines(join(folder, CASES), added);
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
-  const recorder = { context: asked, golden, program: reference, mayChange: () => false };
+  const recorder = { context, golden, program: reference, mayChange: () => false };
   for (const one of added) {
     const recording = await recordCase(recorder, one);
     if (recording.kind === "trouble") {

@@ -51,10 +51,10 @@ export async function randomRecordedLab(
   const draws = new Draws(seedOf(line));
   if (line.has("list")) return list(line, pattern, draws);
   const programs = programsOf(line);
-  const asked = await askedOf(folder, line);
+  const context = await askedOf(folder, line);
   const plan = {
-    context: asked,
-    reference: asked.expectedDumps.reference as OwnProgram,
+    context,
+    reference: context.expectedDumps.reference as OwnProgram,
     programs: programs.map(({ command }) => new OwnProgram(command, timeoutOf(line))),
     pattern,
     draws,
@@ -111,7 +111,7 @@ async function askedOf(folder: string, line: CommandLine): Promise<FolderLine> {
   const hint = recordedBy
     ? `, such as ${JSON.stringify(recordedBy)}, which wrote the recorded dumps`
     : "";
-  const right = `the program that is right in ${basename(resolve(folder))}${hint}`;
-  if (!line.has("cross")) requireText(line, "reference", right);
+  const expected = `the program that is right in ${basename(resolve(folder))}${hint}`;
+  if (!line.has("cross")) requireText(line, "reference", expected);
   return folderLineOf(line, folder, lab, true);
 }

@@ -94,8 +94,8 @@ export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
 const MAX_PLACES = 5;
 
 /** Without a layout, failures are grouped by position. Merges those groups if there are too many positions. */
-function mergePlaces(ways: readonly FoundWay[]): FoundWay[] {
-  return [...Map.groupBy(ways, ({ signature: way }) => way).values()].flatMap((group) => {
+function mergePlaces(groups: readonly FoundWay[]): FoundWay[] {
+  return [...Map.groupBy(groups, ({ signature }) => signature).values()].flatMap((group) => {
     if (group.length > 1 && group.length <= MAX_PLACES) return group;
     const runs = group.reduce((sum, one) => sum + one.runs, 0);
     return { ...(group[0] as FoundWay), place: undefined, runs };
@@ -122,16 +122,16 @@ export function newFlags(
 
 /** Compares each program with the reference, for one set of flags. */
 export async function compareRun(
-  { context: asked, reference }: RandomPlan,
+  { context, reference }: RandomPlan,
   programs: readonly OwnProgram[],
   drawn: DrawnFlags,
 ): Promise<ComparedRun[]> {
   const one = caseOfFlags(flagText(drawn));
-  const right = await endingOf(reference, one);
+  const expected = await endingOf(reference, one);
   const comparisons: ComparedRun[] = [];
   for (const program of programs) {
     comparisons.push(
-      await compareEndings(asked, program, one, right, await endingOf(program, one)),
+      await compareEndings(context, program, one, expected, await endingOf(program, one)),
     );
   }
   return comparisons;
@@ -144,9 +144,9 @@ function enter(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags):
     result.both_failed++;
     result.failure ??= lastWords(stderr) || message;
   } else {
-    const { signature: way, place } = comparison;
-    const known = result.groups.find((one) => one.signature === way && one.place === place);
-    if (known === undefined) result.groups.push({ signature: way, place, flags, runs: 1 });
+    const { signature, place } = comparison;
+    const known = result.groups.find((one) => one.signature === signature && one.place === place);
+    if (known === undefined) result.groups.push({ signature, place, flags, runs: 1 });
     else known.runs++;
   }
 }
@@ -166,29 +166,33 @@ const AGREE: ComparedRun = { kind: "agree" };
 
 /** Runs a program with the given flags. Throws a UsageError if the shell can't start it: no other flags would help. */
 async function endingOf(program: OwnProgram, one: RecordedCase): Promise<DumpOrFailure> {
-  const ending = await program.dump(one);
-  if (!Buffer.isBuffer(ending) && ending.kind === "not-started") {
-    throw new UsageError(`${program.command}: ${ending.message}`);
+  const outcome = await program.dump(one);
+  if (!Buffer.isBuffer(outcome) && outcome.kind === "not-started") {
+    throw new UsageError(`${program.command}: ${outcome.message}`);
   }
-  return ending;
+  return outcome;
 }
 
 async function compareEndings(
-  asked: FolderLine,
+  context: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
-  right: DumpOrFailure,
+  expected: DumpOrFailure,
   actual: DumpOrFailure,
 ): Promise<ComparedRun> {
-  if (!Buffer.isBuffer(right)) {
+  if (!Buffer.isBuffer(expected)) {
     return Buffer.isBuffer(actual)
-      ? { kind: "differ", signature: `reference ${right.kind}` }
+      ? { kind: "differ", signature: `reference ${expected.kind}` }
       : { kind: "both-failed", trouble: actual };
   }
   if (!Buffer.isBuffer(actual)) return { kind: "differ", signature: `program ${actual.kind}` };
-  if (areEqual(right, actual)) return AGREE;
-  const golden = { dump: right, sha256: await sha256Hex(right), provenance: "reference" } as const;
-  const report = await checkRecordedDump(asked, program, one, golden, actual);
+  if (areEqual(expected, actual)) return AGREE;
+  const golden = {
+    dump: expected,
+    sha256: await sha256Hex(expected),
+    provenance: "reference",
+  } as const;
+  const report = await checkRecordedDump(context, program, one, golden, actual);
   if (report.verdict === "match") return AGREE;
   const field = report.first_divergence?.field ?? "";
   const [unnamed] = /^(@0x|line )/.exec(field) ?? [];

@@ -87,12 +87,14 @@ class TextReader {
   structOf(
     text: StructText,
     name: string,
-    way: string,
+    expression: string,
     start: number,
     isNeeded: boolean,
   ): StructType {
     this.open.add(text);
-    const members = text.members.map((member) => this.memberOf(member, text, way, start, isNeeded));
+    const members = text.members.map((member) =>
+      this.memberOf(member, text, expression, start, isNeeded),
+    );
     const own: StructType = {
       kind: "struct",
       name: text.name || name,
@@ -115,9 +117,9 @@ class TextReader {
     const type = this.structOf(text, base.name, wayInto(text, base.name), 0, false);
     const parts = partsOf(type) ?? [];
     const end = parts.findLast((part) => part.kind !== "padding")?.to ?? 0;
-    const room = Math.min(8 * own.size, ...own.members.map((member) => member.offsetBits));
-    const isFirst = room < end + SMALLEST_POINTER_BITS;
-    if (!isFirst || end > room || type.unplaced.length > 0) return unplaced;
+    const availableBits = Math.min(8 * own.size, ...own.members.map((member) => member.offsetBits));
+    const isFirst = availableBits < end + SMALLEST_POINTER_BITS;
+    if (!isFirst || end > availableBits || type.unplaced.length > 0) return unplaced;
     return {
       ...own,
       members: [{ name: "", offsetBits: 0, widthBits: null, type }, ...own.members],
@@ -127,7 +129,7 @@ class TextReader {
   private memberOf(
     member: StructMember,
     owner: StructText,
-    outerWay: string,
+    outerExpression: string,
     start: number,
     isNeeded: boolean,
   ): Member {
@@ -135,11 +137,11 @@ class TextReader {
     const declaration = withGivenTypes(member.declaration, owner);
     const declared = inner === null ? readDeclaration(declaration) : readInnerName(declaration);
     const { name, counts } = declared;
-    const way =
+    const expression =
       name === ""
-        ? outerWay.replace(/\.$/, "")
-        : `${outerWay}${name}${"[0]".repeat(counts.length)}`;
-    const use = { expression: way, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
+        ? outerExpression.replace(/\.$/, "")
+        : `${outerExpression}${name}${"[0]".repeat(counts.length)}`;
+    const use = { expression, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
     const type = shaped(declared, size, (one) => {
       if (inner === null) return this.resolveName(declared.type, one, use);
       return this.resolveStruct(
@@ -297,6 +299,6 @@ function wayInto({ name }: StructText, other: string): string {
 }
 
 /** Replaces a template parameter with its argument. */
-function withGivenTypes(declaration: string, { templateArguments: given }: StructText): string {
-  return declaration.replace(/^\w+(?=[\s*&])/, (name) => given.get(name) ?? name);
+function withGivenTypes(declaration: string, { templateArguments }: StructText): string {
+  return declaration.replace(/^\w+(?=[\s*&])/, (name) => templateArguments.get(name) ?? name);
 }

@@ -48,19 +48,20 @@ const ANSWER = /^(?:\/\* offset .*?\*\/\s*)?type = (.*)$/;
 export function readTypes(text: string): Map<string, TypeText> {
   const types = new Map<string, TypeText>();
   const lines = new Lines(text.split(/\r?\n/));
-  let asked: string | null = null;
+  let queriedName: string | null = null;
   for (let line = lines.next(); line !== null; line = lines.next()) {
-    if (line.startsWith(MARK)) asked = line.slice(MARK.length).trim();
+    if (line.startsWith(MARK)) queriedName = line.slice(MARK.length).trim();
     const [, value] = /^\$\d+ = (-?\d+)$/.exec(line) ?? [];
-    if (asked !== null && value !== undefined) types.set(asked, { kind: "plain", text: value });
+    if (queriedName !== null && value !== undefined)
+      types.set(queriedName, { kind: "plain", text: value });
     const [, start] = ANSWER.exec(line) ?? [];
     if (start === undefined) continue;
     const type = readType(start, lines);
-    if (asked !== null) types.set(plainName(asked), type);
+    if (queriedName !== null) types.set(plainName(queriedName), type);
     if (type.kind === "struct" && type.name !== "" && !types.has(plainName(type.name))) {
       types.set(plainName(type.name), { ...type, declarator: "" });
     }
-    asked = null;
+    queriedName = null;
   }
   return types;
 }

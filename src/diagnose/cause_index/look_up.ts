@@ -82,7 +82,7 @@ async function readCauses(
   const header = readHeader(file, fingerprint);
   if (header === null) return null;
 
-  const [, ofBugs, ofScenarios, ofNearSteps, ofAllSteps, ofMutations] = header;
+  const [, bugsExtent, scenariosExtent, nearStepsExtent, allStepsExtent, mutationsExtent] = header;
   const [numbers, relatives, nearSteps, allSteps] = entry;
   const numbering = await numberingOf(lab);
   const named = new Set(numbers.map((number) => numbering.hypotheses[number]));
@@ -96,11 +96,11 @@ async function readCauses(
   return {
     hypotheses,
     hasKnownBug: bugs.length > 0,
-    bugs: async () => matches(ofBugs, bugs),
-    scenarios: async () => matches(ofScenarios, scenarios),
-    nearSteps: async () => matches(ofNearSteps, nearSteps.map(lastStep)),
-    allSteps: async () => matches(ofAllSteps, allSteps.map(lastStep)),
-    mutations: async () => matches(ofMutations, mutations),
+    bugs: async () => matches(bugsExtent, bugs),
+    scenarios: async () => matches(scenariosExtent, scenarios),
+    nearSteps: async () => matches(nearStepsExtent, nearSteps.map(lastStep)),
+    allSteps: async () => matches(allStepsExtent, allSteps.map(lastStep)),
+    mutations: async () => matches(mutationsExtent, mutations),
   };
 }
 

@@ -119,7 +119,7 @@ export async function labOfDumps(
   dumps: readonly Uint8Array[],
 ): Promise<Lab | null> {
   if (dumps.some(({ length }) => length > LIMITS.body_bytes)) return null;
-  const begun = dumps.map((dump) => labBegunIn(registry, dump)).find((entry) => entry !== null);
-  const lab = (await begun?.load()) ?? null;
+  const magicLab = dumps.map((dump) => labBegunIn(registry, dump)).find((entry) => entry !== null);
+  const lab = (await magicLab?.load()) ?? null;
   return lab !== null && dumps.some((dump) => isDumpOf(lab, dump)) ? lab : null;
 }

@@ -100,8 +100,10 @@ async function checkAndBuffer(
   const additional = isEarly ? timerOf(difference.actual) : null;
   const put_off =
     additional && (await runInSlices(lastSetting(scenario, additional), options.runContext));
-  const isSought = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
-  const found = isSought ? await diagnoseEvents(scenario, seen, fitted, options.runContext) : null;
+  const shouldDiagnose = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
+  const found = shouldDiagnose
+    ? await diagnoseEvents(scenario, seen, fitted, options.runContext)
+    : null;
   const diagnosis =
     found && (await withEffects(found, scenario, { runContext: options.runContext }));
   return { scenario, range, comparison, state, put_off, timer, foundation, diagnosis };

@@ -39,18 +39,18 @@ export function scoreOf(
   verdicts: ReadonlyMap<string, ScenarioVerdict>,
 ): SuiteScore {
   const ids = suite.scenarios.map(({ id }) => id);
-  const having = (verdict: ScenarioVerdict): string[] =>
+  const idsWith = (verdict: ScenarioVerdict): string[] =>
     ids.filter((id) => (verdicts.get(id) ?? "missing") === verdict);
-  const passed = new Set(having("passed"));
+  const passed = new Set(idsWith("passed"));
   const checked = bugs.filter(({ id, is_observable }) => !is_observable || isKnownTo(suite, id));
   const byKind = Map.groupBy(checked, ({ kind }) => kind);
   return {
     suite,
     counts: {
       passed: passed.size,
-      failed: having("failed").length,
-      missing: having("missing").length,
-      "not-asked": having("not-asked").length,
+      failed: idsWith("failed").length,
+      missing: idsWith("missing").length,
+      "not-asked": idsWith("not-asked").length,
     },
     kinds: [...byKind].map(([kind, all]) => {
       const unobservable = all.filter(({ is_observable }) => !is_observable);

@@ -59,8 +59,8 @@ export async function recogniseDigests(
     const isAllRight = count >= Math.min(steps, LINES);
     if (fallback !== null && scenario !== fallback.scenario && !isAllRight) continue;
     const isAsLong = hasLength(run);
-    const isBegun = !isAsLong && last !== null && isAllRight;
-    if (isAsLong || (isBegun && (await hasDigest(run, last)))) {
+    const mayBeTruncated = !isAsLong && last !== null && isAllRight;
+    if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
       const shown = shownByDigests(lab, scenario, steps);
       return { ...found, lab, scenario, is_guess: isAsLong, shown };
     }
@@ -92,10 +92,10 @@ async function likeInOtherTicks(
   registry: Registry,
   given: ReadonlySet<string>,
 ): Promise<Recognised | null> {
-  const timeless = (lines: Iterable<string>) =>
+  const withoutTicks = (lines: Iterable<string>) =>
     [...lines].map((line) => line.replace(/"(tick|sent)":\d+/g, ""));
-  const found = await candidatesFor(registry, new Set(timeless(given)), (run) =>
-    timeless(eventLines(run)),
+  const found = await candidatesFor(registry, new Set(withoutTicks(given)), (run) =>
+    withoutTicks(eventLines(run)),
   );
   // One matching line is only a timer event, which every cluster has.
   const [best] = found.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);

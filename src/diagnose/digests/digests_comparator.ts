@@ -304,10 +304,10 @@ export class DigestsComparator {
 
   /** Compares the previous line with the step after its own. The run's last step has none, so its line decides nothing. */
   private async comparePending(): Promise<void> {
-    const { pending: open } = this;
+    const { pending } = this;
     this.pending = null;
-    if (open === null || open.step + 1 >= this.scenario.steps) return;
-    if (open.sha256 !== (await this.digests.of(open.step + 1))) this.isLater = false;
+    if (pending === null || pending.step + 1 >= this.scenario.steps) return;
+    if (pending.sha256 !== (await this.digests.of(pending.step + 1))) this.isLater = false;
   }
 }
 

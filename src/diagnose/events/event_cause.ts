@@ -54,7 +54,7 @@ export class CauseFollower {
 
   /** The cause of `event`, which must be the next one. */
   causeOf(event: EventRecord): EventCause {
-    const { lab, trigger: beginning } = this;
+    const { lab, trigger } = this;
     const { kind } = event;
     if (isArrival(event)) {
       return { by: "arrival", section: lab.event_rules.arrival, event: null };
@@ -65,18 +65,17 @@ export class CauseFollower {
       return { by: "command", section: this.sectionOfKind(kind), event: null };
     }
     const node = kind === "sent" ? event["from"] : event["node"];
-    const isOther = beginning === null || beginning["tick"] !== event["tick"] || node !== this.node;
-    if (isOther || this.isTick || (this.isTickMessage(event) && beginning["kind"] !== "timer")) {
+    const isOther = trigger === null || trigger["tick"] !== event["tick"] || node !== this.node;
+    if (isOther || this.isTick || (this.isTickMessage(event) && trigger["kind"] !== "timer")) {
       return tick;
     }
-    if (beginning["kind"] === "timer")
-      return { by: "timer", section: tick.section, event: beginning };
-    if (beginning["kind"] === "delivered") {
-      return { by: "message", section: this.sectionOfMessage(beginning), event: beginning };
+    if (trigger["kind"] === "timer") return { by: "timer", section: tick.section, event: trigger };
+    if (trigger["kind"] === "delivered") {
+      return { by: "message", section: this.sectionOfMessage(trigger), event: trigger };
     }
     // A node doesn't react to a lost message.
-    if (beginning["kind"] === "lost") return tick;
-    return { by: "command", section: this.sectionOfKind(beginning["kind"]), event: beginning };
+    if (trigger["kind"] === "lost") return tick;
+    return { by: "command", section: this.sectionOfKind(trigger["kind"]), event: trigger };
   }
 
   /** The rule in effect at the event last passed to `follow`: the rule that the event triggers, or else the rule that caused it. */
@@ -103,10 +102,9 @@ export class CauseFollower {
 
   /** Whether the node has already begun its periodic work or handled a timer in this tick. */
   private isAlreadyActing(event: EventRecord, node: unknown): boolean {
-    const { trigger: beginning } = this;
-    if (beginning === null || beginning["tick"] !== event["tick"] || this.node !== node)
-      return false;
-    return this.isTick || beginning["kind"] === "timer";
+    const { trigger } = this;
+    if (trigger === null || trigger["tick"] !== event["tick"] || this.node !== node) return false;
+    return this.isTick || trigger["kind"] === "timer";
   }
 
   private isCommand(kind: unknown): boolean {

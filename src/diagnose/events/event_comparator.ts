@@ -218,8 +218,8 @@ export class EventComparator {
     actual: EventRecord | null,
   ): void {
     const record = expected?.record ?? null;
-    const isOneStep = record !== null && record["tick"] === actual?.["tick"];
-    const later = isOneStep ? this.right.events.slice(this.at + 1) : [];
+    const isSameStep = record !== null && record["tick"] === actual?.["tick"];
+    const later = isSameStep ? this.right.events.slice(this.at + 1) : [];
     const key = actual === null ? "" : withoutNumber(actual);
     const members = record === null || actual === null ? [] : differingMembers(record, actual);
     const divergence: Divergence = {
@@ -238,7 +238,7 @@ export class EventComparator {
     };
     this.divergence = divergence;
     if (actual !== null) this.lookForTimer(JSON.stringify(actual));
-    const wanted = isOneStep ? withoutNumber(record) : null;
+    const wanted = isSameStep ? withoutNumber(record) : null;
     // A message may be sent twice: an expected event that comes later doesn't count as the missing one.
     const others = new Set(later.map(({ line }) => line));
     this.rest = new RemainingEvents(this.right, this.at, (line, event) => {

@@ -57,11 +57,8 @@ export interface DifferingMember {
  */
 export function differingMembers(expected: EventRecord, actual: EventRecord): DifferingMember[] {
   if (Object.keys(expected).join() !== Object.keys(actual).join()) return [];
-  const isOfOneType = expected["type"] === actual["type"];
-  const [expectedLeaves, actualLeaves] = [
-    leaves(expected, isOfOneType),
-    leaves(actual, isOfOneType),
-  ];
+  const isSameType = expected["type"] === actual["type"];
+  const [expectedLeaves, actualLeaves] = [leaves(expected, isSameType), leaves(actual, isSameType)];
   const names = new Set([...expectedLeaves.keys(), ...actualLeaves.keys()]);
   return [...names].flatMap((member) => {
     const [own, other] = [expectedLeaves.get(member) ?? null, actualLeaves.get(member) ?? null];

@@ -41,13 +41,13 @@ export function* firstOtherStep(
         isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
       });
     }
-    const isMade = unlessEnded(() => run.step() ?? true) !== null;
+    const didStep = unlessEnded(() => run.step() ?? true) !== null;
     const isMissing = step >= from && events.stepAt(at) <= step;
     if (
       counter.shouldYieldAfter(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))
     )
       yield;
-    if (!isMade || !isSame || isMissing) return step;
+    if (!didStep || !isSame || isMissing) return step;
   }
   return at < events.count ? run.step_index : Number.POSITIVE_INFINITY;
 }

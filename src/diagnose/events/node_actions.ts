@@ -45,10 +45,10 @@ export function* actionsOf(
     if ((step + 1 - from) * nodes > LIMITS.full_trace_states) return [];
     yield* advance(run, from);
     const valueNow = readerOf(scenario, run, watched);
-    const follower = new CauseFollower(lab);
+    const tracker = new CauseFollower(lab);
     const actions: Action[] = [];
     const begin = (tick: number, value: string | null = null): Action => {
-      const cause = follower.causeOf({ kind: "sent", tick, from: node });
+      const cause = tracker.causeOf({ kind: "sent", tick, from: node });
       if (actions.length >= MAX_ACTIONS) actions.splice(0, MAX_ACTIONS / 2);
       actions.push({ tick, cause, value });
       return actions.at(-1) as Action;
@@ -63,9 +63,9 @@ export function* actionsOf(
     };
     observeAll(run, (event) => {
       const record = eventRecord(lab, event);
-      const isActing = (record["to"] ?? record["node"]) === node && follower.isAction(record);
+      const isActing = (record["to"] ?? record["node"]) === node && tracker.isAction(record);
       if (isActing) close(run.step_index);
-      follower.follow(record);
+      tracker.follow(record);
       if (isActing) current = begin(run.step_index);
       if (record["kind"] === "sent" && record["from"] === node) onSent?.(record, actions);
     });

@@ -107,9 +107,9 @@ export function reactionsOfStep(
 
 /** The rule that a reaction follows, and the event that triggers it. */
 export function causeOfReaction(lab: Lab, { step, trigger, events }: Reaction): EventCause {
-  const follower = new CauseFollower(lab);
+  const tracker = new CauseFollower(lab);
   const first = trigger ?? events[0];
   const record = first ? eventRecord(lab, first) : { kind: "sent", tick: step };
-  follower.follow(record);
-  return follower.ruleAt(record);
+  tracker.follow(record);
+  return tracker.ruleAt(record);
 }

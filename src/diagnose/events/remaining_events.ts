@@ -70,27 +70,27 @@ export class RemainingEvents {
   }
 
   private takeInAnyOrder(line: string): void {
-    const left = this.unmatched ?? this.collectUnmatched();
+    const unmatched = this.unmatched ?? this.collectUnmatched();
     this.again = null;
-    const count = left.get(line) ?? 0;
+    const count = unmatched.get(line) ?? 0;
     if (count === 0) {
       this.differing++;
       return;
     }
-    left.set(line, count - 1);
+    unmatched.set(line, count - 1);
     this.unmatchedCount--;
   }
 
   private collectUnmatched(): Map<string, number> {
-    const left = new Map<string, number>();
+    const unmatched = new Map<string, number>();
     const { events } = this.right;
     for (let i = this.at; i < events.length; i++) {
       const { line } = events[i] as { line: string };
-      left.set(line, (left.get(line) ?? 0) + 1);
+      unmatched.set(line, (unmatched.get(line) ?? 0) + 1);
     }
     this.unmatchedCount = events.length - this.at;
-    this.unmatched = left;
-    return left;
+    this.unmatched = unmatched;
+    return unmatched;
   }
 
   /** Ends the current step. */

@@ -19,10 +19,10 @@ export interface StateChange {
 export function* stateCauses(scenario: Scenario, watched: Watched): Work<StateChange> {
   const [start, ...actions] = yield* actionsOf(scenario, watched, watched.step);
   // In a lab without messages a step is one operation, which is reported after it is done.
-  const isOne = scenario.lab.scope.message_types.length === 0;
-  const causes = (isOne ? actions.slice(-1) : actions).map((one) => ({
+  const isSingleOperation = scenario.lab.scope.message_types.length === 0;
+  const causes = (isSingleOperation ? actions.slice(-1) : actions).map((one) => ({
     cause: one.cause,
-    isChanging: isOne || isChanging(one),
+    isChanging: isSingleOperation || isChanging(one),
   }));
   return { before: start?.value ?? "", causes };
 }

@@ -58,8 +58,8 @@ export function* differenceInStep(
     step === 0 || own.before.every(({ dump }, i) => areEqual(dump, other.before[i]?.dump ?? dump));
   const inherited =
     step === 0 ? differingValues(start?.before ?? [], other.reactions[0]?.before ?? []) : [];
-  const ofDumps = isNew ? fieldsOfDumps(lab, own.parts, other.parts) : [];
-  const fields = ofDumps.length > 0 ? ofDumps : fieldsOf(inherited);
+  const dumpFields = isNew ? fieldsOfDumps(lab, own.parts, other.parts) : [];
+  const fields = dumpFields.length > 0 ? dumpFields : fieldsOf(inherited);
   if (start === undefined || fields.length === 0) return null;
   const reactions = { right: own.reactions.length, wrong: other.reactions.length };
   const cause = { ...causeOfReaction(lab, start), event: null };

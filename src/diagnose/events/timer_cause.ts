@@ -55,17 +55,17 @@ export function withConstants(
 ): TimerCause {
   const [first, second] = fitted.fits;
   const fits = fitted.fits.map(({ misreading }) => misreading.id);
-  const reckoned = { kind: "reckoned", tick: null, cause: null } as const;
+  const miscalculated = { kind: "reckoned", tick: null, cause: null } as const;
   if (!first?.isConfirmed) {
     const is_certain = cause?.cause === null && cause.is_certain;
-    return { ...(cause ?? reckoned), is_certain, fits };
+    return { ...(cause ?? miscalculated), is_certain, fits };
   }
   const constants = [...first.misreading.constants];
   // A constant that is off by one is indistinguishable from a wrong comparison.
   const isOffByOne = constants.every(({ expected, actual }) => [-1, 1].includes(actual - expected));
   const isShown = isWhole && second === undefined && !Number.isFinite(fitted.reach);
   return {
-    ...(isOffByOne && cause?.kind === "compared" ? cause : reckoned),
+    ...(isOffByOne && cause?.kind === "compared" ? cause : miscalculated),
     is_certain: true,
     fits,
     ...(isShown && { constants }),
@@ -83,29 +83,34 @@ function causeAmong(
   const last = actions.findLastIndex(isChanging);
   const deadline = Number(actions[last]?.value);
   // The tick in which the program's timer expires.
-  const own = isMissing ? next : tick;
-  if (own !== null && (deadline === own - 1 || deadline === own + 1)) {
+  const actualExpiry = isMissing ? next : tick;
+  if (actualExpiry !== null && (deadline === actualExpiry - 1 || deadline === actualExpiry + 1)) {
     return { kind: "compared", tick: null, cause: null };
   }
-  if (own !== null) {
-    const isOwn = (one: Action): boolean => due(scenario.values, node, one.tick) === own;
+  if (actualExpiry !== null) {
+    const explainsExpiry = (one: Action): boolean =>
+      due(scenario.values, node, one.tick) === actualExpiry;
     const settings = actions.filter(isChanging);
     const missed = settings.find((one, i) => {
       const before = settings[i - 1];
       // A leader doesn't look at its election timer, which then expires as soon as it steps down.
-      const isOverdue = one.tick === own && Number(before?.value) < own;
-      return before !== undefined && (isOwn(before) || isOverdue);
+      const isOverdue = one.tick === actualExpiry && Number(before?.value) < actualExpiry;
+      return before !== undefined && (explainsExpiry(before) || isOverdue);
     });
     if (missed !== undefined) return { kind: "kept", tick: missed.tick, cause: missed.cause };
     // An extra reset before the last correct one would have left no trace.
-    const set = actions.slice(last + 1).filter((one) => !isChanging(one) && isOwn(one));
+    const set = actions.slice(last + 1).filter((one) => !isChanging(one) && explainsExpiry(one));
     const likely = set.filter((one) => isLastOfItsKind(one, actions));
     const found = likely.at(-1) ?? set.at(-1);
     if (found !== undefined) return { kind: "set", tick: found.tick, cause: found.cause };
     // Otherwise a later action may have set the timer again.
     let isLater = false;
-    for (let at = Math.max(tick + 1, own - LONGEST_TIMER); isMissing && at < own; at++) {
-      isLater ||= due(scenario.values, node, at) === own;
+    for (
+      let at = Math.max(tick + 1, actualExpiry - LONGEST_TIMER);
+      isMissing && at < actualExpiry;
+      at++
+    ) {
+      isLater ||= due(scenario.values, node, at) === actualExpiry;
     }
     if (!isLater) return { kind: "reckoned", tick: null, cause: null };
   }

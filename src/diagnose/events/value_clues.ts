@@ -27,16 +27,20 @@ export function valueClues(
 ): ValueClue[] {
   if (expected?.["kind"] !== "sent" || !first?.member.startsWith("contents.")) return [];
   const path = first.member.slice("contents.".length);
-  const [right, own, got] = [contentsOf(expected), contentsOf(actual), contentsOf(cause.event)];
+  const [right, actualValues, receivedValues] = [
+    contentsOf(expected),
+    contentsOf(actual),
+    contentsOf(cause.event),
+  ];
   const placesOf = (name: string): ValueClue[] => {
-    const value = own.get(name) ?? "";
+    const value = actualValues.get(name) ?? "";
     if (!/^[\d.]*[1-9][\d.]*$/.test(value) || (!value.includes(".") && Number(value) < SMALLEST))
       return [];
     // A term and an index are only equal by chance.
     const isTerm = (one: string) => one.includes(scope.reign?.word ?? "");
     const isEqual = ([other, one]: [string, string]) =>
       one === value && (value.includes(".") || isTerm(other) === isTerm(name));
-    const carried = [...got].filter(isEqual);
+    const carried = [...receivedValues].filter(isEqual);
     const inState = Object.entries(state)
       .filter(([column]) => !timers.some(({ deadline }) => deadline === column))
       .map(([column, one]) => ofPeer(column, String(one), expected["to"]))
@@ -49,7 +53,7 @@ export function valueClues(
   // A whole zxid or ballot says more than its part.
   const names = [path.replace(/\.\w+$/, ""), path];
   const places = names.map(placesOf).find((found) => found.length > 0) ?? [];
-  const by = Number(own.get(path)) - Number(right.get(path));
+  const by = Number(actualValues.get(path)) - Number(right.get(path));
   return [
     ...(by === 1 || by === -1 ? [{ kind: "off", by } as const] : []),
     ...(places.length > MAX_PLACES ? [] : places),

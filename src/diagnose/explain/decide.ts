@@ -35,7 +35,7 @@ export async function decidingScenario(
   runContext?: RunContext,
 ): Promise<Deciding | null> {
   const { lab } = runs;
-  const asked = candidates.slice(0, CANDIDATES);
+  const compared = candidates.slice(0, CANDIDATES);
   const draws = new Draws({ hi: 0, lo: 1 });
   let best: Deciding | null = null;
   for (let i = 0; i < SCENARIOS; i++) {
@@ -43,7 +43,7 @@ export async function decidingScenario(
     const scenario = lab.scenario(draw(draws));
     if (scenario.steps === 0 || scenario.steps > work / 4 || seen.has(scenario.flags)) continue;
     const outcomes = new Set<number | null>();
-    for (const one of asked) {
+    for (const one of compared) {
       const parts = one.map(({ part }) => part);
       const start = () => runs.start(parts, scenario, { message_limit: work });
       const every = of === "end" ? Number.POSITIVE_INFINITY : 1;
@@ -52,7 +52,7 @@ export async function decidingScenario(
     }
     if (outcomes.has(null) || outcomes.size <= (best?.parts ?? 1)) continue;
     best = { scenario, parts: outcomes.size };
-    if (best.parts === asked.length) return best;
+    if (best.parts === compared.length) return best;
   }
   return best;
 }
@@ -70,7 +70,7 @@ const ALIKE_WORK = 4000;
 export async function tellingAlikeApart(
   runs: ChangedRuns,
   { candidates: [candidate, ...others], findings: [finding] }: EvidenceDiagnosis,
-  what: Asked,
+  options: Asked,
   runContext?: RunContext,
 ): Promise<Deciding | null> {
   if (candidate === undefined || finding === undefined || others.length > 0) return null;
@@ -86,7 +86,7 @@ export async function tellingAlikeApart(
     : decidingScenario(
         runs,
         [candidate, ...alike.slice(0, MAX)],
-        { ...what, work: ALIKE_WORK },
+        { ...options, work: ALIKE_WORK },
         runContext,
       );
 }

@@ -67,9 +67,9 @@ class Confirmation {
     while (diagnosis !== null && diagnosis.candidates.length > 0 && !program.isOver()) {
       const { candidates } = diagnosis;
       const of = [...this.cases.values()].some(isWhole) ? "states" : "end";
-      const telling = await tellingAlikeApart(runs, diagnosis, { seen: asked, of });
+      const deciding = await tellingAlikeApart(runs, diagnosis, { seen: asked, of });
       const drawn = await freshScenarios(this.seen, candidates, runs, { asked });
-      const fresh = telling === null ? drawn : [telling.scenario, ...drawn];
+      const fresh = deciding === null ? drawn : [deciding.scenario, ...drawn];
       if (fresh.length === 0 || !(await this.observe(fresh))) break;
       for (const { flags } of fresh) asked.add(flags);
       diagnosis = await this.diagnose();
@@ -107,8 +107,8 @@ class Confirmation {
     const now = this.cases.get(first.scenario.flags) as CaseEvidence;
     const hasEvents = (now.events ?? null) !== null;
     if (!hasEvents && isWhole(now) === isWhole(first)) return false;
-    const open = hasEvents ? others : others.filter((one) => !isWhole(one));
-    const more = open.slice(0, isAll ? undefined : LISTED).map(({ scenario }) => scenario);
+    const incomplete = hasEvents ? others : others.filter((one) => !isWhole(one));
+    const more = incomplete.slice(0, isAll ? undefined : LISTED).map(({ scenario }) => scenario);
     if (more.length > 0) await this.observe(more);
     return true;
   }

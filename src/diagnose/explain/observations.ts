@@ -98,12 +98,12 @@ export class Observing {
   private async rightOf(observation: Observation): Promise<Right> {
     const { scenario, digests, sha256, digests_sha256 } = observation;
     const { listed, steps } = scenario;
-    const isTabled =
+    const isPrecomputed =
       listed !== null &&
       digests === null &&
       (sha256 ?? listed.sha256) === listed.sha256 &&
       (digests_sha256 ?? listed.digests_sha256) === listed.digests_sha256;
-    if (isTabled) {
+    if (isPrecomputed) {
       const { sha256, digests_sha256 } = listed;
       return { sha256, digests_sha256, digests: null, work: 0 };
     }

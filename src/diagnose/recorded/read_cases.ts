@@ -60,8 +60,8 @@ export function readCases(
     const recordedFlags = recorded?.get(name)?.flags;
     const quoted = quotedFlags(flags, recordedFlags, (why) => refuse(line, why));
     if (recordedFlags !== quoted) {
-      const doubt = doubtIn(row, rows);
-      if (doubt !== null) refuse(line, doubt);
+      const ambiguity = doubtIn(row, rows);
+      if (ambiguity !== null) refuse(line, ambiguity);
       if (!isUnicode && /[^\0-\x7f]/.test(flags)) {
         refuse(
           line,

@@ -40,8 +40,8 @@ export function ruleOfEvent(
   const { kind, expected, actual, timer, foundation } = first;
   if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
   // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
-  const isOwnAct = lab.events.some((one) => one.kind === actual?.["kind"]);
-  const isInserted = kind === "different" && expected?.["kind"] === "sent" && isOwnAct;
+  const isLabEvent = lab.events.some((one) => one.kind === actual?.["kind"]);
+  const isInserted = kind === "different" && expected?.["kind"] === "sent" && isLabEvent;
   const event = isInserted ? (actual as EventRecord) : wrongEvent(first);
   const member = isInserted ? undefined : first.members[0]?.member;
   const own = timer && ruleOfTimer(lab, timer, String(event["timer"]));
@@ -115,12 +115,12 @@ function ruleOfContents(
 ): Suspect {
   const { expected, actual, cause } = first;
   const { sends = {}, sets = {} } = ruleStepsOf(lab);
-  const [right = {}, wrong = {}] = [expected, actual].map(
+  const [right = {}, actualContents = {}] = [expected, actual].map(
     (one) => one?.["contents"] as EventRecord,
   );
   // If both messages agree on a boolean, exclude the steps that send the opposite value.
   const flag = Object.keys(right).find(
-    (key) => typeof right[key] === "boolean" && right[key] === wrong[key],
+    (key) => typeof right[key] === "boolean" && right[key] === actualContents[key],
   );
   const steps =
     sends[`${expected?.["type"]} ${right[flag ?? ""]}`] ?? sends[String(expected?.["type"])] ?? [];

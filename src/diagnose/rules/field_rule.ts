@@ -34,16 +34,17 @@ export function ruleOfField(
 
   const changing = causes.filter(({ isChanging }) => isChanging);
   const sections = (changing.length > 0 ? changing : causes).map(({ cause }) => cause.section);
-  const ticking = causes.every(({ cause }) => cause.by === "timer") ? role : undefined;
-  const pathsTo = (...effects: Effect[]) => pathsToEffect(lab, sections, effects, ticking);
+  const tickRole = causes.every(({ cause }) => cause.by === "timer") ? role : undefined;
+  const pathsTo = (...effects: Effect[]) => pathsToEffect(lab, sections, effects, tickRole);
   const [due, taken] = [roles.due, roles.taken].map((one) =>
     one === role ? undefined : sets[`${lab.scope.state} ${one}`],
   );
   const changed = name.replace(/_len$/, "");
   const isSending = anyOf(Object.values(sends).flat());
-  const naming: Effect = (step) => step.names?.includes(changed) === true && !isSending(step);
+  const mentionsField: Effect = (step) =>
+    step.names?.includes(changed) === true && !isSending(step);
   const entering = name === lab.scope.state ? (taken ?? due) : undefined;
-  const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), naming)
+  const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), mentionsField)
     .map((path) => (entering !== undefined && entering === taken ? upToCondition(path) : path))
     .map((path) => withInputs(lab, path));
   if (changing.length > 0 || entering !== undefined) return { paths };
@@ -52,7 +53,7 @@ export function ruleOfField(
   // and any procedure that changes the role.
   const likelier = paths.map((path) => {
     if (path.rules.length === 1 && path.steps.length > 0) return path;
-    const [named, entered] = [naming, anyOf(due)].map((effect) =>
+    const [named, entered] = [mentionsField, anyOf(due)].map((effect) =>
       pathsTo(effect).find(({ rules, steps }) => rules[0] === path.rules[0] && steps.length > 0),
     );
     if (named?.rules.length === 1 && ruleOf(lastOf(named))?.kind === "handler") return named;

@@ -40,9 +40,9 @@ export function pathsToEffect(
     const reached = [...effects.map((effect) => pathsTo(all, effect)), all.slice(0, 1)];
     const rank = reached.findIndex((paths) => paths.length > 0);
     const [nearest, ...others] = reached[rank] as [RulePath, ...RulePath[]];
-    const isOfHandler = ruleOf(rule)?.kind === "handler";
+    const isHandler = ruleOf(rule)?.kind === "handler";
     const same = others
-      .slice(0, isOfHandler ? MAX_OTHERS : 0)
+      .slice(0, isHandler ? MAX_OTHERS : 0)
       .flatMap(({ steps }) => steps.slice(-1));
     return { rank, path: withSteps(nearest, same) };
   });

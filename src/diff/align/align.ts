@@ -64,7 +64,7 @@ export function* alignFields(
   actual: Uint8Array,
   limits: AlignmentLimits = LIMITS_OF_ALIGNMENT,
   meter: Meter = { steps: 0 },
-  isOfLayout: (dump: Uint8Array) => boolean = () => false,
+  fitsLayout: (dump: Uint8Array) => boolean = () => false,
 ): Work<Alignment | NoAlignment> {
   const interpretation = yield* interpret({
     map,
@@ -72,7 +72,7 @@ export function* alignFields(
     actual,
     limits,
     meter,
-    isReadable: isOfLayout,
+    isReadable: fitsLayout,
   });
   if (typeof interpretation === "string") return { skipped: interpretation };
   return yield* alignmentOf(interpretation, map, expected, actual);
@@ -125,8 +125,8 @@ export function aligningDumps(
   actual: Uint8Array,
   limits?: AlignmentLimits,
 ): Work<Alignment | NoAlignment> {
-  const isOfLab = (dump: Uint8Array) => isReadable(map, dump);
-  return alignFields(map, expected, actual, limits, undefined, isOfLab);
+  const fitsLayout = (dump: Uint8Array) => isReadable(map, dump);
+  return alignFields(map, expected, actual, limits, undefined, fitsLayout);
 }
 
 /** Fields by their number in the dump, both ends included. */

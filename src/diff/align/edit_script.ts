@@ -219,20 +219,20 @@ export interface Change extends Stretch {
 
 /** Adds the equal ranges between the changes. `size` is the length of the expected dump. */
 export function tile(changes: readonly Change[], size: number): Stretch[] {
-  const stretches: Stretch[] = [];
+  const ranges: Stretch[] = [];
   let [expected_offset, actual_offset] = [0, 0];
   const equal = (until: number) => {
     const length = until - expected_offset;
     if (length === 0) return;
     const sizes = { expected_size: length, actual_size: length };
-    stretches.push({ kind: "equal", expected_offset, actual_offset, ...sizes });
+    ranges.push({ kind: "equal", expected_offset, actual_offset, ...sizes });
   };
   for (const change of changes) {
     equal(change.expected_offset);
-    stretches.push(change);
+    ranges.push(change);
     expected_offset = change.expected_offset + change.expected_size;
     actual_offset = change.actual_offset + change.actual_size;
   }
   equal(size);
-  return stretches;
+  return ranges;
 }

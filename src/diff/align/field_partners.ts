@@ -66,7 +66,7 @@ class FieldPartners {
   }
 
   take({ what, expected, actual }: Found): void {
-    const { expected: inExpected, actual: inActual, unmatchedDepths: alone } = this;
+    const { expected: inExpected, actual: inActual, unmatchedDepths } = this;
     const isPair = expected !== NONE && actual !== NONE;
     const areValues =
       isPair && inExpected.shape(expected) === "value" && inActual.shape(actual) === "value";
@@ -77,21 +77,22 @@ class FieldPartners {
         tree.firstField(node),
         tree.fieldAfter(node),
       );
-    if (expected !== NONE) mark(inExpected, expected, alone[0]);
-    if (actual !== NONE) mark(inActual, actual, alone[1]);
+    if (expected !== NONE) mark(inExpected, expected, unmatchedDepths[0]);
+    if (actual !== NONE) mark(inActual, actual, unmatchedDepths[1]);
   }
 
   *finish(): Work<PairedFields> {
-    const { expected, actual, unmatchedDepths: alone } = this;
+    const { expected, actual, unmatchedDepths } = this;
     const counter = new YieldCounter();
     const partners = new Int32Array(expected.numbers.at(-1) as number).fill(-1);
     const depths = new Int32Array(actual.numbers.at(-1) as number).fill(UNNAMED);
     const resized = new Set<number>();
-    for (const [j, depth] of alone[1].entries()) depths[actual.numbers[j] as number] = depth;
+    for (const [j, depth] of unmatchedDepths[1].entries())
+      depths[actual.numbers[j] as number] = depth;
     for (let i = 0, j = -1; i < expected.size; i++) {
       if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
-      if (alone[0][i] !== PAIRED) continue;
-      j = alone[1].indexOf(PAIRED, j + 1);
+      if (unmatchedDepths[0][i] !== PAIRED) continue;
+      j = unmatchedDepths[1].indexOf(PAIRED, j + 1);
       this.changeUpTo(i, j);
       const one = expected.bytes.subarray(expected.startOfField(i), expected.endOfField(i));
       const other = actual.bytes.subarray(actual.startOfField(j), actual.endOfField(j));

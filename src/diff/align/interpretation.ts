@@ -86,14 +86,17 @@ export interface Interpretation extends ExplainedChanges {
  * integers a shift may look like a swap. Elements in another order are reported even if the rest can only be compared by
  * offset. Orders are searched for in dumps of at most `limits.ordered_bytes`, because that takes a table of the whole dump.
  */
-export function* interpret(given: Alignable): Work<Interpretation | Skipped> {
-  const { map, expected, actual, limits } = given;
+export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
+  const { map, expected, actual, limits } = input;
   const { prefix, suffix } = equalEnds(expected, actual);
   const larger = Math.max(expected.length, actual.length);
   if (expected.length === actual.length && prefix === larger) return "equal";
   if (larger - prefix - suffix > limits.bytes) return "too-large";
-  const asItIs = yield* bestReading(given);
-  const plain = typeof asItIs === "string" ? asItIs : { ...asItIs, order: null };
+  const withoutReordering = yield* bestReading(input);
+  const plain =
+    typeof withoutReordering === "string"
+      ? withoutReordering
+      : { ...withoutReordering, order: null };
   // A single gap is a good explanation already, and in a large dump a second search would be expensive.
   if (larger > limits.ordered_bytes || (typeof plain !== "string" && isOneGap(plain))) return plain;
   const whole = yield* FieldTable.of(map, expected);
@@ -105,7 +108,7 @@ export function* interpret(given: Alignable): Work<Interpretation | Skipped> {
     whole.release();
     return plain;
   }
-  const inOrder = { ...given, actual: order.undone };
+  const inOrder = { ...input, actual: order.undone };
   const better = yield* bestReading(inOrder);
   const rest = typeof better === "string" ? yield* readByOffset(inOrder, order) : better;
   if (rest === null) return plain;
@@ -128,10 +131,10 @@ export function* readChanges(
 }
 
 /** Compares by offset after the order of elements was restored; null if there is no such order or too much differs. */
-function* readByOffset(given: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
-  const { expected, actual, limits } = given;
+function* readByOffset(input: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
+  const { expected, actual, limits } = input;
   if (repeats.length === 0 || costByOffset(expected, actual, FEW_GAPS) > limits.cost) return null;
-  return yield* readChanges(given, scriptByOffset(expected, actual));
+  return yield* readChanges(input, scriptByOffset(expected, actual));
 }
 
 function isOneGap({ changes }: Pick<ExplainedChanges, "changes">): boolean {
@@ -164,8 +167,8 @@ function isBetter(
   than: ExplainedChanges,
   actual: Uint8Array,
 ): boolean {
-  const [inExpected, inActual] = [lengthOf(explained, actual), lengthOf(than, actual)];
-  return inExpected !== inActual ? inExpected < inActual : unaligned(explained) < unaligned(than);
+  const [length, otherLength] = [lengthOf(explained, actual), lengthOf(than, actual)];
+  return length !== otherLength ? length < otherLength : unaligned(explained) < unaligned(than);
 }
 
 function unaligned({ changes }: ExplainedChanges): number {
@@ -178,28 +181,28 @@ function unaligned({ changes }: ExplainedChanges): number {
  * dump is rejected: it merely spells out the submission, for example the dump of another scenario. A single gap is always
  * accepted, whatever it contains, for example a banner before the dump.
  */
-function* bestReading(given: Alignable): Work<ExplainedChanges | Skipped> {
-  const { map, expected, actual, limits, isReadable } = given;
+function* bestReading(input: Alignable): Work<ExplainedChanges | Skipped> {
+  const { map, expected, actual, limits, isReadable } = input;
   const isSmall = Math.max(expected.length, actual.length) <= limits.paired_bytes;
   const isPaired = isSmall && !areEqual(expected, actual) && isReadable(actual);
   const areSameFields = isPaired && haveSameFields(map, expected, actual);
   if (isPaired && !areSameFields) {
     const { changes } = yield* pairFields([map, expected], [map, actual]);
-    return yield* readChanges(given, changes, true);
+    return yield* readChanges(input, changes, true);
   }
   let best: ExplainedChanges | null = null;
   let reason: Skipped = areSameFields ? "by-offset-is-as-good" : "too-different";
   for (const costs of [FEW_GAPS, MANY_GAPS]) {
-    const script = yield* usefulScript(given, costs);
+    const script = yield* usefulScript(input, costs);
     if (typeof script === "string") {
       if (script === "by-offset-is-as-good") reason = script;
       continue;
     }
-    const found = yield* readChanges(given, withReplacements(script));
+    const found = yield* readChanges(input, withReplacements(script));
     if (areSameFields && !isOfFields(found, actual, map.cursor(actual))) continue;
     if (isOneGap(found)) return found;
-    if (lengthOf(found, given.actual) * SAVING > given.expected.length) continue;
-    if (best === null || isBetter(found, best, given.actual)) best = found;
+    if (lengthOf(found, input.actual) * SAVING > input.expected.length) continue;
+    if (best === null || isBetter(found, best, input.actual)) best = found;
   }
   return best ?? reason;
 }
@@ -210,26 +213,26 @@ function* bestReading(given: Alignable): Work<ExplainedChanges | Skipped> {
  * one byte in four of the shorter one may need an edit, beyond the difference in size. A script is also rejected if the
  * expected dump with the other byte order comes closer: then the zeros move within each integer, and nothing is shifted.
  */
-function* usefulScript(given: Alignable, costs: Costs): Work<Change[] | Skipped> {
-  const { expected, actual, limits, meter } = given;
+function* usefulScript(input: Alignable, costs: Costs): Work<Change[] | Skipped> {
+  const { expected, actual, limits, meter } = input;
   const shorter = Math.min(expected.length, actual.length);
-  const inAnyCase = Math.max(expected.length, actual.length) - shorter;
+  const sizeDifference = Math.max(expected.length, actual.length) - shorter;
   const max =
-    inAnyCase === 0
+    sizeDifference === 0
       ? Math.floor(costByOffset(expected, actual, costs) / SAVING)
-      : inAnyCase + Math.floor(shorter / AGREEMENT);
+      : sizeDifference + Math.floor(shorter / AGREEMENT);
   const within = (cost: number) => ({ ...limits, cost: Math.min(limits.cost, cost) });
   const script = yield* alignBytesInSlices(expected, actual, costs, within(max), meter);
   if (script === null) {
     const isSearched = max <= limits.cost && meter.steps <= limits.steps;
-    return inAnyCase === 0 && isSearched ? "by-offset-is-as-good" : "too-different";
+    return sizeDifference === 0 && isSearched ? "by-offset-is-as-good" : "too-different";
   }
   const cost = costOf(script, costs);
   // The search is skipped for a single gap, so its limit doesn't apply there.
   if (cost > max || !hasInCommon(expected, script)) return "too-different";
-  if (cost > inAnyCase + costs.gap && expected.length <= limits.ordered_bytes) {
+  if (cost > sizeDifference + costs.gap && expected.length <= limits.ordered_bytes) {
     const otherOrder = yield* alignBytesInSlices(
-      swapByteOrder(given),
+      swapByteOrder(input),
       actual,
       costs,
       within(cost - 1),

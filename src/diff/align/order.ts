@@ -183,7 +183,7 @@ function findSwap(
   undone: Uint8Array,
   shift: number,
 ): FoundSwap | null {
-  const showing: number[] = [];
+  const visibleAt: number[] = [];
   const places: [start: number, end: number][] = [];
   for (const field of fields) {
     const middle = field + first.to - first.from;
@@ -200,11 +200,11 @@ function findSwap(
       const after = middle + second.to - second.from;
       const isFixed = [field - 1, after].some((other) => agrees(table, other, undone, shift));
       if (!isFixed) return null;
-      showing.push(field);
+      visibleAt.push(field);
     }
     places.push([start, end]);
   }
-  if (showing.length === 0) return null;
+  if (visibleAt.length === 0) return null;
   for (const [start, end] of places) undone.set(table.dump.subarray(start, end), start + shift);
-  return { first, second, visibleAt: showing, total: places.length };
+  return { first, second, visibleAt, total: places.length };
 }

@@ -80,16 +80,16 @@ function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
 }
 
 export function swapsOf(table: FieldTable, found: readonly FoundSwap[]): Swap[] {
-  return found.map(({ first, second, visibleAt: showing, total }) => {
+  return found.map(({ first, second, visibleAt, total }) => {
     const group = first.kind.slice(0, Math.max(0, first.kind.lastIndexOf(".")));
-    const field = showing[0] as number;
+    const field = visibleAt[0] as number;
     const inGroup = table.leaf(field).kind.length - group.length;
     const middle = field + sizeOf(first);
     return {
       first: first.kind,
       second: second.kind,
       group,
-      count: showing.length,
+      count: visibleAt.length,
       total,
       owner: group === "" ? "" : table.path(field).slice(0, -inGroup),
       first_values: samples(table, field, middle),

@@ -182,9 +182,10 @@ class GapSearch {
         isZero &&= areZeros(bytesAt(cursor, actual));
       } else if (isSampled(cursor, leaf)) {
         const path = cursor.path();
-        const right = this.sample.get(path);
+        const expectedField = this.sample.get(path);
         if (start !== null) next ||= path;
-        if (right && areEqual(right.bytes, bytesAt(cursor, actual))) wrong.delete(path);
+        if (expectedField && areEqual(expectedField.bytes, bytesAt(cursor, actual)))
+          wrong.delete(path);
       }
     });
     return start && { ...start, gap, next, wrong, widened: isZero ? start.widened : null };

@@ -16,20 +16,21 @@ export function slideGaps(
 ): Change[] {
   const votes = new Map<string, number>();
   for (const [i, change] of changes.entries()) {
-    const spots = spotsFor(table, actual, change, changes[i - 1], changes[i + 1]);
-    for (const label of new Set(spots.map((spot) => spot.label))) {
+    const placements = spotsFor(table, actual, change, changes[i - 1], changes[i + 1]);
+    for (const label of new Set(placements.map((placement) => placement.label))) {
       votes.set(label, (votes.get(label) ?? 0) + 1);
     }
   }
   const slid: Change[] = [];
   for (const [i, change] of changes.entries()) {
-    const spots = spotsFor(table, actual, change, slid.at(-1), changes[i + 1]);
+    const placements = spotsFor(table, actual, change, slid.at(-1), changes[i + 1]);
     let best: Spot | undefined;
-    for (const spot of spots) if (!best || isBetter(spot, best, votes)) best = spot;
+    for (const placement of placements)
+      if (!best || isBetter(placement, best, votes)) best = placement;
     if (best === undefined) slid.push(change);
     else {
       // A single gap isn't split: nothing suggests that the program writes wider integers elsewhere.
-      const parts = changes.length > 1 ? split(table, actual, change, spots) : null;
+      const parts = changes.length > 1 ? split(table, actual, change, placements) : null;
       slid.push(...(parts ?? [move(change, best.offset)]));
     }
   }
@@ -50,11 +51,11 @@ function split(
   table: FieldTable,
   actual: Uint8Array,
   change: Change,
-  spots: readonly Spot[],
+  placements: readonly Spot[],
 ): Change[] | null {
   const { actual_offset: start, actual_size: size } = change;
   if (size === 0 || !areZeros(actual.subarray(start, start + size))) return null;
-  const ends = spots.filter(({ offset }) => offset > 0 && table.isBoundary(offset));
+  const ends = placements.filter(({ offset }) => offset > 0 && table.isBoundary(offset));
   const fields = [...new Set(ends.map(({ offset }) => table.fieldAt(offset - 1)))];
   for (const width of WIDTHS) {
     const wider = fields
@@ -102,12 +103,12 @@ interface Spot {
   readonly preference: number;
 }
 
-function isBetter(spot: Spot, than: Spot, votes: ReadonlyMap<string, number>): boolean {
-  if (spot.rank !== than.rank) return spot.rank < than.rank;
-  const [expected, actual] = [votes.get(spot.label) ?? 0, votes.get(than.label) ?? 0];
-  if (expected !== actual) return expected > actual;
-  if (spot.preference !== than.preference) return spot.preference < than.preference;
-  return spot.offset < than.offset;
+function isBetter(placement: Spot, than: Spot, votes: ReadonlyMap<string, number>): boolean {
+  if (placement.rank !== than.rank) return placement.rank < than.rank;
+  const [count, otherCount] = [votes.get(placement.label) ?? 0, votes.get(than.label) ?? 0];
+  if (count !== otherCount) return count > otherCount;
+  if (placement.preference !== than.preference) return placement.preference < than.preference;
+  return placement.offset < than.offset;
 }
 
 /** How many bytes a gap can be moved to either side without changing the result. */
@@ -123,12 +124,12 @@ function slackOf(
   const bytes = isInserted ? actual : expected;
   const start = isInserted ? change.actual_offset : change.expected_offset;
   const size = change.expected_size + change.actual_size;
-  const roomBefore = change.expected_offset - (before ? endOf(before) : 0);
-  const roomAfter = (after?.expected_offset ?? expected.length) - endOf(change);
+  const maxLeft = change.expected_offset - (before ? endOf(before) : 0);
+  const maxRight = (after?.expected_offset ?? expected.length) - endOf(change);
   let left = 0;
-  while (left < roomBefore && bytes[start - left - 1] === bytes[start - left - 1 + size]) left++;
+  while (left < maxLeft && bytes[start - left - 1] === bytes[start - left - 1 + size]) left++;
   let right = 0;
-  while (right < roomAfter && bytes[start + right] === bytes[start + right + size]) right++;
+  while (right < maxRight && bytes[start + right] === bytes[start + right + size]) right++;
   return { left, right };
 }
 

@@ -71,10 +71,10 @@ export function* searchWay(
   meter: Meter,
 ): Work<number[] | null> {
   const traces: Trace[] = [];
-  const way = yield* traceWay(from, to, costs, limits, meter, traces);
+  const steps = yield* traceWay(from, to, costs, limits, meter, traces);
   // The traces take up to 16 MiB, and are old enough that the garbage collector would free them late.
   for (const { reachedBy } of traces.slice(FEW_TRACES)) release(reachedBy);
-  return way;
+  return steps;
 }
 
 /** The first traces are too small to be worth freeing. */
@@ -113,12 +113,12 @@ function* traceWay(
     for (let diagonal = lowest; diagonal <= highest; diagonal++) {
       const k = middle + diagonal;
       const opened = (openable[k - 1] as number) + 1;
-      const wentOn = ((inserted as Int32Array)[k - 1] as number) + 1;
-      let insertion = Math.max(opened, wentOn);
+      const extended = ((inserted as Int32Array)[k - 1] as number) + 1;
+      let insertion = Math.max(opened, extended);
       if (insertion > to.length) insertion = NOWHERE;
       const openedRemoval = openable[k + 1] as number;
-      const removalWentOn = (removed as Int32Array)[k + 1] as number;
-      let removal = Math.max(openedRemoval, removalWentOn);
+      const extendedRemoval = (removed as Int32Array)[k + 1] as number;
+      let removal = Math.max(openedRemoval, extendedRemoval);
       if (removal - diagonal > from.length) removal = NOWHERE;
       let furthest = cost === 0 ? 0 : (substitutable[k] as number) + 1;
       if (furthest > to.length || furthest - diagonal > from.length) furthest = NOWHERE;
@@ -131,8 +131,8 @@ function* traceWay(
         furthest = removal;
         by = BY_REMOVAL;
       }
-      if (wentOn >= opened) by |= INSERTION_GOES_ON;
-      if (removalWentOn >= openedRemoval) by |= REMOVAL_GOES_ON;
+      if (extended >= opened) by |= INSERTION_GOES_ON;
+      if (extendedRemoval >= openedRemoval) by |= REMOVAL_GOES_ON;
       (insertions as Int32Array)[k] = insertion;
       (removals as Int32Array)[k] = removal;
       reachedBy[diagonal - lowest] = by;
@@ -176,9 +176,9 @@ function stepsBack(traces: readonly Trace[], costs: Costs, end: number): number[
       continue;
     }
     const isInsertion = by === BY_INSERTION;
-    const goesOn = isInsertion ? INSERTION_GOES_ON : REMOVAL_GOES_ON;
+    const extendedFlag = isInsertion ? INSERTION_GOES_ON : REMOVAL_GOES_ON;
     const towards = isInsertion ? -1 : 1;
-    while ((reached() & goesOn) !== 0) {
+    while ((reached() & extendedFlag) !== 0) {
       steps.push(isInsertion ? STEP.extendInsertion : STEP.extendRemoval);
       cost -= GAP_BYTE_COST;
       diagonal += towards;

@@ -78,7 +78,7 @@ const SIDES = ["expected", "actual"] as const;
 export async function compareBinary(
   files: TwoFiles,
   candidates: readonly Candidate[],
-  parts: NamedParts,
+  settings: NamedParts,
   runContext: RunContext | undefined,
   shared: Shared = {
     runContext,
@@ -87,10 +87,16 @@ export async function compareBinary(
     ignoredEntryMembers: [],
   },
 ): Promise<BinaryFindings> {
-  const { read, possible, failed } = await recognise(files, candidates, parts.reader, runContext);
-  const binary = read && (await new Comparison(read, parts, shared).run());
+  const { read, possible, failed } = await recognise(
+    files,
+    candidates,
+    settings.reader,
+    runContext,
+  );
+  const binary = read && (await new Comparison(read, settings, shared).run());
   // Only the outermost file throws, because it may have a difference outside the packed file that hit a limit.
-  if (binary !== null && shared.depth === 0 && !selectionOf(parts).isEmpty) refuseCutShort(binary);
+  if (binary !== null && shared.depth === 0 && !selectionOf(settings).isEmpty)
+    refuseCutShort(binary);
   // If neither content unpacks, the magic number may have matched by chance.
   const wrapped = binary?.parseErrors.filter(
     ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
@@ -116,14 +122,17 @@ function refuseCutShort({ diff: { total }, parseErrors }: BinaryDiff): void {
 }
 
 /** Compares two unpacked files in their own format. */
-async function compareContents(files: TwoFiles, parts: NamedParts, shared: Shared) {
+async function compareContents(files: TwoFiles, settings: NamedParts, shared: Shared) {
   const { runContext, depth } = shared;
-  const kind = await recogniseFiles(files, parts, runContext);
-  const text = await compareFormats(files, kind, parts, runContext);
+  const kind = await recogniseFiles(files, settings, runContext);
+  const text = await compareFormats(files, kind, settings, runContext);
   const { binary, doubts } =
-    isAboutLines(text, parts) && !shared.isLookup
+    isAboutLines(text, settings) && !shared.isLookup
       ? { binary: null, doubts: [] }
-      : await compareBinary(files, kind.binary, parts, runContext, { ...shared, depth: depth + 1 });
+      : await compareBinary(files, kind.binary, settings, runContext, {
+          ...shared,
+          depth: depth + 1,
+        });
   return { found: binary ?? text, text, binary, doubts };
 }
 
@@ -153,16 +162,16 @@ class Comparison {
   private hasOtherContent = false;
   private hasSameEntries: boolean;
 
-  constructor(read: Recognised, parts: NamedParts, shared: Shared) {
+  constructor(read: Recognised, settings: NamedParts, shared: Shared) {
     this.read = read;
     this.trees = treesOf(read.files) as [BinaryTree, BinaryTree];
-    this.settings = parts;
+    this.settings = settings;
     this.wrapped = wrappedIn(this.trees);
     const isArchive = this.wrapped === "entries";
     const ignoredPaths = [
-      ...new Set([...parts.ignoredPaths, ...(isArchive ? shared.ignoredEntryMembers : [])]),
+      ...new Set([...settings.ignoredPaths, ...(isArchive ? shared.ignoredEntryMembers : [])]),
     ];
-    this.selection = selectionIn(this.trees, { ...parts, ignoredPaths });
+    this.selection = selectionIn(this.trees, { ...settings, ignoredPaths });
     this.shared = isArchive
       ? { ...shared, ignoredEntryMembers: namesOfMembers(this.selection) }
       : shared;
@@ -174,7 +183,7 @@ class Comparison {
   }
 
   async run(): Promise<BinaryDiff> {
-    const { trees, settings: parts, parseErrors, read, selection } = this;
+    const { trees, settings, parseErrors, read, selection } = this;
     const { runContext } = this.shared;
     const counter = runContext?.counter ?? new YieldCounter();
     // The differ can't wait for a promise, so it pauses until the packed files have been compared.
@@ -193,7 +202,12 @@ class Comparison {
       const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
     };
-    const options = { listed: parts.listed, counter, packed, ...(this.hasSameEntries && { each }) };
+    const options = {
+      listed: settings.listed,
+      counter,
+      packed,
+      ...(this.hasSameEntries && { each }),
+    };
     const work = diff(...trees, selection, options);
     let step = work.next();
     for (; !step.done; step = work.next()) {
@@ -205,7 +219,7 @@ class Comparison {
     // After a parse error, a name that wasn't found may be in the unread rest.
     const uncompared =
       parseErrors.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
-    const idle =
+    const notFound =
       parseErrors.length > 0
         ? []
         : await runInSlices(
@@ -223,7 +237,9 @@ class Comparison {
       hasSameEntries: this.hasSameEntries,
       notes: [
         // Prefer the content's own note, which may suggest the intended name.
-        ...idle.filter((note) => !("name" in note) || !lacks([...this.notes.values()], note.name)),
+        ...notFound.filter(
+          (note) => !("name" in note) || !lacks([...this.notes.values()], note.name),
+        ),
         ...this.notes.values(),
         ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],
@@ -252,15 +268,15 @@ class Comparison {
 
   /** Records which `--only` names a packed file has, by comparing it with itself. */
   private async lookUp(file: Packed, scope: Scope): Promise<void> {
-    const { givenAs, ...parts } = this.innerSettings([file, file], scope);
+    const { givenAs, ...settings } = this.innerSettings([file, file], scope);
     try {
       const bytes = await this.unpack(file);
-      const { found } = await compareContents([bytes, bytes], parts, {
+      const { found } = await compareContents([bytes, bytes], settings, {
         ...this.shared,
         isLookup: true,
       });
       if (found === null || found.format === TEXT_ROW.name) return;
-      this.noteCompared(parts.only.filter((name) => !lacks(found.notes, name)).map(givenAs));
+      this.noteCompared(settings.only.filter((name) => !lacks(found.notes, name)).map(givenAs));
     } catch (error) {
       if (error instanceof TooLarge) throw new CutShort(error.message);
       if (!(error instanceof Broken || error instanceof NothingCompared)) throw error;
@@ -272,8 +288,12 @@ class Comparison {
   }
 
   private innerSettings(packed: readonly Packed[], scope: Scope) {
-    const { settings: parts, read } = this;
-    return { ...parts, ...namesInside(scope, parts), ...readingInside(packed, read.name, parts) };
+    const { settings, read } = this;
+    return {
+      ...settings,
+      ...namesInside(scope, settings),
+      ...readingInside(packed, read.name, settings),
+    };
   }
 
   private async unpack(file: Packed): Promise<Uint8Array> {
@@ -345,18 +365,20 @@ class Comparison {
   /** Compares the differing contents of two packed files like top-level files. */
   private async compareUnpacked(
     files: TwoFiles,
-    parts: NamedParts,
+    settings: NamedParts,
     givenAs: (name: string) => string,
     addParseError: (parseError: FileParseError) => void,
   ): Promise<Diff> {
-    const { found, text, binary, doubts } = await compareContents(files, parts, this.shared);
+    const { found, text, binary, doubts } = await compareContents(files, settings, this.shared);
     // In an archive, a name that one entry lacks may be meant for another.
     const notes =
-      this.wrapped === "file" ? [...doubts, ...(found?.notes ?? unappliedNotes(parts))] : [];
+      this.wrapped === "file" ? [...doubts, ...(found?.notes ?? unappliedNotes(settings))] : [];
     for (const note of notes) this.notes.set(JSON.stringify(note), note);
     this.hasSameEntries = this.wrapped === "file" && binary?.hasSameEntries === true;
     if (found === null) return asBytes(files, NO_DIFF);
-    this.noteCompared((parts.only ?? []).filter((name) => !lacks(found.notes, name)).map(givenAs));
+    this.noteCompared(
+      (settings.only ?? []).filter((name) => !lacks(found.notes, name)).map(givenAs),
+    );
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const parseError of binary?.parseErrors ?? []) addParseError(parseError);
     const ignored = text !== null && binary === null ? text.ignored : found.diff.ignored;

@@ -29,7 +29,7 @@ export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | nu
  * Resolves the user's names in these trees. A name that a wrapper lacks refers to its content; in a list, to that member of every
  * element.
  */
-export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Selection {
+export function selectionIn(trees: readonly BinaryTree[], settings: NamedParts): Selection {
   const wrapped = wrappedIn(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule | Rule[] => {
@@ -48,7 +48,7 @@ export function selectionIn(trees: readonly BinaryTree[], parts: NamedParts): Se
     const each = wrapped === "entries" && name !== null ? [ANY] : [];
     return isOwn ? rule : { ...rule, path: [{ name: CONTENT }, ...each, ...rule.path] };
   };
-  return selectionOf(parts).mapRules((rule) => placed(withoutMagicTag(rule, trees)));
+  return selectionOf(settings).mapRules((rule) => placed(withoutMagicTag(rule, trees)));
 }
 
 /** CBOR's magic tag has no node, but paths that users have saved may begin with it. */

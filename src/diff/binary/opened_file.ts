@@ -19,12 +19,12 @@ export interface OpenedFile {
 
 export async function openFile(
   bytes: Uint8Array,
-  parts: Pick<NamedParts, "as" | "reader" | "fileNames">,
+  settings: Pick<NamedParts, "as" | "reader" | "fileNames">,
   inflate: Inflate = inflaterFor(undefined),
   depth = 0,
 ): Promise<OpenedFile> {
-  const { binary } = kindOfFiles([bytes, bytes], parts);
-  const { read } = await recognise([bytes], binary, parts.reader);
+  const { binary } = kindOfFiles([bytes, bytes], settings);
+  const { read } = await recognise([bytes], binary, settings.reader);
   const packed = new Map<number, OpenedFile | Broken>();
   if (read === null) return { bytes, read, packed };
   const tree = treesOf(read.files)[0] as BinaryTree;
@@ -35,7 +35,7 @@ export async function openFile(
     if (file === null) continue;
     try {
       if (depth === LIMITS.nested_files) throw tooDeep();
-      const inside = { ...parts, ...readingInside([file, file], read.name, parts) };
+      const inside = { ...settings, ...readingInside([file, file], read.name, settings) };
       packed.set(node, await openFile(await file.unpack(inflate), inside, inflate, depth + 1));
     } catch (error) {
       if (!(error instanceof Broken)) throw error;

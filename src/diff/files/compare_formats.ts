@@ -43,21 +43,21 @@ interface Read extends Opened {
 export async function compareFormats(
   files: TwoFiles,
   kind: Kind,
-  parts: NamedParts,
+  settings: NamedParts,
   runContext: RunContext | undefined,
 ): Promise<FormatDiff | null> {
-  const { ignoredPaths, listed, start } = parts;
+  const { ignoredPaths, listed, start } = settings;
   const { contents } = kind;
   const counter = runContext?.counter ?? new YieldCounter();
   const both = [contents[0].bytes, contents[1].bytes] as const;
   const masks = ignoredPaths.filter(isMaskName);
-  const selection = selectionOf(parts);
+  const selection = selectionOf(settings);
   const options = {
     selection,
     masks,
     linesBefore: start?.line,
-    isNamed: !!parts.as,
-    fileNames: parts.fileNames,
+    isNamed: !!settings.as,
+    fileNames: settings.fileNames,
     counter,
   };
   const { read, refusals } = await firstReading(contents, kind.rows(), options, runContext);
@@ -72,15 +72,15 @@ export async function compareFormats(
   const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
   const comparing = row.hasLines ? noticeVarying(compare, masks, lineCount) : compare([]);
   const pass = await runInSlices(comparing, runContext);
-  const isSavedOtherwise = !areSavedAlike(contents);
-  const hasOtherEncoding = isSavedOtherwise && !ignoredPaths.includes(TEXT_ENCODING);
+  const encodingsDiffer = !areSavedAlike(contents);
+  const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
   const ignored = [
     ...pass.diff.ignored.map((one) => (row.hasLines ? describeMask(one) : one)),
-    ...(isSavedOtherwise && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
+    ...(encodingsDiffer && !hasOtherEncoding ? [{ name: TEXT_ENCODING, reason: "--ignore" }] : []),
   ];
   const notes: FormatNote[] = [
-    ...(parts.as !== undefined && parts.as !== row.name
-      ? [{ why: "other-format", name: parts.as } as const]
+    ...(settings.as !== undefined && settings.as !== row.name
+      ? [{ why: "other-format", name: settings.as } as const]
       : []),
     ...(await runInSlices(unappliedNames(read, options), runContext)),
     ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
@@ -92,7 +92,7 @@ export async function compareFormats(
   // Without options, white space in JSON counts too.
   const isSame = pass.diff.isSame && !selection.isEmpty && !hasOtherEncoding;
   if (!isSame && refusals.some(({ isLog }) => isLog)) {
-    const asJson = await matchAsJson(files, parts, runContext);
+    const asJson = await matchAsJson(files, settings, runContext);
     if (asJson !== null) return asJson;
   }
   // As text, JSON has no members or forms that the options could apply to.
@@ -104,8 +104,9 @@ export async function compareFormats(
   }
   const { limit } = refusals.find((one) => one.limit) ?? {};
   if (limit && !isSame && notes.some(isUnappliedName)) throw new CutShort(limit);
-  const isOfFiles = row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
-  const lines = isOfFiles
+  const isPlainLineDiff =
+    row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
+  const lines = isPlainLineDiff
     ? pass
     : isSame
       ? null
@@ -133,30 +134,33 @@ export async function compareFormats(
  * match that the other options give.
  */
 async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunContext | undefined) {
-  const parts = { ...given, ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)) };
-  if (selectionOf(parts).isEmpty) return null;
-  const found = await compareFormats(files, kindOfFiles(files, parts), parts, runContext);
+  const settings = {
+    ...given,
+    ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)),
+  };
+  if (selectionOf(settings).isEmpty) return null;
+  const found = await compareFormats(files, kindOfFiles(files, settings), settings, runContext);
   return found?.isSame ? found : null;
 }
 
 /** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
 export async function absentNames(
   bytes: Uint8Array,
-  parts: NamedParts,
+  settings: NamedParts,
   runContext?: RunContext,
 ): Promise<readonly string[]> {
   const counter = runContext?.counter ?? new YieldCounter();
-  const { contents, rows } = kindOfFiles([bytes, bytes], parts);
+  const { contents, rows } = kindOfFiles([bytes, bytes], settings);
   const options = {
-    selection: selectionOf(parts),
+    selection: selectionOf(settings),
     masks: [],
-    fileNames: parts.fileNames,
-    linesBefore: parts.start?.line,
+    fileNames: settings.fileNames,
+    linesBefore: settings.start?.line,
     counter,
   };
   const named = [...rows()].filter((row) => row !== TEXT_ROW);
   const { read } = await firstReading([contents[0], contents[0]], named, options, runContext);
-  if (read === null) return parts.only ?? [];
+  if (read === null) return settings.only ?? [];
   const absent = await runInSlices(read.selection.uncompared([read.trees[0]], counter), runContext);
   return absent.map(({ text }) => text);
 }

@@ -9,13 +9,13 @@ import type { NamedParts } from "./format_diff.ts";
  */
 export async function recogniseFiles(
   files: TwoFiles,
-  parts: Pick<NamedParts, "as" | "fileNames" | "start">,
+  settings: Pick<NamedParts, "as" | "fileNames" | "start">,
   runContext?: RunContext,
 ): Promise<Kind> {
-  const kind = kindOfFiles(files, parts);
+  const kind = kindOfFiles(files, settings);
   const { contents, binary } = kind;
   const [first] = binary;
-  if (contents[0].encoding === null || !first || first.row.isText || parts.start) return kind;
+  if (contents[0].encoding === null || !first || first.row.isText || settings.start) return kind;
   const { recognise } = await import("../binary/recognise.ts");
   const { read } = await recognise(files, binary, undefined, runContext);
   if (read === null) return { ...kind, binary: [] };

@@ -59,12 +59,14 @@ function suspectsIn({ differences }: Diff): string[] {
   const read = (line: string) => wordsIn(new TextDecoder().decode(times.apply(utf8Bytes(line))));
   // After a lost line, a counter differs in every line too, but both files have its values.
   const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));
-  const news = new Map<string, number>();
+  const newValueCounts = new Map<string, number>();
   for (const [, line] of pairs) {
     for (const [name, word] of read(line)) {
-      if (!known.has(word)) news.set(name, (news.get(name) ?? 0) + 1);
+      if (!known.has(word)) newValueCounts.set(name, (newValueCounts.get(name) ?? 0) + 1);
     }
   }
-  const words = [...news].flatMap(([name, count]) => (2 * count > pairs.length ? [name] : []));
+  const words = [...newValueCounts].flatMap(([name, count]) =>
+    2 * count > pairs.length ? [name] : [],
+  );
   return [...(hasTimes ? [TIMESTAMPS] : []), ...(words.length > MAX_WORDS ? [] : words)];
 }

@@ -26,10 +26,10 @@ export class WrongValues {
 
   /** `read` isn't called once the list is full. */
   add(read: () => readonly WrongValue[]): void {
-    const room = MAX_VALUES - this.list.length;
-    const values = room === 0 ? [NO_VALUE] : read();
-    this.list.push(...values.slice(0, room));
-    this.isAll &&= values.length <= room;
+    const capacity = MAX_VALUES - this.list.length;
+    const values = capacity === 0 ? [NO_VALUE] : read();
+    this.list.push(...values.slice(0, capacity));
+    this.isAll &&= values.length <= capacity;
   }
 
   /** Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong words in them. */

@@ -15,9 +15,9 @@ export function* uncomparedIn(both: Both, selection: Selection): Work<string[]> 
   const absent = yield* selection.uncompared(trees);
   for (const tree of trees) tree.release();
   // A structure may exist but contain only ignored fields.
-  const isIdle = (rule: Rule) =>
+  const selectsNothing = (rule: Rule) =>
     absent.includes(rule) || !both[0].kinds.all.some((kind) => isComparedBy(rule, kind));
-  return selection.only.filter(isIdle).map(({ text }) => text);
+  return selection.only.filter(selectsNothing).map(({ text }) => text);
 }
 
 function isComparedBy(rule: Rule, { leaf, ignored, path }: FieldKind): boolean {

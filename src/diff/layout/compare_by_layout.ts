@@ -63,7 +63,7 @@ export function* compareByLayout(
   const uncompared = yield* uncomparedIn([expectedFields, actualFields], selection);
   if (difference === null) confirmChosen([expectedFields, actualFields], selection, uncompared);
   const first = difference && withWholeEnd(difference, differences);
-  const left = differingLeftovers([expectedFields, expected], [actualFields, actual]);
+  const leftovers = differingLeftovers([expectedFields, expected], [actualFields, actual]);
   const shown = { expected: expectedFields.in(expected), actual: actualFields.in(given) };
   const described = first && wrongField(shown, first);
   // Bytes that no field of `seq` has may still belong to an instance.
@@ -113,8 +113,8 @@ export function* compareByLayout(
       by_index: [...differences.byIndex],
       readings: [readingOf(expectedFields), readingOf(actualFields)],
     },
-    ignored: [...differences.ignored, ...left].slice(0, LIMITS.listed_ignored),
-    ignored_total: differences.ignoredTotal + left.length,
+    ignored: [...differences.ignored, ...leftovers].slice(0, LIMITS.listed_ignored),
+    ignored_total: differences.ignoredTotal + leftovers.length,
   };
   for (const one of [
     expectedFields,

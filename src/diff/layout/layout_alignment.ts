@@ -93,10 +93,12 @@ export function* alignMisread(
   let [at, size] = [0, 0];
   for (const span of ignoredSpans) {
     const [from, until] = rangeOf(actualFields, span.actual);
-    const right = expectedFields.written.subarray(...rangeOf(expectedFields, span.expected));
-    chunks.push(actualFields.written.subarray(at, from), right);
-    size += from - at + right.length;
-    shifts.push({ until: size, shift: from - (size - right.length) });
+    const expectedBytes = expectedFields.written.subarray(
+      ...rangeOf(expectedFields, span.expected),
+    );
+    chunks.push(actualFields.written.subarray(at, from), expectedBytes);
+    size += from - at + expectedBytes.length;
+    shifts.push({ until: size, shift: from - (size - expectedBytes.length) });
     at = until;
   }
   const end = actualFields.written.subarray(at);

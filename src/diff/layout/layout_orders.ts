@@ -43,8 +43,9 @@ export function* findOrders(
   const sorted = isAll ? yield* sortingKey(expected, field, [0, expected.size], first.key) : null;
   const cause = sorted && (yield* findOrder(differences, field, sorted));
   const elements = expected.kinds.all.filter((kind) => kind.field === field);
-  const isAlone = elements.reduce((sum, kind) => sum + expected.count(kind), 0) === sorted?.longest;
-  return { cause, moved: yield* findReordered(differences, isAlone ? sorted : null) };
+  const isOnlyList =
+    elements.reduce((sum, kind) => sum + expected.count(kind), 0) === sorted?.longest;
+  return { cause, moved: yield* findReordered(differences, isOnlyList ? sorted : null) };
 }
 
 /** null unless the first difference is a reordering. `known` is the list's sort order, if already computed. */
@@ -58,8 +59,8 @@ function* findReordered(
   const field = fieldOf(expected, first);
   const count = expected.neighbourCount(first.expected);
   const { key, orders } = known ?? (yield* sortingKey(expected, field, first.expected, first.key));
-  const isTelling = field.key !== null || count >= TELLING_ELEMENTS;
-  const isSorted = isTelling && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
+  const isSignificant = field.key !== null || count >= TELLING_ELEMENTS;
+  const isSorted = isSignificant && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
   const path = pathOfList(expected, first);
   const sortedBy = count < TELLING_ELEMENTS ? null : yield* wrongSorter(differences, first);
   return { of: "elements", path, key, count, isSame: first.isSame, isSorted, sortedBy };
@@ -110,8 +111,8 @@ function* findOrder(
   field: LayoutField,
   { key, orders, longest }: SortedBy,
 ): Work<FilesCause> {
-  const isTelling = field.key !== null || longest >= TELLING_ELEMENTS;
-  const [order = null] = isTelling ? orders : [];
+  const isSignificant = field.key !== null || longest >= TELLING_ELEMENTS;
+  const [order = null] = isSignificant ? orders : [];
   const found = order && (yield* ordersBy(actualFields, field, [0, actualFields.size], key)).orders;
   const actual = found?.find((one) => !orders.includes(one)) ?? null;
   return { kind: "element-order", fields: [field.id], key, expected: order, actual };

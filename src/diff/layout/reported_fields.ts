@@ -29,8 +29,8 @@ export function reportedFields(found: LayoutDifferences, max: number): ReportedF
   const isReordered =
     causes.length > 0 && moved.length === 0 && (causes[0] !== stored[0] || isShifted);
   // The first wrong field stays in the list.
-  const room = isReordered && results.length > 0 ? max - 1 : max;
-  const listed = [...causes.slice(0, room), ...results].slice(0, max);
+  const maxCauses = isReordered && results.length > 0 ? max - 1 : max;
+  const listed = [...causes.slice(0, maxCauses), ...results].slice(0, max);
   const differences = listed.map((one) => differenceOf(found, one, follows(one)));
   return { differences, total, isReordered };
 }

@@ -79,12 +79,14 @@ function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: num
  * change it.
  */
 function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
-  const isInPart = (at: FieldKind | null): boolean =>
+  const isInSubstream = (at: FieldKind | null): boolean =>
     at !== null &&
-    ((at.field?.type.kind === "own" && at.field.type.extent !== null) || isInPart(at.outer));
+    ((at.field?.type.kind === "own" && at.field.type.extent !== null) || isInSubstream(at.outer));
   return (
     kind === "padding" &&
-    kinds.all.some((one) => "fields" in one.type && fields.includes(one.type.name) && isInPart(one))
+    kinds.all.some(
+      (one) => "fields" in one.type && fields.includes(one.type.name) && isInSubstream(one),
+    )
   );
 }
 

@@ -90,12 +90,14 @@ export function wrongField(
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
   if (run !== undefined) return blockOf(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
-  const [right, given] = [one.value(), other.value()];
+  const [expectedValue, actualValue] = [one.value(), other.value()];
   // Only bytes that are no part of the value differ, such as those after a terminator.
-  const isHidden = right !== null && right === given;
+  const isHidden = expectedValue !== null && expectedValue === actualValue;
   // Show an unexpected field in hex if it can't be decoded.
-  const shown = one.leaf === null ? (given ?? hex(actual)) : given;
-  const listed = isHidden ? listedValues(hex(expected), hex(actual)) : listedValues(right, shown);
+  const shown = one.leaf === null ? (actualValue ?? hex(actual)) : actualValue;
+  const listed = isHidden
+    ? listedValues(hex(expected), hex(actual))
+    : listedValues(expectedValue, shown);
   const type = isHidden ? "hex" : (leaf.label ?? leaf.type);
   return {
     first,

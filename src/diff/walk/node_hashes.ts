@@ -17,8 +17,8 @@ export class Hash implements ValueSink {
   /** Only key hashes include numbers. Others skip even integers: in text, 1 is within the tolerance of 1.0000001. */
   private readonly isKeyHash: boolean;
 
-  constructor(isOfKeys = false) {
-    this.isKeyHash = isOfKeys;
+  constructor(isKeyHash = false) {
+    this.isKeyHash = isKeyHash;
   }
 
   hashValue(tree: Tree, node: number, hasTolerance: boolean): void {

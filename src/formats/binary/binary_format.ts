@@ -15,5 +15,5 @@ export interface BinaryFormat<Known = unknown> {
    * Adds the file's top-level values, usually one. Throws DecodeError on invalid input; nodes added so far remain. Most readers
    * never pause, because the node limit bounds their time. Archive readers take longer, so they return pausable work.
    */
-  read(input: Cursor, out: NodeTable, known: Known): Work<void> | undefined;
+  read(input: Cursor, out: NodeTable, prepared: Known): Work<void> | undefined;
 }

@@ -30,13 +30,13 @@ export interface ReadFile {
 export function* readFile(
   format: BinaryFormat,
   bytes: Uint8Array,
-  known: unknown,
+  prepared: unknown,
   maxNodes: number,
 ): Work<ReadFile> {
   const table = new NodeTable(bytes, maxNodes);
   let parseError: BinaryParseError | null = null;
   try {
-    yield* format.read(new Cursor(bytes), table, known) ?? [];
+    yield* format.read(new Cursor(bytes), table, prepared) ?? [];
   } catch (error) {
     if (!(error instanceof Broken)) throw error;
     parseError = toParseError(error, error.offset);
@@ -186,9 +186,9 @@ export class BinaryTree implements Tree {
   }
 
   styles(region: Region, expected: Spelled, actual: Spelled, form?: string): [string, string] {
-    const both = (tell: (side: Spelled) => string): [string, string] => [
-      tell(expected),
-      tell(actual),
+    const both = (describe: (side: Spelled) => string): [string, string] => [
+      describe(expected),
+      describe(actual),
     ];
     if (form === MEMBER_ORDER) {
       return both(({ tree, node }) => tree.about?.(node).interleaving ?? "a list in one piece");
@@ -231,18 +231,18 @@ export class BinaryTree implements Tree {
     return text.endsWith("…") && value.length > SHOWN_BYTES ? quoted.slice(0, -1) : quoted;
   }
 
-  private showParts(node: number, room = SHOWN_OF_PARTS): string {
+  private showParts(node: number, maxLength = SHOWN_OF_PARTS): string {
     const isRecord = this.shape(node) === "record";
     let text = "";
     for (const part of this.table.parts(node, SHOWN_OF_PARTS)) {
       if (text !== "") text += ", ";
-      if (text.length > room) break;
+      if (text.length > maxLength) break;
       if (isRecord) text += `${this.name(part)}: `;
       const isValue = this.shape(part) === "value";
-      text += isValue ? this.show(part) : this.showParts(part, room - text.length - 1);
+      text += isValue ? this.show(part) : this.showParts(part, maxLength - text.length - 1);
     }
     const whole = isRecord ? `{${text}}` : `[${text}]`;
-    return text.length > room ? `${whole.slice(0, Math.max(1, room))}…` : whole;
+    return text.length > maxLength ? `${whole.slice(0, Math.max(1, maxLength))}…` : whole;
   }
 }
 

@@ -12,11 +12,11 @@ import type { NodeTable } from "./node_table.ts";
  */
 export const DER: BinaryFormat<boolean> = {
   prepare: (files) => files.some(hasPieces),
-  read(input, out, staysBytes) {
+  read(input, out, hasChunks) {
     // The dashes of PEM would be read as a tag and a length.
     if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
       throw new Broken(0, "it begins like PEM");
-    do readItem(input, out, !staysBytes);
+    do readItem(input, out, !hasChunks);
     while (!input.isAtEnd);
     out.evidence += FITTING_LENGTH;
   },
@@ -106,7 +106,7 @@ function takesEnd(input: Cursor): boolean {
  * DER inside a string (`isInString`) is only a guess, and the real value is the string's bytes. A different encoding or order
  * therefore counts as a different value there.
  */
-function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInString = false): void {
+function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInString = false): void {
   const head = readHead(input);
   const { start, type, name, size, form } = head;
   if (type >= 0) out.evidence += KNOWN_TAG;
@@ -123,13 +123,13 @@ function readItem(input: Cursor, out: NodeTable, looksInside: boolean, isInStrin
       },
       start,
     );
-    readParts(input, size, () => readItem(input, out, looksInside, isInString));
+    readParts(input, size, () => readItem(input, out, parseNested, isInString));
     out.close(input.at);
     if (size !== 0) out.evidence += FITTING_LENGTH;
     return;
   }
   const content = head.isConstructed ? readChunks(input, head) : input.take(size as number);
-  if (looksInside && !(isInString && form) && readsInside(input, out, head, content)) return;
+  if (parseNested && !(isInString && form) && readsInside(input, out, head, content)) return;
   const { value, spelling = "", ...about } = valueOfType(type, name, content);
   const style = `${withArticle(name)}${spelling}${head.isConstructed ? " in pieces" : ""}${form}`;
   out.value({ ...about, style, ...(isInString && { isVerbatim: true }) }, start, input.at, value);
@@ -203,7 +203,7 @@ function readsInside(outer: Cursor, out: NodeTable, head: Head, content: Uint8Ar
       : skipped === 1 && content[0] === 0 && INSIDE_BITS.includes(content[1] ?? 0);
   if (!isLikely || head.isConstructed) return false;
   const input = new Cursor(outer.bytes, outer.at - content.length + skipped, outer.at);
-  const takeBack = out.mark();
+  const rollBack = out.mark();
   try {
     const style = `${withArticle(head.name)}${head.form}`;
     out.open({ shape: "list", variant: head.name, style }, head.start);
@@ -213,7 +213,7 @@ function readsInside(outer: Cursor, out: NodeTable, head: Head, content: Uint8Ar
   } catch (error) {
     if (!(error instanceof Broken) || error instanceof TooLarge) throw error;
   }
-  takeBack();
+  rollBack();
   return false;
 }
 

@@ -12,14 +12,16 @@ const UNITS_OF_A_CHUNK = 1024;
 /** Creates the in-memory decompressor for one comparison. It limits the size of each file and of all files together. */
 export function inflaterFor(runContext: RunContext | undefined): Inflate {
   const max = runContext?.isServed ? LIMITS.served_unpacked_bytes : LIMITS.unpacked_bytes;
-  const inAll = runContext?.isServed ? LIMITS.served_all_unpacked_bytes : LIMITS.all_unpacked_bytes;
-  let left = inAll;
+  const maxTotal = runContext?.isServed
+    ? LIMITS.served_all_unpacked_bytes
+    : LIMITS.all_unpacked_bytes;
+  let left = maxTotal;
   const spend = async (bytes: number) => {
     left -= bytes;
     if (left < 0)
       throw new TooLarge(
         0,
-        `unpacking has reached its limit of ${mib(inAll)} for one comparison, where each packed file adds ${BYTES_OF_A_START / 1024} KiB`,
+        `unpacking has reached its limit of ${mib(maxTotal)} for one comparison, where each packed file adds ${BYTES_OF_A_START / 1024} KiB`,
       );
     if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_CHUNK + (bytes >>> 3)))
       await runContext.pause();

@@ -50,12 +50,12 @@ function sized(family: Family, first: number, sizes: readonly number[]) {
   }
 }
 
-const counting = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
+const range = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
 
-fixed("uint", 0x00, counting(128), "fixint");
-fixed("map", 0x80, counting(16));
-fixed("array", 0x90, counting(16));
-fixed("str", 0xa0, counting(32), "fixstr");
+fixed("uint", 0x00, range(128), "fixint");
+fixed("map", 0x80, range(16));
+fixed("array", 0x90, range(16));
+fixed("str", 0xa0, range(32), "fixstr");
 fixed("word", 0xc0, ["nil"]);
 fixed("word", 0xc2, ["false", "true"]);
 sized("bin", 0xc4, [1, 2, 4]);
@@ -67,7 +67,7 @@ fixed("ext", 0xd4, [1, 2, 4, 8, 16], "fixext");
 sized("str", 0xd9, [1, 2, 4]);
 sized("array", 0xdc, [2, 4]);
 sized("map", 0xde, [2, 4]);
-fixed("int", 0xe0, counting(32, -32), "fixint");
+fixed("int", 0xe0, range(32, -32), "fixint");
 
 function readItem(input: Cursor, out: NodeTable): void {
   const start = input.at;

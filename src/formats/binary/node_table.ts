@@ -127,7 +127,7 @@ export class NodeTable {
     const values = this.values.length;
     const pools = [this.types.mark(), this.names.mark()];
     return () => {
-      for (const takeBack of pools) takeBack();
+      for (const rollBack of pools) rollBack();
       this.values.length = values;
       Object.assign(this, { evidence, nextName });
       this.rows.size = size;

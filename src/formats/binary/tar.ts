@@ -28,7 +28,7 @@ const RECORD = 20 * BLOCK;
 /** tar: V7, ustar, GNU and PAX. If all files are padded to whole records, the amount of padding isn't compared. */
 export const TAR: BinaryFormat<boolean> = {
   prepare: (files) => files.every(({ length }) => length % RECORD === 0),
-  *read(input, out, areFilled) {
+  *read(input, out, arePadded) {
     const { bytes } = input;
     const entries = new Entries(out);
     const counter = new YieldCounter();
@@ -44,9 +44,9 @@ export const TAR: BinaryFormat<boolean> = {
     while (bytes[end] === 0) end++;
     const zeros = end - input.at;
     entries.addMetadata("bytes_after_archive", end, bytes.subarray(end));
-    const isFilled =
-      areFilled && end === bytes.length && zeros >= 2 * BLOCK && zeros < 2 * BLOCK + RECORD;
-    const style = isFilled
+    const isPadded =
+      arePadded && end === bytes.length && zeros >= 2 * BLOCK && zeros < 2 * BLOCK + RECORD;
+    const style = isPadded
       ? `tar in records of ${RECORD} bytes`
       : `tar that ends in ${plural(zeros, "zero")}`;
     out.close(bytes.length, { ...ARCHIVE, style });

@@ -97,9 +97,9 @@ export class ExtendedHeader {
 
   /** An extension that holds only times belongs to the style of `time`, so that `--ignore time` covers it. */
   stylesOf(owner: "time" | "entry"): string[] {
-    const isOfTime = ({ records }: Extension) =>
+    const hasOnlyTimes = ({ records }: Extension) =>
       records.length > 0 && records.every(({ key }) => IS_TIME.test(key));
-    const chosen = this.extensions.filter((one) => isOfTime(one) === (owner === "time"));
+    const chosen = this.extensions.filter((one) => hasOnlyTimes(one) === (owner === "time"));
     return chosen.map(({ style }) => style);
   }
 }
@@ -114,7 +114,7 @@ function readExtension(input: Cursor, header: Header): Extension {
       : [{ key, value: hasEnd ? data.subarray(0, -1) : data, at: start }];
   const keys = records.map((one) => one.key).filter((one) => !IS_TIME.test(one));
   const { name, prefix, link, device, mode, gnuTimes } = header;
-  const habits = phrases([
+  const quirks = phrases([
     header.style,
     prefix.length > 0 && `the prefix "${escaped(prefix)}"`,
     link.length > 0 && `the link "${escaped(link)}"`,
@@ -128,7 +128,7 @@ function readExtension(input: Cursor, header: Header): Extension {
   return {
     header,
     records,
-    style: `${kind} "${escaped(name)}" (${habits.replaceAll(", ", "; ")})`,
+    style: `${kind} "${escaped(name)}" (${quirks.replaceAll(", ", "; ")})`,
   };
 }
 

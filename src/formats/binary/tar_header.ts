@@ -22,10 +22,10 @@ export type Header = ReturnType<typeof readHeader>;
 export function readHeader(input: Cursor) {
   const start = input.at;
   const block = input.take(BLOCK);
-  const habits: string[] = [];
+  const quirks: string[] = [];
   const unused = (from: number, until: number) => {
     const bytes = block.subarray(from, until);
-    if (!isZero(bytes)) habits.push(`0x${hex(bytes)} before byte ${until}`);
+    if (!isZero(bytes)) quirks.push(`0x${hex(bytes)} before byte ${until}`);
   };
   const text = (at: number, size: number) => {
     const length = block.subarray(at, at + size).indexOf(0);
@@ -36,7 +36,7 @@ export function readHeader(input: Cursor) {
     const found = readNumber(block.subarray(at, at + size));
     if (found === null) throw new Broken(start + at, `the header's ${name} is not a number`);
     if (found.ending !== usual)
-      habits.push(`${name} ${found.ending.replace(/^\d/, "ending in $&")}`);
+      quirks.push(`${name} ${found.ending.replace(/^\d/, "ending in $&")}`);
     return found.value;
   };
   const checksum = number("checksum", CHECKSUM_AT, 8, "0020");
@@ -44,7 +44,7 @@ export function readHeader(input: Cursor) {
     // Old writers added signed bytes.
     if (checksum !== sumOf(new Int8Array(block)))
       throw new Broken(start, "the header's checksum is wrong");
-    habits.push("a signed checksum");
+    quirks.push("a signed checksum");
   }
   const magic = hex(block.subarray(257, 265));
   const type = String.fromCharCode(block[156] as number);
@@ -65,12 +65,13 @@ export function readHeader(input: Cursor) {
   };
   const isSparse = magic === GNU && type === "S";
   if (!isSparse) unused(magic === GNU ? 369 : 500, BLOCK);
-  for (let goesOn = isSparse && block[GOES_ON]; goesOn; ) goesOn = input.take(BLOCK)[BLOCK_GOES_ON];
+  for (let isExtended = isSparse && block[GOES_ON]; isExtended; )
+    isExtended = input.take(BLOCK)[BLOCK_GOES_ON];
   const sparseMap = input.bytes.subarray(isSparse ? start + 369 : input.at, input.at);
   return {
     ...header,
     sparseMap,
-    style: phrases([FORMATS[magic] ?? `the magic 0x${magic}`, ...habits]),
+    style: phrases([FORMATS[magic] ?? `the magic 0x${magic}`, ...quirks]),
   };
 }
 

@@ -32,7 +32,7 @@ import {
 import { type IntegerType, sizeOfNumber } from "./numbers.ts";
 import { addValueChanges } from "./value_changes.ts";
 
-const known = new WeakMap<Layout<never>, readonly ByteChange[]>();
+const cache = new WeakMap<Layout<never>, readonly ByteChange[]>();
 
 /**
  * Every single mistake that a program may make when it encodes the correct state: a wrong width, order, count and so on. They are
@@ -40,12 +40,12 @@ const known = new WeakMap<Layout<never>, readonly ByteChange[]>();
  * differs only from 2^31 on. The result is cached, since a layout is constant.
  */
 export function byteChangesOf(layout: Layout<never>): readonly ByteChange[] {
-  const cached = known.get(layout);
+  const cached = cache.get(layout);
   if (cached !== undefined) return cached;
   const changes = new ByteChanges(layout);
   changes.addAll();
   addValueChanges(changes);
-  known.set(layout, changes.found);
+  cache.set(layout, changes.found);
   return changes.found;
 }
 

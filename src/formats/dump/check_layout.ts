@@ -33,8 +33,8 @@ function refuse(path: string, reason: string): never {
 }
 
 /** Checks fields and returns the fewest bytes that they can take together. */
-function checkFields(fields: readonly AnyField[], within: Within, earlier: Earlier): number {
-  const { owner } = within;
+function checkFields(fields: readonly AnyField[], context: Within, earlier: Earlier): number {
+  const { owner } = context;
   if (fields.length === 0) refuse(owner, "it has no fields; expected at least one");
   const names = new Set<string>();
   let min = 0;
@@ -47,14 +47,14 @@ function checkFields(fields: readonly AnyField[], within: Within, earlier: Earli
     }
     if (names.has(name)) refuse(path, "a field before it has the same name");
     names.add(name);
-    min += checkField(field, path, within, earlier);
+    min += checkField(field, path, context, earlier);
   }
   return min;
 }
 
 /** Checks a field, makes it known to later ones, and returns the fewest bytes that it can take. */
-function checkField(field: AnyField, path: string, within: Within, earlier: Earlier): number {
-  const inside = { ...within, owner: path };
+function checkField(field: AnyField, path: string, context: Within, earlier: Earlier): number {
+  const inside = { ...context, owner: path };
   switch (field.kind) {
     case "integer":
       checkInteger(field, path);
@@ -76,7 +76,7 @@ function checkField(field: AnyField, path: string, within: Within, earlier: Earl
       earlier.add(field.name, null);
       return 0;
     case "repeat": {
-      const min = checkRepeat(field, path, within, earlier);
+      const min = checkRepeat(field, path, context, earlier);
       earlier.add(field.name, null);
       return min;
     }

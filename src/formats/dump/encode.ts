@@ -30,8 +30,8 @@ interface ElementEncoder<T> {
 }
 
 /** Encoders by layout. A layout is a constant of its lab, so it is compiled once. */
-const wholes = new WeakMap<Layout<never>, Encode<never>>();
-const inParts = new WeakMap<Layout<never>, Parts<never>>();
+const encoderCache = new WeakMap<Layout<never>, Encode<never>>();
+const partsCache = new WeakMap<Layout<never>, Parts<never>>();
 
 /** Elements written between two pauses: about five milliseconds of work. */
 const ITEMS_PER_SLICE = 32_768;
@@ -90,25 +90,25 @@ function* encodeSequence(
   }
   // Listing many items counts as work too.
   if (length > ITEMS_PER_SLICE) yield;
-  const place = ids === undefined ? placeOf(start) : placeByIds(writer, start, field, ids);
-  while (place.next < length) {
-    encodeUntil(writer, items, place, Math.min(length, place.next + ITEMS_PER_SLICE), encoder);
-    if (place.next < length) yield;
+  const cursor = ids === undefined ? placeOf(start) : placeByIds(writer, start, field, ids);
+  while (cursor.next < length) {
+    encodeUntil(writer, items, cursor, Math.min(length, cursor.next + ITEMS_PER_SLICE), encoder);
+    if (cursor.next < length) yield;
   }
-  return place.offset;
+  return cursor.offset;
 }
 
 function wholeOf<T>(layout: Layout<T>): Encode<T> {
-  const known = wholes.get(layout) as Encode<T> | undefined;
+  const known = encoderCache.get(layout) as Encode<T> | undefined;
   const made = known ?? compileFields(layout);
-  wholes.set(layout, made as Encode<never>);
+  encoderCache.set(layout, made as Encode<never>);
   return made;
 }
 
 function partsOf<T>(layout: Layout<T>): Parts<T> {
-  const known = inParts.get(layout) as Parts<T> | undefined;
+  const known = partsCache.get(layout) as Parts<T> | undefined;
   const made = known ?? compileParts(layout);
-  inParts.set(layout, made as Parts<never>);
+  partsCache.set(layout, made as Parts<never>);
   return made;
 }
 
@@ -183,9 +183,9 @@ function compileField<T>(field: Exclude<Field<T>, { kind: "group" }>): Encode<T>
       return (writer, offset, of) => {
         const items = field.items(of);
         const { ids, length } = items;
-        const place = ids === undefined ? placeOf(offset) : placeByIds(writer, offset, field, ids);
-        encodeUntil(writer, items, place, length, encoder);
-        return place.offset;
+        const cursor = ids === undefined ? placeOf(offset) : placeByIds(writer, offset, field, ids);
+        encodeUntil(writer, items, cursor, length, encoder);
+        return cursor.offset;
       };
     }
   }
@@ -233,14 +233,14 @@ function placeByIds(writer: Writer, start: number, field: object, ids: Int32Arra
 function encodeUntil<T>(
   writer: Writer,
   items: Sequence<T>,
-  place: SequenceCursor,
+  cursor: SequenceCursor,
   until: number,
   { one, many }: ElementEncoder<T | undefined>,
 ): void {
-  const { start, offsets } = place;
+  const { start, offsets } = cursor;
   const { length, ids } = items;
-  let { offset } = place;
-  let i = place.next;
+  let { offset } = cursor;
+  let i = cursor.next;
   if (many !== null && ids !== undefined && offsets !== null) {
     const elements = { items, ids, start, offsets };
     while (i < until) {
@@ -256,8 +256,8 @@ function encodeUntil<T>(
     if (offsets !== null) offsets[i + 1] = offset - start;
     reserveFor(writer, offset, offset - start, i, i + 1, length);
   }
-  place.next = until;
-  place.offset = offset;
+  cursor.next = until;
+  cursor.offset = offset;
 }
 
 /**

@@ -27,7 +27,7 @@ export function viewedInTurn<T extends { id: number }>(ids: Int32Array, view: T)
 }
 
 /** Maps each getter made by {@link inColumn} to its column. */
-const known = new WeakMap<object, Column<never>>();
+const columnsByGetter = new WeakMap<object, Column<never>>();
 
 /** Makes the function that returns an element's number from a {@link Column}: -1 if there is none. */
 export function inColumn<T extends WithId>(
@@ -38,10 +38,10 @@ export function inColumn<T extends WithId>(
     const table = rows(of);
     return values(of)?.[table === null ? of.id : (table[of.id] as number)] ?? -1;
   };
-  known.set(value, { values, rows });
+  columnsByGetter.set(value, { values, rows });
   return value;
 }
 
 export function columnOf<T>(value: (of: T) => unknown): Column<T> | null {
-  return (known.get(value) as Column<T> | undefined) ?? null;
+  return (columnsByGetter.get(value) as Column<T> | undefined) ?? null;
 }

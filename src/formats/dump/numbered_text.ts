@@ -9,7 +9,7 @@ export interface Numbered<T> {
 }
 
 /** Maps a text field's getter to its prefix and number. */
-const known = new WeakMap<object, Numbered<never>>();
+const numberedByGetter = new WeakMap<object, Numbered<never>>();
 
 /** Registers that the getter `value` returns `prefix` followed by `number`, whenever `number` isn't negative. */
 export function numbered<T>(
@@ -17,12 +17,12 @@ export function numbered<T>(
   number: (of: T) => number,
   value: (of: T) => string,
 ): (of: T) => string {
-  known.set(value, { prefix, number });
+  numberedByGetter.set(value, { prefix, number });
   return value;
 }
 
 export function numberedOf<T>(value: (of: T) => string): Numbered<T> | null {
-  return (known.get(value) as Numbered<T> | undefined) ?? null;
+  return (numberedByGetter.get(value) as Numbered<T> | undefined) ?? null;
 }
 
 /** Maps a length field's getter to the getter of its text. */

@@ -86,8 +86,8 @@ export interface Walk {
 
 export function compileWalk(layout: Layout<never>): Walk {
   const compiler = new Compiler();
-  const within = { inNode: false, keyKind: null, repeats: [], optional: null };
-  compiler.fields(layout, "", within, new Lookup());
+  const context = { inNode: false, keyKind: null, repeats: [], optional: null };
+  compiler.fields(layout, "", context, new Lookup());
   return compiler;
 }
 
@@ -103,7 +103,7 @@ class Compiler implements Walk {
   fields(
     fields: readonly Field<never>[],
     prefix: string,
-    within: Within,
+    context: Within,
     earlier: Lookup<LeafInstruction>,
   ): void {
     for (const field of fields) {
@@ -113,27 +113,27 @@ class Compiler implements Walk {
           const { type, names = null } = field;
           const none = field.none === undefined ? null : integerText(type, field.none);
           const size = sizeOfNumber(type);
-          earlier.add(field.name, this.leaf(kind, field, within, { type, size, names, none }));
+          earlier.add(field.name, this.leaf(kind, field, context, { type, size, names, none }));
           break;
         }
         case "float":
-          this.leaf(kind, field, within, { type: field.type, size: sizeOfNumber(field.type) });
+          this.leaf(kind, field, context, { type: field.type, size: sizeOfNumber(field.type) });
           earlier.add(field.name, null);
           break;
         case "text":
         case "bytes":
-          this.sized(kind, field, within, earlier);
+          this.sized(kind, field, context, earlier);
           earlier.add(field.name, null);
           break;
         case "group":
-          this.fields(field.fields, `${kind}.`, within, earlier.addGroup(field.name));
+          this.fields(field.fields, `${kind}.`, context, earlier.addGroup(field.name));
           break;
         case "optional":
-          this.optional(kind, field, within, earlier);
+          this.optional(kind, field, context, earlier);
           earlier.add(field.name, null);
           break;
         case "repeat":
-          this.repeat(kind, field, within, earlier);
+          this.repeat(kind, field, context, earlier);
           earlier.add(field.name, null);
           break;
       }
@@ -143,28 +143,28 @@ class Compiler implements Walk {
   private sized(
     kind: string,
     field: Extract<Field<never>, { length: Length }>,
-    within: Within,
+    context: Within,
     earlier: Lookup<LeafInstruction>,
   ): void {
     const { length } = field;
     const type = field.kind === "bytes" ? "hex" : field.type;
-    if (typeof length === "number") this.leaf(kind, field, within, { type, size: length });
+    if (typeof length === "number") this.leaf(kind, field, context, { type, size: length });
     else {
       const shape = { type, size: null, sizeFrom: length };
-      this.leaf(kind, field, within, shape, this.register(length, earlier));
+      this.leaf(kind, field, context, shape, this.register(length, earlier));
     }
   }
 
   private optional(
     kind: string,
     { flag, fields }: Extract<Field<never>, { kind: "optional" }>,
-    within: Within,
+    context: Within,
     earlier: Lookup<LeafInstruction>,
   ): void {
     const register = this.register(flag, earlier);
     const optional = { op: "optional" as const, kind, register, end: 0 };
     this.program.push(optional);
-    const inside = { ...within, optional: kind };
+    const inside = { ...context, optional: kind };
     this.fields(fields as readonly Field<never>[], `${kind}.`, inside, new Lookup(earlier));
     optional.end = this.program.length;
   }
@@ -172,10 +172,10 @@ class Compiler implements Walk {
   private repeat(
     kind: string,
     { count, fields, isNode, key }: Extract<Field<never>, { kind: "repeat" }>,
-    within: Within,
+    context: Within,
     earlier: Lookup<LeafInstruction>,
   ): void {
-    const depth = within.repeats.length;
+    const depth = context.repeats.length;
     this.depth = Math.max(this.depth, depth + 1);
     const isFixed = typeof count === "number";
     const register = isFixed ? NO_REGISTER : this.register(count, earlier);
@@ -184,10 +184,10 @@ class Compiler implements Walk {
     this.program.push(begin);
     const body = this.program.length;
     const inside = {
-      ...within,
-      inNode: within.inNode || isNode,
+      ...context,
+      inNode: context.inNode || isNode,
       keyKind: key === null ? null : `${kind}[].${key}`,
-      repeats: [...within.repeats, kind],
+      repeats: [...context.repeats, kind],
     };
     this.fields(fields as readonly Field<never>[], `${kind}[].`, inside, new Lookup(earlier));
     this.program.push({ op: "next", depth, body });
@@ -197,11 +197,11 @@ class Compiler implements Walk {
   private leaf(
     kind: string,
     { note }: { readonly note: string },
-    within: Within,
+    context: Within,
     shape: Pick<Leaf, "type" | "size"> & Partial<Leaf>,
     length = NO_REGISTER,
   ): LeafInstruction {
-    const leaf = { ...plainLeaf(this.leaves.length, kind, shape.type), note, ...shape, ...within };
+    const leaf = { ...plainLeaf(this.leaves.length, kind, shape.type), note, ...shape, ...context };
     this.leaves.push(leaf);
     const instruction = { op: "leaf" as const, leaf, keep: NO_REGISTER, length };
     this.program.push(instruction);

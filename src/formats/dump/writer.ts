@@ -47,10 +47,10 @@ export class Writer {
    */
   reserve(offset: number, size: number): void {
     const guess = Math.min(size, Math.max(GUESSED_BYTES, GUESSED_TIMES * offset));
-    const room = this.bytes.length;
-    const likely = Math.max(offset + guess, Math.ceil(room * MIN_GROWTH));
+    const capacity = this.bytes.length;
+    const likely = Math.max(offset + guess, Math.ceil(capacity * MIN_GROWTH));
     const bounded = Math.min(likely, LIMITS.dump_bytes);
-    if (offset + guess > room && bounded > room) this.resize(offset, bounded);
+    if (offset + guess > capacity && bounded > capacity) this.resize(offset, bounded);
   }
 
   /** The bytes before `offset`. Nothing can be written afterwards. */

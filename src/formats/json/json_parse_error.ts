@@ -30,9 +30,9 @@ const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
 const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
 
 /** Describes the first parse error of a scanned file. */
-export function jsonParseError({ bytes, firstError: unfit }: JsonScan): JsonParseError {
+export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError {
   const first = firstToken(bytes);
-  const { token: offset, text } = unfit ?? { token: first, text: first };
+  const { token: offset, text } = firstError ?? { token: first, text: first };
   const start = bytes.subarray(0, offset).lastIndexOf(0x0a) + 1;
   const textOf = (from: number, until: number) =>
     new TextDecoder().decode(bytes.subarray(from, until)).replace(/^\ufffd+|\ufffd$/g, "");

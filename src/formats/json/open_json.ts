@@ -24,28 +24,28 @@ export const JSON_FORMAT: Format = {
     const rules = [...selection.ignored, ...selection.only];
     // If rules filter lines by key, an empty file may match.
     const mayBeEmpty = rules.some((rule) => "key" in (lineOf(rule) ?? {}));
-    const isNoJson = ({ texts, bytes }: JsonScan) =>
+    const lacksJson = ({ texts, bytes }: JsonScan) =>
       texts.length === 0 && !(mayBeEmpty && bytes.length === 0);
-    const [unfit, second] = scans.filter((scan) => scan.firstError !== null || isNoJson(scan));
+    const [invalid, second] = scans.filter((scan) => scan.firstError !== null || lacksJson(scan));
     const broken: BrokenJson | null =
-      unfit === undefined || second !== undefined || isTooDeep
+      invalid === undefined || second !== undefined || isTooDeep
         ? null
-        : { file: unfit === expected ? "expected" : "actual", ...jsonParseError(unfit) };
-    const hasText = unfit !== undefined;
+        : { file: invalid === expected ? "expected" : "actual", ...jsonParseError(invalid) };
+    const hasText = invalid !== undefined;
     // Masks such as timestamps only apply to text, so a log with some JSON lines is compared as text.
     const isLog = hasText && masks.length > 0 && !isNamed;
-    if (isLog || scans.some(isNoJson)) {
+    if (isLog || scans.some(lacksJson)) {
       return { trees: null, selection, broken, isTooDeep, isLog };
     }
     const isLines = scans.some(({ texts }) => texts.length !== 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
     const trees = [treeOf(expected), treeOf(actual)] as const;
     if (isLines) return { trees, selection, broken, hasText, shownPath: inLines };
-    const isAsked = rules.some((rule) => lineOf(rule));
-    const isOneStep = isAsked && !trees.some(hasLines);
+    const hasLineRule = rules.some((rule) => lineOf(rule));
+    const isSingleLine = hasLineRule && !trees.some(hasLines);
     return {
       trees,
-      selection: isOneStep ? inOneStep(selection, trees) : selection,
+      selection: isSingleLine ? inOneStep(selection, trees) : selection,
       broken,
       hasText,
     };

@@ -6,7 +6,7 @@ import type { FieldRange, ReadFields } from "./walk/read_fields.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
 
 /** Converts the row of a list's first element to the list's node, and back. Nodes from 0 up are rows, and -1 is NONE. */
-const flipped = (number: number) => -2 - number;
+const flipListId = (number: number) => -2 - number;
 
 /** Added to single bits in a value, so that they never equal a byte. */
 const A_BIT = 256;
@@ -78,7 +78,7 @@ export class LayoutTree implements Tree {
       do row = fields.next(row);
       while (isList && row < end && fields.kind(row).field === field);
       if (isList) this.listEnds[first] = row;
-      parts.push(isList ? flipped(first) : first);
+      parts.push(isList ? flipListId(first) : first);
     }
     return parts;
   }
@@ -90,7 +90,7 @@ export class LayoutTree implements Tree {
       if (!fields.kind(row).isList) return row;
       // Called for its side effect: it fills `listEnds`.
       this.parts(record);
-      return flipped(row);
+      return flipListId(row);
     }
     return NONE;
   }
@@ -182,11 +182,11 @@ export class LayoutTree implements Tree {
   }
 
   private firstRow(node: number): number {
-    return node < 0 ? flipped(node) : node;
+    return node < 0 ? flipListId(node) : node;
   }
 
   private rowAfter(node: number): number {
-    return node < 0 ? (this.listEnds[flipped(node)] as number) : this.fields.next(node);
+    return node < 0 ? (this.listEnds[flipListId(node)] as number) : this.fields.next(node);
   }
 }
 

@@ -31,21 +31,23 @@ const PLAINEST: Readonly<Record<Encoding, Form>> = {
 
 /** Detects the notation of a single text; null if none fits. */
 export function formOf(text: string, named?: Encoding): Form | null {
-  return FORMS.find((form) => form.fits(text, named)) ?? null;
+  return FORMS.find((notation) => notation.fits(text, named)) ?? null;
 }
 
 /** Detects the notation of each compared text. If the user named an encoding, at least one text must use it; the other may differ. */
 export function formsOf(texts: readonly (string | null)[], named?: Encoding): (Form | null)[] {
   const areHexLists =
     named === "hex" && texts.every((text) => text === null || HEX_NUMBERS.fits(text));
-  const alone = texts.map((text) => {
+  const detected = texts.map((text) => {
     if (text === null) return null;
     return areHexLists ? HEX_NUMBERS : formOf(text, named);
   });
-  const own = inOneBase(texts, alone, named);
+  const own = inOneBase(texts, detected, named);
   if (named === undefined) return own;
-  const isMet = own.some((form) => form?.encodings.includes(named));
-  return own.map((form, i) => (texts[i] === null ? null : (isMet && form) || PLAINEST[named]));
+  const isMet = own.some((notation) => notation?.encodings.includes(named));
+  return own.map((notation, i) =>
+    texts[i] === null ? null : (isMet && notation) || PLAINEST[named],
+  );
 }
 
 /** Ambiguous texts: detected as `first`, but read as `second` if the other text clearly uses that notation. */
@@ -78,18 +80,18 @@ const SECOND_FORMS: readonly {
 /** Two texts of the same shape were probably printed the same way, so read both in the same base. */
 function inOneBase(
   texts: readonly (string | null)[],
-  forms: readonly (Form | null)[],
+  notations: readonly (Form | null)[],
   named?: Encoding,
 ): (Form | null)[] {
-  return forms.map((form, i) => {
+  return notations.map((notation, i) => {
     const shared = SECOND_FORMS.find(
       ({ first, second, fits }) =>
-        first === form &&
-        second === forms[1 - i] &&
+        first === notation &&
+        second === notations[1 - i] &&
         (named === undefined || second.encodings.includes(named)) &&
         fits(texts[i]?.trim() ?? "", texts[1 - i]?.trim() ?? ""),
     );
-    return shared?.second ?? form;
+    return shared?.second ?? notation;
   });
 }
 
@@ -101,9 +103,13 @@ export interface PasteError {
 }
 
 /** Decodes a text. A hex dump may repeat its rows up to `maxBytes`. */
-export function readPasted(text: string, form: Form, maxBytes: number): Uint8Array | PasteError {
+export function readPasted(
+  text: string,
+  notation: Form,
+  maxBytes: number,
+): Uint8Array | PasteError {
   try {
-    return form.read(text, maxBytes);
+    return notation.read(text, maxBytes);
   } catch (error) {
     if (!(error instanceof Misprint)) throw error;
     const before = text.slice(0, error.at);
@@ -120,13 +126,13 @@ export function textIn(bytes: Uint8Array): string | null {
 }
 
 /** Rewrites a text as one line that decodes to the same `bytes` under the same `--as`, and can't be mistaken for a flag or file name. */
-export function inOneLine(text: string, form: Form, bytes: Uint8Array): string {
+export function inOneLine(text: string, notation: Form, bytes: Uint8Array): string {
   const line = text.trim().replace(/\s+/g, " ");
-  if (form === BASE64)
+  if (notation === BASE64)
     return `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`;
   if (bytes.length === 0) return "b''";
-  if (form === HEX_DIGITS || form === HEX_DUMP) return `0x${hex(bytes)}`;
-  if (form === STRING_LITERAL)
+  if (notation === HEX_DIGITS || notation === HEX_DUMP) return `0x${hex(bytes)}`;
+  if (notation === STRING_LITERAL)
     return /[^ -~]/.test(text.trim()) ? `b'${hex(bytes).replace(/../g, "\\x$&")}'` : text.trim();
   return /^[-\d]/.test(line) ? `[${line}]` : line;
 }

@@ -37,8 +37,8 @@ export class Candidacies implements ElectionListener {
   /** By node, in the current step: the first number received that is higher than its own, or equal and from a leader. */
   private readonly reported = new Map<number, string>();
 
-  constructor(words: CandidacyWords, context: ElectionContext) {
-    this.adapter = words;
+  constructor(adapter: CandidacyWords, context: ElectionContext) {
+    this.adapter = adapter;
     this.context = context;
   }
 
@@ -54,14 +54,14 @@ export class Candidacies implements ElectionListener {
 
   /** Records the message's number if it ends the receiver's candidacy or leadership. */
   private recordRival(message: MessageArrival, receiver: Row): void {
-    const { adapter: words, reported } = this;
+    const { adapter, reported } = this;
     const { to } = message;
     const role = receiver[0];
-    if ((role !== words.leading && role !== words.candidateRole) || reported.has(to)) return;
-    const number = words.reportedIn(message);
+    if ((role !== adapter.leading && role !== adapter.candidateRole) || reported.has(to)) return;
+    const number = adapter.reportedIn(message);
     if (number === null) return;
-    const difference = compareNumbers(number, words.numberOf(receiver));
-    const isRival = difference === 0 && words.isFromLeader?.(message) === true;
+    const difference = compareNumbers(number, adapter.numberOf(receiver));
+    const isRival = difference === 0 && adapter.isFromLeader?.(message) === true;
     if (difference > 0 || isRival) reported.set(to, number);
   }
 
@@ -73,9 +73,9 @@ export class Candidacies implements ElectionListener {
 
   private recordReply(message: MessageArrival): void {
     const own = this.open.get(message.to);
-    const answer = own && this.adapter.replyIn(message);
-    if (!own || answer?.number !== own.number) return;
-    if (!answer.isYes) own.refusals++;
+    const reply = own && this.adapter.replyIn(message);
+    if (!own || reply?.number !== own.number) return;
+    if (!reply.isYes) own.refusals++;
     else if (message.kind === "lost") own.lostSupport++;
     // Votes beyond a majority aren't counted.
     else if (1 + own.supporters.size <= Math.floor(this.context.nodes / 2)) {
@@ -84,21 +84,21 @@ export class Candidacies implements ElectionListener {
   }
 
   step(step: number, before: Rows, rows: Rows): void {
-    const { leading, candidateRole: seeking } = this.adapter;
+    const { leading, candidateRole } = this.adapter;
     for (const [node, row] of rows.entries()) {
       const role = row[0];
-      const isSeeking = role === seeking;
-      const comesToLead = role === leading && before[node]?.[0] !== leading;
+      const isCandidate = role === candidateRole;
+      const becomesLeader = role === leading && before[node]?.[0] !== leading;
       let own = this.open.get(node);
-      if (own === undefined && !isSeeking && !comesToLead) continue;
+      if (own === undefined && !isCandidate && !becomesLeader) continue;
       const number = this.adapter.numberOf(row);
-      if (isSeeking && own !== undefined && own.number !== number) {
+      if (isCandidate && own !== undefined && own.number !== number) {
         this.close(own, step, "timer");
         own = undefined;
       }
       own ??= this.begin(node, number, step);
-      if (comesToLead) this.close(own, step, "won");
-      else if (!isSeeking) {
+      if (becomesLeader) this.close(own, step, "won");
+      else if (!isCandidate) {
         own.reported = this.reported.get(node) ?? null;
         this.close(own, step, "stepped down");
       }
@@ -107,7 +107,7 @@ export class Candidacies implements ElectionListener {
   }
 
   private begin(node: number, number: string, from: number): Candidacy {
-    const made: Candidacy = {
+    const candidacy: Candidacy = {
       node,
       number,
       from,
@@ -119,9 +119,9 @@ export class Candidacies implements ElectionListener {
       end: "run over",
       reported: null,
     };
-    this.all.push(made);
-    this.open.set(node, made);
-    return made;
+    this.all.push(candidacy);
+    this.open.set(node, candidacy);
+    return candidacy;
   }
 
   private close(candidacy: Candidacy, until: number, end: Candidacy["end"]): void {

@@ -47,10 +47,10 @@ export const clusterCuts: CutPlan = {
   switched(scenario, change) {
     const { nodes } = scenario.values as Values;
     const { at } = change;
-    const made = madeIn(scenario);
+    const userCuts = madeIn(scenario);
     const time = { from: at, until: scenario.steps, end: scenario.steps };
     if ("place" in change) {
-      const changed = made.flatMap((cut, place) =>
+      const changed = userCuts.flatMap((cut, place) =>
         place === change.place ? endedAt(cut, at) : [cut],
       );
       return withCuts(scenario, changed);
@@ -62,15 +62,15 @@ export const clusterCuts: CutPlan = {
       );
       const unplugged = side.length === 1 ? side : others.length === 1 ? others : [];
       const links = linksBetween(side, others);
-      return withCuts(scenario, joined(made, { ...time, links, unplugged }));
+      return withCuts(scenario, joined(userCuts, { ...time, links, unplugged }));
     }
     const { node, other, isCut } = change;
     if (isCut) {
       const links = linksIn({ node, other, way: "both" }, nodes);
       const unplugged = other === null ? [node] : [];
-      return withCuts(scenario, joined(made, { ...time, links, unplugged }));
+      return withCuts(scenario, joined(userCuts, { ...time, links, unplugged }));
     }
-    const changed = made.flatMap((cut) => {
+    const changed = userCuts.flatMap((cut) => {
       if (at < cut.from || at >= cut.until) return [cut];
       return other === null ? pluggedIn(cut, node, at, nodes) : linked(cut, [node, other], at);
     });
@@ -102,14 +102,14 @@ function linked(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
 }
 
 /** Adds a cut. It absorbs cuts of the same links that lie within it or end exactly where it begins. */
-function joined(made: readonly MadeCut[], added: MadeCut): MadeCut[] {
+function joined(userCuts: readonly MadeCut[], added: MadeCut): MadeCut[] {
   const text = linksText(added.links);
-  const same = made.filter(({ links }) => linksText(links) === text);
+  const same = userCuts.filter(({ links }) => linksText(links) === text);
   const before = same.find(({ end }) => end === added.from);
   const isReplaced = (cut: MadeCut) =>
     cut === before || (same.includes(cut) && cut.from >= added.from && cut.end <= added.end);
   const from = before?.from ?? added.from;
-  return [...made.filter((cut) => !isReplaced(cut)), { ...added, from }];
+  return [...userCuts.filter((cut) => !isReplaced(cut)), { ...added, from }];
 }
 
 function linksText(links: readonly Link[]): string {
@@ -119,15 +119,15 @@ function linksText(links: readonly Link[]): string {
     .join();
 }
 
-function withCuts(scenario: CutScenario, made: readonly MadeCut[]): Recut {
+function withCuts(scenario: CutScenario, userCuts: readonly MadeCut[]): Recut {
   const { nodes, partition = [], outage = [] } = scenario.values as Values;
   const isPartitioned = ({ src, dst }: Link) =>
     partition.some((one) => one.src === src && one.dst === dst);
   const isWhole = ({ from, end }: MadeCut) => from === 0 && end >= scenario.steps;
-  const whole = made.filter(isWhole).flatMap(({ links }) => links.filter(isPartitioned));
+  const whole = userCuts.filter(isWhole).flatMap(({ links }) => links.filter(isPartitioned));
   // An outage after the end of this run is kept, in case the run gets longer.
   const later = outage.filter(({ from, until }) => from >= until || from >= scenario.steps);
-  const outages = made.flatMap((cut) =>
+  const outages = userCuts.flatMap((cut) =>
     cut.links
       .filter((link) => !isWhole(cut) || !isPartitioned(link))
       .map((link) => [cut.from, cut.end, link.src, link.dst]),
@@ -143,12 +143,12 @@ function withCuts(scenario: CutScenario, made: readonly MadeCut[]): Recut {
       ...later.map(({ from, until, src, dst }) => [from, until, src, dst]),
     ]),
   ]);
-  return { parameters, unplugged: unpluggedText(made, nodes) };
+  return { parameters, unplugged: unpluggedText(userCuts, nodes) };
 }
 
 /** If simultaneous cuts cover every link, the links don't show which nodes were unplugged. Lists those as `tick,node,…`. */
-function unpluggedText(made: readonly MadeCut[], nodes: number): string | null {
-  const groups = Map.groupBy(made, ({ from, end }) => `${from},${end}`);
+function unpluggedText(userCuts: readonly MadeCut[], nodes: number): string | null {
+  const groups = Map.groupBy(userCuts, ({ from, end }) => `${from},${end}`);
   const reported = [...groups.values()].flatMap((cuts) => {
     const links = new Set(cuts.flatMap((cut) => cut.links.map(({ src, dst }) => `${src},${dst}`)));
     if (links.size < nodes * (nodes - 1)) return [];

@@ -20,7 +20,7 @@ export function clusterEncodingBugs<C>(
 ) {
   type EncodingBug = BugWith<Layout<C>>;
   const { changed, at } = changesOf(layout);
-  const rightRoles = `${roles.map((role, i) => `${role} = ${i}`).join(", ")}.`;
+  const correctRoles = `${roles.map((role, i) => `${role} = ${i}`).join(", ")}.`;
   const rolesAs = ([first, second, third]: readonly number[]): string =>
     `${roles[0]} is ${first}, ${roles[1]} ${second} and ${roles[2]} ${third}.`;
 
@@ -67,7 +67,7 @@ export function clusterEncodingBugs<C>(
       effect,
       cause: "The enum declares the leader first, and its number is written.",
       runbook: "role",
-      fix: rightRoles,
+      fix: correctRoles,
       readings: at(ROLE, (role) => [remapped(role, (value) => 2 - value)]),
     }),
 
@@ -78,7 +78,7 @@ export function clusterEncodingBugs<C>(
       effect: "The role of every node differs.",
       cause: "Protocol buffers, or a language whose enums begin at 1.",
       runbook: "role",
-      fix: rightRoles,
+      fix: correctRoles,
       readings: at(ROLE, (role) => [remapped(role, (value) => value + 1)]),
     } satisfies EncodingBug,
 

@@ -90,7 +90,7 @@ export class ClusterFoundation implements FoundationWatch {
     });
   }
 
-  private addSample(drawing: Drawing): void {
-    if (this.samples.length < MAX_DRAWINGS) this.samples.push(drawing);
+  private addSample(sample: Drawing): void {
+    if (this.samples.length < MAX_DRAWINGS) this.samples.push(sample);
   }
 }

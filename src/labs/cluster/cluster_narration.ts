@@ -49,8 +49,9 @@ interface Leadership {
 }
 
 /** The narration of a lab in which nodes elect a leader over a simulated network. */
-export function clusterNarration(words: LeaderWords, listenTo: ListenTo): Narration {
-  return (scenario, first, tell) => new ClusterNarrator(words, listenTo, scenario, first, tell);
+export function clusterNarration(adapter: LeaderWords, createListener: ListenTo): Narration {
+  return (scenario, first, tell) =>
+    new ClusterNarrator(adapter, createListener, scenario, first, tell);
 }
 
 class ClusterNarrator implements Narrator {
@@ -66,20 +67,20 @@ class ClusterNarrator implements Narrator {
   private readonly ended: Episode[] = [];
 
   constructor(
-    words: LeaderWords,
-    listenTo: ListenTo,
+    adapter: LeaderWords,
+    createListener: ListenTo,
     { steps, values }: Narrated,
     first: Rows,
     tell: (episode: Episode) => void,
   ) {
-    this.adapter = words;
+    this.adapter = adapter;
     this.tell = tell;
     this.rows = first;
     const nodes = first.length;
     const faults = values as { partition?: readonly Link[]; outage?: readonly Outage[] };
     const planned = cutsOf(faults, steps, nodes);
     for (const cut of planned) tell(episodeOfCut(cut, steps, nodes));
-    this.elections = listenTo({ nodes, cuts: new LinkCuts(planned) }, first);
+    this.elections = createListener({ nodes, cuts: new LinkCuts(planned) }, first);
   }
 
   event(event: RunEvent): void {

@@ -45,7 +45,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     section: `${lab}.md, "Parameters"`,
     word: "quorum",
   };
-  const begun = fields.map((name) => [
+  const initialValues = fields.map((name) => [
     name,
     {
       about: `${name} at the start of a run`,
@@ -55,7 +55,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     },
   ]);
   return {
-    ...Object.fromEntries(begun),
+    ...Object.fromEntries(initialValues),
     "message_queue.ts": arrives,
     "simulated_network.ts": arrives,
     "splitmix64.ts": generator,

@@ -27,7 +27,7 @@ export const nodeIdRow: RunbookRow = {
   matches: kinds("nodes[].id"),
 };
 
-export const afterEnd: RunbookRow = {
+export const trailingBytesRow: RunbookRow = {
   id: "end",
   where: "after the last byte of the dump",
   culprit:

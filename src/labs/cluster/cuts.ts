@@ -53,9 +53,9 @@ export function cutsOf(
     links: [...links.values()],
   }));
   const all = new LinkCuts(grouped.toSorted((a, b) => a.from - b.from));
-  const made = grouped.flatMap((group) => madeOf(group, nodes, chosen, all));
-  const whole = made.filter(({ unplugged }) => unplugged.length > 0);
-  return made
+  const userCuts = grouped.flatMap((group) => madeOf(group, nodes, chosen, all));
+  const whole = userCuts.filter(({ unplugged }) => unplugged.length > 0);
+  return userCuts
     .filter((cut) => !whole.some((other) => isWithin(cut, other) && !isWithin(other, cut)))
     .sort((a, b) => a.from - b.from || a.until - b.until);
 }
@@ -100,14 +100,14 @@ function madeOf(
   for (const id of links.flatMap(({ src, dst }) => [src, dst])) {
     counts.set(id, (counts.get(id) ?? 0) + 1);
   }
-  const alone = [...counts.keys()]
+  const isolated = [...counts.keys()]
     .filter((id) => counts.get(id) === 2 * (nodes - 1))
     .sort((a, b) => a - b);
   const isAll = links.length === nodes * (nodes - 1);
   const own = isAll
-    ? alone.filter((id) => chosen.some((one) => one.from === from && one.node === id))
-    : alone;
-  if (isAll && own.length === 0) return [{ ...group, unplugged: alone }];
+    ? isolated.filter((id) => chosen.some((one) => one.from === from && one.node === id))
+    : isolated;
+  if (isAll && own.length === 0) return [{ ...group, unplugged: isolated }];
   const unplug = (node: number) => ({ ...group, links: linksOf(node, nodes), unplugged: [node] });
   const rest = links.filter(({ src, dst }) => !own.includes(src) && !own.includes(dst));
   if (own.length === 0) {

@@ -57,9 +57,9 @@ export function describeElections(
     const { failure } = elections[i] as Election;
     let end = i + 1;
     while (failure !== null && elections[end]?.failure?.kind === failure.kind) end++;
-    const row = elections.slice(i, end);
-    if (row.length >= FOLDED) episodes.push(teller.foldedEpisode(row));
-    else episodes.push(...row.map((election) => teller.episode(election)));
+    const streak = elections.slice(i, end);
+    if (streak.length >= FOLDED) episodes.push(teller.foldedEpisode(streak));
+    else episodes.push(...streak.map((election) => teller.episode(election)));
     i = end;
   }
   return episodes;
@@ -89,10 +89,12 @@ class ElectionTeller {
       return { kind: "run over", words: "the run ends before that" };
     }
     if (candidacies.every(({ lostRequests }) => lostRequests === nodes - 1)) {
-      const isAlone = candidacies.length === 1 && this.isIsolated(candidacies);
+      const isIsolated = candidacies.length === 1 && this.isIsolated(candidacies);
       return {
         kind: "requests",
-        words: isAlone ? `node ${first.node} is cut off` : `all requests for a ${support} are lost`,
+        words: isIsolated
+          ? `node ${first.node} is cut off`
+          : `all requests for a ${support} are lost`,
       };
     }
     if (candidacies.every(({ refusals }) => nodes - refusals < majority)) {
@@ -153,16 +155,16 @@ class ElectionTeller {
   }
 
   /** One episode for several failed elections. */
-  foldedEpisode(row: readonly Election[]): Episode {
+  foldedEpisode(streak: readonly Election[]): Episode {
     const { noun } = this.texts;
-    const all = row.flatMap(({ candidacies }) => candidacies).sort((a, b) => a.from - b.from);
+    const all = streak.flatMap(({ candidacies }) => candidacies).sort((a, b) => a.from - b.from);
     const first = all[0] as Candidacy;
     const nodes = nodesOf(all);
-    const numbers = `${noun}s ${row[0]?.number} to ${row.at(-1)?.number}`;
+    const numbers = `${noun}s ${streak[0]?.number} to ${streak.at(-1)?.number}`;
     const who = counted("node", nodes);
     const [stands, wins] = nodes.length === 1 ? ["stands", "wins"] : ["stand", "win"];
-    const isAlone = nodes.length === 1 && this.isIsolated(all);
-    const title = isAlone
+    const isIsolated = nodes.length === 1 && this.isIsolated(all);
+    const title = isIsolated
       ? `${who} is cut off and stands ${all.length} times`
       : `${who} ${stands} ${all.length} times and never ${wins}`;
     return {
@@ -173,7 +175,7 @@ class ElectionTeller {
       title: `${capital(numbers)}: ${title}`,
       sentences: [
         beginOf(all),
-        `${capital(noun)} ${row[0]?.number} has no winner: ${row[0]?.failure?.words}.`,
+        `${capital(noun)} ${streak[0]?.number} has no winner: ${streak[0]?.failure?.words}.`,
       ],
     };
   }

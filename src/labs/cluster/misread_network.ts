@@ -167,9 +167,9 @@ export class MisreadNetwork extends SimulatedNetwork {
 
   private nextSeq(src: number, dst: number): number {
     const { counts } = this.variant;
-    const of = { cluster: 0, sender: src, link: src * this.size + dst }[counts];
-    const seq = this.next.get(of) ?? 0;
-    this.next.set(of, seq + 1);
+    const counterKey = { cluster: 0, sender: src, link: src * this.size + dst }[counts];
+    const seq = this.next.get(counterKey) ?? 0;
+    this.next.set(counterKey, seq + 1);
     return seq;
   }
 

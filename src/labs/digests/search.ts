@@ -50,25 +50,25 @@ export function nextFinding(
   steps: number,
   known: readonly Pick<CheckedState, "step" | "agrees">[],
 ): BisectionFinding {
-  const right = known.filter(({ agrees }) => agrees).map(({ step }) => step);
+  const correct = known.filter(({ agrees }) => agrees).map(({ step }) => step);
   const wrong = known.filter(({ agrees }) => !agrees).map(({ step }) => step);
   if (wrong.length === 0) {
-    const isEndKnown = right.includes(steps - 1);
-    if (isEndKnown) return { kind: "agreement", is_complete: right.length === steps };
-    return { kind: "ask", step: steps - 1, at_most: 1 + halvings(steps - 1 - highest(right)) };
+    const isEndKnown = correct.includes(steps - 1);
+    if (isEndKnown) return { kind: "agreement", is_complete: correct.length === steps };
+    return { kind: "ask", step: steps - 1, at_most: 1 + halvings(steps - 1 - highest(correct)) };
   }
   const differing = wrong.reduce((min, step) => Math.min(min, step));
-  const agreeing = highest(right.filter((step) => step < differing));
+  const agreeing = highest(correct.filter((step) => step < differing));
   if (differing - agreeing > 1) {
     const step = Math.floor((agreeing + differing) / 2);
     return { kind: "ask", step, at_most: halvings(differing - agreeing) };
   }
-  const later = right.filter((step) => step > differing);
+  const later = correct.filter((step) => step > differing);
   return {
     kind: "divergence",
     step: differing,
     agrees_again: later.length === 0 ? null : later.reduce((min, step) => Math.min(min, step)),
-    is_first: right.length - later.length === differing,
+    is_first: correct.length - later.length === differing,
   };
 }
 
@@ -90,13 +90,13 @@ function halvings(distance: number): number {
 export async function checkStates(
   scenario: Scenario,
   known: readonly KnownState[],
-  of: StateKind,
+  stateKind: StateKind,
   byteLimit: number,
   runContext?: RunContext,
 ): Promise<CheckedState[]> {
   const hashes = new StateHashes(scenario.start(), {
     runContext,
-    bytesOf: (run) => (of === "digest" ? run.digestInput() : run.dump()),
+    bytesOf: (run) => (stateKind === "digest" ? run.digestInput() : run.dump()),
     limit: {
       bytes: byteLimit,
       remedyAt: () => ({ expected: "fewer hashes: send only those that were asked for" }),

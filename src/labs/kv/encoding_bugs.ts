@@ -24,13 +24,13 @@ function byNumber(snapshot: Snapshot): Entry[] {
 }
 
 /** The entries plus tombstones for deleted keys that were once live, or with `includesDeadKeys` for the key of every Del. */
-function withTombstones(snapshot: Snapshot, ofDeadKeys: boolean): Entry[] {
+function withTombstones(snapshot: Snapshot, includesDeadKeys: boolean): Entry[] {
   const { state, log, keys } = snapshot;
   const isTombstone = new Map<number, boolean>();
   for (let entry = 0; entry < state.applied; entry++) {
     const slot = log.slot[entry] as number;
     if (log.is_put[entry] === 1) isTombstone.set(slot, false);
-    else if (ofDeadKeys || isTombstone.has(slot)) isTombstone.set(slot, true);
+    else if (includesDeadKeys || isTombstone.has(slot)) isTombstone.set(slot, true);
   }
   const deleted = [...isTombstone].flatMap(([slot, is]) =>
     is ? [{ key: keyText(keys.numberOf(slot)), value: null }] : [],
@@ -39,8 +39,8 @@ function withTombstones(snapshot: Snapshot, ofDeadKeys: boolean): Entry[] {
 }
 
 /** The layout with tombstones. `includesDeadKeys` adds tombstones for keys that weren't live when they were deleted. */
-function tombstones(ofDeadKeys: boolean): Layout<Snapshot> {
-  return withEmptyValues((snapshot) => withTombstones(snapshot, ofDeadKeys));
+function tombstones(includesDeadKeys: boolean): Layout<Snapshot> {
+  return withEmptyValues((snapshot) => withTombstones(snapshot, includesDeadKeys));
 }
 
 /** The layout of a replica that also has the empty key, with an empty value. */

@@ -47,13 +47,13 @@ class KvNarrator implements Narrator {
     if (cut.length > 0 && formerly.length === 0) this.cutFrom = step;
     if (cut.length === 0 && formerly.length > 0)
       this.tellCut(formerly, step, `The cut ends in operation ${step}.`);
-    const { range: stretch, committed } = this;
+    const { range, committed } = this;
     const isSame =
-      stretch !== null && stretch.committed === committed && stretch.cut.join() === cut.join();
+      range !== null && range.committed === committed && range.cut.join() === cut.join();
     if (!isSame) {
       this.endRange(before);
       this.range = { from: step, committed, cut, count: 1 };
-    } else stretch.count++;
+    } else range.count++;
   }
 
   end(): void {

@@ -84,10 +84,10 @@ export class Mutations {
   private texts: readonly Mutation[] | null = null;
   private classified: readonly MutationClass[] | null = null;
 
-  constructor(generated: GeneratedLab, made: InstrumentedLab) {
+  constructor(generated: GeneratedLab, simulation: InstrumentedLab) {
     this.generated = generated;
-    this.simulation = made;
-    const { name, mutator, hash } = readColumns(made.ids);
+    this.simulation = simulation;
+    const { name, mutator, hash } = readColumns(simulation.ids);
     this.ids = ["", ...name.map((one, i) => `${one}:${mutator[i]}:${hash[i]}`)];
     this.count = name.length;
   }
@@ -175,7 +175,7 @@ export class Mutations {
     {
       from,
       until,
-      includesStart: isBegun,
+      includesStart,
     }: { readonly from: number; readonly until: number; readonly includesStart: boolean },
     options: MutantOptions = {},
   ): ReadonlySet<number> {
@@ -185,7 +185,7 @@ export class Mutations {
     try {
       const run = this.startAll(scenario, numbers, options);
       while (run.step_index < from) run.step();
-      if (!isBegun) $.forget();
+      if (!includesStart) $.forget();
       while (run.step_index < until) run.step();
       run.digestInput();
     } catch (error) {
@@ -194,15 +194,15 @@ export class Mutations {
     } finally {
       $.watch(false);
     }
-    return this.coveredMutations(isBegun);
+    return this.coveredMutations(includesStart);
   }
 
-  private coveredMutations(isBegun = true): Set<number> {
+  private coveredMutations(includesStart = true): Set<number> {
     const { $, regions } = this.simulation;
     const mutations = new Set<number>();
     for (let number = 1; number <= this.count; number++) {
       const region = regions[number] as number;
-      if (region === 0 ? isBegun : $.c[region] === 1) mutations.add(number);
+      if (region === 0 ? includesStart : $.c[region] === 1) mutations.add(number);
     }
     return mutations;
   }
@@ -229,7 +229,7 @@ export class Mutations {
 }
 
 function mutantOf(number: number, id: string, text: (column: TextColumn) => string): Mutation {
-  const [own, right] = text("values").split(" ");
+  const [wrong, correct] = text("values").split(" ");
   return {
     number,
     id,
@@ -243,7 +243,7 @@ function mutantOf(number: number, id: string, text: (column: TextColumn) => stri
       breaks: text("breaks"),
       place: text("place") || null,
       is_spoken: text("is_spoken") === "1",
-      values: own === undefined || right === undefined ? null : [own, right],
+      values: wrong === undefined || correct === undefined ? null : [wrong, correct],
     },
   };
 }

@@ -43,17 +43,19 @@ export class MutantRun implements Run {
   private readonly run: Run;
 
   constructor(
-    made: InstrumentedLab,
+    simulation: InstrumentedLab,
     scenario: Scenario,
     numbers: readonly number[],
     { fuel = MAX_FUEL, ...options }: RunOptions & { readonly fuel?: number },
   ) {
-    this.simulation = made;
+    this.simulation = simulation;
     this.numbers = numbers;
     this.totalFuel = fuel;
     this.fuel = fuel;
-    this.run = this.withFuel(fuel, () => made.start(made.resolve(scenario.values), options));
-    this.fuel = made.$.f;
+    this.run = this.withFuel(fuel, () =>
+      simulation.start(simulation.resolve(scenario.values), options),
+    );
+    this.fuel = simulation.$.f;
   }
 
   get steps(): number {

@@ -88,10 +88,10 @@ export function knownBugs<R, T>(
 }
 
 /** Returns a function that builds one set of rules per variant, by overriding some of the correct rules. */
-export function withChanges<R extends object>(right: R) {
+export function withChanges<R extends object>(correctRules: R) {
   return (first: Partial<R>, ...others: readonly Partial<R>[]): readonly [R, ...R[]] => [
-    { ...right, ...first },
-    ...others.map((change) => ({ ...right, ...change })),
+    { ...correctRules, ...first },
+    ...others.map((change) => ({ ...correctRules, ...change })),
   ];
 }
 
@@ -104,16 +104,18 @@ export function readingOf<R>(bugs: readonly BugWith<R>[], { bug, variant }: BugV
 
 /** The rules of a program that has several bugs. If two change the same rule, the later one wins. */
 export function rulesWith<R extends object>(
-  right: R,
+  correctRules: R,
   bugs: readonly BugWith<R>[],
   variants: readonly BugVariant[],
 ): R {
   const changes = variants.map((variant) =>
     Object.entries(readingOf(bugs, variant)).filter(
-      ([rule, value]) => value !== (right as Readonly<Record<string, unknown>>)[rule],
+      ([rule, value]) => value !== (correctRules as Readonly<Record<string, unknown>>)[rule],
     ),
   );
-  return changes.length === 0 ? right : { ...right, ...Object.fromEntries(changes.flat()) };
+  return changes.length === 0
+    ? correctRules
+    : { ...correctRules, ...Object.fromEntries(changes.flat()) };
 }
 
 /** A wrong way to write a state: a known bug or a mutation of the layout. */

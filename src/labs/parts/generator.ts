@@ -133,7 +133,7 @@ export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): Gene
   const found =
     odds < UNLIKELY
       ? undefined
-      : variants.find(({ mix: of }) => all.every(({ x, fits }) => fits(of(x))));
+      : variants.find(({ mix }) => all.every(({ x, fits }) => fits(mix(x))));
   // With only one use, that use's rule may be wrong instead. Each use also needs enough samples to reveal a correct generator.
   const isSure =
     seed < LARGE_SEED &&

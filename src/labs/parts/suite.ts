@@ -192,8 +192,8 @@ export function tellingApart(suite: Suite, bugs: readonly string[]): readonly st
   if (!bugs.every((bug) => isKnownTo(suite, bug))) return [];
   return suite.scenarios.flatMap(({ id }, column) => {
     const dumps = bugs.map((bug) => new Set(suite.kills[bug]?.map((row) => row[column])));
-    const all = new Set(dumps.flatMap((of) => [...of]));
-    return all.size === dumps.reduce((sum, of) => sum + of.size, 0) ? [id] : [];
+    const all = new Set(dumps.flatMap((letters) => [...letters]));
+    return all.size === dumps.reduce((sum, letters) => sum + letters.size, 0) ? [id] : [];
   });
 }
 

@@ -66,7 +66,7 @@ export function suitesOf(
     ambiguous: ambiguous.split(" ").filter((id) => own.scenarios.some((one) => one.id === id)),
     mutation: mutation && scoreOf(mutation, own),
   });
-  const second = suite(
+  const catalogueSuite = suite(
     {
       id: "catalogue",
       version: catalogue.version,
@@ -75,7 +75,7 @@ export function suitesOf(
     },
     known.length,
   );
-  const third = suite(
+  const thoroughSuite = suite(
     {
       id: "thorough",
       version: thorough.version,
@@ -88,9 +88,9 @@ export function suitesOf(
     },
     0,
   );
-  const found = thorough.scenarios.length === 0 ? [] : [third];
-  if (known.length === 0) return [second, ...found];
-  const first = suite(
+  const found = thorough.scenarios.length === 0 ? [] : [thoroughSuite];
+  if (known.length === 0) return [catalogueSuite, ...found];
+  const publishedSuite = suite(
     {
       id: "published",
       version: "1",
@@ -99,7 +99,7 @@ export function suitesOf(
     },
     0,
   );
-  return [first, second, ...found];
+  return [publishedSuite, catalogueSuite, ...found];
 }
 
 function scenarioOf(line: string): SuiteScenario {

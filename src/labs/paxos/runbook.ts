@@ -1,4 +1,4 @@
-import { afterEnd, kinds, nodeCountRow, nodeIdRow } from "../cluster/cluster_runbook.ts";
+import { kinds, nodeCountRow, nodeIdRow, trailingBytesRow } from "../cluster/cluster_runbook.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
@@ -152,5 +152,5 @@ export const runbook: readonly RunbookRow[] = [
     source: "assay",
     matches: kinds("nodes[].learned[].value_len", "nodes[].learned[].value"),
   },
-  afterEnd,
+  trailingBytesRow,
 ];

@@ -80,12 +80,12 @@ function leadersOfOneTerm(nodes: readonly Node[]): Iterable<string> {
 function* leadersOfFew(nodes: readonly Node[]): Iterable<string> {
   for (const [index, { role, current_term: term }] of nodes.entries()) {
     if (role !== LEADER) continue;
-    const for_it = nodes.filter(
+    const supporters = nodes.filter(
       ({ current_term, voted_for }) =>
         current_term > term || (current_term === term && voted_for === BigInt(index)),
     ).length;
-    if (for_it >= quorumOf(nodes)) continue;
-    yield `node ${index}: it leads term ${term}; ${for_it} of ${nodes.length} nodes have voted for it then or are in a later term`;
+    if (supporters >= quorumOf(nodes)) continue;
+    yield `node ${index}: it leads term ${term}; ${supporters} of ${nodes.length} nodes have voted for it then or are in a later term`;
   }
 }
 

@@ -1,4 +1,4 @@
-import { afterEnd, kinds, nodeCountRow, nodeIdRow } from "../cluster/cluster_runbook.ts";
+import { kinds, nodeCountRow, nodeIdRow, trailingBytesRow } from "../cluster/cluster_runbook.ts";
 import type { RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
@@ -74,5 +74,5 @@ export const runbook: readonly RunbookRow[] = [
     source: "assay",
     matches: kinds("nodes[].log[].payload_len", "nodes[].log[].payload"),
   },
-  afterEnd,
+  trailingBytesRow,
 ];

@@ -18,18 +18,27 @@ export interface StepSummary {
 }
 
 /** Describes what a correct run does in a step. Throws a WorkLimitError. */
-export function* summariseStep(scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
+export function* summariseStep(
+  scenario: Scenario,
+  step: number,
+  stateKind: StateKind,
+): Work<StepSummary> {
   const run = scenario.start();
   try {
-    return yield* accountIn(run, scenario, step, of);
+    return yield* accountIn(run, scenario, step, stateKind);
   } finally {
     run.release?.();
   }
 }
 
-function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): Work<StepSummary> {
+function* accountIn(
+  run: Run,
+  scenario: Scenario,
+  step: number,
+  stateKind: StateKind,
+): Work<StepSummary> {
   yield* advance(run, step);
-  const before = partsOf(run, of);
+  const before = partsOf(run, stateKind);
   const events: RunEvent[] = [];
   let events_total = 0;
   run.observe((event) => {
@@ -37,7 +46,7 @@ function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): 
   });
   run.step();
   const { field_map } = scenario.lab;
-  const changes = changesBetween(field_map, before, partsOf(run, of), LIMITS.listed_changes);
+  const changes = changesBetween(field_map, before, partsOf(run, stateKind), LIMITS.listed_changes);
   return {
     step,
     events,
@@ -47,6 +56,6 @@ function* accountIn(run: Run, scenario: Scenario, step: number, of: StateKind): 
   };
 }
 
-function partsOf(run: Run, of: StateKind): readonly DigestPart[] {
-  return of === "digest" ? run.digestParts() : [{ prefix: "", dump: run.dump() }];
+function partsOf(run: Run, stateKind: StateKind): readonly DigestPart[] {
+  return stateKind === "digest" ? run.digestParts() : [{ prefix: "", dump: run.dump() }];
 }

@@ -72,11 +72,11 @@ function* describeSteps(
   const isFull = fields === "all";
   const maxStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
   const maxRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
-  const unitsOfRow = isFull ? UNITS_OF_A_FULL_ROW : UNITS_OF_A_ROW;
+  const unitsPerRow = isFull ? UNITS_OF_A_FULL_ROW : UNITS_OF_A_ROW;
   // Each line needs the states after its step and before it. Without a stride, the latter is already known.
-  const looks = stride === 1 ? 1 : 2;
+  const statesPerLine = stride === 1 ? 1 : 2;
   const reported = Math.ceil((until - from) / stride);
-  checkLimit("states to look at", looks * reported * nodes, maxStates, from);
+  checkLimit("states to look at", statesPerLine * reported * nodes, maxStates, from);
   if (!selection.changes) {
     // The number of rows is known before the run.
     const rows = reported * nodes;
@@ -93,14 +93,18 @@ function* describeSteps(
     if (isReported && stride > 1) before = reuseUnchangedRows(tracedRows(run, fields), before);
     const events: RunEvent[] = [];
     // A step may have a million events. Keep only enough to exceed the limit.
-    const room = LIMITS.trace_events + 1 - eventCount;
+    const capacity = LIMITS.trace_events + 1 - eventCount;
     run.observe(
-      isReported && selection.events ? (event) => events.length < room && events.push(event) : null,
+      isReported && selection.events
+        ? (event) => events.length < capacity && events.push(event)
+        : null,
     );
     const sent = run.messages;
     run.step();
     if (
-      counter.shouldYieldAfter(run.messages - sent + (isReported ? looks * unitsOfRow * nodes : 1))
+      counter.shouldYieldAfter(
+        run.messages - sent + (isReported ? statesPerLine * unitsPerRow * nodes : 1),
+      )
     )
       yield;
     if (!isReported) continue;

@@ -41,9 +41,9 @@ export class LeaderSearches implements ElectionListener {
       if (role === LOOKING && was !== LOOKING) this.begin(node, step);
       if (role !== LOOKING) this.close(node, step, role === LEADING ? "leads" : "follows");
       if (role === LEADING && was !== LEADING) {
-        const made = { node, tick: step, epoch: accepted_epoch as number, isAccepted: false };
-        this.victories.push(made);
-        this.leading.set(node, made);
+        const newVictory = { node, tick: step, epoch: accepted_epoch as number, isAccepted: false };
+        this.victories.push(newVictory);
+        this.leading.set(node, newVictory);
       }
       const victory = this.leading.get(node);
       if (victory !== undefined && current_epoch === victory.epoch) victory.isAccepted = true;
@@ -52,9 +52,9 @@ export class LeaderSearches implements ElectionListener {
   }
 
   private begin(node: number, from: number): void {
-    const made: Search = { node, from, until: from, end: "run over" };
-    this.searches.push(made);
-    this.open.set(node, made);
+    const search: Search = { node, from, until: from, end: "run over" };
+    this.searches.push(search);
+    this.open.set(node, search);
   }
 
   /** Does nothing if the node isn't looking for a leader. */

@@ -42,10 +42,10 @@ export function likelyIn({
   const culprit = first_divergence?.culprit ?? null;
   const likely = (diagnosis?.findings ?? []).filter(({ certainty }) => certainty === "likely");
   const shapes = likely.filter(({ runbook }) => runbook === null);
-  const isBorneOut = diagnosis === null || likely.length > shapes.length;
+  const isConfirmed = diagnosis === null || likely.length > shapes.length;
   // A diagnosis leaves the runbook out if bytes are only shifted.
   const isInPlace = alignment === null || diagnosis !== null;
-  return { shapes, culprit: isInPlace && isBorneOut ? culprit : null };
+  return { shapes, culprit: isInPlace && isConfirmed ? culprit : null };
 }
 
 /** The id of a finding's bug, or both ids of a pair; null if it isn't a known bug. */

@@ -91,9 +91,9 @@ export function shownSteps(path: RulePath, max: number): Step[] {
   const cases = all.filter(({ id }) => withParents(hit.id).includes(id));
   const withParts = ({ id }: Step): Step[] => all.filter((one) => withParents(one.id).includes(id));
   const selected = new Set([hit]);
-  const take = (groups: readonly Step[][], room: number): void => {
+  const take = (groups: readonly Step[][], maxLines: number): void => {
     for (const group of groups) {
-      if ([...new Set([...selected, ...group])].flatMap(linesOf).length > room) return;
+      if ([...new Set([...selected, ...group])].flatMap(linesOf).length > maxLines) return;
       for (const step of group) selected.add(step);
     }
   };

@@ -50,16 +50,21 @@ export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your pr
  */
 export function answerSeenInDump(report: Report | null = null): ReportSummary | null {
   if (report === null) return null;
-  const answer = answerOf(report);
-  const [first] = answer.causes;
+  const summary = answerOf(report);
+  const [first] = summary.causes;
   if (first?.findings[0]?.certainty !== "likely") return null;
-  const seen = { ...answer, causes: [first] };
+  const seen = { ...summary, causes: [first] };
   return isOfWriting(seen) || first.id === "other-parameter" ? seen : null;
 }
 
 /** Puts the cause that a dump shows before the search's partial causes. Drops the first wrong event, which is only a consequence. */
-export function withDumpCause(found: ReportSummary, ofDump: ReportSummary | null): ReportSummary {
-  return ofDump === null ? found : { ...ofDump, causes: [...ofDump.causes, ...found.causes] };
+export function withDumpCause(
+  found: ReportSummary,
+  dumpSummary: ReportSummary | null,
+): ReportSummary {
+  return dumpSummary === null
+    ? found
+    : { ...dumpSummary, causes: [...dumpSummary.causes, ...found.causes] };
 }
 
 /** The next step for a nondeterministic program whose dumps don't show the cause. */

@@ -23,14 +23,14 @@ export function renderRandomText(
   savedCases: ReadonlyMap<string, string> | null,
   paint = UNPAINTED,
 ): string {
-  const who = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
+  const prefixOf = programs.length > 1 ? ({ name }: ExaminedProgram) => `${name}: ` : () => "";
   const blocks = programs.flatMap((program) => {
     const { exam } = program;
     const { differing_runs: differing, random } = exam;
     if (differing !== undefined) {
       return [
         [
-          failedLine(who(program) + visible(differing.message), paint),
+          failedLine(prefixOf(program) + visible(differing.message), paint),
           ...indented(labelled("rerun", "twice:", visible(differing.command))),
         ],
       ];
@@ -45,12 +45,12 @@ export function renderRandomText(
         ...labelled("rerun", commandOf(exam, flags)),
         ...(name === undefined ? [] : labelled("kept", `as the case ${name}`)),
       ];
-      return [failedLine(who(program) + wrongIn(one), paint), ...indented(rows)];
+      return [failedLine(prefixOf(program) + wrongIn(one), paint), ...indented(rows)];
     });
   });
   const totals = programs.map((program) => {
     const { random } = program.exam;
-    return random === undefined ? "" : `${who(program)}${totalsOf(random, paint)}`;
+    return random === undefined ? "" : `${prefixOf(program)}${totalsOf(random, paint)}`;
   });
   const isKeepable = savedCases === null && programs.some(({ exam }) => exam.cases.length > 0);
   const next = isKeepable

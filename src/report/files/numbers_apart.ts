@@ -32,8 +32,8 @@ const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
 export function describeNumbersApart(...texts: [expected: string, actual: string]): string {
   if (!texts.every((text) => NUMBER.test(text) && Number.isFinite(Number(text)))) return "";
   const [right, wrong] = texts.map(wholeNumberOf);
-  const slip = right == null || wrong == null ? "" : describeSlip(right, wrong);
-  if (slip !== "") return slip;
+  const conversion = right == null || wrong == null ? "" : describeSlip(right, wrong);
+  if (conversion !== "") return conversion;
   if (right != null && wrong != null && texts.every((text) => WHOLE.test(text))) {
     return describeOverflow(right, wrong, 64) || describeOverflow(right, wrong, 32);
   }
@@ -65,16 +65,16 @@ function isRounded(exact: bigint, rounded: bigint): boolean {
 }
 
 /** Names the conversion that turns the expected integer into the actual one; empty if none does. `bits` is their width. */
-function describeSlip(right: bigint, wrong: bigint, bits = 64): string {
-  if (isRounded(right, wrong)) return " (as if rounded to a double, above 2^53)";
+function describeSlip(expected: bigint, actual: bigint, bits = 64): string {
+  if (isRounded(expected, actual)) return " (as if rounded to a double, above 2^53)";
   // An unsigned field may hold a negative number too.
-  const signed = right < 1n << BigInt(bits) ? BigInt.asIntN(bits, right) : right;
+  const signed = expected < 1n << BigInt(bits) ? BigInt.asIntN(bits, expected) : expected;
   const narrow = [8, 16, 32].find(
     (size) =>
       size < bits &&
       signed < 0n &&
       BigInt.asIntN(size, signed) === signed &&
-      BigInt.asUintN(size, signed) === wrong,
+      BigInt.asUintN(size, signed) === actual,
   );
   return narrow === undefined ? "" : ` (not sign-extended from ${narrow} bits)`;
 }
@@ -91,17 +91,17 @@ function describeLostBits(type: string | null, expected: string, actual: string)
   };
   const half = 2 * digits;
   const [right, wrong] = [numberOf(expected), numberOf(actual)];
-  const slip = describeSlip(right, wrong, 2 * half);
+  const conversion = describeSlip(right, wrong, 2 * half);
   // Skip overflows for 16-bit fields: the low byte matches by chance 1 time in 256.
-  return slip !== "" || size === "2" ? slip : describeOverflow(right, wrong, half);
+  return conversion !== "" || size === "2" ? conversion : describeOverflow(right, wrong, half);
 }
 
 /** Describes a distance that is a multiple of 2^`bits`, which suggests an overflow at that width. */
-function describeOverflow(right: bigint, wrong: bigint, bits: number): string {
-  const times = (right - wrong) >> BigInt(bits);
-  const isMultiple = times << BigInt(bits) === right - wrong;
+function describeOverflow(expected: bigint, actual: bigint, bits: number): string {
+  const times = (expected - actual) >> BigInt(bits);
+  const isMultiple = times << BigInt(bits) === expected - actual;
   // Whole fixed-point numbers also differ by such multiples, so skip values whose low bits are zero.
-  if (times === 0n || !isMultiple || BigInt.asUintN(bits, right) === 0n) return "";
+  if (times === 0n || !isMultiple || BigInt.asUintN(bits, expected) === 0n) return "";
   const count = times < 0n ? -times : times;
   const factor = count === 1n ? "" : `${count} * `;
   return ` (${factor}2^${bits} ${times > 0n ? "less" : "more"})`;

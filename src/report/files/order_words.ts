@@ -37,12 +37,12 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
         const description = `${describeDifference(wrong)}, which changes the order of ${path}`;
         return { of: path, count, wrong: wrong.path, description };
       }
-      const isAnything = key === null && count <= FEW;
+      const mayBeTuple = key === null && count <= FEW;
       const what = describeOrder(path, "elements", isSame ? count : null);
       return {
         of: path,
         count,
-        description: what + (isAnything ? "" : adviceOf(key, isSorted, cause)),
+        description: what + (mayBeTuple ? "" : adviceOf(key, isSorted, cause)),
       };
     }
   }

@@ -38,12 +38,12 @@ export function renderProgramsHtml(value: ProgramsExam): string {
   const { programs } = value;
   const title = `${TOOL}: ${listed(programs.map(({ name }) => name))}`;
   const cases = sharedCases(value);
-  const right = cases.filter(isRight).length;
+  const passedCount = cases.filter(isRight).length;
   const heads = ["case", ...programs.map(({ name }) => escaped(name))];
   const filter =
-    right === 0 || right === cases.length
+    passedCount === 0 || passedCount === cases.length
       ? ""
-      : `<p><label><input type="checkbox" id="failed"> Hide the ${plural(right, "case")} that every program passes</label></p>`;
+      : `<p><label><input type="checkbox" id="failed"> Hide the ${plural(passedCount, "case")} that every program passes</label></p>`;
   return htmlDocument(
     title,
     [

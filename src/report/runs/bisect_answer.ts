@@ -177,7 +177,7 @@ export function renderBisectAnswer(
   const { status, message, known, next, diagnosis, account, reproduce } = found;
   const { first_divergence: first, versions } = found;
   const right = known.filter(({ agrees }) => agrees).length;
-  const answer = answerOfDiagnosis(diagnosis, "these states", false);
+  const summary = answerOfDiagnosis(diagnosis, "these states", false);
   const step = account === null ? [] : accountLines(lab, account as StepSummary);
   const groups = [
     [
@@ -187,10 +187,10 @@ export function renderBisectAnswer(
         "append",
         next && `${next.step} <the 64 hex digits>  to your lines, and send them all again`,
       ),
-      ...blocksOf(answer),
+      ...blocksOf(summary),
       block("rerun", reproduce.program, reproduce.curl),
     ],
-    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(answer)),
+    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(summary)),
     asDetails([
       block("expected", first?.expected_sha256),
       block("actual", first?.actual_sha256),

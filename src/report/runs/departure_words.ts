@@ -8,10 +8,10 @@ import { eventInShort } from "./event_words.ts";
 /** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
 export function describeDeparture(
   lab: Lab,
-  departure: Departure,
+  divergence: Departure,
   scenario: string | null,
 ): string[] {
-  const { step, is_lasting, cause, right, wrong, fields } = departure;
+  const { step, is_lasting, cause, right, wrong, fields } = divergence;
   const at = `${lab.step_name} ${step}`;
   const when = cause.event === null ? "" : `, when ${eventInShort(lab, cause.event)}`;
   const head = `With this bug, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `differs from ${at} on` : `first differs in ${at}`}${when}.`;

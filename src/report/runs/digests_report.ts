@@ -162,17 +162,17 @@ export function renderDigestsReport(
   scenario: Scenario,
   report: DigestsReport,
   isDetailed = false,
-  answer = answerOfListing(report, "digests"),
+  summary = answerOfListing(report, "digests"),
 ): string {
   const head = `${report.verdict.toUpperCase()}  ${describeSubject(report)}: ${listingVerdict(scenario.lab, report)}\n`;
-  return head + textOf(listingBlocks(scenario, report, answer), { isDetailed });
+  return head + textOf(listingBlocks(scenario, report, summary), { isDetailed });
 }
 
 /** The paragraphs below the verdict. */
 export function listingBlocks(
   scenario: Scenario,
   report: DigestsReport,
-  answer: ReportSummary,
+  summary: ReportSummary,
 ): Block[][] {
   const { lab } = scenario;
   const { verdict, account, diagnosis, reproduce } = report;
@@ -181,12 +181,12 @@ export function listingBlocks(
   return [
     [
       ...placeBlocks(lab, report),
-      ...blocksOf(answer),
+      ...blocksOf(summary),
       block("next", partAdvice(scenario, report)),
       block("rerun", reproduce.program, reproduce.curl),
     ],
     // If the cause is known, only --details shows the step.
-    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(answer)),
+    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(summary)),
     asDetails([
       block("lines", describeExtent(lab, report)),
       block("tried", diagnosis && describeTried(diagnosis)),
@@ -194,7 +194,7 @@ export function listingBlocks(
       block(
         "rules",
         ...ruleAddresses(
-          answer.causes.map(({ rule }) => rule),
+          summary.causes.map(({ rule }) => rule),
           reproduce.curl,
         ),
       ),

@@ -24,40 +24,40 @@ interface Waiting {
   readonly tell: Tell | undefined;
 }
 
-const waiting = new Map<number, Waiting>();
+const pendingJobs = new Map<number, Waiting>();
 let thread: Worker | null = null;
-let jobs = 0;
+let nextJobId = 0;
 
 /** Runs a job in the engine's thread. Rejects with an EngineError. */
 export function ask<N extends JobName>(name: N, input: Given<N>, tell?: Tell): Promise<Result<N>> {
   thread ??= start();
-  const id = jobs++;
+  const id = nextJobId++;
   thread.postMessage({ id, name, input });
-  return new Promise((resolve, reject) => waiting.set(id, { resolve, reject, tell }));
+  return new Promise((resolve, reject) => pendingJobs.set(id, { resolve, reject, tell }));
 }
 
 /** Cancels all pending jobs by terminating the engine's thread. Their promises never settle. */
 export function abandon(): void {
-  if (waiting.size === 0) return;
+  if (pendingJobs.size === 0) return;
   thread?.terminate();
   thread = null;
-  waiting.clear();
+  pendingJobs.clear();
 }
 
 function start(): Worker {
   let isStarted = false;
   const worker = new Worker(new URL("./thread.ts", import.meta.url), { type: "module" });
   worker.addEventListener("message", ({ data }: MessageEvent<JobAnswer>) => {
-    const one = waiting.get(data.id);
-    if ("percent" in data) return one?.tell?.(data.percent);
-    waiting.delete(data.id);
+    const job = pendingJobs.get(data.id);
+    if ("percent" in data) return job?.tell?.(data.percent);
+    pendingJobs.delete(data.id);
     isStarted = true;
     if ("error" in data) {
       const { error } = data;
       if (!error.items.some(({ detail }) => isGone(detail)) || !renew()) {
-        one?.reject(new EngineError(error));
+        job?.reject(new EngineError(error));
       }
-    } else one?.resolve(data.result as never);
+    } else job?.resolve(data.result as never);
   });
   worker.addEventListener("error", ({ message }) => {
     if (!isStarted && renew()) return;
@@ -65,8 +65,8 @@ function start(): Worker {
     if (!isStarted && thread === worker) thread = null;
     const detail = `the engine could not be started or has failed: ${message}`;
     const error = new EngineError({ items: [{ detail }] });
-    for (const { reject } of waiting.values()) reject(error);
-    waiting.clear();
+    for (const { reject } of pendingJobs.values()) reject(error);
+    pendingJobs.clear();
   });
   return worker;
 }

@@ -28,11 +28,11 @@ interface ShownStep {
 }
 
 /** Prepares one step of two runs for drawing, with their differences marked. */
-export function bothRunsIn(right: Scenario, other: Scenario, shown: ShownStep): ComparedStep {
-  const { lab } = right;
+export function bothRunsIn(correct: Scenario, other: Scenario, shown: ShownStep): ComparedStep {
+  const { lab } = correct;
   const { step, difference } = shown;
   const stops = shown.isWithin ? difference?.reactions : undefined;
-  const own = snapshotIn(right, step, stops?.right);
+  const own = snapshotIn(correct, step, stops?.right);
   const twin = snapshotIn(other, step, stops?.wrong);
   const trigger = difference?.cause.event ?? null;
   const [handled = null] = messagesIn(trigger);

@@ -26,16 +26,16 @@ export async function elsewhereOf(
   const { scenario } = expected;
   const findings = diagnosis?.findings ?? [];
   // If the top finding is a mutation, that is likelier than a wrong scenario.
-  const isChange = findings[0]?.changes.length && findings[0].bugs.length === 0;
-  const found = isChange ? [] : findings.flatMap((finding) => questionsOf(scenario, finding));
-  const isOther = findings.some(
+  const isMutation = findings[0]?.changes.length && findings[0].bugs.length === 0;
+  const found = isMutation ? [] : findings.flatMap((finding) => questionsOf(scenario, finding));
+  const hasOtherParameters = findings.some(
     ({ support }) => support.kind === "shape" && support.shape.kind === "other-parameter",
   );
-  if (found.length > 0 || dump === null || !isOther) return found;
-  const like = await recognise(dump, REGISTRY);
-  if (like === null || like.scenario === null || like.scenario.id === scenario.listed?.id)
+  if (found.length > 0 || dump === null || !hasOtherParameters) return found;
+  const closest = await recognise(dump, REGISTRY);
+  if (closest === null || closest.scenario === null || closest.scenario.id === scenario.listed?.id)
     return [];
-  return [listedIn(like.lab, like.scenario, null)];
+  return [listedIn(closest.lab, closest.scenario, null)];
 }
 
 function listedIn(

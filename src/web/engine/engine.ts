@@ -22,15 +22,15 @@ interface Checked extends About {
 type WithCuts = About & { readonly unplugged: string | null };
 
 /** The last simulated scenario. The diagnosis needs it again after the verdict. */
-let last: { readonly key: string; readonly expected: Expected } | null = null;
+let lastExpected: { readonly key: string; readonly expected: Expected } | null = null;
 
 async function expectedOf(subject: Subject): Promise<Expected> {
   const scenario = await scenarioOfSubject(subject);
   // A scenario's id and its flags give the same key, so confirming a guess with its command reuses the findings.
   const key = JSON.stringify([subject.lab, scenario.listed?.id ?? scenario.query, scenario.after]);
-  if (last?.key === key) return last.expected;
+  if (lastExpected?.key === key) return lastExpected.expected;
   const expected = await expectedDump(scenario);
-  last = { key, expected };
+  lastExpected = { key, expected };
   return expected;
 }
 

@@ -37,8 +37,8 @@ async function recognisedIn({ dump, sha256, listing, likely }: Given): Promise<R
     return recogniseDigests(listing.listing, listing.of, REGISTRY, before);
   }
   if (dump !== null) return recognise(dump, REGISTRY);
-  const right = await recogniseHash(sha256 ?? "", REGISTRY);
-  if (right !== null) return right;
+  const correct = await recogniseHash(sha256 ?? "", REGISTRY);
+  if (correct !== null) return correct;
   const { recogniseWrongHash } = await import("../../diagnose/check/recognise_wrong_hash.ts");
   return recogniseWrongHash(sha256 ?? "", REGISTRY);
 }

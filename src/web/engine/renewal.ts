@@ -31,8 +31,8 @@ export function renew(): boolean {
 /** Whether the page was reloaded from another build. Returns true only once. */
 export function wasRenewed(): boolean {
   try {
-    const left = sessionStorage.getItem(LEFT);
-    if (left === null || left === BUILD) return false;
+    const previousBuild = sessionStorage.getItem(LEFT);
+    if (previousBuild === null || previousBuild === BUILD) return false;
     sessionStorage.removeItem(LEFT);
     return true;
   } catch {

@@ -29,24 +29,27 @@ export function sidesOf(
 ): Sides | null {
   if (isTooLarge(expected, actual)) return null;
   const changes = changesIn(alignment);
-  const alone = actual && isReadable(map, actual) ? sidesOf(map, actual, null, null) : null;
-  const own = alone && { ...alone, ...paired([map, expected], [map, alone.expected], changes) };
-  const columns = columnsBy(expected, actual, own?.changes ?? changes);
-  return { expected, actual, columns, fields: fieldsOfDump(map, expected), parsedActual: own };
+  const actualOnly = actual && isReadable(map, actual) ? sidesOf(map, actual, null, null) : null;
+  const parsedActual = actualOnly && {
+    ...actualOnly,
+    ...paired([map, expected], [map, actualOnly.expected], changes),
+  };
+  const columns = columnsBy(expected, actual, parsedActual?.changes ?? changes);
+  return { expected, actual, columns, fields: fieldsOfDump(map, expected), parsedActual };
 }
 
 /** Prepares any other files for display, with the fields of their layout if there is one. `ignored` holds field paths. */
 export function sidesOfFiles(
   [expected, actual, changes]: Shown,
   [read, other]: readonly (ReadFields | null)[],
-  named = { ignored: new Set<string>(), hasKeys: false },
+  options = { ignored: new Set<string>(), hasKeys: false },
 ): Sides | null {
   if (isTooLarge(expected, actual)) return null;
   if (!read) return inRows(expected, actual, columnsBy(expected, actual, changes));
   const source = new LayoutFields(read);
-  const isFit =
+  const canPair =
     other?.parseError === null && !read.parseError && other.unnamed_end <= read.unnamed_end;
-  const pairs = isFit
+  const pairs = canPair
     ? paired([source, expected], [new LayoutFields(other), other.dump], changes)
     : null;
   const columns = columnsBy(expected, actual, pairs?.changes ?? changes);
@@ -54,15 +57,15 @@ export function sidesOfFiles(
     isWrong: wrongBytes(columns, expected, actual),
     isWhole: (field) => actual === null || pairs?.resized.has(field) === true,
   });
-  const alone = isFit ? sidesOfFiles([other.dump, null, null], [other], named) : null;
-  const own = alone &&
-    pairs && { ...alone, ...pairs, partners: divided.spread(expected, pairs.partners) };
+  const actualOnly = canPair ? sidesOfFiles([other.dump, null, null], [other], options) : null;
+  const parsedActual = actualOnly &&
+    pairs && { ...actualOnly, ...pairs, partners: divided.spread(expected, pairs.partners) };
   const sides = {
     expected,
     actual,
     columns,
-    parsedActual: own,
-    fields: fieldsByLayout(divided, read, named),
+    parsedActual,
+    fields: fieldsByLayout(divided, read, options),
   };
   const differing = new Set(differencesOf(sides).map(({ field }) => field));
   const bits = bitFieldsOf(read, sides, differing);

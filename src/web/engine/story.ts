@@ -107,7 +107,7 @@ class LogEnds {
   /** Returns whether a log has changed. Skips nodes whose `values` aren't known. */
   record(nodes: Iterable<number>, values: readonly NodeValues[], step: number, event: number) {
     const { scope, tracking } = this.lab;
-    const [known, maxEntries] = [
+    const [countBefore, maxEntries] = [
       this.changes.length,
       maxTailEntries(scope.message_types.length > 0),
     ];
@@ -122,6 +122,6 @@ class LogEnds {
       this.latest[node] = text;
       this.changes.push({ step, event, node, log: log.reverse(), committed });
     }
-    return this.changes.length > known;
+    return this.changes.length > countBefore;
   }
 }

@@ -77,8 +77,8 @@ export async function comparedStep(
   input: Omit<WithBug, "sha256"> & { readonly step: number },
 ): Promise<ComparedStep> {
   const { subject, bug, step } = input;
-  const right = await scenarioOfSubject(subject);
-  const [{ simulated }] = await changedScenarios(right, bug);
-  const difference = finished(differenceInStep(right, simulated, step));
-  return bothRunsIn(right, simulated, { step, difference, isWithin: false });
+  const correct = await scenarioOfSubject(subject);
+  const [{ simulated }] = await changedScenarios(correct, bug);
+  const difference = finished(differenceInStep(correct, simulated, step));
+  return bothRunsIn(correct, simulated, { step, difference, isWithin: false });
 }

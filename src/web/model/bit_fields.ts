@@ -14,7 +14,7 @@ export function bitFieldsOf(
   differing: ReadonlySet<number | null>,
 ): ReadonlyMap<number, readonly BitField[]> {
   const found = new Map<number, BitField[]>();
-  const left = { same: MAX, differing: MAX };
+  const remaining = { same: MAX, differing: MAX };
   for (let at = 0; at < read.size; at++) {
     const { leaf, type, isUnused } = read.kind(at);
     if (leaf === null || !("kind" in type) || type.kind !== "bits") continue;
@@ -22,7 +22,7 @@ export function bitFieldsOf(
     const field = fieldAt(fields, bit >>> 3);
     if (field === null) continue;
     const side = differing.has(field) ? "differing" : "same";
-    if (left[side]-- <= 0 && !found.has(field)) continue;
+    if (remaining[side]-- <= 0 && !found.has(field)) continue;
     const expected = read.shown(at);
     const actualBytes =
       actual === null || side === "same"

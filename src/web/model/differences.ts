@@ -19,27 +19,28 @@ export interface MarkedDifference {
 }
 
 /** The range of cells that a field covers in either dump; `until` is exclusive. */
-export function cellsOfField({ columns, fields, parsedActual: own }: Sides, field: number) {
+export function cellsOfField({ columns, fields, parsedActual }: Sides, field: number) {
   const ends = (side: "expected" | "actual", of = fields, at = -1) => {
     if (at < 0 || sizeOfField(of, at) === 0) return [];
     return [startOf(of, at), endOf(of, at) - 1].map((byte) => cellOf(columns, side, byte) ?? 0);
   };
   const all = ends("expected", fields, field).concat(
-    ends("actual", own?.fields, own?.partners[field]),
+    ends("actual", parsedActual?.fields, parsedActual?.partners[field]),
   );
   return { from: Math.min(...all), until: Math.max(...all) + 1 };
 }
 
 /** All differences in order: one for each wrong, missing or added field, and one for each range of other extra bytes. */
 export function differencesOf(sides: Sides): MarkedDifference[] {
-  const { columns, fields, expected, actual, parsedActual: own } = sides;
+  const { columns, fields, expected, actual, parsedActual } = sides;
   if (actual === null) return [];
   const isWrong = wrongBytes(columns, expected, actual);
   const found = extrasOf(sides);
   for (let field = 0; field < fieldCount(fields); field++) {
     const [start, end] = [startOf(fields, field), endOf(fields, field)];
-    const partner = own?.partners[field] ?? -1;
-    let isSame = !own || partner < 0 || sizeOfField(own.fields, partner) === end - start;
+    const partner = parsedActual?.partners[field] ?? -1;
+    let isSame =
+      !parsedActual || partner < 0 || sizeOfField(parsedActual.fields, partner) === end - start;
     for (let at = start; isSame && at < end; at++) isSame = !isWrong(at);
     if (isSame || fields.ignored.has(field)) continue;
     const { from, until } = cellsOfField(sides, field);
@@ -50,17 +51,17 @@ export function differencesOf(sides: Sides): MarkedDifference[] {
   return found.sort((a, b) => a.from - b.from);
 }
 
-function extrasOf({ columns, fields, parsedActual: own }: Sides): MarkedDifference[] {
+function extrasOf({ columns, fields, parsedActual }: Sides): MarkedDifference[] {
   const found: MarkedDifference[] = [];
   for (const { cell, expected_offset, expected_size, actual_offset, actual_size } of columns.runs) {
     if (expected_size > 0) continue;
     const near = fieldAt(fields, expected_offset - 1) ?? -1;
     const [end, shift] = [cell + actual_size, actual_offset - cell];
     for (let from = cell, until = from; from < end; from = until) {
-      const field = (own && fieldAt(own.fields, from + shift)) ?? -1;
-      const depth = own?.depths[field] ?? UNNAMED;
-      until = own ? Math.min(end, endOf(own.fields, field) - shift) : end;
-      if (depth === PAIRED || own?.fields.ignored.has(field)) continue;
+      const field = (parsedActual && fieldAt(parsedActual.fields, from + shift)) ?? -1;
+      const depth = parsedActual?.depths[field] ?? UNNAMED;
+      until = parsedActual ? Math.min(end, endOf(parsedActual.fields, field) - shift) : end;
+      if (depth === PAIRED || parsedActual?.fields.ignored.has(field)) continue;
       const [extra, last] = [{ from, until, field: null, near, is_missing: false }, found.at(-1)];
       if (depth !== UNNAMED) found.push({ ...extra, added: { field, depth } });
       else if (last?.until === from && !last.added) found.splice(-1, 1, { ...last, until });

@@ -34,7 +34,7 @@ export function drawnLogs(
   step: number,
   at: number | null,
   hasMessages: boolean,
-  room = MAX_COLUMNS,
+  maxColumns = MAX_COLUMNS,
 ): DrawnLog[] {
   const last = at ?? Number.POSITIVE_INFINITY;
   const after = logsAfter(story, step, last);
@@ -54,7 +54,7 @@ export function drawnLogs(
   const focus = (changed.length > 0 ? changed : named).sort((a, b) => b - a).slice(0, 1);
   const ends = logs.map(({ entries, dropped }) => Math.max(endOf(entries), endOf(dropped)));
   const own = nodes.flatMap((node) => endOf(after.get(node)?.log ?? []) || []);
-  const max = Math.min(room, entriesFor(story.logs.map(({ log }) => log)));
+  const max = Math.min(maxColumns, entriesFor(story.logs.map(({ log }) => log)));
   const places = placesAround(focus.length > 0 ? focus : own, Math.max(0, ...ends), max);
   return logs.map((log) => ({ ...log, places, focus, entries: within(log.entries, places) }));
 }

@@ -51,9 +51,9 @@ export function describePath(sides: Sides, field: number): string {
 type Side = "expected" | "actual";
 
 /** The corresponding field in the separately parsed actual dump, as arguments for {@link bytesOf}; null if there is none. */
-function ownOf({ parsedActual: own }: Sides, field: number): [Sides, "expected", number] | null {
-  const partner = own?.partners[field] ?? -1;
-  return own && partner >= 0 ? [own, "expected", partner] : null;
+function ownOf({ parsedActual }: Sides, field: number): [Sides, "expected", number] | null {
+  const partner = parsedActual?.partners[field] ?? -1;
+  return parsedActual && partner >= 0 ? [parsedActual, "expected", partner] : null;
 }
 
 /** The bytes of a field in one dump; none if that dump lacks them. */
@@ -80,14 +80,14 @@ export function describeValue(sides: Sides, side: Side, field: number): string {
   if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
   const own = side === "actual" ? ownOf(sides, field) : null;
   if (own !== null) return describeValue(...own);
-  const [leaf, right] = [leafOf(fields, field), bytesOf(sides, "expected", field)];
-  const size = right.length;
+  const [leaf, expectedBytes] = [leafOf(fields, field), bytesOf(sides, "expected", field)];
+  const size = expectedBytes.length;
   if (bytes.length > 0 && bytes.length < size) {
     const part = `only ${bytes.length} of ${size} bytes`;
     const whole = widened(leaf.type, bytes, size);
     return whole === null ? part : `${decodeValue(leaf, whole, size)} (${part})`;
   }
-  const cached = values?.[areEqual(bytes, right) ? "expected" : side].get(field);
+  const cached = values?.[areEqual(bytes, expectedBytes) ? "expected" : side].get(field);
   if (leaf.type === "hex" && bytes.length > SHOWN_BYTES) {
     return `${hex(bytes.subarray(0, SHOWN_BYTES))}… (${bytes.length} bytes)`;
   }

@@ -17,28 +17,30 @@ function sentLeaf({ whole, ...leaf }: Leaf): SentLeaf {
 export function fieldsByLayout(
   source: FieldSource,
   read: ReadFields,
-  named: { readonly ignored: ReadonlySet<string>; readonly hasKeys: boolean },
+  options: { readonly ignored: ReadonlySet<string>; readonly hasKeys: boolean },
 ): Fields {
   const fields = fieldsOfDump(source, read.dump);
-  const free = new Set(read.kinds.all.map(({ ignored, leaf }) => ignored !== null && leaf?.index));
+  const ignoredLeaves = new Set(
+    read.kinds.all.map(({ ignored, leaf }) => ignored !== null && leaf?.index),
+  );
   const ignored = new Set<number>();
-  for (const [field, index] of named.ignored.size > 0 ? fields.leaf_indexes.entries() : []) {
-    const isFree = index > 0 && free.has(source.leaves[index]?.whole?.index ?? index);
-    if (isFree || named.ignored.has(pathOf(fields, field))) ignored.add(field);
+  for (const [field, index] of options.ignored.size > 0 ? fields.leaf_indexes.entries() : []) {
+    const isIgnored = index > 0 && ignoredLeaves.has(source.leaves[index]?.whole?.index ?? index);
+    if (isIgnored || options.ignored.has(pathOf(fields, field))) ignored.add(field);
   }
-  const keys = named.hasKeys ? keysOf(read) : undefined;
+  const keys = options.hasKeys ? keysOf(read) : undefined;
   return { ...fields, leaves: fields.leaves.map(sentLeaf), ignored, keys };
 }
 
 /** Builds the `keys` of {@link Fields}. */
 function keysOf(read: ReadFields): Map<string, string> {
   const keys = new Map<string, string>();
-  const around: number[] = [];
+  const ancestors: number[] = [];
   for (let at = 0; at < read.size; at++) {
-    while (around.length > 0 && read.next(around.at(-1) as number) <= at) around.pop();
+    while (ancestors.length > 0 && read.next(ancestors.at(-1) as number) <= at) ancestors.pop();
     const key = keyInPath(read, at, read.kind(at).field?.key ?? null);
-    if (key !== null) keys.set(read.path(at, around), key);
-    around.push(at);
+    if (key !== null) keys.set(read.path(at, ancestors), key);
+    ancestors.push(at);
   }
   return keys;
 }

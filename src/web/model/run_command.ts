@@ -42,7 +42,7 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
   if (words === undefined) return null;
   const given = new Map<string, string>();
   const errors: string[] = [];
-  let isListed = false;
+  let hasListedFlags = false;
   for (let i = 0; i < words.length; ) {
     const word = words[i++] as string;
     if (OUTPUTS.includes(word)) continue;
@@ -55,9 +55,9 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
     if (value !== null) i++;
     const name = names.get(word);
     if (name === undefined) {
-      const flags: string = isListed ? "remove it." : `its flags are ${known.join(" ")}.`;
+      const flags: string = hasListedFlags ? "remove it." : `its flags are ${known.join(" ")}.`;
       const hint = didYouMean(word, known, flags);
-      isListed ||= hint === flags;
+      hasListedFlags ||= hint === flags;
       errors.push(`${program} has no ${word}; ${hint}`);
     } else if (value === null) errors.push(`${word} has no value.`);
     else if (given.has(name)) errors.push(`${word} is there twice.`);

@@ -39,11 +39,11 @@ export const FLIGHT = 500;
 
 /** An event's changed fields, a line for each group of nodes: `Node 2: voted_for none → 1`. */
 export function describeChanges({ changes }: StoryEvent, row_name: string): string[] {
-  const ofNodes = [...Map.groupBy(changes, ({ node }) => node)].map(([node, own]) => ({
+  const perNode = [...Map.groupBy(changes, ({ node }) => node)].map(([node, own]) => ({
     node,
     text: own.map(({ name, one, other }) => `${name} ${one} → ${other}`).join(", "),
   }));
-  return [...Map.groupBy(ofNodes, ({ text }) => text)].map(([text, alike]) => {
+  return [...Map.groupBy(perNode, ({ text }) => text)].map(([text, alike]) => {
     const nodes = alike.map(({ node }) => node);
     return `${capital(counted(row_name, nodes))}: ${text}`;
   });
@@ -162,8 +162,8 @@ export function shownOf(
 }
 
 /** The step at which a clicked link is cut. If an event is selected, the cut starts one step later, so that the event still happens. */
-export function cutStep(step: number, steps: number, isSeen: boolean): number {
-  return isSeen ? Math.min(step + 1, steps - 1) : step;
+export function cutStep(step: number, steps: number, isEventSelected: boolean): number {
+  return isEventSelected ? Math.min(step + 1, steps - 1) : step;
 }
 
 /** Whether the button of a node or link is pressed; "mixed" if only one direction is cut. */

@@ -2,18 +2,18 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { RequestRunContext } from "../../../src/api/http/request_run_context.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 
-const paces: RequestRunContext[] = [];
+const runContexts: RequestRunContext[] = [];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
   // End them in reverse order, so that no waiting request gets a turn.
-  for (const runContext of paces.splice(0).reverse()) runContext.end(true);
+  for (const runContext of runContexts.splice(0).reverse()) runContext.end(true);
   vi.useRealTimers();
 });
 
 function light(signal = new AbortController().signal, work?: number): RequestRunContext {
   const runContext = new RequestRunContext(signal, work);
-  paces.push(runContext);
+  runContexts.push(runContext);
   return runContext;
 }
 

@@ -16,8 +16,8 @@ export function isCausedBy(
 ): boolean {
   if (cause.kind === "element-order") return isOfOtherOrder(cause, parsedFiles);
   if (cause.kind === "padding") {
-    const habits = { ...NO_HABITS, padded: cause.fields };
-    return isWritten(writePattern(layout, values, habits, true), actual);
+    const quirks = { ...NO_HABITS, padded: cause.fields };
+    return isWritten(writePattern(layout, values, quirks, true), actual);
   }
   const [parsed] = parsedFiles;
   // A switch may have the same path in several types, and only one of them is meant.
@@ -41,8 +41,8 @@ function withCause(
     // Bit fields may share a byte.
     const bytes = [...file.subarray(Math.max(done, leaf.start), leaf.end)];
     if (isBits && leaf.ignored !== null && leaf.start < done) written[written.length - 1] = null;
-    const isMeant = !isBits && leaf.kind !== null && (holder === null || holder === leaf.holder);
-    const other = isMeant ? otherBytes(leaf, bytes, cause, leaves) : bytes;
+    const isAffected = !isBits && leaf.kind !== null && (holder === null || holder === leaf.holder);
+    const other = isAffected ? otherBytes(leaf, bytes, cause, leaves) : bytes;
     written.push(...(leaf.ignored === null ? other : other.map(() => null)));
     done = Math.max(done, leaf.end);
   }
@@ -57,14 +57,14 @@ function otherBytes(
 ): number[] {
   const { kind, value } = leaf;
   const isNumber = kind?.is === "whole" || kind?.is === "float";
-  const isMeant =
+  const isAffected =
     cause.fields.includes(kindPath(leaf)) &&
     (cause.kind === "nul" ? kind?.is === "text" : isNumber);
   switch (cause.kind) {
     case "byte-order":
-      return isMeant ? bytes.toReversed() : bytes;
+      return isAffected ? bytes.toReversed() : bytes;
     case "width": {
-      if (kind === null || !isMeant || typeName(kind) !== cause.expected) return bytes;
+      if (kind === null || !isAffected || typeName(kind) !== cause.expected) return bytes;
       const width = Number(/\d/.exec(cause.actual)?.[0]);
       const isLittle = cause.actual.endsWith("le");
       return kind.is === "whole"
@@ -73,7 +73,7 @@ function otherBytes(
     }
     case "nul": {
       const change = cause.isAdded ? 1 : -1;
-      if (isMeant) return cause.isAdded ? [...bytes, 0] : bytes.slice(0, -1);
+      if (isAffected) return cause.isAdded ? [...bytes, 0] : bytes.slice(0, -1);
       const text = cause.isCounted ? textCountedBy(leaf, leaves) : null;
       if (text === null || kind?.is !== "whole" || !cause.fields.includes(kindPath(text))) {
         return bytes;
@@ -81,7 +81,7 @@ function otherBytes(
       return bytesOfWhole(kind, (value as bigint) + BigInt(change));
     }
     case "length": {
-      const text = isMeant ? textCountedBy(leaf, leaves)?.value : null;
+      const text = isAffected ? textCountedBy(leaf, leaves)?.value : null;
       if (typeof text !== "string" || kind?.is !== "whole") return bytes;
       const count = cause.unit === "characters" ? [...text].length : text.length;
       return bytesOfWhole(kind, BigInt(count));

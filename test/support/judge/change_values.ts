@@ -34,7 +34,7 @@ const ORDERS: readonly OrderName[] = ["descending", "text", "little-endian bytes
 export function makeOther(choices: Choices, layout: Layout, values: Values): Uint8Array {
   const changed = structuredClone(values) as Changed;
   let written = layout;
-  let habits: Habits | undefined;
+  let quirks: Habits | undefined;
   let damages = 0;
   const changes = 1 + (choices.rarely(3) ? 1 + choices.below(2) : 0);
   choices.changes += changes;
@@ -42,13 +42,13 @@ export function makeOther(choices: Choices, layout: Layout, values: Values): Uin
     const kind = choices.below(14);
     if (kind < 8) changeField(choices, choices.pick(slotsOf(layout.main, changed)));
     else if (kind === 8) written = otherWriting(choices, written);
-    else if (kind === 9) habits = choices.pick(HABITS);
+    else if (kind === 9) quirks = choices.pick(HABITS);
     else if (kind === 10) damages++;
-    else if (kind === 12) habits = { ...NO_HABITS, padded: paddedTypes(choices, layout) };
+    else if (kind === 12) quirks = { ...NO_HABITS, padded: paddedTypes(choices, layout) };
     else if (kind === 13) sortLists(choices, slotsOf(layout.main, changed));
     else changeCount(choices, slotsOf(layout.main, changed));
   }
-  let bytes = [...writeValues(written, changed, habits)];
+  let bytes = [...writeValues(written, changed, quirks)];
   for (; damages > 0; damages--) bytes = damaged(choices, bytes);
   return Uint8Array.from(bytes);
 }

@@ -13,7 +13,7 @@ export function checkDifferences(
   { differences, verdict, files: about }: Report,
   { expected, actual }: RightAnswer,
   files: TwoFiles,
-  doubts: Doubts,
+  checker: Doubts,
 ): void {
   // Skip files with unnamed bytes, which the report splits into several entries.
   const areRead = [expected, actual].every(
@@ -22,20 +22,24 @@ export function checkDifferences(
   if (differences === null || verdict !== "mismatch" || !areRead) return;
   const { fields, listed_fields, groups } = differences;
   const total = groups.reduce((sum, { count }) => sum + count, 0);
-  doubts.check("number of differing fields", total === fields, { fields, total });
+  checker.check("number of differing fields", total === fields, { fields, total });
   if (listed_fields < fields) return;
   // A wrong constant after a wrong length shows that the fields were misread. The cause is checked separately.
   const isInPlace =
     /^(length|byte-order)$/.test(about?.cause?.kind ?? "") && files[0].length === files[1].length;
   if (isInPlace && wrongConstants(actual) > wrongConstants(expected)) {
     const paths = groups.flatMap((group) => group.fields.map(({ field }) => field)).sort();
-    const right = differingInPlace(expected, files).sort();
-    doubts.check("differing fields of a misread file", String(paths) === String(right), paths);
+    const expectedPaths = differingInPlace(expected, files).sort();
+    checker.check(
+      "differing fields of a misread file",
+      String(paths) === String(expectedPaths),
+      paths,
+    );
     return;
   }
   const [inExpected, inActual] = [expected, actual].map(fieldsByKind) as [Kinds, Kinds];
   const listed = new Map(groups.map((group) => [group.kind, group.fields]));
-  const hasLone = [...listed.values()].flat().some((one) => one.actual_value === null);
+  const hasUnmatched = [...listed.values()].flat().some((one) => one.actual_value === null);
   for (const kind of new Set([...inExpected.keys(), ...inActual.keys(), ...listed.keys()])) {
     const [one, other] = [inExpected.get(kind) ?? [], inActual.get(kind) ?? []];
     const found = listed.get(kind) ?? [];
@@ -45,15 +49,15 @@ export function checkDifferences(
     // Unused bits are never missing or added.
     const isUnused = [...one, ...other].some((leaf) => leaf.isUnused);
     const areAll = isUnused ? lost + added === 0 : one.length - lost + added === other.length;
-    doubts.check("fields of a kind", areAll, reported);
+    checker.check("fields of a kind", areAll, reported);
     const areThere = found.every(
       ({ expected_value, actual_value }) =>
         hasValue(one, expected_value) && hasValue(other, actual_value),
     );
-    doubts.check("values of differing fields", areThere, reported);
+    checker.check("values of differing fields", areThere, reported);
     const widthsOf = (leaves: readonly Leaf[]) => String(leaves.map(({ raw }) => raw.length));
-    if (isUnused && (hasLone || widthsOf(one) !== widthsOf(other))) continue;
-    doubts.check("differences left out", countOther(one, other) <= found.length, reported);
+    if (isUnused && (hasUnmatched || widthsOf(one) !== widthsOf(other))) continue;
+    checker.check("differences left out", countOther(one, other) <= found.length, reported);
   }
 }
 

@@ -39,12 +39,12 @@ export class Doubts {
   private readonly right: string;
 
   /** `line` is what Assay reported, and `correctAnswer` what it should have conveyed. */
-  constructor(line: string, right: string) {
+  constructor(line: string, correctAnswer: string) {
     this.line = line;
-    this.right = right;
+    this.right = correctAnswer;
   }
 
-  check(kind: string, isRight: boolean, said: unknown = this.line): void {
-    if (!isRight) this.wrong.push({ kind, said: JSON.stringify(said), right: this.right });
+  check(kind: string, isCorrect: boolean, said: unknown = this.line): void {
+    if (!isCorrect) this.wrong.push({ kind, said: JSON.stringify(said), right: this.right });
   }
 }

@@ -40,63 +40,66 @@ export interface Pair {
   readonly ignored: readonly string[];
 }
 
-let known: { readonly text: string; readonly layout: LayoutFile } | null = null;
+let cachedLayout: { readonly text: string; readonly layout: LayoutFile } | null = null;
 
 export function layoutFile(layout: Layout): LayoutFile {
   const text = layoutText(layout);
-  if (known?.text !== text) known = { text, layout: readLayout("t.ksy", text, () => null) };
-  return known.layout;
+  if (cachedLayout?.text !== text)
+    cachedLayout = { text, layout: readLayout("t.ksy", text, () => null) };
+  return cachedLayout.layout;
 }
 
 /** Compares two files, and checks the report against their values. Returns the false statements. */
 export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   const { layout, files, ignored } = pair;
-  const right = rightAnswer(layout, files, ignored);
+  const answer = rightAnswer(layout, files, ignored);
   const { findings, report, line } = await examined(files, layoutFile(layout), ignored);
   // Whether a list differs if only its ignored count does is a matter of taste.
-  if (report.verdict === "match" && right.isSameElsewhere) return [];
-  const doubts = new Doubts(line, describeAnswer(right));
-  const { first } = right;
-  doubts.check("verdict", (first === null) === (report.verdict === "match"));
+  if (report.verdict === "match" && answer.isSameElsewhere) return [];
+  const checker = new Doubts(line, describeAnswer(answer));
+  const { first } = answer;
+  checker.check("verdict", (first === null) === (report.verdict === "match"));
   const listed = report.files?.ignored.map(({ field }) => field) ?? [];
-  doubts.check("ignored fields", areIgnored(listed, right), listed);
-  checkFindings(findings, right, pair, doubts);
+  checker.check("ignored fields", areIgnored(listed, answer), listed);
+  checkFindings(findings, answer, pair, checker);
   // An ignored path with an index may cover an element in one file but not in the other.
   const areNamed = !ignored.some((name) => /\[\d/.test(name));
   // The layout misreads fields that a wider or narrower one has moved.
   const { widths, resized } = findings.layout ?? {};
   const areInPlace = !widths && !resized;
-  if (areNamed && areInPlace) checkDifferences(report, right, files, doubts);
+  if (areNamed && areInPlace) checkDifferences(report, answer, files, checker);
   const reported = report.first_divergence;
-  if (first === null || reported === null) return doubts.wrong;
-  const isAt = (offset: number | null | undefined) => isPlace(offset ?? -1, right, files[1]);
-  doubts.check("offset of the first wrong field", isAt(reported.offset), reported.offset);
-  if (!(report.verdict === "trailing-bytes" && isLonger(right, files[0]))) {
-    checkField(reported, right, files[1], doubts);
+  if (first === null || reported === null) return checker.wrong;
+  const isAt = (offset: number | null | undefined) => isPlace(offset ?? -1, answer, files[1]);
+  checker.check("offset of the first wrong field", isAt(reported.offset), reported.offset);
+  if (!(report.verdict === "trailing-bytes" && isLonger(answer, files[0]))) {
+    checkField(reported, answer, files[1], checker);
   }
   const lead = leadingDifference(report.files);
   if (lead !== null) {
-    checkLead(report, lead, right, doubts);
-    doubts.check("byte in the first line", line.includes(`, byte ${lead.actual_offset}: `));
-    return doubts.wrong;
+    checkLead(report, lead, answer, checker);
+    checker.check("byte in the first line", line.includes(`, byte ${lead.actual_offset}: `));
+    return checker.wrong;
   }
   if (resized) {
     const { path, sizes } = resized;
-    const { start = 0, end = 0 } = leafNamed(right.expected, path) ?? {};
+    const { start = 0, end = 0 } = leafNamed(answer.expected, path) ?? {};
     const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
     // The ignored bytes after a terminator are a leaf of their own.
-    const rest = right.expected.leaves.find((one) => one.start === end && one.ignored === LEFTOVER);
-    const isRight = path === first.path && (rest?.end ?? end) - start === sizes[0];
-    doubts.check("resized field", isRight && rests[0] === rests[1], line);
-    doubts.check("fields that only moved", report.differences?.groups.length === 1, line);
-    return doubts.wrong;
+    const rest = answer.expected.leaves.find(
+      (one) => one.start === end && one.ignored === LEFTOVER,
+    );
+    const isCorrect = path === first.path && (rest?.end ?? end) - start === sizes[0];
+    checker.check("resized field", isCorrect && rests[0] === rests[1], line);
+    checker.check("fields that only moved", report.differences?.groups.length === 1, line);
+    return checker.wrong;
   }
   const read = readFirstLine(line);
-  doubts.check("form of the first line", read !== null);
-  if (read === null) return doubts.wrong;
-  doubts.check("byte in the first line", isAt(read.byte));
-  doubts.check(`first line: ${read.said.what}`, isTrue(read.said, right, files));
-  return doubts.wrong;
+  checker.check("form of the first line", read !== null);
+  if (read === null) return checker.wrong;
+  checker.check("byte in the first line", isAt(read.byte));
+  checker.check(`first line: ${read.said.what}`, isTrue(read.said, answer, files));
+  return checker.wrong;
 }
 
 /** The first line may name a later difference, as long as the first wrong field, a size, is reported too. */
@@ -104,7 +107,7 @@ function checkLead(
   { files, first_divergence }: Report,
   lead: NonNullable<ReturnType<typeof leadingDifference>>,
   { expected, actual, first }: RightAnswer,
-  doubts: Doubts,
+  checker: Doubts,
 ): void {
   const at = ({ leaves }: ParseResult, offset: number) =>
     leaves.filter(({ start }) => start === offset);
@@ -116,18 +119,18 @@ function checkLead(
     lead.what === "changed"
       ? inExpected.some((one) => inActual.some((other) => one.raw !== other.raw))
       : (lead.what === "missing" ? inExpected : inActual).length > 0;
-  doubts.check(`leading difference: ${lead.what}`, isTrue, lead);
+  checker.check(`leading difference: ${lead.what}`, isTrue, lead);
   const isReported = files?.differences?.some((one) => one.actual_offset === first?.actual?.start);
-  doubts.check("size after its cause", isReported === true, first_divergence?.field);
+  checker.check("size after its cause", isReported === true, first_divergence?.field);
 }
 
 function checkField(
   reported: NonNullable<Report["first_divergence"]>,
-  right: RightAnswer,
+  answer: RightAnswer,
   file: Uint8Array,
-  doubts: Doubts,
+  checker: Doubts,
 ): void {
-  const { path, expected, actual, isUnnamed } = right.first as WrongField;
+  const { path, expected, actual, isUnnamed } = answer.first as WrongField;
   const { field, expected_value, actual_value } = reported;
   // If a structure doesn't parse, the report may name any of its fields.
   const isWhole = expected === null && actual?.kind === null && path !== null;
@@ -137,21 +140,21 @@ function checkField(
   if (expected?.holder !== actual?.holder) return;
   if (isUnnamed && field.startsWith("@")) return;
   const isNamed = field === path;
-  doubts.check("first wrong field", isNamed, field);
+  checker.check("first wrong field", isNamed, field);
   if (!isNamed) return;
   const values = [expected_value, actual_value];
   // Only bytes outside the value differ, such as those after its terminator.
   if (isUnclear(expected, actual)) {
-    doubts.check("the same value twice", expected_value !== actual_value, values);
+    checker.check("the same value twice", expected_value !== actual_value, values);
     return;
   }
-  doubts.check(
+  checker.check(
     "expected value of the first wrong field",
     isShownAs(expected, expected_value),
     values,
   );
   const isCut = isOver(actual, file);
-  doubts.check(
+  checker.check(
     "actual value of the first wrong field",
     isCut || isShownAs(actual, actual_value),
     values,
@@ -163,13 +166,13 @@ function checkFindings(
   { alignment, layout, comparison }: FilesFindings,
   { expected, actual }: RightAnswer,
   pair: Pair,
-  doubts: Doubts,
+  checker: Doubts,
 ): void {
   const { cause = null, keyed, counted = null, widths = null } = layout ?? {};
   // Names in --ignore may hide padding, and single elements that were moved.
   const areHidden = pair.ignored.length > 0 && /^(padding|element-order)$/.test(cause?.kind ?? "");
   if (cause !== null && !areHidden) {
-    doubts.check(`cause: ${cause.kind}`, isCausedBy(cause, pair, [expected, actual]), cause);
+    checker.check(`cause: ${cause.kind}`, isCausedBy(cause, pair, [expected, actual]), cause);
   }
   if ("changes" in alignment && alignment.changes !== null) {
     const files = [
@@ -177,32 +180,32 @@ function checkFindings(
       withoutLeftovers(actual, pair.files[1]),
     ] as const;
     const { changes } = alignment;
-    const areRight = isChanged(changes, files) || isChanged(changes, pair.files);
-    doubts.check("changes", areRight, changes);
+    const areCorrect = isChanged(changes, files) || isChanged(changes, pair.files);
+    checker.check("changes", areCorrect, changes);
   }
   if (widths !== null) {
     const { fields, expected: old, actual: type } = widths;
     const other = readValues(withType(pair.layout, fields, old, type), pair.files[1]);
-    const areRight = comparison.groups
+    const areCorrect = comparison.groups
       .flatMap(({ fields }) => fields)
       .every(
         ({ path, expected_value, actual_value }) =>
           isShownAs(leafNamed(expected, path), expected_value) &&
           isShownAs(leafNamed(other, path), actual_value),
       );
-    doubts.check("widths", other.failedPath === null && areRight, comparison.groups);
+    checker.check("widths", other.failedPath === null && areCorrect, comparison.groups);
   }
   const edits = "edits" in alignment ? alignment.edits : [];
   for (const edit of edits) {
-    doubts.check(`edit: ${edit.detail.what}`, isAtSite(edit, expected, edits), edit);
+    checker.check(`edit: ${edit.detail.what}`, isAtSite(edit, expected, edits), edit);
   }
   const read = counted === null ? actual : readValues(pair.layout, pair.files[1], counted.unit);
-  doubts.check("counted lengths", counted === null || read.failedPath === null, counted?.unit);
+  checker.check("counted lengths", counted === null || read.failedPath === null, counted?.unit);
   for (const difference of keyed?.differences ?? []) {
     const { what, path } = difference;
     if (/\.@0x[0-9a-f]+$/.test(path)) {
-      const isRight = isTrueOfUnnamed(difference, expected, read);
-      doubts.check(`unnamed bytes of an element: ${what}`, isRight, difference);
+      const isCorrect = isTrueOfUnnamed(difference, expected, read);
+      checker.check(`unnamed bytes of an element: ${what}`, isCorrect, difference);
       continue;
     }
     const isThere = [countOf, countIn].some((count) => {
@@ -218,7 +221,7 @@ function checkFindings(
       isOtherAround(path, [expected, read]) ||
       keyed?.differences.some((one) => one.path === path && one.what !== what) ||
       isExchanged(difference, keyed?.differences ?? [], has);
-    doubts.check(`element: ${what}`, isThere || isOther === true, difference);
+    checker.check(`element: ${what}`, isThere || isOther === true, difference);
   }
 }
 

@@ -53,21 +53,21 @@ export async function checkFolders(steps: FolderPair): Promise<Falsehood[]> {
   const first = both.findIndex(({ files }) => files[0] !== files[1]);
   const wrong = both[first]?.name ?? null;
   const agreeing = both.filter(({ files }) => files[0] === files[1]).length;
-  const right = [
+  const correctAnswer = [
     `${agreeing} files agree`,
     ...(wrong === null ? [] : [`${wrong} differs first`]),
     ...only.map(({ name }) => `${name} is only in one`),
   ].join("; ");
-  const doubts = new Doubts(text, right);
-  doubts.check("exit code", code === (wrong === null && only.length === 0 ? 0 : 1), code);
+  const checker = new Doubts(text, correctAnswer);
+  checker.check("exit code", code === (wrong === null && only.length === 0 ? 0 : 1), code);
   const [line = ""] = text.split("\n");
   const isNamed = wrong === null || line.includes(join(b, wrong));
-  doubts.check("first file that differs", isNamed, line);
+  checker.check("first file that differs", isNamed, line);
   const isCounted = new RegExp(`\\b${agreeing} files? agrees?\\b`).test(text);
-  doubts.check("files that agree", isCounted);
+  checker.check("files that agree", isCounted);
   const isReported = only.length === 0 || only.some(({ name }) => isListed(text, name));
-  doubts.check("missing files", isReported);
-  return doubts.wrong;
+  checker.check("missing files", isReported);
+  return checker.wrong;
 }
 
 function isListed(text: string, name: string): boolean {

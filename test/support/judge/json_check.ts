@@ -34,44 +34,52 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await examined(texts);
   // Changed values are reported first, then members that only the actual file has, then spellings, then the order of members.
-  const [right, own] = [respelled(values[0]), respelled(values[1])];
-  const stages: Two[] = [[right, withoutExtra(own, right)], [right, own], values];
+  const [normalExpected, normalActual] = [respelled(values[0]), respelled(values[1])];
+  const stages: Two[] = [
+    [normalExpected, withoutExtra(normalActual, normalExpected)],
+    [normalExpected, normalActual],
+    values,
+  ];
   const [expected, actual] =
     stages.find(([one, other]) => firstIn(one, other, "") !== null) ?? values;
   const firsts = [firstIn(expected, actual, ""), firstIn(actual, expected, "")];
-  const doubts = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
-  doubts.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
+  const checker = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
+  checker.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.format === "json" ? findings.text.diff : null;
   const found = json && inModel(json, areLines);
-  if (report.verdict === "match") return doubts.wrong;
-  doubts.check("read as JSON", found != null);
-  if (found == null) return doubts.wrong;
+  if (report.verdict === "match") return checker.wrong;
+  checker.check("read as JSON", found != null);
+  if (found == null) return checker.wrong;
   for (const difference of found.differences) {
     const { places, what, offset, path } = difference;
-    if (places === 1) doubts.check(`json ${what}`, isTrue(difference, values), difference);
+    if (places === 1) checker.check(`json ${what}`, isTrue(difference, values), difference);
     const value = difference.actual === null || what !== "value" ? null : valueAt(values[1], path);
     const [start] = (value && files[1].places.get(value)) ?? [offset];
-    doubts.check("byte of a value", start === offset, difference);
+    checker.check("byte of a value", start === offset, difference);
   }
   if (found.total === found.differences.length && found.differences.every(isSingle)) {
-    doubts.check("values that nothing is said about", isRestSame(found, values), found.differences);
+    checker.check(
+      "values that nothing is said about",
+      isRestSame(found, values),
+      found.differences,
+    );
   }
   const read = readFirstLine(line);
-  doubts.check("form of the first line", read !== null);
-  if (read === null) return doubts.wrong;
-  const said =
+  checker.check("form of the first line", read !== null);
+  if (read === null) return checker.wrong;
+  const statement =
     "path" in read.said && areLines ? { ...read.said, path: inList(read.said.path) } : read.said;
   const startOf = (path: string) => {
     const value = valueAt(values[1], path);
     return (value && files[1].places.get(value)?.[0]) ?? Infinity;
   };
-  const isLonger = said.what === "long" && files[1].text.startsWith(files[0].text);
-  const isShorter = said.what === "short" && files[0].text.startsWith(files[1].text);
-  doubts.check(
-    `first line: ${said.what}`,
-    isLonger || isShorter || isFirst(said, firsts, startOf, found),
+  const isLonger = statement.what === "long" && files[1].text.startsWith(files[0].text);
+  const isShorter = statement.what === "short" && files[0].text.startsWith(files[1].text);
+  checker.check(
+    `first line: ${statement.what}`,
+    isLonger || isShorter || isFirst(statement, firsts, startOf, found),
   );
-  return doubts.wrong;
+  return checker.wrong;
 }
 
 /** Converts a JSON Lines path to a list path: `line[2].hp` becomes `[1].hp`. */
@@ -252,20 +260,20 @@ function sorted(text: string): string {
 
 /** Whether the first line names the first difference, or the list or object that contains it. */
 function isFirst(
-  said: Said,
+  statement: Said,
   firsts: readonly (string | null)[],
   startOf: (path: string) => number,
   { differences }: JsonDifferences,
 ): boolean {
-  if (said.what === "recurring") return true;
-  if (said.what === "space") return firsts.every((path) => path === null);
-  if (!("path" in said)) return false;
-  const path = said.path === "the file" ? "" : said.path;
+  if (statement.what === "recurring") return true;
+  if (statement.what === "space") return firsts.every((path) => path === null);
+  if (!("path" in statement)) return false;
+  const path = statement.path === "the file" ? "" : statement.path;
   // If a list's elements were moved, a path into the list counts as naming the list.
   const moved = differences.find((one) => one.what === "elements" && isInside(path, one.path));
   const list = moved?.path ?? path.replace(/\[((\w+|"[^"]*")=.*|\d+\])$/s, "");
   return firsts.some((first) => {
-    if (said.what === "order") return first === null || startOf(path) <= startOf(first);
+    if (statement.what === "order") return first === null || startOf(path) <= startOf(first);
     if (first === null) return false;
     // A recurring difference has a path without indexes.
     const place = path.includes("[]") ? first.replaceAll(/\[\d+\]/g, "[]") : first;

@@ -106,37 +106,37 @@ function linesIn(text: string): Line[] {
 
 type Lines = readonly [expected: readonly Line[], actual: readonly Line[]];
 
-const untimed = (text = "") => text.replaceAll(/\d\d:\d\d:\d\d/g, "@");
+const maskTimes = (text = "") => text.replaceAll(/\d\d:\d\d:\d\d/g, "@");
 
 /** Compares two texts, and checks the findings against their lines. */
 export async function checkText({ texts, encodings, ignored }: TextPair): Promise<Falsehood[]> {
   const files = [saved(texts[0], encodings[0]), saved(texts[1], encodings[1])] as const;
   const { findings, report, line } = await examined(files, null, ignored);
   const lines = texts.map(linesIn) as [Line[], Line[]];
-  const counted = (one?: Line) =>
+  const comparedText = (one?: Line) =>
     one &&
-    (ignored.includes("timestamps") ? untimed(one.text) : one.text) +
+    (ignored.includes("timestamps") ? maskTimes(one.text) : one.text) +
       (ignored.includes("line ends") ? "" : one.end);
-  const at = lines[0].findIndex((one, i) => counted(one) !== counted(lines[1][i]));
+  const at = lines[0].findIndex((one, i) => comparedText(one) !== comparedText(lines[1][i]));
   const first = at < 0 ? lines[0].length : at;
   const [expected, actual] = lines.map((all) => JSON.stringify(all[first]?.text ?? null));
-  const doubts = new Doubts(line, `line ${first + 1} is ${actual}, expected ${expected}`);
+  const checker = new Doubts(line, `line ${first + 1} is ${actual}, expected ${expected}`);
   const isSavedAlike = encodings[0] === encodings[1] || ignored.includes("text encoding");
   const isSame = isSavedAlike && at < 0 && lines[0].length === lines[1].length;
-  doubts.check("verdict", isSame === (report.verdict === "match"));
-  if (report.verdict === "match") return doubts.wrong;
-  doubts.check("read as text", findings.text?.format === "text");
-  if (findings.text === null) return doubts.wrong;
+  checker.check("verdict", isSame === (report.verdict === "match"));
+  if (report.verdict === "match") return checker.wrong;
+  checker.check("read as text", findings.text?.format === "text");
+  if (findings.text === null) return checker.wrong;
   const { differences, total } = findings.text.diff;
   for (const difference of differences) {
-    doubts.check(`line ${difference.what}`, isTrue(difference, lines), difference);
+    checker.check(`line ${difference.what}`, isTrue(difference, lines), difference);
   }
   if (total === differences.length) {
-    doubts.check("lines that nothing is said about", areRestSame(differences, lines), differences);
+    checker.check("lines that nothing is said about", areRestSame(differences, lines), differences);
   }
-  if (encodings[0] !== encodings[1]) return doubts.wrong;
+  if (encodings[0] !== encodings[1]) return checker.wrong;
   const read = readFirstLine(line);
-  doubts.check("form of the first line", read !== null);
+  checker.check("form of the first line", read !== null);
   // The byte is in the first line that differs. Lines that are ignored in part may be paired in other ways.
   const offsetOf = (i: number) =>
     saved(
@@ -148,8 +148,8 @@ export async function checkText({ texts, encodings, ignored }: TextPair): Promis
     ).length;
   const byte = report.first_divergence?.offset ?? -1;
   const isNear = byte <= offsetOf(first + 1) && offsetOf(first) <= byte;
-  doubts.check("byte of the first divergence", isNear || ignored.length > 0);
-  return doubts.wrong;
+  checker.check("byte of the first divergence", isNear || ignored.length > 0);
+  return checker.wrong;
 }
 
 /** The indexes of a difference's first line in both files; -1 where a file lacks it. */
@@ -168,12 +168,13 @@ function isTrue(difference: Difference, lines: Lines): boolean {
   const isNamed = JSON.stringify(path.at(-1)) === `{"index":${(j < 0 ? i : j) + 1}}`;
   // A line is shown in quotes, and may have `<time>` for its timestamp.
   const shows = (side: Difference["actual"], line?: Line) =>
-    side === null || untimed(JSON.parse(side.text)).replace("<time>", "@") === untimed(line?.text);
+    side === null ||
+    maskTimes(JSON.parse(side.text)).replace("<time>", "@") === maskTimes(line?.text);
   if (!isNamed || (form === null && !(shows(expected, one) && shows(actual, other)))) return false;
   if (what === "missing") return one !== undefined && actual === null;
   if (what === "added") return other !== undefined && expected === null;
   if (what === "changed") return one?.text !== other?.text;
-  if (untimed(one?.text) !== untimed(other?.text)) return false;
+  if (maskTimes(one?.text) !== maskTimes(other?.text)) return false;
   return form === "line ends" ? one?.end !== other?.end : one?.text !== other?.text;
 }
 
@@ -187,7 +188,7 @@ function areRestSame(differences: readonly Difference[], lines: Lines): boolean 
       const others = difference.others.map((path) => (path.at(-1) as { index: number }).index - 1);
       return first < 0 ? [] : [first, ...others];
     });
-    const rest = all.filter((_, i) => !reported.includes(i)).map(({ text }) => untimed(text));
+    const rest = all.filter((_, i) => !reported.includes(i)).map(({ text }) => maskTimes(text));
     return JSON.stringify(isMoved ? rest.sort() : rest);
   });
   return one === other;

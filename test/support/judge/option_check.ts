@@ -68,10 +68,10 @@ export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
     ({ comparison }) => (comparison.verdict === "match" ? "match" : "mismatch"),
     (error) => (error instanceof NothingCompared ? "nothing" : Promise.reject(error)),
   );
-  const right = rightVerdict(pair);
-  const doubts = new Doubts(verdict, right);
-  doubts.check(`${verdict} with options`, verdict === right);
-  return doubts.wrong;
+  const expected = rightVerdict(pair);
+  const checker = new Doubts(verdict, expected);
+  checker.check(`${verdict} with options`, verdict === expected);
+  return checker.wrong;
 }
 
 function rightVerdict(pair: ChosenPair): string {
@@ -118,12 +118,12 @@ function agree(
   if (isWhole && !forms.includes("member order") && `${expected}` !== `${actual}`) return false;
   // An object may have duplicate names. Pair them in order.
   return [...expected, ...actual].every((name) => {
-    const [mine = [], their = []] = [one, other].map(({ members }) =>
+    const [inExpected = [], inActual = []] = [one, other].map(({ members }) =>
       members.filter((member) => member.name === name),
     );
     return (
-      mine.length === their.length &&
-      mine.every(({ value }, i) => agree(pair, value, their[i]?.value, [...at, name]))
+      inExpected.length === inActual.length &&
+      inExpected.every(({ value }, i) => agree(pair, value, inActual[i]?.value, [...at, name]))
     );
   });
 }

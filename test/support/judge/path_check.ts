@@ -38,18 +38,18 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   const { files, path } = pair;
   const layout = layoutFile(pair.layout);
   const { report, line } = await examined(files, layout);
-  const doubts = new Doubts(line, "a path stands for its fields");
+  const checker = new Doubts(line, "a path stands for its fields");
   const printed = printedIn(report);
-  for (const one of printed) doubts.check("refused path", unknownField(layout, one) === null, one);
+  for (const one of printed) checker.check("refused path", unknownField(layout, one) === null, one);
   const parsedFiles = files.map((file) => readValues(pair.layout, file));
-  if (parsedFiles.some(({ failedPath }) => failedPath !== null)) return doubts.wrong;
+  if (parsedFiles.some(({ failedPath }) => failedPath !== null)) return checker.wrong;
   // Skip paths with indexes, which may differ between the files.
   const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
   if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {
     const again = await examined(files, layout, [keyed]);
-    doubts.check("ignored path is told", !printedIn(again.report).includes(keyed), keyed);
+    checker.check("ignored path is told", !printedIn(again.report).includes(keyed), keyed);
   }
-  if (path === null) return doubts.wrong;
+  if (path === null) return checker.wrong;
   const [expected = [], actual = []] = parsedFiles.map((parsed) => placesIn(parsed, path));
   const isNamed = (leaf: Leaf, places: readonly string[]) =>
     places.some((place) => isIn(leaf.path ?? leaf.around ?? "", place));
@@ -60,17 +60,17 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
     return one === other;
   };
   const isMatch = (await examined(files, layout, [path])).report.verdict === "match";
-  const right = rightAnswer(pair.layout, files, expected);
-  if (`${expected}` === `${actual}` && right.first === null)
-    doubts.check("no match", isMatch, path);
-  else if (isMatch && !right.isSameElsewhere) doubts.check("match", agree(false), path);
+  const answer = rightAnswer(pair.layout, files, expected);
+  if (`${expected}` === `${actual}` && answer.first === null)
+    checker.check("no match", isMatch, path);
+  else if (isMatch && !answer.isSameElsewhere) checker.check("match", agree(false), path);
   const only = await compareFiles(files, layout, {
     ignoredPaths: [],
     only: [path],
     spans: [],
   }).catch((error) => (error instanceof NothingCompared ? null : Promise.reject(error)));
-  if (only?.comparison.verdict === "match") doubts.check("match with --only", agree(true), path);
-  return doubts.wrong;
+  if (only?.comparison.verdict === "match") checker.check("match with --only", agree(true), path);
+  return checker.wrong;
 }
 
 /** The paths in a report, except for unnamed bytes. */

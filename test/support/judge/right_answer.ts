@@ -37,10 +37,10 @@ export function rightAnswer(
   ) as [ParseResult, ParseResult];
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
   // Unused bits are only compared if both files have the same number of them at that path.
-  const isLone = ({ isUnused, path, raw }: Leaf) =>
+  const isUnmatched = ({ isUnused, path, raw }: Leaf) =>
     isUnused && parsedFiles.some((one) => leafAt(one, path ?? "")?.raw.length !== raw.length);
   const [inExpected, inActual] = parsedFiles.map(({ leaves }) =>
-    leaves.filter((leaf) => !mayDiffer(leaf) && !isLone(leaf)),
+    leaves.filter((leaf) => !mayDiffer(leaf) && !isUnmatched(leaf)),
   ) as [Leaf[], Leaf[]];
   let at = 0;
   while (at < inExpected.length && isSame(inExpected[at], inActual[at])) at++;
@@ -96,16 +96,16 @@ function wrongField(
     ? offsetOf([files[0], withSize(inExpected)], [files[1], withSize(actual)])
     : inActual?.start;
   const isUnnamed = one?.path === null || other?.path === null;
-  const right = offset ?? files[1].length;
+  const correctOffset = offset ?? files[1].length;
   // Ignored fields may follow the place where a missing field would stand.
   const following = parsedFiles[1].leaves.find((leaf) =>
     isBefore((isFirst ? one : other) as Leaf, leaf),
   );
   const isBeforeIgnored = path !== null && actual === null && following?.ignored != null;
   const place = isUnnamed && !isBeforeIgnored ? other : following;
-  const start = isUnnamed || actual === null ? place?.start : right;
-  const from = Math.min(right, start ?? right);
-  return { path, expected, actual, from, offset: right, isUnnamed };
+  const start = isUnnamed || actual === null ? place?.start : correctOffset;
+  const from = Math.min(correctOffset, start ?? correctOffset);
+  return { path, expected, actual, from, offset: correctOffset, isUnnamed };
 }
 
 /**

@@ -61,7 +61,7 @@ export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
   const { tables, styles, texts, ignored } = pair;
   const files = texts.map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await examined(files, null, ignored);
-  const doubts = new Doubts(line, JSON.stringify(tables));
+  const checker = new Doubts(line, JSON.stringify(tables));
   const isCompared = (_: string, column: number) => !ignored.includes(HEADER[column] as string);
   const [one, other] = tables.map((all) =>
     JSON.stringify(all.map((row) => row.filter(isCompared))),
@@ -73,17 +73,17 @@ export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
     one === other &&
     (expected.end === actual.end || ignored.includes("line ends")) &&
     (isSpelledAlike || ignored.includes("value spelling"));
-  doubts.check("verdict", isSame === (report.verdict === "match"));
-  if (report.verdict === "match") return doubts.wrong;
-  doubts.check("read as a table", findings.text?.format === "csv");
-  if (findings.text?.format !== "csv") return doubts.wrong;
+  checker.check("verdict", isSame === (report.verdict === "match"));
+  if (report.verdict === "match") return checker.wrong;
+  checker.check("read as a table", findings.text?.format === "csv");
+  if (findings.text?.format !== "csv") return checker.wrong;
   const { differences } = findings.text.diff;
   const isOfValues = differences[0]?.what !== "respelled";
-  doubts.check("wrong values come first", isOfValues === (one !== other), differences);
+  checker.check("wrong values come first", isOfValues === (one !== other), differences);
   for (const difference of differences) {
-    doubts.check(`row ${difference.what}`, isTrue(difference, pair), difference);
+    checker.check(`row ${difference.what}`, isTrue(difference, pair), difference);
   }
-  return doubts.wrong;
+  return checker.wrong;
 }
 
 /** The row of a table that has this byte. */
@@ -114,12 +114,12 @@ function isTrue({ what, path, expected, actual, form }: Difference, pair: TableP
   }
   if (what !== "changed") return (what === "missing" ? other : one) === null;
   const { name } = path.at(-1) as { name: string };
-  const [right, wrong] = [one, other].map((row) => row?.[HEADER.indexOf(name)]);
+  const [expectedCell, actualCell] = [one, other].map((row) => row?.[HEADER.indexOf(name)]);
   const shows = (text = "", cell = "") => [cell, JSON.stringify(cell), `'${cell}'`].includes(text);
   return (
-    right !== wrong &&
+    expectedCell !== actualCell &&
     !ignored.includes(name) &&
-    shows(expected?.text, right) &&
-    shows(actual?.text, wrong)
+    shows(expected?.text, expectedCell) &&
+    shows(actual?.text, actualCell)
   );
 }

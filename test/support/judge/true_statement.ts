@@ -6,45 +6,46 @@ import { isShownAs, isUnclear } from "./shown_value.ts";
 
 /** Whether a statement is true and describes the first difference. */
 export function isTrue(
-  said: Said,
-  right: RightAnswer,
+  statement: Said,
+  answer: RightAnswer,
   files: readonly [Uint8Array, Uint8Array],
 ): boolean {
-  const { first, expected, actual } = right;
-  if (first === null) return said.what === "nothing";
+  const { first, expected, actual } = answer;
+  if (first === null) return statement.what === "nothing";
   const { path } = first;
   const place = path ?? "";
-  if (first.isUnnamed && "path" in said && said.path.startsWith("@")) return true;
-  switch (said.what) {
+  if (first.isUnnamed && "path" in statement && statement.path.startsWith("@")) return true;
+  switch (statement.what) {
     case "nothing":
       return false;
     case "value": {
-      const [one, other] = [leafNamed(expected, said.path), leafNamed(actual, said.path)];
+      const [one, other] = [leafNamed(expected, statement.path), leafNamed(actual, statement.path)];
       // The field, or a structure around it, doesn't parse.
-      const isCut = first.actual?.kind === null && isIn(said.path, place);
-      if (isCut && said.actual === "incomplete") return isQuoted(one, said.expected);
+      const isCut = first.actual?.kind === null && isIn(statement.path, place);
+      if (isCut && statement.actual === "incomplete") return isQuoted(one, statement.expected);
       return (
-        isIn(place, listOf(said.path) ?? said.path) &&
+        isIn(place, listOf(statement.path) ?? statement.path) &&
         !haveSameBytes(one, other) &&
-        (isUnclear(one, other) || (isQuoted(one, said.expected) && isQuoted(other, said.actual))) &&
-        said.expected !== said.actual
+        (isUnclear(one, other) ||
+          (isQuoted(one, statement.expected) && isQuoted(other, statement.actual))) &&
+        statement.expected !== statement.actual
       );
     }
     case "missing":
     case "added": {
-      const [has, lacks] = said.what === "missing" ? [expected, actual] : [actual, expected];
+      const [has, lacks] = statement.what === "missing" ? [expected, actual] : [actual, expected];
       // Fields of different types are different fields: one is missing, and the other is added.
       const isOther = first.expected?.holder !== first.actual?.holder;
-      if (path !== null && placesIn(has, said.path).includes(path) && isOther) return true;
-      const isMore = countOf(has, said.path) > countOf(lacks, said.path);
+      if (path !== null && placesIn(has, statement.path).includes(path) && isOther) return true;
+      const isMore = countOf(has, statement.path) > countOf(lacks, statement.path);
       return isMore || first.actual?.kind === null;
     }
     case "order":
-      return isIn(place, said.path) && isReordered(right, said.path, said.isSame);
+      return isIn(place, statement.path) && isReordered(answer, statement.path, statement.isSame);
     case "short":
-      return isPlace(files[1].length, right, files[1]);
+      return isPlace(files[1].length, answer, files[1]);
     case "long":
-      return isLonger(right, files[0]);
+      return isLonger(answer, files[0]);
     default:
       return true;
   }
@@ -84,16 +85,16 @@ export function isPlace(
   file: Uint8Array,
 ): boolean {
   if (first === null) return false;
-  const { offset: right, actual, expected } = first;
+  const { offset: correctOffset, actual, expected } = first;
   // If the types differ, the expected field counts as missing, and belongs after the last compared field.
   const isOther = expected !== null && actual !== null && expected.holder !== actual.holder;
   const before = leaves.findLast(
-    (leaf) => leaf.ignored === null && leaf.end <= (actual?.start ?? right),
+    (leaf) => leaf.ignored === null && leaf.end <= (actual?.start ?? correctOffset),
   );
   const from = isOther ? (before?.end ?? 0) : first.from;
   // An element after the expected end may begin with ignored fields, and the unused bits after them.
   const skipped = leaves.filter(
-    ({ start, end }) => offset <= start && start < Math.min(end, right),
+    ({ start, end }) => offset <= start && start < Math.min(end, correctOffset),
   );
   const isWhole =
     skipped[0]?.start === offset &&
@@ -105,7 +106,7 @@ export function isPlace(
   const isShared = leaves.at(-2)?.kind?.is === "bits";
   return isUnreadable
     ? actual.start - Number(isShared) <= offset && offset <= file.length
-    : from <= offset && offset <= right;
+    : from <= offset && offset <= correctOffset;
 }
 
 /** Whether the expected file ends, and the actual one goes on. */

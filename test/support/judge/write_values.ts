@@ -30,18 +30,18 @@ export const NO_HABITS: Habits = {
 };
 
 /** Writes the dump of a program whose state is `values`, field by field. */
-export function writeValues(layout: Layout, values: Values, habits = NO_HABITS): Uint8Array {
-  return Uint8Array.from(writePattern(layout, values, habits), (byte) => byte ?? 0);
+export function writeValues(layout: Layout, values: Values, quirks = NO_HABITS): Uint8Array {
+  return Uint8Array.from(writePattern(layout, values, quirks), (byte) => byte ?? 0);
 }
 
 /** Like {@link writeValues}, but with `areHidden`, ignored bytes and padding are null. */
 export function writePattern(
   layout: Layout,
   values: Values,
-  habits: Habits,
+  quirks: Habits,
   areHidden = false,
 ): (number | null)[] {
-  const writer = new Writer(layout.areBitsLittle, habits, areHidden);
+  const writer = new Writer(layout.areBitsLittle, quirks, areHidden);
   writer.structure(layout.main, values);
   writer.fillByte();
   return writer.bytes;
@@ -60,9 +60,9 @@ class Writer {
   /** Where the outermost C struct around the current field begins; null outside of C structs. */
   private base: number | null = null;
 
-  constructor(areBitsLittle: boolean, habits: Habits, areHidden: boolean) {
+  constructor(areBitsLittle: boolean, quirks: Habits, areHidden: boolean) {
     this.areBitsLittle = areBitsLittle;
-    this.quirks = habits;
+    this.quirks = quirks;
     this.areHidden = areHidden;
   }
 

@@ -42,8 +42,8 @@ export function* findWriting(fields: ReadFields, actual: Uint8Array): Work<Files
       // A bit field may begin in a byte that the last one covered.
       const from = Math.max(done, start);
       while (row < fields.size - 1 && isBefore(fields, row, found)) row++;
-      const isFree = found.type.kind !== "bits" && fields.kind(row).ignored !== null;
-      keep((guess) => guess.matchField(found, from, isFree));
+      const isIgnored = found.type.kind !== "bits" && fields.kind(row).ignored !== null;
+      keep((guess) => guess.matchField(found, from, isIgnored));
       done = Math.max(done, end);
     }
   } catch (error) {
@@ -86,12 +86,13 @@ export function* findByteOrder(
       if (same === end && (isFirst || !reversed.has(kind))) continue;
       // Unused bits share their byte with a bit field, which may be ignored.
       if (kind.isUnused && expectedFields.shown(at) === actualFields.shown(at)) continue;
-      const [right, wrong] = [
+      const [expectedBytes, actualBytes] = [
         expectedFields.dump.subarray(start, end),
         actual.subarray(start, end),
       ];
       const isNumber = /^[usf][248][lb]e$/.test(kind.leaf.label ?? "");
-      if (!isNumber || !areEqual(Uint8Array.from(right).reverse(), wrong)) return null;
+      if (!isNumber || !areEqual(Uint8Array.from(expectedBytes).reverse(), actualBytes))
+        return null;
       reversed.add(kind);
     }
   }

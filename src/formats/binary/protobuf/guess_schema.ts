@@ -105,10 +105,10 @@ class Guesser {
       const packed = seen.isRepeated ? packable : null;
       if (packed !== null) byWireType.delete(LEN);
       const isMixed = byWireType.size > 1;
-      for (const [wireType, ofTag] of byWireType) {
-        const kind = kindOf(wireType, ofTag, depth);
+      for (const [wireType, tagPayloads] of byWireType) {
+        const kind = kindOf(wireType, tagPayloads, depth);
         const isRecord = kind.type.shape === "record";
-        const mayBeInt32 = wireType === VARINT && areInt32(ofTag);
+        const mayBeInt32 = wireType === VARINT && areInt32(tagPayloads);
         const field: Field = {
           name: String(number),
           kind,
@@ -117,14 +117,14 @@ class Guesser {
           showsKind: isMixed && packable === null && kind.read !== undefined,
           isGuessed: true,
           doubt: packable !== null ? "packed" : mayBeInt32 ? "int32" : undefined,
-          ...(isRecord && { message: this.message(ofTag, depth + 1) }),
+          ...(isRecord && { message: this.message(tagPayloads, depth + 1) }),
         };
         message.set(tagOf(number, wireType), field);
         if (packed !== null) message.set(tagOf(number, LEN), field);
-        const fits = isRecord || (kind === KINDS.string && ofTag.count(isLongText) > 0);
+        const fits = isRecord || (kind === KINDS.string && tagPayloads.count(isLongText) > 0);
         const bits = bitsOfNumber(number, previous) + (fits ? BITS.fittingLength : 0);
         // A field that only one file has counts half, or the chance matches of two unrelated files would add up.
-        const share = ofTag.isInAllFiles || packed !== null ? 1 : 1 / 2;
+        const share = tagPayloads.isInAllFiles || packed !== null ? 1 : 1 / 2;
         this.evidence += isMixed && packable === null ? BITS.otherWireType : bits * share;
       }
       previous = number;

@@ -33,11 +33,11 @@ export function parseErrorAt(
   struct: ReadStruct,
   field: LayoutField,
   index: number,
-  words: string,
+  reason: string,
   at = struct.io.at,
 ): DumpParseError {
   const path = pathIn(struct, field.id, index);
-  const message = `${path} at byte ${at} ${words} (${field.file}:${field.line})`;
+  const message = `${path} at byte ${at} ${reason} (${field.file}:${field.line})`;
   return new DumpParseError(message, { holder: struct, field, index });
 }
 
@@ -86,9 +86,9 @@ export class DumpExpressions implements ExpressionHost {
       this.budget.spend(BEGUN_UNITS);
       return work({ self: struct, item, index, host: this });
     } catch (error) {
-      const words = expressionErrorMessage(error);
-      if (words === null) throw error;
-      throw parseErrorAt(struct, field, index, `can't be read: ${words}`);
+      const reason = expressionErrorMessage(error);
+      if (reason === null) throw error;
+      throw parseErrorAt(struct, field, index, `can't be read: ${reason}`);
     } finally {
       this.budget.endExpression();
     }

@@ -14,18 +14,18 @@ const WORDS = [
 
 /** Throws an Error that names the first unexpected character. */
 export function wordsOf(source: string): Word[] {
-  const words: Word[] = [];
+  const tokens: Word[] = [];
   let at = 0;
   for (;;) {
     while (/\s/.test(source[at] ?? "")) at++;
     if (at >= source.length) break;
-    const word = wordAt(source, at);
-    if (word === null) throw new Error(`unexpected ${JSON.stringify(source[at])}`);
-    words.push(word);
-    at += word.text.length;
+    const token = wordAt(source, at);
+    if (token === null) throw new Error(`unexpected ${JSON.stringify(source[at])}`);
+    tokens.push(token);
+    at += token.text.length;
   }
-  words.push({ kind: "end", text: "" });
-  return words;
+  tokens.push({ kind: "end", text: "" });
+  return tokens;
 }
 
 function wordAt(source: string, at: number): Word | null {

@@ -88,9 +88,9 @@ const DESCRIBING = words("id doc doc-ref");
 /** The keys that affect parsing and may have been misspelt or misplaced in a section that allows `keys`. */
 function readingKeysAround(keys: ReadonlySet<string>): string[] {
   if (keys === KEYS.member) return [];
-  const ofTypes = [...READING.meta, ...READING.type];
-  if (keys === KEYS.meta) return ofTypes;
-  return [...ofTypes, ...KEYS.switch, ...ALL].filter((key) => !DESCRIBING.has(key));
+  const typeKeys = [...READING.meta, ...READING.type];
+  if (keys === KEYS.meta) return typeKeys;
+  return [...typeKeys, ...KEYS.switch, ...ALL].filter((key) => !DESCRIBING.has(key));
 }
 
 /** Whether `key` is a misspelling of `known`, or one of its words: `until` for `repeat-until`. */
@@ -133,8 +133,8 @@ export function checkKeysOfType(id: string, members: Members, type: FieldType, w
     const where = others.map(([other]) => NAMES[other as FieldType["kind"]]).join(", ");
     const isItsSize =
       "bytes" in type && node.kind === "text" && wholeNumberOf(node.text) === BigInt(type.bytes);
-    const tell = key === "encoding" || (key === "size" && isItsSize) ? warn : refuse;
-    tell(node, `${id} has ${key}, but its type is ${label}; expected that only on ${where}`);
+    const report = key === "encoding" || (key === "size" && isItsSize) ? warn : refuse;
+    report(node, `${id} has ${key}, but its type is ${label}; expected that only on ${where}`);
   }
 }
 

@@ -7,7 +7,7 @@ type Files = ReadonlyMap<string, LayoutType>;
 const NUMBER = /^(?:[us]([1248])|f([48]))(?:le|be)?$/;
 
 /** Caches each type's size in bits, or why it has none. Otherwise two fields of the same type would double the work at each level. */
-const known = new WeakMap<LayoutType, number | string>();
+const sizeCache = new WeakMap<LayoutType, number | string>();
 
 /** The size of a type in bits, for `sizeof<header>`. Throws an Error if the size isn't fixed. */
 export function bitsOfType(name: string, from: LayoutType, files: Files): number {
@@ -38,17 +38,17 @@ function bitsOfStruct(type: LayoutType, files: Files, level: number): number {
   if (level > LIMITS.layout_levels) {
     throw new Error(`${type.name} stands in more than ${LIMITS.layout_levels} types`);
   }
-  const found = known.get(type);
+  const found = sizeCache.get(type);
   if (typeof found === "number") return found;
   if (found !== undefined) throw new Error(found);
-  known.set(type, `${type.name} has no size: it contains itself`);
+  sizeCache.set(type, `${type.name} has no size: it contains itself`);
   try {
     const bits = bitsOfFields(type, type.fields, files, level);
     if (!Number.isSafeInteger(bits)) throw new Error(`${type.name} has more than 2^53 bits`);
-    known.set(type, bits);
+    sizeCache.set(type, bits);
     return bits;
   } catch (error) {
-    known.set(type, (error as Error).message);
+    sizeCache.set(type, (error as Error).message);
     throw error;
   }
 }

@@ -57,33 +57,33 @@ function explainYamlError(
       /^[ -]*\w[\w-]*(:[^ ]| [^:]*$)/.test(above.slice(lineStart(above.length))));
   const at = isKeyAbove ? above.length : found;
   const before = text.slice(lineStart(at), at);
-  const said = (words: string) => ({ at, words });
-  if (reason.startsWith("nesting")) return said(`more than ${LEVELS} levels; expected fewer`);
+  const errorHere = (words: string) => ({ at, words });
+  if (reason.startsWith("nesting")) return errorHere(`more than ${LEVELS} levels; expected fewer`);
   if (/^.*\u00a0/.test(text.slice(lineStart(at)))) {
-    return said("a no-break space stands in this line; type a plain one");
+    return errorHere("a no-break space stands in this line; type a plain one");
   }
   const open = openAt(text, at);
   if (open !== null && (before.trim() === "" || reason.startsWith("unexpected end"))) {
     const sign = text.charAt(open);
     const end = { "{": "}", "[": "]" }[sign];
     return end !== undefined && openAt(text, text.length) === null
-      ? said(`this line is inside ${sign} ${end}; indent it more`)
+      ? errorHere(`this line is inside ${sign} ${end}; indent it more`)
       : { at: open, words: `this ${sign} has no ${end ?? sign}` };
   }
   if (isKeyAbove || reason.startsWith("expected ':'")) {
-    return said("expected a colon and a space after the key");
+    return errorHere("expected a colon and a space after the key");
   }
   if (reason.startsWith("missed comma")) {
-    return said("add the missing comma, or quote the text that has a colon");
+    return errorHere("add the missing comma, or quote the text that has a colon");
   }
-  if (!/^(bad indentation|end of the stream)/.test(reason)) return said(reason);
+  if (!/^(bad indentation|end of the stream)/.test(reason)) return errorHere(reason);
   const sign = text.charAt(at);
   if (sign === ":" && /:\s/.test(before)) {
-    return said("there is a second colon; put a nested map in { }, or quote the text");
+    return errorHere("there is a second colon; put a nested map in { }, or quote the text");
   }
   return sign === ":" || (before.trim() === "" && /[\w-]/.test(sign))
-    ? said("this line doesn't fit below the one above it; check its indentation and its dash")
-    : said(`${JSON.stringify(sign)} can't stand here; expected quotes around the whole text`);
+    ? errorHere("this line doesn't fit below the one above it; check its indentation and its dash")
+    : errorHere(`${JSON.stringify(sign)} can't stand here; expected quotes around the whole text`);
 }
 
 /** The innermost bracket or quote that is still open at `end`; null if there is none. */

@@ -136,9 +136,9 @@ export class ElementPlans {
     if (known !== undefined) return known;
     const { field, outer, condition, choice, valid } = plan;
     const read = type?.kind === "own" ? this.typeOf(type, plan) : type;
-    const isIt = (one: FieldKind) =>
+    const hasType = (one: FieldKind) =>
       type === null ? one.leaf?.label === "nothing" : one.type === read;
-    const kind = outer.inner.get(field)?.find(isIt);
+    const kind = outer.inner.get(field)?.find(hasType);
     if (kind === undefined) return null;
     const made = planned(() => this.typePlan(plan, kind, type));
     plan.types.set(type, made);

@@ -167,9 +167,10 @@ export class ElementReader {
           if (dump[at] === type.number) return 8 * at + 8;
         return UNKNOWN;
       case "bits": {
-        const isTurned = (start & 7) !== 0 && this.bits?.isLittleEndian !== type.isLittleEndian;
+        const changesBitOrder =
+          (start & 7) !== 0 && this.bits?.isLittleEndian !== type.isLittleEndian;
         this.bits = type;
-        return this.isInByte || isTurned ? UNKNOWN : start + type.number;
+        return this.isInByte || changesBitOrder ? UNKNOWN : start + type.number;
       }
       case "constant": {
         const { expected } = type.kind.type as { readonly expected: Uint8Array };

@@ -40,8 +40,8 @@ export class PlacedInstances {
     return this.unreadable;
   }
 
-  addParseError(words: string): void {
-    if (this.unreadable.length < MAX_PARSE_ERRORS) this.unreadable.push(words);
+  addParseError(message: string): void {
+    if (this.unreadable.length < MAX_PARSE_ERRORS) this.unreadable.push(message);
   }
 
   /** Marks a field's bytes as read. Returns false if the field is in an instance and all its bytes were read before. */

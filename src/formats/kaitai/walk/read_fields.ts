@@ -107,8 +107,8 @@ export class ReadFields {
     if (kinds.hasValues) walk.withValues();
     // A server bounds its time by the steps of the walk.
     if (kinds.layout.max_steps === undefined) {
-      const quick = new QuickElements(dump, kinds, walk.expressions, equal);
-      walk.withSkipping((frame, list) => fields.takeElements(quick, frame, list));
+      const fastPath = new QuickElements(dump, kinds, walk.expressions, equal);
+      walk.withSkipping((frame, list) => fields.takeElements(fastPath, frame, list));
     }
     try {
       for (let reached = walk.step(); reached !== "end"; reached = walk.step()) {
@@ -359,11 +359,11 @@ export class ReadFields {
   }
 
   /** Adds the next elements of a list without the walk, and moves the frame past them. Returns the number of their rows. */
-  private takeElements(quick: QuickElements, frame: WalkFrame, list: LayoutField): number {
+  private takeElements(fastPath: QuickElements, frame: WalkFrame, list: LayoutField): number {
     const { struct, io } = frame;
     const holder = this.open[struct.depth];
     if (holder === undefined || (struct.depth > 0 && holder.struct !== struct)) return 0;
-    const found = quick.next(frame, holder.kind, list);
+    const found = fastPath.next(frame, holder.kind, list);
     if (found === null) return 0;
     this.skipTo(io.at);
     this.enter(struct);

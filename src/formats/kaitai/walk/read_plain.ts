@@ -112,11 +112,11 @@ export class PlainReader {
     const left = Math.max(0, io.end - io.at);
     if (size >= 0 && size <= left) return;
     const where = io.end < this.dump.length ? "in its part" : "in the dump";
-    const words =
+    const reason =
       size < 0
         ? `would have ${size} bytes`
         : `needs ${size} ${size === 1 ? "byte" : "bytes"}; ${left} ${left === 1 ? "is" : "are"} left ${where}`;
-    throw parseErrorAt(struct, field, index, words, io.at);
+    throw parseErrorAt(struct, field, index, reason, io.at);
   }
 
   private wrongConstant({ start, end, field }: FoundField, expected: Uint8Array): string | null {

@@ -56,8 +56,8 @@ export class StructReader {
   ): ReadStruct {
     const type = this.layout.names.typeOf(path, struct.type, field);
     if (struct.depth === LIMITS.layout_levels) {
-      const words = `stands in more than ${LIMITS.layout_levels} structures (layout_levels)`;
-      const { message, place } = parseErrorAt(struct, field, index, words);
+      const reason = `stands in more than ${LIMITS.layout_levels} structures (layout_levels)`;
+      const { message, place } = parseErrorAt(struct, field, index, reason);
       throw new DumpLimitError(message, place);
     }
     const values = this.hasValues(type) ? new Map<string, LayoutValue>() : NO_VALUES;

@@ -302,11 +302,11 @@ export class DumpWalk {
       // Rules may use the field's own name.
       if (storedValues !== null) storedValues[element] = value;
       else if (frame.isStored) struct.values.set(id, value);
-      const isRight = valid.length === 0 || this.expressions.isValid(struct, field, index, value);
+      const isValid = valid.length === 0 || this.expressions.isValid(struct, field, index, value);
       const isLast =
         repeat?.kind === "until" &&
         this.expressions.holds(repeat.rule, struct, field, value, element);
-      if (!isRight) this.breach(frame, field, "breaks its rule (valid)");
+      if (!isValid) this.breach(frame, field, "breaks its rule (valid)");
       if (isLast) frame.count = 0;
     }
     frame.isRead = false;

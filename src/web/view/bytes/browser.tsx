@@ -42,7 +42,7 @@ export function DumpBrowser({
     [differences],
   );
   const selection = useMemo(() => selectionOf(sides, differences, at), [sides, differences, at]);
-  const [hasKeys, setKeys] = useState(true);
+  const [hasShortcuts, setShortcuts] = useState(true);
   const [isCollapsed, setCollapsed] = useState(false);
 
   const selectCell = (cell: number) => onSelect(atOfCell(sides, cell));
@@ -58,7 +58,7 @@ export function DumpBrowser({
 
   // A layout effect, because the next key press may come before an ordinary effect runs.
   useLayoutEffect(() => {
-    if (!hasKeys) return;
+    if (!hasShortcuts) return;
     const onKey = (event: KeyboardEvent) => {
       const { target, key } = event;
       const isTyping = target instanceof Element && target.closest("input, select, textarea");
@@ -96,7 +96,7 @@ export function DumpBrowser({
                 <Check isOn={isCollapsed} onChange={setCollapsed}>
                   only around differences
                 </Check>
-                <Check isOn={hasKeys} onChange={setKeys}>
+                <Check isOn={hasShortcuts} onChange={setShortcuts}>
                   <kbd>n</kbd> and <kbd>p</kbd> go to the next and previous difference
                 </Check>
               </>
@@ -142,7 +142,10 @@ function CurrentField({ sides, selection, names, differing }: Browsing) {
   }
   const [leaf, start] = [leafOf(sides.fields, field), startOf(sides.fields, field)];
   const [node, isNamed] = [nodeOf(sides.fields, field), !isUnnamed(leaf.kind)];
-  const [right, others] = [bytesOf(sides, "expected", field), bytesOf(sides, "actual", field)];
+  const [expectedBytes, actualBytes] = [
+    bytesOf(sides, "expected", field),
+    bytesOf(sides, "actual", field),
+  ];
   const value = (side: "expected" | "actual", bytes: Uint8Array): string => {
     if (side === "actual" && differing.get(field)?.is_missing) return "missing";
     const shown = isNamed ? describeValue(sides, side, field) : "";
@@ -162,13 +165,13 @@ function CurrentField({ sides, selection, names, differing }: Browsing) {
         </span>
       )}
       <dl>
-        <Value name={names[0]} text={value("expected", right)} bytes={right} />
+        <Value name={names[0]} text={value("expected", expectedBytes)} bytes={expectedBytes} />
         {actual !== null && (
           <Value
             name={names[1] + otherPlace(sides, field)}
-            text={value("actual", others)}
-            bytes={others}
-            isWrong={hex(others) !== hex(right)}
+            text={value("actual", actualBytes)}
+            bytes={actualBytes}
+            isWrong={hex(actualBytes) !== hex(expectedBytes)}
           />
         )}
       </dl>

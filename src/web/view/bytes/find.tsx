@@ -13,24 +13,24 @@ const EXAMPLES: Readonly<Record<SearchKind, string>> = {
 export function Find({ sides, names, differing, selection, selectCell }: Browsing) {
   const [kind, setKind] = useState<SearchKind>("hex");
   const [text, setText] = useState("");
-  const [reported, setReported] = useState("");
+  const [status, setStatus] = useState("");
   /** The cell of the last hit. The search goes on from there, because a selected field may have several hits. */
   const last = useRef(-1);
   const look = (direction: 1 | -1) => {
     const query = readQuery(kind, text);
-    if ("error" in query) return setReported(query.error);
+    if ("error" in query) return setStatus(query.error);
     const { from, until } = selection ?? { from: -1, until: -1 };
     const start = last.current >= from && last.current < until ? last.current : from;
     const hit = find(sides, differing, query, start, direction);
-    if (hit === null) return setReported(`not found${sides.isExcerpt ? " in this part" : ""}`);
-    setReported(`byte ${hit.offset} of ${names[hit.side === "expected" ? 0 : 1].toLowerCase()}`);
+    if (hit === null) return setStatus(`not found${sides.isExcerpt ? " in this part" : ""}`);
+    setStatus(`byte ${hit.offset} of ${names[hit.side === "expected" ? 0 : 1].toLowerCase()}`);
     selectCell(hit.cell);
     last.current = hit.cell;
   };
   const edit = (next: string, nextKind = kind) => {
     setText(next);
     setKind(nextKind);
-    setReported("");
+    setStatus("");
     last.current = -1;
   };
   return (
@@ -67,7 +67,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browsin
         </button>
       )}
       <span class="told" role="status">
-        {reported}
+        {status}
       </span>
     </form>
   );

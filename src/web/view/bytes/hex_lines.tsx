@@ -30,14 +30,14 @@ interface Drawn extends Browsing {
 }
 
 /** Draws a block of lines, starting at line number `first`. A line is a row of bytes, or a placeholder for hidden rows. */
-export function blockOf(drawn: Drawn, first: number, lines: readonly Line[]): VNode {
-  const { sides, shape, digits } = drawn;
+export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNode {
+  const { sides, shape, digits } = pane;
   const { bytes: width, row_height, is_stacked, has_text } = shape;
   const rows = lines.map((line) => {
     if ("hidden" in line) return null;
     const from = line.row * width;
     const cells = cellsOf(sides.columns, from, from + width);
-    return { cells, pieces: piecesOf(drawn, cells, from) };
+    return { cells, pieces: piecesOf(pane, cells, from) };
   });
   const all = (["expected", "actual"] as const).filter((side) => sides[side] !== null);
   return (
@@ -61,7 +61,7 @@ export function blockOf(drawn: Drawn, first: number, lines: readonly Line[]): VN
             </div>
             <div class="bytes" role="presentation">
               {rows.map((row) =>
-                row === null ? <div class="row" aria-hidden="true" /> : rowOf(drawn, side, row),
+                row === null ? <div class="row" aria-hidden="true" /> : rowOf(pane, side, row),
               )}
             </div>
             {has_text && (
@@ -96,19 +96,19 @@ function rowOf(
   side: Side,
   { cells, pieces }: { cells: readonly Cell[]; pieces: readonly Piece[] },
 ): VNode {
-  const called = { expected: names[0].toLowerCase(), actual: names[1].toLowerCase() };
+  const labels = { expected: names[0].toLowerCase(), actual: names[1].toLowerCase() };
   const offset = offsetOf(cells, side, digits);
   return (
     <div
       class="row"
       role="row"
-      aria-label={`${offset === null ? "no bytes" : `0x${offset}`}, ${called[side]}`}
+      aria-label={`${offset === null ? "no bytes" : `0x${offset}`}, ${labels[side]}`}
     >
       {pieces.map(({ start, cells: own, classes, differs }) => (
         <span
           class={own[0]?.[side] === null ? `${classes} gap` : classes}
           role="cell"
-          aria-label={differs ? describeDifference(sides, own, side, called) : undefined}
+          aria-label={differs ? describeDifference(sides, own, side, labels) : undefined}
           data-cell={start}
         >
           {hexOf(sides, side, own)}
@@ -129,14 +129,14 @@ function describeDifference(
   sides: Sides,
   cells: readonly Cell[],
   name: Side,
-  called: Readonly<Record<Side, string>>,
+  labels: Readonly<Record<Side, string>>,
 ): string {
   const read = (side: Side): string => {
-    const there = cells.filter((cell) => cell[side] !== null);
-    return hexOf(sides, side, there) || "nothing";
+    const present = cells.filter((cell) => cell[side] !== null);
+    return hexOf(sides, side, present) || "nothing";
   };
   const other = name === "expected" ? "actual" : "expected";
-  return `differs: ${read(name)}, ${called[other]} ${read(other)}`;
+  return `differs: ${read(name)}, ${labels[other]} ${read(other)}`;
 }
 
 interface Piece {

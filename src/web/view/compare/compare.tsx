@@ -37,19 +37,21 @@ export function CompareView(view: ViewProps) {
     try {
       const isLayout = ({ name }: File) => side === null && LAYOUT.test(name);
       const others = dropped.filter((file) => !isLayout(file));
-      const two = foldersIn(others);
+      const folderPair = foldersIn(others);
       // A .proto file is a schema only among three or more files. Otherwise it is a file to compare.
       const protos =
-        two === null && others.length > 2 ? others.filter(({ name }) => PROTO.test(name)) : [];
+        folderPair === null && others.length > 2
+          ? others.filter(({ name }) => PROTO.test(name))
+          : [];
       const files = others.filter((file) => !protos.includes(file));
-      if (two === null) checkPeers(files);
+      if (folderPair === null) checkPeers(files);
       const [given, layouts, proto] = await Promise.all([
-        Promise.all((two === null ? files : []).map(readGiven)),
+        Promise.all((folderPair === null ? files : []).map(readGiven)),
         Promise.all(dropped.filter(isLayout).map(readNamedText)),
         Promise.all(protos.map(readNamedText)),
       ]);
       if (files.length > 0) {
-        setFolders(two);
+        setFolders(folderPair);
         setPeers(
           given.length > 2
             ? given.map((one, i) => ({ ...one, name: pathOf(files[i] as File) }))
@@ -57,7 +59,7 @@ export function CompareView(view: ViewProps) {
         );
       }
       put((before) => ({
-        ...withLayouts(two === null ? withGiven(before, given, side) : NO_FILES, layouts),
+        ...withLayouts(folderPair === null ? withGiven(before, given, side) : NO_FILES, layouts),
         ...(proto.length > 0 && { proto }),
       }));
     } catch (error) {
@@ -258,16 +260,16 @@ function useCompared(set: FileSet): Compared {
     if (first === null) return;
     const files = [first, second] as const;
     const isLarge = second !== null && first.bytes.length > LARGE && set.layouts.length > 0;
-    let [isWanted, isDone] = [true, false];
+    let [isCurrent, isDone] = [true, false];
     const compare = async () => {
       const plain = isLarge ? await ask("compare", { files, layouts: [], as: set.as }) : null;
-      if (!isWanted) return;
+      if (!isCurrent) return;
       const tell = (percent: number) => {
-        if (isWanted && isLarge) setFound({ of: set, compared: plain, percent, error: null });
+        if (isCurrent && isLarge) setFound({ of: set, compared: plain, percent, error: null });
       };
       tell(0);
       const next = await ask("compare", { ...set, files }, tell);
-      if (!isWanted) return;
+      if (!isCurrent) return;
       setFound(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.
         const { layout_error } = next;
@@ -277,12 +279,12 @@ function useCompared(set: FileSet): Compared {
       });
     };
     compare()
-      .catch(({ message: error }: Error) => isWanted && setFound({ of: set, ...NOTHING, error }))
+      .catch(({ message: error }: Error) => isCurrent && setFound({ of: set, ...NOTHING, error }))
       .finally(() => {
         isDone = true;
       });
     return () => {
-      isWanted = false;
+      isCurrent = false;
       // The next comparison would wait for this one.
       if (isLarge && !isDone) abandon();
     };

@@ -15,19 +15,19 @@ export function FileGroups({
     put((before) => ({ ...before, files: [peers[a] ?? null, peers[b] ?? null] }));
   const { files: shown, ...options } = set;
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     setFound(null);
     ask("group", { ...options, files: peers }).then(
       (grouped) => {
-        if (!isWanted) return;
+        if (!isCurrent) return;
         setFound(grouped);
         if (opened.current !== peers) open(grouped.pairs[0]?.indexes ?? [0, 1]);
         opened.current = peers;
       },
-      (error: Error) => isWanted && setFound(error),
+      (error: Error) => isCurrent && setFound(error),
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [peers, JSON.stringify(options)]);
   if (found === null) return <p role="status">Comparing {peers.length} files…</p>;

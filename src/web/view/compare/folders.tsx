@@ -74,18 +74,18 @@ export function FolderList({
   const { names, pairs, notes } = folders;
   const [found, setFound] = useState<readonly string[]>([]);
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     const compareAll = async () => {
       setFound([]);
       for (const { files } of pairs) {
-        const said = await findingIn(files, names, layouts);
-        if (!isWanted) return;
-        setFound((before) => [...before, said]);
+        const summary = await findingIn(files, names, layouts);
+        if (!isCurrent) return;
+        setFound((before) => [...before, summary]);
       }
     };
     compareAll();
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [folders]);
   const open = async (a: File, b: File) => {

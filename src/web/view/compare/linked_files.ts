@@ -28,16 +28,16 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
   const [packed, setPacked] = useState<{ of: FileSet; text: string | null } | null>(null);
   const [error, setError] = useState<string | null>(null);
   /** The packed files that were last read from the URL or written to it. */
-  const known = useRef<string | null>(null);
+  const lastPacked = useRef<string | null>(null);
 
   useEffect(() => {
     const { files } = state;
-    if (files === null || files === known.current) return;
-    known.current = files;
+    if (files === null || files === lastPacked.current) return;
+    lastPacked.current = files;
     unpackFiles(files).then(
       (unpacked) => {
         // Newer files have replaced these.
-        if (known.current !== files) return;
+        if (lastPacked.current !== files) return;
         setError(null);
         setSet(unpacked);
       },
@@ -47,15 +47,15 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
   useEffect(() => {
     last = set;
     if (isEmpty(set)) return;
-    let isWanted = true;
+    let isCurrent = true;
     packFiles(set).then((text) => {
-      if (!isWanted) return;
+      if (!isCurrent) return;
       setPacked({ of: set, text });
-      known.current = text;
+      lastPacked.current = text;
       change({ files: text, dump: null, dump_b: null, sha256: null, finding: null });
     });
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [set]);
 
@@ -64,7 +64,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     setSet((before) => {
       const next = to(before);
       if (isEmpty(next)) {
-        known.current = null;
+        lastPacked.current = null;
         change({ files: null, dump: null, dump_b: null, at: null });
       } else if (next.files !== before.files) change({ at: null });
       return next;

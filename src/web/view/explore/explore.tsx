@@ -136,8 +136,8 @@ function Run(props: ShownRun) {
             {...run}
             goTo={(step) => {
               goTo(step);
-              const isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
-              const behavior = isCalm ? "auto" : "smooth";
+              const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+              const behavior = prefersReducedMotion ? "auto" : "smooth";
               document.querySelector(".run .stage")?.scrollIntoView({ block: "nearest", behavior });
             }}
           />

@@ -25,23 +25,23 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
   type Found = { run: RunOf | null; error: JobError | null };
   const [found, setFound] = useState<Found>({ run: null, error: null });
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     let isDone = false;
     setFound(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, error: null }));
     const cuts = ask("cuts", { subject, unplugged }).catch(() => null);
     Promise.all([ask("timeline", { subject, bug: null }), cuts]).then(
       ([timeline, cuts]) => {
         isDone = true;
-        if (isWanted) setFound({ run: { subject, timeline, cuts }, error: null });
+        if (isCurrent) setFound({ run: { subject, timeline, cuts }, error: null });
       },
       ({ error }: EngineError) => {
         isDone = true;
         // The last run stays while the user corrects the parameters.
-        if (isWanted) setFound(({ run }) => ({ run, error }));
+        if (isCurrent) setFound(({ run }) => ({ run, error }));
       },
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
       if (!isDone) abandon();
     };
   }, [subject, unplugged]);
@@ -60,16 +60,16 @@ export function useAnswer<T>(key: string | null, find: () => Promise<T>, delay =
   const [found, setFound] = useState<Answered<T>>({ key: null, result: null, error: null });
   useEffect(() => {
     if (key === null) return;
-    let isWanted = true;
+    let isCurrent = true;
     const start = () => {
       find().then(
-        (result) => isWanted && setFound({ key, result, error: null }),
-        ({ message }: EngineError) => isWanted && setFound({ key, result: null, error: message }),
+        (result) => isCurrent && setFound({ key, result, error: null }),
+        ({ message }: EngineError) => isCurrent && setFound({ key, result: null, error: message }),
       );
     };
     const timer = delay === 0 ? void start() : setTimeout(start, delay);
     return () => {
-      isWanted = false;
+      isCurrent = false;
       clearTimeout(timer);
     };
   }, [key]);

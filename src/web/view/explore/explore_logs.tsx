@@ -127,10 +127,10 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
   const [end, committed] = describeEnd(log, word, doneIn(lab));
   const boxAt = (place: number) => {
-    const [remaining, gone] = [entries, dropped].map((all) =>
+    const [remaining, removed] = [entries, dropped].map((all) =>
       all.find((one) => one.place === place),
     );
-    const entry = remaining ?? gone;
+    const entry = remaining ?? removed;
     const marks = gapAt(places, place);
     if (entry === undefined) {
       return (
@@ -150,8 +150,8 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
         title={shown(command)}
       >
         {unbroken(shown(command))}
-        {remaining && gone ? (
-          <small class="dropped">{shown(gone.command)}</small>
+        {remaining && removed ? (
+          <small class="dropped">{shown(removed.command)}</small>
         ) : (
           word && <small>{reign && `${word} ${reign}`}</small>
         )}

@@ -75,7 +75,7 @@ function usePlaying(
 ) {
   const [isPlaying, setPlaying] = useState(false);
   /** Whether the player, not the user, has changed the step last. */
-  const isOwn = useRef(true);
+  const isPlayerMove = useRef(true);
   /** Whether the scenario has changed since the last event. The player then goes on in the new run. */
   const isRerun = useRef(false);
   const next = useRef(go);
@@ -87,13 +87,13 @@ function usePlaying(
       isRerun.current = true;
       return;
     }
-    const isByHand = !isOwn.current && !isRerun.current;
-    if (isByHand || (!hasNext && !isWaiting)) return setPlaying(false);
+    const isUserMove = !isPlayerMove.current && !isRerun.current;
+    if (isUserMove || (!hasNext && !isWaiting)) return setPlaying(false);
     if (isWaiting) return;
-    isOwn.current = false;
+    isPlayerMove.current = false;
     const timer = setTimeout(
       () => {
-        isOwn.current = true;
+        isPlayerMove.current = true;
         isRerun.current = false;
         next.current(1);
       },
@@ -104,24 +104,24 @@ function usePlaying(
   return {
     isPlaying,
     setPlaying: (plays: boolean) => {
-      isOwn.current = true;
+      isPlayerMove.current = true;
       setPlaying(plays);
     },
   };
 }
 
 /** Keys that work wherever the focus is, unless the focused part uses the key itself. */
-function usePlayerKeys(ways: Readonly<Record<string, () => void>>): void {
-  const latest = useRef(ways);
-  latest.current = ways;
+function usePlayerKeys(handlers: Readonly<Record<string, () => void>>): void {
+  const latest = useRef(handlers);
+  latest.current = handlers;
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { key, target, altKey, ctrlKey, metaKey, shiftKey, repeat } = event;
-      const way = latest.current[key];
-      if (way === undefined || event.defaultPrevented) return;
+      const handler = latest.current[key];
+      if (handler === undefined || event.defaultPrevented) return;
       if (altKey || ctrlKey || metaKey || shiftKey || usesKey(target, key)) return;
       event.preventDefault();
-      if (key !== " " || !repeat) way();
+      if (key !== " " || !repeat) handler();
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);

@@ -76,7 +76,7 @@ export function Stage({
   const titles = parts.map((both) => both.join(""));
   const at = (node: number): Point => places[node] as Point;
   const labels = nodes.map(({ votes }, node) => titles[node] + (votes && `, ${votes}`));
-  const reported = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
+  const description = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
   const isNamed = controls !== null && scope.message_types.length > 0;
   // Beside another run, the picture is smaller and its letters are larger.
   const [spacing, margin] = marks === null ? [LINE, 0] : [LINE + (isCrowded ? 3 : 7), 12];
@@ -85,7 +85,7 @@ export function Stage({
       class={isCrowded ? "stage crowded" : "stage"}
       viewBox={`0 ${-margin} ${width} ${height + 2.75 * margin + (isNamed ? 22 : 0)}`}
       role={controls === null ? "img" : "group"}
-      aria-label={controls === null ? reported : "The cluster"}
+      aria-label={controls === null ? description : "The cluster"}
     >
       {isFew && <Links {...{ stage, cut, controls }} />}
       {event?.messages.map((message) => (
@@ -111,8 +111,8 @@ export function Stage({
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
         const middle = inside(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
         // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
-        const room = Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE : width;
-        const size = Math.min(1.5, room / ((value?.length ?? 1) * CHARACTER));
+        const maxWidth = Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE : width;
+        const size = Math.min(1.5, maxWidth / ((value?.length ?? 1) * CHARACTER));
         // A leader has the same colour in all labs, even those without elections.
         const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
         return (

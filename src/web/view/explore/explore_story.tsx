@@ -35,7 +35,7 @@ export function Story(props: StoryProps) {
     const { step } = events[index] as StoryEvent;
     run.goTo(step, index - (eventIn(events, step, 0) ?? index));
   };
-  const coming = events[eventBeside(events, tick, at, 1) ?? -1];
+  const nextEvent = events[eventBeside(events, tick, at, 1) ?? -1];
   const go = (direction: 1 | -1) => {
     const next = eventBeside(events, tick, at, direction);
     if (next !== null) goTo(next);
@@ -43,31 +43,33 @@ export function Story(props: StoryProps) {
     else if (direction === 1) run.goTo(Math.min(story?.until ?? tick, timeline.steps - 1));
     else if (story !== null) run.goTo(story.from - 1);
   };
-  const begun = planned
+  const newCuts = planned
     .filter(({ from }) => from === tick)
     .map(({ words }) => `From here on, ${words}.`);
   const hasNext = tick < timeline.steps - 1;
-  const quiet = begun.length > 0 ? begun.join(" ") : `Nothing new in ${lab.step_name} ${tick}.`;
+  const quiet = newCuts.length > 0 ? newCuts.join(" ") : `Nothing new in ${lab.step_name} ${tick}.`;
   const next =
-    coming === undefined ? "" : ` Next, in ${lab.step_name} ${coming.step}: ${coming.sentence}`;
-  const nothing = hasNext ? `${quiet}${next}` : "The run ends here.";
+    nextEvent === undefined
+      ? ""
+      : ` Next, in ${lab.step_name} ${nextEvent.step}: ${nextEvent.sentence}`;
+  const idleText = hasNext ? `${quiet}${next}` : "The run ends here.";
   const changes = event === null ? [] : describeChanges(event, lab.scope.row_name);
   const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
-  const texts = [sentence ?? nothing, ...changes];
+  const texts = [sentence ?? idleText, ...changes];
   const hasMessages = lab.scope.message_types.length > 0;
   const logs = story ? drawnLogs(story, tick, at, hasMessages, slider ? 3 : undefined) : [];
   const about =
     event === null ? [] : [...event.nodes, ...event.messages.flatMap(({ from, to }) => [from, to])];
-  const ofTick = events.filter(({ step }) => step === tick);
+  const tickEvents = events.filter(({ step }) => step === tick);
   return (
     <section class="story" aria-labelledby="story">
       <Cluster {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }} />
       <div class="telling">
         <h2 id="story">
           {capital(lab.step_name)} {tick}
-          {event !== null && ofTick.length > 1 && (
+          {event !== null && tickEvents.length > 1 && (
             <span class="hint">
-              , after event {ofTick.indexOf(event) + 1} of {ofTick.length}
+              , after event {tickEvents.indexOf(event) + 1} of {tickEvents.length}
             </span>
           )}
         </h2>
@@ -84,7 +86,7 @@ export function Story(props: StoryProps) {
           class={story === null && error === null ? "caption hint working" : "caption"}
           aria-live="polite"
         >
-          {error ?? unbroken(sentence ?? nothing)}
+          {error ?? unbroken(sentence ?? idleText)}
         </p>
         <ul class="changed-fields" aria-label="Changed fields">
           {changes.map((line) => (
@@ -108,12 +110,12 @@ function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   const { result, error, isFresh } = useSettled("story", { subject, from });
   // Until the engine has answered, `result` may be from a scenario with more or fewer nodes.
   const nodes = new Set(result?.logs.map(({ node }) => node)).size;
-  const isOfRun = result !== null && nodes === tracks.length;
-  const isLoaded = isOfRun && tick >= result.from && tick < result.until;
+  const matchesRun = result !== null && nodes === tracks.length;
+  const isLoaded = matchesRun && tick >= result.from && tick < result.until;
   useEffect(() => {
-    if (!isOfRun || isLoaded) return;
+    if (!matchesRun || isLoaded) return;
     const size = result.until - result.from;
     setFrom(tick >= result.until ? tick : Math.max(0, tick - size + 1));
-  }, [result, isOfRun, isLoaded]);
+  }, [result, matchesRun, isLoaded]);
   return { story: isLoaded ? result : null, error, isFresh };
 }

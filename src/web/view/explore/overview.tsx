@@ -31,7 +31,7 @@ export function Overview({
   const ref = useRef<HTMLDivElement>(null);
   const { width, scale } = useView(ref);
   const plot = Math.max(120, width - LABEL - RIGHT);
-  const all = Math.max(width, LABEL + plot);
+  const totalWidth = Math.max(width, LABEL + plot);
   const { scope, step_name } = lab;
   const { steps, tracks } = timeline;
   const height = TOP + tracks.length * LANE;
@@ -49,8 +49,8 @@ export function Overview({
     <>
       <div class="overview" ref={ref}>
         <svg
-          viewBox={`0 0 ${all} ${height}`}
-          style={{ width: sized(all), height: sized(height) }}
+          viewBox={`0 0 ${totalWidth} ${height}`}
+          style={{ width: sized(totalWidth), height: sized(height) }}
           role="img"
           aria-label={`The run of ${steps} ${step_name}s: a lane for each ${scope.row_name}, its ${scope.state} as colour. A click goes to a ${step_name}.`}
           onPointerUp={(event) => goTo(stepOf(event))}

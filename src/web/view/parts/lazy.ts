@@ -3,17 +3,17 @@ import { renew } from "../../engine/renewal.ts";
 
 /** Loads a module when it is first needed; null until it has loaded. `load` must always be the same function. */
 export function useLoaded<T>(
-  isWanted: boolean,
+  isNeeded: boolean,
   load: () => Promise<T>,
   onError: (detail: string) => void,
 ): T | null {
   const [loaded, setLoaded] = useState<{ readonly part: T } | null>(null);
   useEffect(() => {
-    if (!isWanted || loaded !== null) return;
+    if (!isNeeded || loaded !== null) return;
     load().then(
       (part) => setLoaded({ part }),
       ({ message }: Error) => renew() || onError(message),
     );
-  }, [isWanted, loaded]);
+  }, [isNeeded, loaded]);
   return loaded?.part ?? null;
 }

@@ -67,12 +67,12 @@ export function useGradually(wanted: readonly number[], max: number, key: unknow
   const before = useRef<{ key: unknown; shown: ReadonlySet<number> }>({ key, shown: new Set() });
   const [, drawAgain] = useState({});
   const { key: keyBefore, shown: known } = before.current;
-  const isAnew = keyBefore !== key || known.size === 0;
+  const isReset = keyBefore !== key || known.size === 0;
   const middle = ((wanted[0] ?? 0) + (wanted.at(-1) ?? 0)) / 2;
   const fresh = wanted
     .filter((one) => !known.has(one))
     .sort((one, other) => Math.abs(one - middle) - Math.abs(other - middle));
-  const later = new Set(isAnew ? [] : fresh.slice(max));
+  const later = new Set(isReset ? [] : fresh.slice(max));
   const shown = wanted.filter((one) => !later.has(one));
   before.current = { key, shown: new Set(shown) };
   useLayoutEffect(() => {

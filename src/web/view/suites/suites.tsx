@@ -17,10 +17,10 @@ export function SuitesView({ labs, subject, change }: ViewProps) {
   const [suites, setSuites] = useState<readonly SuiteSummary[]>([]);
   const { lab } = subject;
   useEffect(() => {
-    let isWanted = true;
-    ask("suites", { lab }).then((result) => isWanted && setSuites(result));
+    let isCurrent = true;
+    ask("suites", { lab }).then((result) => isCurrent && setSuites(result));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [lab]);
   return (

@@ -15,13 +15,18 @@ export async function readCommand(
   lab: LabSummary | null,
 ): Promise<{ readonly subject: Subject | null; readonly errors: readonly string[] }> {
   const id = labRunBy(text, labs)?.id ?? lab?.id ?? "";
-  const of = id === lab?.id ? lab : await ask("lab", { lab: id });
-  const command = runCommandIn(text, of);
+  const commandLab = id === lab?.id ? lab : await ask("lab", { lab: id });
+  const command = runCommandIn(text, commandLab);
   const errors = command?.errors ?? (text.trim() === "" ? [] : [NO_FLAGS]);
   if (command === null || errors.length > 0) return { subject: null, errors };
   const { scenario, parameters, after } = command;
   return {
-    subject: { lab: of.id, scenario, parameters: scenario === null ? parameters : {}, after },
+    subject: {
+      lab: commandLab.id,
+      scenario,
+      parameters: scenario === null ? parameters : {},
+      after,
+    },
     errors,
   };
 }
@@ -40,17 +45,17 @@ export function CommandField({
   question: string | null;
   onSubject(subject: Subject): void;
   /** Called after each edit, with whether the command has an error. */
-  onInvalid(isUnread: boolean): void;
+  onInvalid(isInvalid: boolean): void;
 }) {
   const id = useId();
   const [errors, setErrors] = useState<readonly string[]>([]);
   const latest = useRef("");
   const read = async (text: string) => {
     latest.current = text;
-    const { subject, errors: unread } = await readCommand(text, labs, lab);
+    const { subject, errors: parseErrors } = await readCommand(text, labs, lab);
     if (latest.current !== text) return;
-    setErrors(unread);
-    onInvalid(unread.length > 0);
+    setErrors(parseErrors);
+    onInvalid(parseErrors.length > 0);
     if (subject !== null) onSubject(subject);
   };
   return (

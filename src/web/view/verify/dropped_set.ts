@@ -31,8 +31,8 @@ export async function setAmong(all: readonly File[], labs: readonly FirstLab[]) 
     )
     .sort((a, b) => b.length - a.length);
   const others = all.filter((file) => !named.includes(file)).map(({ name }) => name);
-  const isMost = named.length >= 3 && others.length > 0 && others.length < named.length;
-  return { set: isMost ? await setOf(named, labs) : [], others };
+  const isMajority = named.length >= 3 && others.length > 0 && others.length < named.length;
+  return { set: isMajority ? await setOf(named, labs) : [], others };
 }
 
 /** Reads the files as dumps of several scenarios of one lab, sorted by name. Empty if they are anything else. */
@@ -45,9 +45,9 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
   if (folders.size > 1 || isLarge) return [];
   const given: (GivenFile & Pick<HeldInSet, "events">)[] = [];
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
-    const taken = await take(file);
-    if (!("dump" in taken)) return [];
-    given.push({ name: taken.name, bytes: taken.dump, events: await eventsOf(file, all) });
+    const content = await take(file);
+    if (!("dump" in content)) return [];
+    given.push({ name: content.name, bytes: content.dump, events: await eventsOf(file, all) });
   }
   const lab = labs.find(({ id, magic }) =>
     given.some((one) => begins(one.bytes, magic) || one.name.startsWith(`${id}-`)),

@@ -14,15 +14,15 @@ export function useLinkedFile(
   onFile: (file: File | null) => void,
 ): { readonly isUnpacking: boolean; readonly isTooLarge: boolean } {
   /** The bytes that were last packed or unpacked, and their text in the URL. */
-  const known = useRef<{ bytes: Uint8Array | null; text: string | null }>(NOTHING);
+  const lastPacked = useRef<{ bytes: Uint8Array | null; text: string | null }>(NOTHING);
   const [tooLarge, setTooLarge] = useState<Uint8Array | null>(null);
-  const isUnpacking = tab === "verify" && files !== null && files !== known.current.text;
+  const isUnpacking = tab === "verify" && files !== null && files !== lastPacked.current.text;
   useEffect(() => {
     if (!isUnpacking) return;
-    let isWanted = true;
+    let isCurrent = true;
     const take = (given: GivenFile | null) => {
-      if (!isWanted) return;
-      known.current = { bytes: null, text: files };
+      if (!isCurrent) return;
+      lastPacked.current = { bytes: null, text: files };
       onFile(given && new File([given.bytes as BlobPart], given.name));
     };
     import("../../model/packed_files.ts")
@@ -30,25 +30,25 @@ export function useLinkedFile(
       .then(({ files: [one, other] }) => take(one ?? other))
       .catch(() => take(null));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [isUnpacking, files]);
 
   const bytes = file?.bytes ?? null;
   useEffect(() => {
     if (tab !== "verify" || file === null) return;
-    if (bytes === known.current.bytes) return change({ files: known.current.text });
-    let isWanted = true;
+    if (bytes === lastPacked.current.bytes) return change({ files: lastPacked.current.text });
+    let isCurrent = true;
     import("../../model/packed_files.ts")
       .then(({ packFiles }) => packFiles({ files: [null, file], layouts: [] }))
       .then((text) => {
-        if (!isWanted) return;
-        known.current = { bytes, text };
+        if (!isCurrent) return;
+        lastPacked.current = { bytes, text };
         if (text === null) setTooLarge(bytes);
         change({ files: text });
       });
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [bytes, tab]);
   return { isUnpacking, isTooLarge: bytes !== null && bytes === tooLarge };

@@ -35,9 +35,9 @@ export function ListingResult({
   /** The buttons that share the result. */
   children: ComponentChild;
 }) {
-  const own = answer.causes[0]?.findings[0] ?? null;
-  const bug = own && runnableIn(own);
-  const isOpen = !isDiagnosing && !isExplained(answer);
+  const finding = answer.causes[0]?.findings[0] ?? null;
+  const bug = finding && runnableIn(finding);
+  const isUnexplained = !isDiagnosing && !isExplained(answer);
   const rows = shownBlocks(blocks, true).flatMap(({ label, lines }) =>
     lines.map(
       (line, i) =>
@@ -67,7 +67,7 @@ export function ListingResult({
         <div class="why" aria-busy={isDiagnosing}>
           <div>
             <Causes answer={answer} lab={lab} isWorking={isDiagnosing} />
-            {isOpen &&
+            {isUnexplained &&
               divergence?.rules.map((rule) => (
                 <details key={rule.id} class="read-rule" open>
                   <summary>The rule</summary>
@@ -91,7 +91,7 @@ export function ListingResult({
         </div>
       )}
       {tick !== null && (
-        <details class="note" open={isOpen && divergence === null}>
+        <details class="note" open={isUnexplained && divergence === null}>
           <summary>The wrong lines, and the right run there</summary>
           {rest}
         </details>

@@ -8,13 +8,13 @@ const loadReplay = () => import("./replay.tsx");
 
 /** Simulates a cause, and shows its run beside the correct run. Shows nothing if they are the same. */
 export function RunOfCause({ lab, input }: { lab: LabSummary; input: Given<"departure"> }) {
-  const [unloaded, setUnloaded] = useState<string | null>(null);
+  const [loadError, setLoadError] = useState<string | null>(null);
   const { result, error } = useSettled("departure", input);
-  const Loaded = useLoaded(true, loadReplay, setUnloaded);
-  const failed = error ?? unloaded;
+  const ReplayModule = useLoaded(true, loadReplay, setLoadError);
+  const failed = error ?? loadError;
   if (failed !== null) return <p class="hint">Assay can't replay this cause ({failed}).</p>;
-  if (result === null || Loaded === null) {
+  if (result === null || ReplayModule === null) {
     return <p class="replay hint working">Comparing both runs…</p>;
   }
-  return <Loaded.Replay lab={lab} subject={input.subject} comparison={result} />;
+  return <ReplayModule.Replay lab={lab} subject={input.subject} comparison={result} />;
 }

@@ -17,11 +17,11 @@ export function DumpSet({
 }: Pick<HandedOver, "set" | "open"> & { shown: HeldInSet | undefined }) {
   if (set.length === 0) return null;
   const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
-  const right = set.filter(({ isCorrect }) => isCorrect).length;
+  const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
   const listings = set.filter(({ events }) => events !== null).length;
   const recognised = set.filter((one) => one.isCorrect && !one.isNamed).map((one) => one.scenario);
-  const isAll = right === set.length;
-  const label = isAll
+  const isAllCorrect = correctCount === set.length;
+  const label = isAllCorrect
     ? "But the events of these runs are wrong or unreadable:"
     : others.every(({ isSure }) => isSure)
       ? "Wrong:"
@@ -29,14 +29,14 @@ export function DumpSet({
   return (
     <p class="actions dump-set">
       <b>
-        {isAll ? `All ${right}` : `${right} of ${set.length}`} dumps {right === 1 ? "is" : "are"}{" "}
-        right
+        {isAllCorrect ? `All ${correctCount}` : `${correctCount} of ${set.length}`} dumps{" "}
+        {correctCount === 1 ? "is" : "are"} right
         {recognised.length > 0 && `, with scenarios that were recognised: ${recognised.join(", ")}`}
         .
       </b>
       {others.length > 0 && label}
-      {isAll && listings === 0 && "No events came with them."}
-      {isAll &&
+      {isAllCorrect && listings === 0 && "No events came with them."}
+      {isAllCorrect &&
         listings > 0 &&
         others.length === 0 &&
         `So are the events of ${plural(listings, "run")}.`}

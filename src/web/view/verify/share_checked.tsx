@@ -142,8 +142,8 @@ export function ShareListing({
   const html = async () => {
     const { htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
-    const ofEvent = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
-    const rules = [ruleOfSection(ofEvent), answer.causes[0]?.rule ?? null];
+    const eventSection = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
+    const rules = [ruleOfSection(eventSection), answer.causes[0]?.rule ?? null];
     return htmlOfListing({ verdict, sentence, text, page, rules }, listing.name);
   };
   return (

@@ -87,16 +87,16 @@ export function useSubmission(
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [error, setError] = useState<string | null>(null);
   const [set, setSet] = useState<readonly HeldInSet[]>([]);
-  const [isCheckingFiles, setSorting] = useState(false);
+  const [isCheckingFiles, setCheckingFiles] = useState(false);
   /** Counts submissions, so that a slow folder never replaces a newer one. */
   const submissions = useRef(0);
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
   const chosen = useRef(state.guess === null ? state.subject : null);
   const isRestored = useStoredDump(state, held, setHeld);
   const packed = useLinkedFile(state, packedFile(held, listing), change, async (file) => {
-    const taken = file === null ? null : await take(file);
-    if (taken !== null && "dump" in taken) setHeld({ ...taken, sha256: null });
-    else if (taken !== null && "listing" in taken) setListing(taken);
+    const content = file === null ? null : await take(file);
+    if (content !== null && "dump" in content) setHeld({ ...content, sha256: null });
+    else if (content !== null && "listing" in content) setListing(content);
     else {
       setError("The file of this link can't be read: part of it may be missing.");
       change({ files: null });
@@ -112,10 +112,10 @@ export function useSubmission(
       setError(null);
       setRecognised(null);
       submissions.current++;
-      setSorting(false);
+      setCheckingFiles(false);
       setSet((before) => (before.some((one) => one.dump === dump?.dump) ? before : []));
       setHeld(dump);
-      last = dump ?? last;
+      lastDump = dump ?? lastDump;
       setListing(other);
       change({ tab: "verify", sha256: null, ...NO_DUMP, ...address }, "push");
     },
@@ -130,14 +130,14 @@ export function useSubmission(
     },
     [change],
   );
-  const own = isSameRun(subject, chosen.current) ? subject : null;
+  const chosenSubject = isSameRun(subject, chosen.current) ? subject : null;
   const takeHash = useCallback(
     (text: string) => {
       const hash = hashInText(text);
       if (hash === null) setError(`That is not a SHA-256; expected ${HASH_EXPECTED}.`);
-      else put(null, null, { subject: own, sha256: hash });
+      else put(null, null, { subject: chosenSubject, sha256: hash });
     },
-    [own, put],
+    [chosenSubject, put],
   );
   /** Checks the submission against the run of a command. */
   const takeCommand = useCallback(
@@ -152,38 +152,38 @@ export function useSubmission(
   );
   const takeFile = useCallback(
     async (file: File) => {
-      const taken = await take(file);
-      if ("error" in taken) return setError(taken.error);
-      if ("hash" in taken) return takeHash(taken.hash);
-      if ("listing" in taken) return put(null, taken, { subject: own });
-      const { name, dump } = taken;
+      const content = await take(file);
+      if ("error" in content) return setError(content.error);
+      if ("hash" in content) return takeHash(content.hash);
+      if ("listing" in content) return put(null, content, { subject: chosenSubject });
+      const { name, dump } = content;
       if (dump.length === 0) {
         return setError(
           `${name} is empty: your program wrote nothing to it. Look at its exit code.`,
         );
       }
-      const begun = labs.find(({ magic }) => begins(dump, magic));
-      const isElsewhere = begun !== undefined && begun.id !== own?.lab;
-      const address = { subject: isElsewhere ? null : own, dump: linked(dump) };
+      const labByMagic = labs.find(({ magic }) => begins(dump, magic));
+      const isOtherLab = labByMagic !== undefined && labByMagic.id !== chosenSubject?.lab;
+      const address = { subject: isOtherLab ? null : chosenSubject, dump: linked(dump) };
       put({ name, dump, sha256: null }, null, address);
     },
-    [labs, own, put, takeHash],
+    [labs, chosenSubject, put, takeHash],
   );
   /** Checks a dump of a set, or its events. Falls back to the dump if they can't be read. */
   const open = useCallback(
-    async (one: HeldInSet, all: readonly HeldInSet[], isOfEvents = one.hasWrongEvents) => {
+    async (one: HeldInSet, all: readonly HeldInSet[], opensEvents = one.hasWrongEvents) => {
       const { name, dump, lab, scenario, isSure, events } = one;
-      const taken = isOfEvents && events !== null ? await take(events) : null;
+      const content = opensEvents && events !== null ? await take(events) : null;
       const subject = isSure ? { ...firstOf(lab), scenario } : null;
       const guess = one.isNamed || scenario === null ? null : { id: scenario, others: [] };
       chosen.current = subject;
-      if (taken !== null && "listing" in taken) put(null, taken, { subject });
+      if (content !== null && "listing" in content) put(null, content, { subject });
       else {
         const beside = besideOf(all.filter((other) => other !== one && other.dump.length > 0));
         put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside, guess });
       }
       setSet(all);
-      if (taken !== null && "error" in taken) setError(taken.error);
+      if (content !== null && "error" in content) setError(content.error);
     },
     [put],
   );
@@ -200,10 +200,10 @@ export function useSubmission(
         await takeFile(file);
       } else {
         const turn = ++submissions.current;
-        setSorting(files.length > 2);
+        setCheckingFiles(files.length > 2);
         const { set: all, others } = await setAmong(files, labs);
         if (turn !== submissions.current) return;
-        setSorting(false);
+        setCheckingFiles(false);
         const first = firstOfSet(all);
         if (first !== undefined) {
           await open(first, all);
@@ -222,14 +222,14 @@ export function useSubmission(
 
   // A submission without a subject has to be recognised.
   const dump = held?.dump ?? null;
-  const isAsked =
+  const needsRecognition =
     tab === "verify" && subject === null && hasSubmission && isRestored && !packed.isUnpacking;
   useEffect(() => {
-    if (!isAsked) return;
-    let isWanted = true;
+    if (!needsRecognition) return;
+    let isCurrent = true;
     ask("recognise", { dump, sha256, listing, likely: lastSubject.current }).then(
       (found) => {
-        if (!isWanted) return;
+        if (!isCurrent) return;
         if (found === null && held !== null) return compareAlone(held, change);
         setRecognised(found ?? "unknown");
         // Unrecognised hashes, digests and event logs are checked against the default run.
@@ -237,12 +237,12 @@ export function useSubmission(
         const guess = id == null ? null : { id, others: found?.others ?? [] };
         change({ subject: found?.subject ?? shown, guess });
       },
-      ({ message }: EngineError) => isWanted && setError(message),
+      ({ message }: EngineError) => isCurrent && setError(message),
     );
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
-  }, [isAsked, dump, sha256, listing]);
+  }, [needsRecognition, dump, sha256, listing]);
 
   return {
     held,
@@ -374,12 +374,12 @@ function linked(dump: Uint8Array): Uint8Array | null {
 }
 
 /** The last dump, remembered for its name, because the URL only holds its bytes. */
-let last: HeldDump | null = null;
+let lastDump: HeldDump | null = null;
 
 function linkedDump({ dump }: PageState): HeldDump | null {
   if (dump === null) return null;
-  const isLast = last !== null && areEqual(last.dump, dump);
-  return isLast ? last : { name: "the linked dump", dump, sha256: null };
+  const isLast = lastDump !== null && areEqual(lastDump.dump, dump);
+  return isLast ? lastDump : { name: "the linked dump", dump, sha256: null };
 }
 
 /**
@@ -395,14 +395,14 @@ function useStoredDump(
   const [isFirst, setFirst] = useState(wanted !== null);
   useEffect(() => {
     if (wanted === null) return setFirst(false);
-    let isWanted = true;
+    let isCurrent = true;
     loadStoredDump(wanted).then((stored) => {
-      if (!isWanted) return;
+      if (!isCurrent) return;
       if (stored !== null) setHeld({ name: "the kept dump", dump: stored, sha256: wanted });
       setFirst(false);
     });
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
   }, [wanted]);
   return !isFirst;

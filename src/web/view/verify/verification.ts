@@ -30,10 +30,13 @@ const NOTHING: Verification = {
 };
 
 /** State that resets to its initial value as soon as a dependency changes, so that no render shows a stale result. */
-function useAnswer<T>(none: T, question: readonly unknown[]): [T, (answer: T) => void] {
-  const asked = useMemo(() => ({}), question);
-  const [stored, keep] = useState({ asked, answer: none });
-  return [stored.asked === asked ? stored.answer : none, (answer) => keep({ asked, answer })];
+function useAnswer<T>(initial: T, dependencies: readonly unknown[]): [T, (answer: T) => void] {
+  const asked = useMemo(() => ({}), dependencies);
+  const [stored, setStored] = useState({ asked, answer: initial });
+  return [
+    stored.asked === asked ? stored.answer : initial,
+    (answer) => setStored({ asked, answer }),
+  ];
 }
 
 /** Verifies the submission whenever it or the subject changes, and then diagnoses it, with the dumps `beside` it. */
@@ -47,7 +50,7 @@ export function useVerification(
   const [progress, setProgress] = useAnswer(NOTHING, [subject, dump, sha256, beside]);
   useEffect(() => {
     if (dump === null && sha256 === null) return;
-    let isWanted = true;
+    let isCurrent = true;
     let [resolve, reject] = [(_: Explained): void => {}, (_: Error): void => {}];
     const complete = new Promise<Explained>((...settle) => {
       [resolve, reject] = settle;
@@ -55,7 +58,7 @@ export function useVerification(
     // Usually nobody waits for the promise, and an unhandled rejection would be logged as an error.
     complete.catch(() => undefined);
     const show = (next: Partial<Verification>) => {
-      if (isWanted) setProgress({ ...NOTHING, complete, ...next });
+      if (isCurrent) setProgress({ ...NOTHING, complete, ...next });
     };
     const verify = async () => {
       const input = {
@@ -66,7 +69,7 @@ export function useVerification(
       const verified = await ask("verify", input);
       const isDiagnosing = verified.report.verdict !== "match";
       show({ verified, isDiagnosing });
-      if (!isWanted || !isDiagnosing)
+      if (!isCurrent || !isDiagnosing)
         return resolve({ report: verified.report, otherMatches: [], dumpSetNote: null });
       const { report, ...found } = await ask("explain", { ...input, beside });
       show({ verified: { ...verified, report }, ...found });
@@ -77,7 +80,7 @@ export function useVerification(
       reject(error);
     });
     return () => {
-      isWanted = false;
+      isCurrent = false;
       reject(new Error("another dump is checked now"));
       abandon();
     };
@@ -93,28 +96,28 @@ interface ListingState {
 
 /** Checks digests or an event log whenever the file or the subject changes, and diagnoses a mismatch. */
 export function useListing(subject: Subject, held: HeldListing | null): ListingState {
-  const question = [subject, held];
-  const [reported, setReported] = useAnswer<ReportedListing | null>(null, question);
-  const [isDiagnosing, setDiagnosing] = useAnswer(false, question);
-  const [error, setError] = useAnswer<JobError | null>(null, question);
+  const dependencies = [subject, held];
+  const [reported, setReported] = useAnswer<ReportedListing | null>(null, dependencies);
+  const [isDiagnosing, setDiagnosing] = useAnswer(false, dependencies);
+  const [error, setError] = useAnswer<JobError | null>(null, dependencies);
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     const compare = async ({ of, listing }: HeldListing) => {
       const input = { subject, listing };
       const first = await ask(of, { ...input, diagnoses: false });
-      if (isWanted) setReported(first);
-      if (isWanted) setDiagnosing(true);
-      if (!isWanted || first.tick === null) return;
+      if (isCurrent) setReported(first);
+      if (isCurrent) setDiagnosing(true);
+      if (!isCurrent || first.tick === null) return;
       const found = await ask(of, { ...input, diagnoses: true });
-      if (isWanted) setReported(found);
+      if (isCurrent) setReported(found);
     };
     if (held !== null) {
       compare(held)
-        .catch((error: EngineError) => isWanted && setError(error.error))
-        .finally(() => isWanted && setDiagnosing(false));
+        .catch((error: EngineError) => isCurrent && setError(error.error))
+        .finally(() => isCurrent && setDiagnosing(false));
     }
     return () => {
-      isWanted = false;
+      isCurrent = false;
       if (held !== null) abandon();
     };
   }, [subject, held]);
