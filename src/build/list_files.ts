@@ -11,14 +11,14 @@ export function listFiles(folder: string, patterns: readonly FilePattern[]): Lis
   const listed: ListedFile[] = [];
   /** `above` has the real paths of the ancestor folders, to detect symlink cycles. */
   const visit = (prefix: string, above: readonly string[]): void => {
-    const real = reading(prefix, () => realpathSync(root + prefix));
+    const real = withReadErrors(prefix, () => realpathSync(root + prefix));
     if (above.includes(real)) return;
-    for (const entry of reading(prefix, () => readdirSync(real, { withFileTypes: true }))) {
+    for (const entry of withReadErrors(prefix, () => readdirSync(real, { withFileTypes: true }))) {
       const path = prefix + entry.name;
       const file = root + path;
       const isLink = entry.isSymbolicLink();
       const target = isLink
-        ? reading(path, () => statSync(file, { throwIfNoEntry: false }))
+        ? withReadErrors(path, () => statSync(file, { throwIfNoEntry: false }))
         : entry;
       const isFolder = target?.isDirectory();
       if (!patterns.some((one) => (isFolder ? one.reaches(path) : one.matches(path)))) continue;
@@ -32,7 +32,7 @@ export function listFiles(folder: string, patterns: readonly FilePattern[]): Lis
       }
       if (isFolder) visit(`${path}/`, [...above, real]);
       else {
-        const bytes = reading(path, () => readFileSync(file));
+        const bytes = withReadErrors(path, () => readFileSync(file));
         if (isLfsPointer(bytes))
           throw new LabFileError(`${path}: a pointer of Git LFS; run git lfs pull`);
         listed.push({ path, size_bytes: bytes.length, sha256: hash("sha256", bytes) });
@@ -43,7 +43,7 @@ export function listFiles(folder: string, patterns: readonly FilePattern[]): Lis
   return listed;
 }
 
-function reading<T>(path: string, read: () => T): T {
+function withReadErrors<T>(path: string, read: () => T): T {
   try {
     return read();
   } catch (error) {

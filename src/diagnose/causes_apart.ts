@@ -89,7 +89,7 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
 
 /** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
 function recorded({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
-  if ("reading" in one.part && isKnownToPass(suites, id, one.part.reading)) return SURVIVES;
+  if ("bugVariant" in one.part && isKnownToPass(suites, id, one.part.bugVariant)) return SURVIVES;
   return one.dumpLetterIn?.(id) ?? null;
 }
 

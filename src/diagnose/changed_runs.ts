@@ -21,9 +21,9 @@ import type { TransportBug } from "./transports.ts";
 
 /** A change that makes a program wrong. One run can have several. */
 export type ChangedPart =
-  | { readonly of: "rules"; readonly reading: BugVariant }
+  | { readonly of: "rules"; readonly bugVariant: BugVariant }
   | { readonly of: "simulation"; readonly number: number }
-  | { readonly of: "encoding"; readonly reading: BugVariant }
+  | { readonly of: "encoding"; readonly bugVariant: BugVariant }
   | { readonly of: "layout"; readonly change: ByteChange }
   | { readonly of: "parameters"; readonly change: ParameterChange }
   | { readonly of: "misreading"; readonly id: string }
@@ -196,7 +196,7 @@ export class ChangedRuns {
     const { changesByBug, lab } = this;
     // A part with its own layout comes first. The mutations are then applied to it.
     const rankOf = (part: ChangedPart): number => {
-      if (part.of === "encoding") return changesByBug.has(part.reading.bug) ? 1 : 0;
+      if (part.of === "encoding") return changesByBug.has(part.bugVariant.bug) ? 1 : 0;
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
     };
     const [first, ...others] = parts.toSorted((a, b) => rankOf(a) - rankOf(b));
@@ -224,7 +224,7 @@ export class ChangedRuns {
       part.of === "layout"
         ? part.change
         : part.of === "encoding"
-          ? this.changesByBug?.get(part.reading.bug)
+          ? this.changesByBug?.get(part.bugVariant.bug)
           : undefined;
     if (change === undefined) return null;
     return byteChangesOf(layout).find(({ id }) => id === change.id) ?? null;
@@ -242,7 +242,7 @@ function numbersOf(parts: readonly ChangedPart[]): number[] {
 
 /** The run options for known bugs and for the misreading, of which there is at most one. */
 function changedRules(parts: readonly ChangedPart[]): Pick<RunOptions, "bugs" | "misreading"> {
-  const bugs = parts.flatMap((part) => (part.of === "rules" ? [part.reading] : []));
+  const bugs = parts.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
   const misread = parts.find((part) => part.of === "misreading");
   return {
     ...(bugs.length > 0 && { bugs }),
@@ -257,7 +257,7 @@ export function isWriting(part: ChangedPart): boolean {
 
 function ownEncoding(part: ChangedPart): Encoding | null {
   if (part.of === "layout") return part.change;
-  return part.of === "encoding" ? part.reading : null;
+  return part.of === "encoding" ? part.bugVariant : null;
 }
 
 /** Names what a part changes. Parts with a name in common can't be combined. */
@@ -265,7 +265,7 @@ function placeOf(part: ChangedPart): string[] {
   switch (part.of) {
     case "rules":
     case "encoding":
-      return [`${part.of} ${part.reading.bug}`];
+      return [`${part.of} ${part.bugVariant.bug}`];
     case "parameters":
       return [`parameters ${part.change.parameter}`];
     case "misreading":
@@ -280,7 +280,7 @@ function nameOfPart(part: ChangedPart): string {
   switch (part.of) {
     case "rules":
     case "encoding":
-      return `${part.reading.bug}/${part.reading.variant}`;
+      return `${part.bugVariant.bug}/${part.bugVariant.variant}`;
     case "simulation":
       return `mutant ${part.number}`;
     case "misreading":

@@ -59,7 +59,7 @@ function changed(
   { parts, ...words }: NamedChange,
 ): ChangedScenario {
   const of = (some: readonly ChangedPart[]): Scenario => {
-    const bugs = some.flatMap((part) => (part.of === "rules" ? [part.reading] : []));
+    const bugs = some.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
     // A program that misreads a parameter runs another scenario, unless the mistake has no effect on this one.
     const [misreadScenario] = some.flatMap((part) =>
       part.of === "parameters" ? (part.change.of(scenario) ?? []) : [],
@@ -88,8 +88,8 @@ function withBugs(scenario: Scenario, name: string): NamedChange[] {
   const parts = name.split("+").map((part) => bugVariantsOf(scenario, part));
   const [first = [], second] = parts;
   if (parts.length > 2) return [];
-  if (second === undefined) return first.flatMap((one) => withReadings([one]));
-  return first.flatMap((one) => second.flatMap((other) => withReadings([one, other])));
+  if (second === undefined) return first.flatMap((one) => combineVariants([one]));
+  return first.flatMap((one) => second.flatMap((other) => combineVariants([one, other])));
 }
 
 interface VariantWithBug extends BugVariant {
@@ -105,7 +105,7 @@ function bugVariantsOf({ lab }: Scenario, name: string): VariantWithBug[] {
     .map((one) => ({ ...one, of }));
 }
 
-function withReadings(variants: readonly VariantWithBug[]): NamedChange[] {
+function combineVariants(variants: readonly VariantWithBug[]): NamedChange[] {
   // Two encoding bugs can't be combined.
   if (variants.filter(({ of }) => of.kind !== "protocol").length > 1) return [];
   const describe = (text: (bug: Bug) => string): string =>
@@ -115,8 +115,8 @@ function withReadings(variants: readonly VariantWithBug[]): NamedChange[] {
       name: variants.map(({ bug, variant }) => `${bug}:${variant}`).join("+"),
       title: describe(({ title }) => title),
       explanation: describe(({ description }) => description),
-      parts: variants.map(({ of, ...reading }) => {
-        return { of: of.kind === "protocol" ? "rules" : "encoding", reading };
+      parts: variants.map(({ of, ...bugVariant }) => {
+        return { of: of.kind === "protocol" ? "rules" : "encoding", bugVariant };
       }),
     },
   ];

@@ -5,7 +5,7 @@ import { dumpFileLine } from "../labs/parts/dumping_line.ts";
 
 /** Declares a transport bug that has its own detection code, instead of a function that corrupts the expected dump. */
 export function recognised(text: BugText): Bug {
-  return catalogued("transport", { ...text, readings: [null] });
+  return catalogued("transport", { ...text, variants: [null] });
 }
 
 const ANY_PROGRAM = dumpFileLine("PROGRAM");

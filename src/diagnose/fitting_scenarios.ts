@@ -29,7 +29,7 @@ export async function fittingScenarios(
       bugs.filter(
         ({ part }) =>
           !tried.includes(listed) &&
-          !("reading" in part && isKnownToPass(lab.suites, listed.id, part.reading)),
+          !("bugVariant" in part && isKnownToPass(lab.suites, listed.id, part.bugVariant)),
       ),
     () => changes.filter((one) => one.mayGive === undefined),
   ];

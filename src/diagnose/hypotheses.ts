@@ -165,8 +165,8 @@ function startAlone(
 
 function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
   const of = bug.kind === "protocol" ? "rules" : "encoding";
-  return variantsOf(bug).map((reading) =>
-    hypothesis(runs, `bug:${bug.id}/${reading.variant}`, { of, reading }, { bugs: [bug] }),
+  return variantsOf(bug).map((bugVariant) =>
+    hypothesis(runs, `bug:${bug.id}/${bugVariant.variant}`, { of, bugVariant }, { bugs: [bug] }),
   );
 }
 

@@ -21,7 +21,7 @@ export async function dumpOfHypothesis(
 ): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
   const { part } = hypothesis;
   if (part.of === "layout") return { dump: right.dump(part.change), work: 0 };
-  if (part.of === "encoding") return { dump: right.dump(part.reading), work: 0 };
+  if (part.of === "encoding") return { dump: right.dump(part.bugVariant), work: 0 };
   await hypothesis.prepare?.(scenario, runContext);
   let run: Run | null = null;
   let work = 0;

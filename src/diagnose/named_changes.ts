@@ -24,13 +24,13 @@ interface EncodingVariant {
  * uncommitted history, deleted keys, ten items of a kind.
  */
 export class NamedChanges {
-  private readonly readings: readonly EncodingVariant[];
+  private readonly variants: readonly EncodingVariant[];
   private readonly scenarios: readonly Scenario[];
   private readonly states: State[] = [];
   private readonly bugsByChange = new Map<ByteChange, Bug | null>();
 
   constructor(lab: Lab) {
-    this.readings = bugsOf(lab.bugs, "encoding").flatMap((bug) =>
+    this.variants = bugsOf(lab.bugs, "encoding").flatMap((bug) =>
       variantsOf(bug).map((encoding) => ({ bug, encoding })),
     );
     this.scenarios = listedScenarios(lab)
@@ -50,17 +50,17 @@ export class NamedChanges {
 
   /** Most changes match no bug in the first state, so later scenarios are seldom run. */
   private find(change: ByteChange): Bug | null {
-    let { readings } = this;
+    let { variants } = this;
     let changesDump = false;
     for (const [i, scenario] of this.scenarios.entries()) {
       const state = this.states[i] ?? finalState(scenario);
       this.states[i] = state;
       const dump = state.run.dump(change);
       changesDump ||= !areEqual(dump, state.right);
-      readings = readings.filter(({ encoding }) => areEqual(dumpOf(state, encoding), dump));
-      if (readings.length === 0) return null;
+      variants = variants.filter(({ encoding }) => areEqual(dumpOf(state, encoding), dump));
+      if (variants.length === 0) return null;
     }
-    return changesDump ? (readings[0]?.bug ?? null) : null;
+    return changesDump ? (variants[0]?.bug ?? null) : null;
   }
 }
 

@@ -189,12 +189,12 @@ export class Suspects {
     const found: BuggyRun[] = [];
     if ((yield* this.right()) === null) return found;
     for (const bug of bugsOf(this.expected.scenario.lab.bugs, "protocol")) {
-      if (bug.is_observable) found.push(...(yield* this.readingsOf(bug)));
+      if (bug.is_observable) found.push(...(yield* this.runVariants(bug)));
     }
     return found;
   }
 
-  private *readingsOf(bug: Bug): Work<BuggyRun[]> {
+  private *runVariants(bug: Bug): Work<BuggyRun[]> {
     const found: BuggyRun[] = [];
     for (let variant = 0; variant < bug.variants; variant++) {
       const what = { bugs: [bug.id], reading: bug.variants === 1 ? null : variant };

@@ -59,7 +59,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
     cause: "println, echo, console.log or print instead of writing raw bytes.",
     runbook: "end",
     fix: "Write the bytes alone: no line is being printed.",
-    readings: [(dump) => followedBy(dump, "\n")],
+    variants: [(dump) => followedBy(dump, "\n")],
   },
   {
     id: "trailing-crlf",
@@ -69,7 +69,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
     cause: "A line was printed in text mode on Windows.",
     runbook: "end",
     fix: "Write the bytes alone, to a stream in binary mode.",
-    readings: [(dump) => followedBy(dump, "\r\n")],
+    variants: [(dump) => followedBy(dump, "\r\n")],
   },
   {
     id: "hex-text",
@@ -79,7 +79,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
     cause: "The output that was meant for a person.",
     runbook: "sent-hex-text",
     fix: "Write the raw bytes.",
-    readings: [
+    variants: [
       hexText,
       (dump) => followedBy(hexText(dump), "\n"),
       // As xxd -p writes it.
@@ -95,7 +95,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
       "A dump decoded as text: String.from_utf8_lossy, Buffer.toString(), decode(errors='replace').",
     runbook: null,
     fix: "Keep the dump in a byte array from the writer to the output.",
-    readings: [replacedByByte, replacedBySequence],
+    variants: [replacedByByte, replacedBySequence],
   },
   {
     id: "newline-translated",
@@ -105,7 +105,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
     cause: "A file opened in text mode on Windows, or a checkout that converts line ends.",
     runbook: null,
     fix: 'Open the file in binary mode ("wb", std::ios::binary).',
-    readings: [withCarriageReturns],
+    variants: [withCarriageReturns],
   },
 ];
 
@@ -121,7 +121,7 @@ const HASHED: readonly BugWith<HashInput>[] = [
     cause: "The dump was hashed as it was printed: ./program --dump | xxd -p | sha256sum.",
     runbook: null,
     fix: "Hash the raw bytes.",
-    readings: [hexText, (dump) => followedBy(hexText(dump), "\n")],
+    variants: [hexText, (dump) => followedBy(hexText(dump), "\n")],
   },
   {
     id: "hash-with-newline",
@@ -131,7 +131,7 @@ const HASHED: readonly BugWith<HashInput>[] = [
     cause: "echo or println between the program and sha256sum.",
     runbook: null,
     fix: "Hash the dump alone.",
-    readings: [(dump) => followedBy(dump, "\n")],
+    variants: [(dump) => followedBy(dump, "\n")],
   },
   {
     id: "hash-of-hash",
@@ -141,7 +141,7 @@ const HASHED: readonly BugWith<HashInput>[] = [
     cause: "The program prints the hash already, and its output was hashed again.",
     runbook: null,
     fix: "Send what the program prints, or hash what it writes with --dump.",
-    readings: [
+    variants: [
       (_, sha256) => sha256,
       (_, sha256) => hexText(sha256),
       (_, sha256) => followedBy(hexText(sha256), "\n"),
@@ -229,8 +229,8 @@ export interface TransportBug {
 
 /** All transport bugs that can occur inside a program. The id includes the variant. */
 export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = carried.flatMap(
-  ({ bug, readings }) =>
-    readings.flatMap((carry, variant) =>
+  ({ bug, variants }) =>
+    variants.flatMap((carry, variant) =>
       [false, true].map((affectsDigests) => ({
         id: `${bug.id}/${variant}${affectsDigests ? "/states" : ""}`,
         bug,
@@ -261,8 +261,8 @@ function* printedByPowerShell7(dump: Uint8Array): Generator<Uint8Array> {
 /** Applies each transport bug to the dump, and yields the results that differ from it. `bytes` are valid only until the next iteration. */
 export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
   for (const bytes of printedByPowerShell7(dump)) yield { bug: POWERSHELL, bytes };
-  for (const { bug, readings } of carried) {
-    for (const variant of readings) {
+  for (const { bug, variants } of carried) {
+    for (const variant of variants) {
       const bytes = variant(dump);
       // For example, a dump without newlines stays the same.
       if (!areEqual(bytes, dump)) yield { bug, bytes };
@@ -273,8 +273,8 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
 
 /** Yields the bytes that each hashing bug would hash instead of the dump. */
 export function* hashedInstead(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
-  for (const { bug, readings } of hashingBugs) {
-    for (const variant of readings) yield { bug, bytes: variant(dump, sha256) };
+  for (const { bug, variants } of hashingBugs) {
+    for (const variant of variants) yield { bug, bytes: variant(dump, sha256) };
   }
 }
 

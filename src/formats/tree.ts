@@ -109,7 +109,7 @@ export interface About {
   /** Records that have the same names but are of different variants are compared as whole values. */
   readonly variant?: string;
   /** The value under another possible type. Two different nodes that agree here may be equal; only a schema could decide. */
-  readonly otherReading?: string;
+  readonly alternativeValue?: string;
   /** The value is compared byte for byte. If two such values look alike, reports show their styles. */
   readonly isVerbatim?: true;
   /** How a record or list is encoded. Different styles count as a spelling difference. */

@@ -29,11 +29,11 @@ describe.each(LABS)("the known bugs of $id", (lab) => {
   });
 
   test("are all tested, in every variant, except those that can't be seen", () => {
-    const readings = lab.bugs.flatMap(({ id, variants, is_observable }) =>
+    const bugVariants = lab.bugs.flatMap(({ id, variants, is_observable }) =>
       is_observable ? Array.from({ length: variants }, (_, variant) => `${id} ${variant}`) : [],
     );
     const inTable = new Set(rows.map(([bug, variant]) => `${bug} ${variant}`));
-    expect([...inTable].sort()).toEqual(readings.sort());
+    expect([...inTable].sort()).toEqual(bugVariants.sort());
   });
 });
 
@@ -56,9 +56,9 @@ describe("the catalogue of bugs", () => {
     const safe = lab.bugs.filter(({ effect }) => effect.endsWith(STAYS_SAFE));
     expect(safe.length).toBeGreaterThan(0);
     const { scenarios = [] } = suiteById(lab.suites, "catalogue") ?? {};
-    const broken = safe.flatMap(variantsOf).filter((reading) =>
+    const broken = safe.flatMap(variantsOf).filter((bugVariant) =>
       scenarios.some((listed) => {
-        const run = scenarioOfSuite(lab, listed).start({ bugs: [reading] });
+        const run = scenarioOfSuite(lab, listed).start({ bugs: [bugVariant] });
         while (run.step_index < run.steps) {
           run.step();
           if (run.violations().length > 0) return true;

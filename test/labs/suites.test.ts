@@ -61,13 +61,13 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
   });
 
   test("fails exactly the bugs in its table, in every variant", () => {
-    const readings = bugVariantsOf(lab);
+    const bugVariants = bugVariantsOf(lab);
     // The thorough suite includes the others, so only a sample of it runs.
     const isLarge = suite.id === "thorough";
     const indices = [...suite.scenarios.keys()].filter((i) => !isLarge || i % 6 === 5);
     const columns = indices.map((i) => {
       const scenario = scenarioById(lab, suite.scenarios[i]?.id as string);
-      return columnOf(runOf(scenario), scenario, readings);
+      return columnOf(runOf(scenario), scenario, bugVariants);
     });
     const tabled = Object.fromEntries(
       Object.entries(suite.kills).map(([bug, rows]) => [
@@ -75,7 +75,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
         rows.map((row) => indices.map((i) => row[i]).join("")),
       ]),
     );
-    expect(tabled).toEqual(killsOf(readings, columns));
+    expect(tabled).toEqual(killsOf(bugVariants, columns));
   });
 });
 

@@ -62,10 +62,10 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
         const older = structuredClone(answer);
         delete objectsIn(older)[i]?.[1][name];
         const strict = schema.safeParse(older).success;
-        const reading = readAnswer(schema, older);
+        const parsed = readAnswer(schema, older);
         // Some members are optional.
-        expect([path, name, reading.isRead]).toEqual([path, name, strict]);
-        if (!reading.isRead) expect(reading.parseError).toContain(name);
+        expect([path, name, parsed.isRead]).toEqual([path, name, strict]);
+        if (!parsed.isRead) expect(parsed.parseError).toContain(name);
       }
     }
   });
@@ -90,14 +90,14 @@ test("a finding without `gives` derives it from how it was found", () => {
   const findings = answer.diagnosis?.findings as unknown as Json[];
   const gives = findings.map((one) => one["gives"]);
   for (const one of findings) for (const name of ["gives", "detail", "runbook"]) delete one[name];
-  const reading = readAnswer(reportSchema, answer) as { value: Report };
-  expect(reading.value.diagnosis?.findings.map((one) => one.gives)).toEqual(gives);
+  const parsed = readAnswer(reportSchema, answer) as { value: Report };
+  expect(parsed.value.diagnosis?.findings.map((one) => one.gives)).toEqual(gives);
 });
 
 describe("from an older oracle without schema_version", () => {
   test("a report is read, and its certainty proven becomes reproduces", () => {
-    const reading = readAnswer(reportSchema, olderReport);
-    expect(reading).toMatchObject({
+    const parsed = readAnswer(reportSchema, olderReport);
+    expect(parsed).toMatchObject({
       isRead: true,
       value: {
         schema_version: 1,
@@ -108,7 +108,7 @@ describe("from an older oracle without schema_version", () => {
         diagnosis: { shared: { bugs: 2, changes: 0 }, tried: { bugs: 58, changes: 0 } },
       },
     });
-    const { findings } = (reading as { value: Report }).value.diagnosis as DiagnosisDocument;
+    const { findings } = (parsed as { value: Report }).value.diagnosis as DiagnosisDocument;
     expect(findings.map(({ bug, certainty }) => [bug, certainty])).toEqual(
       olderReport.diagnosis.findings.map(({ bug }) => [bug, "reproduces"]),
     );

@@ -9,12 +9,12 @@ import { pathText } from "../../src/formats/path.ts";
 export function jsonTrees(expected: string, actual: string, names: Partial<NamedParts> = {}) {
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;
-  const reading = {
+  const parseOptions = {
     selection: selectionOf({ ignoredPaths: [], ...names }),
     masks: [],
     counter: new YieldCounter(),
   };
-  const { trees, selection } = finished(JSON_FORMAT.open(files, reading));
+  const { trees, selection } = finished(JSON_FORMAT.open(files, parseOptions));
   if (trees === null) throw new Error("a text is no JSON");
   return { trees, selection };
 }

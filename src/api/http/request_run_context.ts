@@ -76,7 +76,7 @@ export class RequestRunContext implements RunContext {
   }
 
   /** Acquires HEAVY_LOCK, like `queue`, if the text to parse is long. */
-  async beginReading({ length }: string): Promise<void> {
+  async beforeParsing({ length }: string): Promise<void> {
     if (length > LIGHT_TEXT) await this.queue();
   }
 
@@ -91,7 +91,7 @@ export class RequestRunContext implements RunContext {
   }
 
   /** Reserves `bytes` in a body pool, waiting if needed, then calls `read`. The reservation lasts until the request ends. */
-  async reading<T>(bytes: number, read: () => Promise<T>): Promise<T> {
+  async withBodyMemory<T>(bytes: number, read: () => Promise<T>): Promise<T> {
     if (bytes <= SMALL_BODY) return read();
     await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODIES : BODIES, amount: bytes });
     const { promise: tooSlow, reject } = Promise.withResolvers<never>();

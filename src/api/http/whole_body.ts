@@ -24,7 +24,7 @@ export async function readWhole(
   const plan = planBody(request.headers);
   const announced = Number(request.headers.get("Content-Length") ?? Number.NaN);
   const isKnown = !plan.isGzip && announced <= max;
-  return runContext.reading(isKnown ? announced : max, async () => {
+  return runContext.withBodyMemory(isKnown ? announced : max, async () => {
     let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
     runContext.onEnd(() => releaseLarge(whole));
     let length = 0;

@@ -27,7 +27,7 @@ export async function reportOnTwo(
   if (!areEqual(a, b)) runContext.declareCost(HELD_BY_A_BYTE * (a.length + b.length));
   await runContext.begin();
   const { layout = [], proto = [] } = options;
-  await runContext.beginReading([...layout, ...proto].map(({ text }) => text).join(""));
+  await runContext.beforeParsing([...layout, ...proto].map(({ text }) => text).join(""));
   const [nameOfA, nameOfB] = namesOf(form);
   const [expected, actual] = [
     { name: nameOfA, bytes: a },

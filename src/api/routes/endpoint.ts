@@ -155,7 +155,7 @@ async function read(
   const takesScenario = lab !== null && (takes === "run" || takes === "state");
   const others = takesScenario ? lab.parameters(takes) : [];
   const body = readScenario === undefined ? null : String(await readScenario(runContext));
-  if (body !== null) await runContext.beginReading(body);
+  if (body !== null) await runContext.beforeParsing(body);
   const { values, rest } = readQuery(c.req.url, declaration, body === null ? others : []);
   const given = body === null ? rest : readQuery(`form:?${body}`, {}, others).rest;
   const run = takesScenario ? lab.runOf(given) : null;

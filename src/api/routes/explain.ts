@@ -80,7 +80,7 @@ export const explainProgram = defineEndpoint({
   async handle({ c, lab, query: { format, details }, runContext }) {
     const origin = originOf(c.req.url);
     const { text } = await readText(c.req.raw, LIMITS.explain_body_bytes, runContext);
-    await runContext.beginReading(text);
+    await runContext.beforeParsing(text);
     const { observations, timer_fits } = parseJson(text, explainRequestShape, EXPECTED);
     const parsed = observationsOf(lab, observations);
     checkTimerFits(lab, timer_fits);

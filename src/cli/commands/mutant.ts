@@ -97,9 +97,9 @@ function changeOf(lab: Lab, text: string): Change {
   if (text === "none") return { options: {}, encoding: undefined };
   if (lab.timer_constants?.misreading(text))
     return { options: { misreading: text }, encoding: undefined };
-  const readings = text.split("+").map((one) => readingIn(lab, one));
+  const variants = text.split("+").map((one) => parseBugVariant(lab, one));
   const variantsOfKind = (kind: BugKind): BugVariant[] =>
-    readings.flatMap(({ bug, reading }) => (bug.kind === kind ? [reading] : []));
+    variants.flatMap(({ bug, bugVariant }) => (bug.kind === kind ? [bugVariant] : []));
   const [encoding, second] = variantsOfKind("encoding");
   if (second !== undefined) {
     throw new UsageError(
@@ -109,8 +109,11 @@ function changeOf(lab: Lab, text: string): Change {
   return { options: { bugs: variantsOfKind("protocol") }, encoding };
 }
 
-function readingIn(lab: Lab, text: string): { readonly bug: Bug; readonly reading: BugVariant } {
-  const [id = "", reading = "0"] = text.split(":");
+function parseBugVariant(
+  lab: Lab,
+  text: string,
+): { readonly bug: Bug; readonly bugVariant: BugVariant } {
+  const [id = "", variantText = "0"] = text.split(":");
   const bug = lab.bugs.find((candidate) => candidate.id === id);
   if (bug === undefined) {
     const known = lab.bugs.map((candidate) => candidate.id).join(", ");
@@ -118,8 +121,8 @@ function readingIn(lab: Lab, text: string): { readonly bug: Bug; readonly readin
       `${JSON.stringify(id)} is not a bug of ${lab.id}; expected none or one of ${known}`,
     );
   }
-  const variant = readValue("the reading", reading, u32(0, bug.variants - 1));
-  return { bug, reading: { bug: id, variant } };
+  const variant = readValue("the reading", variantText, u32(0, bug.variants - 1));
+  return { bug, bugVariant: { bug: id, variant } };
 }
 
 /** Separates the scenario's flags from the flag for the output. */

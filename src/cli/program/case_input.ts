@@ -33,12 +33,12 @@ export function commandWithInput(command: string, input: CaseInput): string {
   const { file = input.path, download } = input;
   const copy = copyName(input);
   if (download)
-    return `curl -fsS -o ${copy} ${shellWord(download.url)} && ${reading(command, copy)}`;
-  if (fitsIn(command, file)) return reading(command, file);
-  return `cp ${fileWord(file)} ${copy} && ${reading(command, copy)}`;
+    return `curl -fsS -o ${copy} ${shellWord(download.url)} && ${withInputFile(command, copy)}`;
+  if (fitsIn(command, file)) return withInputFile(command, file);
+  return `cp ${fileWord(file)} ${copy} && ${withInputFile(command, copy)}`;
 }
 
-function reading(command: string, path: string): string {
+function withInputFile(command: string, path: string): string {
   if (takesPath(command)) return withPath(command, path);
   const isCompound = /[|;&\n]/.test(command.replace(PARTS, ""));
   return `${isCompound ? `( ${command} )` : command} < ${shellWord(path)}`;

@@ -92,7 +92,7 @@ export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
   const larger = Math.max(expected.length, actual.length);
   if (expected.length === actual.length && prefix === larger) return "equal";
   if (larger - prefix - suffix > limits.bytes) return "too-large";
-  const withoutReordering = yield* bestReading(input);
+  const withoutReordering = yield* findBestExplanation(input);
   const plain =
     typeof withoutReordering === "string"
       ? withoutReordering
@@ -109,7 +109,7 @@ export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
     return plain;
   }
   const inOrder = { ...input, actual: order.undone };
-  const better = yield* bestReading(inOrder);
+  const better = yield* findBestExplanation(inOrder);
   const rest = typeof better === "string" ? yield* readByOffset(inOrder, order) : better;
   if (rest === null) return plain;
   const isShorter =
@@ -181,7 +181,7 @@ function unaligned({ changes }: ExplainedChanges): number {
  * dump is rejected: it merely spells out the submission, for example the dump of another scenario. A single gap is always
  * accepted, whatever it contains, for example a banner before the dump.
  */
-function* bestReading(input: Alignable): Work<ExplainedChanges | Skipped> {
+function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped> {
   const { map, expected, actual, limits, isReadable } = input;
   const isSmall = Math.max(expected.length, actual.length) <= limits.paired_bytes;
   const isPaired = isSmall && !areEqual(expected, actual) && isReadable(actual);

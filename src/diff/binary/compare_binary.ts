@@ -45,9 +45,9 @@ import { recogniseFiles } from "../files/recognise_files.ts";
 import type { BinaryDiff, BinaryFindings, FileParseError } from "./binary_diff.ts";
 import { withFieldNumbers } from "./field_numbers.ts";
 import {
+  innerParseOptions,
   namesInside,
   namesOfMembers,
-  readingInside,
   selectionIn,
   withoutContent,
   wrappedIn,
@@ -292,7 +292,7 @@ class Comparison {
     return {
       ...settings,
       ...namesInside(scope, settings),
-      ...readingInside(packed, read.name, settings),
+      ...innerParseOptions(packed, read.name, settings),
     };
   }
 

@@ -111,7 +111,7 @@ export function namesInside(scope: Scope, { ignoredPaths }: NamedParts) {
 }
 
 /** The options that determine the format of two packed files. An unnamed file takes the outer file's name, minus its extension. */
-export function readingInside(
+export function innerParseOptions(
   packed: readonly Packed[],
   outerFormat: string,
   { as, fileNames }: Pick<NamedParts, "as" | "fileNames">,

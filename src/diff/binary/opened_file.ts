@@ -5,7 +5,7 @@ import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate } from "../../formats/binary/node_type.ts";
 import { kindOfFiles } from "../../formats/index.ts";
 import type { NamedParts } from "../files/format_diff.ts";
-import { readingInside } from "./inner_names.ts";
+import { innerParseOptions } from "./inner_names.ts";
 import { recognise } from "./recognise.ts";
 
 /** A parsed file with its packed files unpacked recursively, for listing its values. */
@@ -35,7 +35,7 @@ export async function openFile(
     if (file === null) continue;
     try {
       if (depth === LIMITS.nested_files) throw tooDeep();
-      const inside = { ...settings, ...readingInside([file, file], read.name, settings) };
+      const inside = { ...settings, ...innerParseOptions([file, file], read.name, settings) };
       packed.set(node, await openFile(await file.unpack(inflate), inside, inflate, depth + 1));
     } catch (error) {
       if (!(error instanceof Broken)) throw error;

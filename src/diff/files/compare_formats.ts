@@ -60,7 +60,7 @@ export async function compareFormats(
     fileNames: settings.fileNames,
     counter,
   };
-  const { read, refusals } = await firstReading(contents, kind.rows(), options, runContext);
+  const { read, refusals } = await parseInFirstFormat(contents, kind.rows(), options, runContext);
   if (read === null) return null;
   const { row, format } = read;
   const plain = read;
@@ -159,14 +159,14 @@ export async function absentNames(
     counter,
   };
   const named = [...rows()].filter((row) => row !== TEXT_ROW);
-  const { read } = await firstReading([contents[0], contents[0]], named, options, runContext);
+  const { read } = await parseInFirstFormat([contents[0], contents[0]], named, options, runContext);
   if (read === null) return settings.only ?? [];
   const absent = await runInSlices(read.selection.uncompared([read.trees[0]], counter), runContext);
   return absent.map(({ text }) => text);
 }
 
 /** Tries the formats in order. `refusals` has the results of the formats that didn't parse both files. */
-async function firstReading(
+async function parseInFirstFormat(
   contents: Contents,
   rows: Iterable<FormatRow>,
   options: ParseOptions,

@@ -111,7 +111,7 @@ export function* compareByLayout(
       // Floats that were misread have no distance.
       ...(isFit && !isGuessed && { distances: differences.distances }),
       by_index: [...differences.byIndex],
-      readings: [readingOf(expectedFields), readingOf(actualFields)],
+      parseResults: [parseResultOf(expectedFields), parseResultOf(actualFields)],
     },
     ignored: [...differences.ignored, ...leftovers].slice(0, LIMITS.listed_ignored),
     ignored_total: differences.ignoredTotal + leftovers.length,
@@ -215,7 +215,7 @@ function comparisonOf(
   };
 }
 
-function readingOf(fields: ReadFields): LayoutParseResult {
+function parseResultOf(fields: ReadFields): LayoutParseResult {
   const { shortness, parseError, unread, breaches } = fields;
   return {
     shortness,

@@ -37,5 +37,5 @@ export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
   /** Lists whose elements were only compared by index, because they are too long for a server. */
   readonly by_index: readonly string[];
   /** How the layout fits each file. */
-  readonly readings: readonly [LayoutParseResult, LayoutParseResult];
+  readonly parseResults: readonly [LayoutParseResult, LayoutParseResult];
 }

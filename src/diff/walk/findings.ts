@@ -216,9 +216,10 @@ export class Findings {
     if (form !== null || what === "moved") this.orderOrFormCount++;
     if (ranked.length === this.listed) return null;
     const [expected, actual] = isStyled ? this.stylesOf(finding) : this.sidesOf(finding);
-    const otherReading = what === "changed" ? about?.otherReading : undefined;
+    const otherInterpretation = what === "changed" ? about?.alternativeValue : undefined;
     const mayBeSame =
-      otherReading !== undefined && otherReading === this.actual.about?.(other).otherReading;
+      otherInterpretation !== undefined &&
+      otherInterpretation === this.actual.about?.(other).alternativeValue;
     const group = {
       what,
       path: pathOf(place),

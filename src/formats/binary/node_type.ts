@@ -15,7 +15,7 @@ export interface NodeType {
   /** A label shown before the value, such as "[0]". Nodes with different variants always differ. */
   readonly variant?: string;
   /** If the type is a guess: the value under another possible type. Two nodes that agree here may be equal. */
-  readonly otherReading?: string;
+  readonly alternativeValue?: string;
   /** The name for `--ignore` that covers its style. The default is "value spelling". */
   readonly form?: string;
   /** The value is compared byte for byte. */

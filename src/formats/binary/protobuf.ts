@@ -100,7 +100,10 @@ class Reader {
       ...UNPACKED,
       ...(packs.length > 0 && { style: packed }),
       // Without a schema, the packed numbers may as well be a text or bytes.
-      ...(isDoubtful && { otherReading: payloads, ...(packs.length > 0 && { variant: packed }) }),
+      ...(isDoubtful && {
+        alternativeValue: payloads,
+        ...(packs.length > 0 && { variant: packed }),
+      }),
       ...(breaks.length > 0 && { interleaving: `a list with ${breaks.join(", ")}` }),
       ...(count === 0 && { isDefault: true }),
       ...(member.field.isMap && !hasKeyTwice(wire, member) && { key: "key", isUnordered: true }),
@@ -180,8 +183,8 @@ class Reader {
       ...((padding !== "" || isNegative) && { style: noun + padding }),
       ...(isDefault && { isDefault }),
       ...(showsKind && { variant: kind.name }),
-      ...(doubt === "packed" && { otherReading: this.payloadHex(record) }),
-      ...(doubt === "int32" && { otherReading: `${Number(number) | 0}` }),
+      ...(doubt === "packed" && { alternativeValue: this.payloadHex(record) }),
+      ...(doubt === "int32" && { alternativeValue: `${Number(number) | 0}` }),
     };
   }
 

@@ -34,7 +34,7 @@ export function clusterEncodingBugs<C>(
       cause: "A typing error, or the version number of a later lab.",
       runbook: "magic",
       fix: `Write the eight bytes ${magic}.`,
-      readings: at(MAGIC, () => [constantText(MAGIC, wrong)]),
+      variants: at(MAGIC, () => [constantText(MAGIC, wrong)]),
     }),
 
     /** `wrong` is the magic without the part that `lacking` names. */
@@ -46,7 +46,7 @@ export function clusterEncodingBugs<C>(
       cause: `A typing error: the ${lacking} was left out.`,
       runbook: "magic",
       fix: `Write the eight bytes ${magic}.`,
-      readings: at(MAGIC, () => [constantText(MAGIC, wrong)]),
+      variants: at(MAGIC, () => [constantText(MAGIC, wrong)]),
     }),
 
     magicNul: {
@@ -57,7 +57,7 @@ export function clusterEncodingBugs<C>(
       cause: "C and C++: sizeof of a string literal, or strcpy, counts the terminator.",
       runbook: "magic",
       fix: "Write eight bytes: strlen of the literal, or sizeof - 1.",
-      readings: at(MAGIC, () => [constantText(MAGIC, `${magic}\0`)]),
+      variants: at(MAGIC, () => [constantText(MAGIC, `${magic}\0`)]),
     } satisfies EncodingBug,
 
     rolesBackwards: (id: string, effect: string): EncodingBug => ({
@@ -68,7 +68,7 @@ export function clusterEncodingBugs<C>(
       cause: "The enum declares the leader first, and its number is written.",
       runbook: "role",
       fix: correctRoles,
-      readings: at(ROLE, (role) => [remapped(role, (value) => 2 - value)]),
+      variants: at(ROLE, (role) => [remapped(role, (value) => 2 - value)]),
     }),
 
     rolesFromOne: {
@@ -79,7 +79,7 @@ export function clusterEncodingBugs<C>(
       cause: "Protocol buffers, or a language whose enums begin at 1.",
       runbook: "role",
       fix: correctRoles,
-      readings: at(ROLE, (role) => [remapped(role, (value) => value + 1)]),
+      variants: at(ROLE, (role) => [remapped(role, (value) => value + 1)]),
     } satisfies EncodingBug,
 
     roleAsInteger: {
@@ -90,7 +90,7 @@ export function clusterEncodingBugs<C>(
       cause: "C and C++: an enum is an int, and was written as one.",
       runbook: "role",
       fix: "Write one byte: convert the enum to uint8_t first.",
-      readings: at(ROLE, (role) => [retyped(role as IntegerField<unknown>, "u32le")]),
+      variants: at(ROLE, (role) => [retyped(role as IntegerField<unknown>, "u32le")]),
     } satisfies EncodingBug,
 
     bigEndian: {
@@ -101,7 +101,7 @@ export function clusterEncodingBugs<C>(
       cause: "Network byte order by habit: htonl, Java's DataOutputStream, Go's binary.BigEndian.",
       runbook: null,
       fix: "Write every integer with its lowest byte first.",
-      readings: changed(bigEndian),
+      variants: changed(bigEndian),
     } satisfies EncodingBug,
 
     /** Writes the counts and lengths with these names as u64. */
@@ -113,7 +113,7 @@ export function clusterEncodingBugs<C>(
       cause: "size_t, usize or Rust's bincode, which writes every length as a u64.",
       runbook: "node_count",
       fix: "Write u32.",
-      readings: changed((field) =>
+      variants: changed((field) =>
         field.kind === "integer" && names.includes(field.name)
           ? [retyped(field, "u64le")]
           : [field],
@@ -128,7 +128,7 @@ export function clusterEncodingBugs<C>(
       cause: "A loop that counts down, a stack, or a map that is iterated backwards.",
       runbook: "node-id",
       fix: "Write the nodes by ascending id.",
-      readings: at("nodes", (field) => {
+      variants: at("nodes", (field) => {
         const nodes = field as RepeatField<C>;
         const items = (cluster: C) => {
           const all = nodes.items(cluster);

@@ -88,7 +88,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "C and C++: strcpy, or sizeof of the literal, copies the terminator.",
     runbook: "magic",
     fix: "Copy eight bytes: memcpy with the length of the text.",
-    readings: at(["magic"], () => [constantText("magic", "DSEDKV20\0")]),
+    variants: at(["magic"], () => [constantText("magic", "DSEDKV20\0")]),
   },
   {
     id: "magic-digit",
@@ -98,7 +98,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A typing error, or the number of another lab.",
     runbook: "magic",
     fix: "Write the eight bytes DSEDKV20.",
-    readings: at(["magic"], () => [constantText("magic", "DSEDKV21")]),
+    variants: at(["magic"], () => [constantText("magic", "DSEDKV21")]),
   },
   {
     id: "keys-numeric",
@@ -108,7 +108,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Keys are stored as integers, or sorted by a natural sort.",
     runbook: "keys",
     fix: "Sort the keys as bytes: k10 comes before k2.",
-    readings: writing(byNumber),
+    variants: writing(byNumber),
   },
   {
     id: "keys-first-written",
@@ -118,7 +118,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A map that keeps the order of insertion: JavaScript's Map, Python's dict, an IndexMap.",
     runbook: "keys",
     fix: "Sort the keys as bytes before writing.",
-    readings: writing(byAppearance),
+    variants: writing(byAppearance),
   },
   {
     id: "keys-descending",
@@ -128,7 +128,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A comparator with swapped sides, or a reversed iterator.",
     runbook: "keys",
     fix: "Sort the keys ascending.",
-    readings: writing((of) => allEntries(of).reverse()),
+    variants: writing((of) => allEntries(of).reverse()),
   },
   {
     id: "big-endian",
@@ -138,7 +138,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Network byte order by habit: htonl, Java's DataOutputStream, Go's binary.BigEndian.",
     runbook: null,
     fix: "Write every integer with its lowest byte first.",
-    readings: changed(bigEndian),
+    variants: changed(bigEndian),
   },
   {
     id: "value-big-endian",
@@ -148,7 +148,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Values are encoded when they are put, not by the code for snapshots.",
     runbook: "value",
     fix: "Store values as little-endian u64.",
-    readings: at([VALUE], (field) => [retyped(field as IntegerField<unknown>, "u64be")]),
+    variants: at([VALUE], (field) => [retyped(field as IntegerField<unknown>, "u64be")]),
   },
   {
     id: "value-u32",
@@ -158,7 +158,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Values are below 10000 and were stored in an int.",
     runbook: "value",
     fix: "Write values as u64, with value_len 8.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (kind === VALUE_LEN) return [u32le(field.name, () => 4)];
       if (kind !== VALUE) return [field];
       return [u32le(field.name, ({ value }: Entry) => value?.lo ?? 0)];
@@ -172,7 +172,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "The state machine keeps strings, as a key/value store does.",
     runbook: "value",
     fix: "Write values as little-endian u64, with value_len 8.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (kind === VALUE_LEN) return [u32le(field.name, (of: Entry) => decimal(of).length)];
       return kind === VALUE ? [text(field.name, "value_len", decimal)] : [field];
     }),
@@ -185,7 +185,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A size_t or usize was written directly. Rust's bincode does this with all lengths.",
     runbook: "key-set",
     fix: "Write live_keys as a u32.",
-    readings: at(["live_keys"], (field) => [retyped(field as IntegerField<unknown>, "u64le")]),
+    variants: at(["live_keys"], (field) => [retyped(field as IntegerField<unknown>, "u64le")]),
   },
   {
     id: "lengths-u16",
@@ -195,7 +195,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Java's writeUTF and many wire formats have such lengths.",
     runbook: "key-set",
     fix: "Write key_len and value_len as u32.",
-    readings: at([KEY_LEN, VALUE_LEN], (field) => [
+    variants: at([KEY_LEN, VALUE_LEN], (field) => [
       retyped(field as IntegerField<unknown>, "u16le"),
     ]),
   },
@@ -207,7 +207,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Indexes were stored in an int.",
     runbook: "current_term",
     fix: "Write both as u64.",
-    readings: at(["commit_index", "current_term"], (field) => [
+    variants: at(["commit_index", "current_term"], (field) => [
       retyped(field as IntegerField<unknown>, "u32le"),
     ]),
   },
@@ -219,7 +219,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "The term never changes in this lab, so the program doesn't have it.",
     runbook: "current_term",
     fix: "Write current_term, which is always 1, as a u64.",
-    readings: at(["current_term"], () => []),
+    variants: at(["current_term"], () => []),
   },
   {
     id: "value-unprefixed",
@@ -229,7 +229,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "The value has a fixed size, so its length seemed unnecessary.",
     runbook: "value",
     fix: "Write value_len, which is always 8, as a u32 before each value.",
-    readings: at([VALUE_LEN], () => []),
+    variants: at([VALUE_LEN], () => []),
   },
   {
     id: "tombstones",
@@ -239,7 +239,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A Del stores an empty value instead of removing the key.",
     runbook: "key-set",
     fix: "Remove the key from the map.",
-    readings: [tombstones(false), tombstones(true)],
+    variants: [tombstones(false), tombstones(true)],
   },
 ];
 

@@ -14,7 +14,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: "key-set",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
-    readings: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
+    variants: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "generator-mix-first",
@@ -25,7 +25,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The state is returned before it advances, like i++.",
     runbook: "key-set",
     fix: "state = state + gamma, then return mix(state): the i-th output is splitmix64(seed + i * gamma).",
-    readings: but({ generatorAddsFirst: false }),
+    variants: but({ generatorAddsFirst: false }),
   },
   {
     id: "draws-on-demand",
@@ -36,7 +36,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The value is only drawn when it is used.",
     runbook: "key-set",
     fix: "Always draw three times, whatever the operation.",
-    readings: but({ alwaysThreeDraws: false }),
+    variants: but({ alwaysThreeDraws: false }),
   },
   {
     id: "kind-low-bits",
@@ -46,7 +46,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Using the low bits is a habit.",
     runbook: "key-set",
     fix: "kind = (r1 >> 62) & 3.",
-    readings: but({ kindIsHighBits: false }),
+    variants: but({ kindIsHighBits: false }),
   },
   {
     id: "kind-two-deletes",
@@ -56,7 +56,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Put and Del were assumed to be equally likely.",
     runbook: "key-set",
     fix: "Only kind 3 is Del; 0, 1 and 2 are Put.",
-    readings: but({ firstDeletingKind: 2 }),
+    variants: but({ firstDeletingKind: 2 }),
   },
   {
     id: "value-unreduced",
@@ -66,7 +66,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The modulus was overlooked.",
     runbook: "value",
     fix: "value = r3 % 10000.",
-    readings: but({ valueIsReduced: false }),
+    variants: but({ valueIsReduced: false }),
   },
   {
     id: "commit-late",
@@ -77,7 +77,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The commit travels with the next message, as in Raft's AppendEntries.",
     runbook: "commit-count",
     fix: "When a quorum has acknowledged an entry, commit_to(entry.idx) in the same proposal.",
-    readings: but({ commitsOwnEntry: false }),
+    variants: but({ commitsOwnEntry: false }),
   },
   {
     id: "no-commit-count",
@@ -87,7 +87,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Entries are applied when they arrive, but not counted.",
     runbook: "commit_index",
     fix: "Count the entries as they are applied.",
-    readings: but({ snapshotShowsCommit: false }),
+    variants: but({ snapshotShowsCommit: false }),
   },
   {
     id: "gap-refused",
@@ -97,7 +97,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The false of try_append is treated as a refusal.",
     runbook: "followers",
     fix: "If try_append returns false, call truncate_and_replay with the leader's log and count the follower.",
-    readings: but({ gapIsRepaired: false }),
+    variants: but({ gapIsRepaired: false }),
   },
   {
     id: "partition-acks",
@@ -107,7 +107,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The partition is checked when committing, not when sending.",
     runbook: "commit-count",
     fix: "Send only to followers that are not partitioned.",
-    readings: but({ cutFollowerIsSilent: false }),
+    variants: but({ cutFollowerIsSilent: false }),
   },
   {
     id: "leader-cut-still-sends",
@@ -118,7 +118,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The partition is checked for each follower, but not for the leader.",
     runbook: "commit-count",
     fix: "A partitioned leader sends nothing, so it counts no acknowledgements.",
-    readings: but({ cutLeaderIsSilent: false }),
+    variants: but({ cutLeaderIsSilent: false }),
   },
   {
     id: "heal-forgotten",
@@ -128,7 +128,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "heal() only clears the set.",
     runbook: "followers",
     fix: "Replay every follower that was cut off.",
-    readings: but({ healReplays: false }),
+    variants: but({ healReplays: false }),
     is_observable: false,
   },
   {
@@ -139,7 +139,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The follower's commit_index is used instead of the leader's.",
     runbook: "followers",
     fix: "Copy the leader's log and commit_index first, and replay up to that.",
-    readings: but({ healReplaysToLeader: false }),
+    variants: but({ healReplaysToLeader: false }),
     is_observable: false,
   },
   {
@@ -150,7 +150,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The state machine is not cleared.",
     runbook: "followers",
     fix: "Empty the state machine before the replay.",
-    readings: but({ replayEmptiesState: false }),
+    variants: but({ replayEmptiesState: false }),
     is_observable: false,
   },
   {
@@ -161,7 +161,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "C and C++ with -DNDEBUG, and Python with -O, remove an assert and the call in it.",
     runbook: "commit_index",
     fix: "Call propose() outside the assert: bool ok = c.propose(...); then check ok.",
-    readings: but({ callsPropose: false }),
+    variants: but({ callsPropose: false }),
   },
   {
     id: "del-ignored",
@@ -171,7 +171,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The state machine only handles Put, or it deletes from a copy of the map.",
     runbook: "key-set",
     fix: "Remove the key from the map when a Del is applied.",
-    readings: but({ delRemovesKey: false }),
+    variants: but({ delRemovesKey: false }),
   },
   {
     id: "heal-aliased-log",
@@ -182,6 +182,6 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Assigning a slice in Go doesn't copy its elements.",
     runbook: "followers",
     fix: "Copy the leader's log and commit_index before changing any follower.",
-    readings: but({ healCopiesLog: false }),
+    variants: but({ healCopiesLog: false }),
   },
 ];

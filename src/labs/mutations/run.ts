@@ -122,10 +122,10 @@ export class MutantRun implements Run {
 
   *log(node: number, last: string | null): Iterable<LogEntry> {
     const entries = this.withFuel(this.totalFuel, () => this.run.log?.(node, last) ?? []);
-    const reading = entries[Symbol.iterator]();
+    const iterator = entries[Symbol.iterator]();
     // A mutant's log may be endless.
     for (let count = 0; count < LIMITS.messages; count++) {
-      const { done, value } = this.withFuel(this.totalFuel, () => reading.next());
+      const { done, value } = this.withFuel(this.totalFuel, () => iterator.next());
       if (done) return;
       yield value;
     }

@@ -59,7 +59,7 @@ export function variantsOf({ id, variants }: Bug): BugVariant[] {
 /** A bug with a wrong set of rules or a wrong layout for each variant. */
 export type BugWith<R> = Omit<BugText, "effect"> &
   ({ readonly effect: string } | { readonly unsafe: string }) & {
-    readonly readings: readonly [R, ...R[]];
+    readonly variants: readonly [R, ...R[]];
     /** Default: true. */
     readonly is_observable?: boolean;
   };
@@ -67,10 +67,10 @@ export type BugWith<R> = Omit<BugText, "effect"> &
 /** Turns a declared bug into a row of the catalogue. */
 export function catalogued<R>(
   kind: BugKind,
-  { readings, is_observable = true, ...text }: BugWith<R>,
+  { variants, is_observable = true, ...text }: BugWith<R>,
 ): Bug {
   const effect = "effect" in text ? text.effect : `Unsafe: ${text.unsafe}`;
-  return { ...text, effect, kind, variants: readings.length, is_observable };
+  return { ...text, effect, kind, variants: variants.length, is_observable };
 }
 
 /** The catalogue of a lab's own bugs. */
@@ -83,7 +83,7 @@ export function knownBugs<R, T>(
       ...protocol.map((bug) => catalogued("protocol", bug)),
       ...encoding.map((bug) => catalogued("encoding", bug)),
     ],
-    encodedLayout: (variant: BugVariant): Layout<T> => readingOf(encoding, variant),
+    encodedLayout: (variant: BugVariant): Layout<T> => resolveVariant(encoding, variant),
   };
 }
 
@@ -96,8 +96,8 @@ export function withChanges<R extends object>(correctRules: R) {
 }
 
 /** The rules or layout of a variant. Throws an Error if it doesn't exist, since ids come from the catalogue. */
-export function readingOf<R>(bugs: readonly BugWith<R>[], { bug, variant }: BugVariant): R {
-  const bugVariant = bugs.find(({ id }) => id === bug)?.readings[variant];
+export function resolveVariant<R>(bugs: readonly BugWith<R>[], { bug, variant }: BugVariant): R {
+  const bugVariant = bugs.find(({ id }) => id === bug)?.variants[variant];
   if (bugVariant === undefined) throw new Error(`${bug} has no reading ${variant} here`);
   return bugVariant;
 }
@@ -109,7 +109,7 @@ export function rulesWith<R extends object>(
   variants: readonly BugVariant[],
 ): R {
   const changes = variants.map((variant) =>
-    Object.entries(readingOf(bugs, variant)).filter(
+    Object.entries(resolveVariant(bugs, variant)).filter(
       ([rule, value]) => value !== (correctRules as Readonly<Record<string, unknown>>)[rule],
     ),
   );
@@ -129,7 +129,7 @@ export function layoutOf<T>(
 ): Layout<T> {
   if (encoding === undefined) return layout;
   // Layout mutations are derived from this lab's layout, so the cast is safe.
-  return "layout" in encoding ? (encoding.layout as Layout<T>) : readingOf(bugs, encoding);
+  return "layout" in encoding ? (encoding.layout as Layout<T>) : resolveVariant(bugs, encoding);
 }
 
 /**

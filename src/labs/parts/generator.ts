@@ -47,7 +47,7 @@ function withSign(x: bigint): bigint {
   return BigInt.asUintN(64, z ^ shifted(z, 31n));
 }
 
-const READINGS: readonly GeneratorVariant[] = [
+const VARIANTS: readonly GeneratorVariant[] = [
   {
     does: "multiplies by its two constants in the wrong order",
     mix: mixer({ multipliers: [SECOND, FIRST] }),
@@ -129,7 +129,7 @@ export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): Gene
     1,
   );
   const wrongUses = uses.filter((own) => !own.every(isRight)).length;
-  const variants = READINGS.filter(({ isCast }) => !isCast || wrongUses > 1);
+  const variants = VARIANTS.filter(({ isCast }) => !isCast || wrongUses > 1);
   const found =
     odds < UNLIKELY
       ? undefined

@@ -56,7 +56,7 @@ export function tableOf({ scenarios, unseen, broken, ...data }: MutationData): M
     classes: data.classes.split(" ").map((members, i) => ({
       members: keysIn(members),
       outcomes: outcomes.slice(i * ids.length, (i + 1) * ids.length),
-      bugs: readingsIn(bugs[i] ?? ""),
+      bugs: parseVariants(bugs[i] ?? ""),
     })),
   };
 }
@@ -67,7 +67,7 @@ function keysIn(text: string): string[] {
   );
 }
 
-function readingsIn(text: string): BugVariant[] {
+function parseVariants(text: string): BugVariant[] {
   return [...text.matchAll(/(\S+):(\d+)/g)].map(([, bug, variant]) => ({
     bug: bug as string,
     variant: Number(variant),

@@ -80,7 +80,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "Ballots are stored as one integer, which is easy to compare.",
     runbook: "promised",
     fix: "Write two u32: the round, then the proposer.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       field.kind === "group" && /(promised|my_ballot|ballot)$/.test(kind)
         ? [{ ...field, fields: swapped(field.fields, "round", "proposer") }]
         : [field],
@@ -94,7 +94,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The fields are written in the order of the struct.",
     runbook: "promised",
     fix: "Write promised, the role, then my_ballot.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       field.kind === "repeat" && kind === "nodes"
         ? [{ ...field, fields: swapped(field.fields, "promised", "my_ballot") }]
         : [field],
@@ -109,7 +109,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The fields are written in the order of their importance.",
     runbook: "accepts_len",
     fix: "Write the accepts, then the learned slots.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (field.kind !== "repeat" || kind !== "nodes") return [field];
       const lengths = swapped(field.fields, "accepts_len", "learned_len");
       return [{ ...field, fields: swapped(lengths, "accepts", "learned") }];
@@ -123,7 +123,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "An int, or the language's type for indexes.",
     runbook: "slot",
     fix: "Write a u64.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       SLOT.test(kind) ? [retyped(field as IntegerField<unknown>, "u32le")] : [field],
     ),
   },
@@ -135,7 +135,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "Slots are keys of a JSON object or of a map of strings.",
     runbook: "slot",
     fix: "Sort the slots as numbers.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (field.kind !== "repeat" || kind === "nodes") return [field];
       const { items } = field as RepeatField<unknown>;
       const sorted = (of: unknown) => bySlotText(items(of) as Sequence<SlotView>);
@@ -150,7 +150,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The first index is 1, as in Raft.",
     runbook: "slot",
     fix: "The first slot is 0.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       SLOT.test(kind) ? [remapped(field, (slot) => slot + 1)] : [field],
     ),
   },
@@ -162,7 +162,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "A counter that begins at 1.",
     runbook: "accept-value",
     fix: "The first value is val-0.",
-    readings: valuesAs(successor),
+    variants: valuesAs(successor),
   },
   common.wideLengths("node_count", "accepts_len", "learned_len", "value_len"),
   {
@@ -173,7 +173,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "A byte string was written without its length.",
     runbook: "accept-value",
     fix: "Write value_len as a u32 before each value.",
-    readings: changed((field, kind) => (VALUE_LEN.test(kind) ? [] : [field])),
+    variants: changed((field, kind) => (VALUE_LEN.test(kind) ? [] : [field])),
   },
   {
     id: "value-nul",
@@ -183,7 +183,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "C: strlen + 1 was copied, or sizeof of a literal.",
     runbook: "accept-value",
     fix: "Only write the text: val-0 has five bytes.",
-    readings: valuesAs((value) => `${value}\0`),
+    variants: valuesAs((value) => `${value}\0`),
   },
   {
     id: "noop-text",
@@ -193,6 +193,6 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "In many implementations, a no-op is a command with a name.",
     runbook: "no-op",
     fix: "The no-op is the empty value: value_len 0.",
-    readings: valuesAs((value) => (value === "" ? "noop" : value)),
+    variants: valuesAs((value) => (value === "" ? "noop" : value)),
   },
 ];

@@ -51,7 +51,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "C and C++: the compiler aligns u64 fields and the end of a struct.",
     runbook: "current_term",
     fix: "Write the fields one by one, or declare the struct packed.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       const zeros = PADDING[kind];
       return zeros === undefined ? [field] : [field, constantText(`${field.name}_padding`, zeros)];
     }),
@@ -65,7 +65,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The language's zero value, or an option that was unwrapped with a default.",
     runbook: "voted_for",
     fix: "Write none as the i64 -1.",
-    readings: at(VOTE, (vote) => [votes(vote, 0, (id) => id)]),
+    variants: at(VOTE, (vote) => [votes(vote, 0, (id) => id)]),
   },
   {
     id: "vote-one-based",
@@ -75,7 +75,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "Ids begin at 1, so that 0 can mean none.",
     runbook: "voted_for",
     fix: "Write the id as it is, and none as -1.",
-    readings: at(VOTE, (vote) => [votes(vote, 0, (id) => id + 1)]),
+    variants: at(VOTE, (vote) => [votes(vote, 0, (id) => id + 1)]),
   },
   {
     id: "vote-i32",
@@ -85,7 +85,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "An int in C and C++, or a signed version of the id's type.",
     runbook: "voted_for",
     fix: "Write voted_for as an i64.",
-    readings: at(VOTE, (vote) => [retyped(vote as IntegerField<unknown>, "i32le")]),
+    variants: at(VOTE, (vote) => [retyped(vote as IntegerField<unknown>, "i32le")]),
   },
   {
     id: "term-u32",
@@ -96,7 +96,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "Terms have the width of the other integers.",
     runbook: "current_term",
     fix: "Write every term as a u64.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       field.kind === "integer" && /current_term$|\.term$/.test(kind)
         ? [retyped(field, "u32le")]
         : [field],
@@ -111,7 +111,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "A byte string was written without its length.",
     runbook: "entry-payload",
     fix: "Write payload_len as a u32 before each payload.",
-    readings: at("nodes[].log[].payload_len", () => []),
+    variants: at("nodes[].log[].payload_len", () => []),
   },
   common.nodesDescending,
   {
@@ -122,7 +122,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The entries applied to the state machine were dumped instead of the log.",
     runbook: "log_len",
     fix: "Write the whole log, committed or not.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (kind === LENGTH) {
         return [{ ...field, value: (of: NodeView) => committed(of).length } as AnyField];
       }

@@ -16,7 +16,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "splitmix64 comes from a library, or was checked with the original unit test, which is for Vigna's generator.",
     runbook: "current_term",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
-    readings: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
+    variants: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "delay-by-seq",
@@ -26,7 +26,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The key was copied from another lab.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ t) % 3, with the tick in which the message is sent.",
-    readings: but({ delayKey: "sequence" }),
+    variants: but({ delayKey: "sequence" }),
   },
   {
     id: "links-fifo",
@@ -37,7 +37,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The network was copied from another lab, or links were assumed to be like TCP.",
     runbook: null,
     fix: "A message arrives at t + 1 + delay, regardless of earlier messages.",
-    readings: but({ linksAreFifo: true }),
+    variants: but({ linksAreFifo: true }),
   },
   {
     id: "payload-two-digits",
@@ -48,7 +48,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original page says so, but the published hashes need cmd-<i>.",
     runbook: "entry-payload",
     fix: "The payload of command 3 is cmd-3, five bytes.",
-    readings: but({ payload: "two-digits" }),
+    variants: but({ payload: "two-digits" }),
   },
   // Before quorum-minus-one: both give the same dump in T13, but only this one passes the published scenarios.
   {
@@ -60,7 +60,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A request with a higher term resets the timer anyway, which hides the missing reset.",
     runbook: "current_term",
     fix: "In RequestVote, call reset_timer(t) whenever the vote is granted.",
-    readings: but({ grantedVoteResetsTimer: false }),
+    variants: but({ grantedVoteResetsTimer: false }),
   },
   {
     id: "quorum-minus-one",
@@ -70,7 +70,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An off-by-one: half of the nodes was treated as a majority.",
     runbook: "commit_index",
     fix: "quorum = nodes/2 + 1, by integer division.",
-    readings: but({ quorumIsMajority: false }),
+    variants: but({ quorumIsMajority: false }),
   },
   // Before vote-ignores-log: if both fit a dump, reports name them in this order, and this bug is the narrower claim.
   {
@@ -83,7 +83,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "Only the lengths are compared, or the vote is granted if either the term or the length is high enough.",
     runbook: "entry-term",
     fix: "Compare the last terms first. Only compare the lengths if the last terms are equal.",
-    readings: but(
+    variants: but(
       { wrongLogOrder: (_, entries) => entries },
       { wrongLogOrder: (terms, entries) => (terms < 0 ? terms : entries) },
     ),
@@ -96,7 +96,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The election was written before the log.",
     runbook: "entry-term",
     fix: "Grant a vote only if the candidate's (last_term, last_index) >= the node's (last_term, length).",
-    readings: but({ voteComparesLogs: false }),
+    variants: but({ voteComparesLogs: false }),
   },
   // Many mistakes give the same run, so the description must fit all of them.
   {
@@ -108,7 +108,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The logs are compared with > instead of >=, or another condition is turned around.",
     runbook: "current_term",
     fix: "Grant a vote if the term is current_term, voted_for is none or the candidate, and the candidate's log is at least as new. An equal log must get the vote.",
-    readings: but({ wrongLogOrder: (terms, entries) => terms || entries || 1 }),
+    variants: but({ wrongLogOrder: (terms, entries) => terms || entries || 1 }),
   },
   {
     id: "vote-by-last-term",
@@ -119,7 +119,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The case of equal last terms was forgotten.",
     runbook: "entry-term",
     fix: "If the last terms are equal, grant a vote only if the candidate's last_index >= the node's length.",
-    readings: but({ wrongLogOrder: (terms) => terms }),
+    variants: but({ wrongLogOrder: (terms) => terms }),
   },
   {
     id: "vote-needs-length-too",
@@ -131,7 +131,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The two comparisons are joined by AND: last_term >= and last_index >=.",
     runbook: "current_term",
     fix: "Compare the last terms first. Only compare the lengths if the last terms are equal.",
-    readings: but({ wrongLogOrder: (terms, entries) => Math.max(terms, entries) }),
+    variants: but({ wrongLogOrder: (terms, entries) => Math.max(terms, entries) }),
   },
   {
     id: "vote-ignores-voted-for",
@@ -141,7 +141,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "voted_for is set but never read.",
     runbook: "voted_for",
     fix: "Grant a vote only if voted_for is none or the candidate.",
-    readings: but({ voteIsGivenOnce: false }),
+    variants: but({ voteIsGivenOnce: false }),
   },
   {
     id: "vote-kept-on-new-term",
@@ -152,7 +152,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "voted_for is never cleared, or only when an election begins.",
     runbook: "voted_for",
     fix: "On a higher term set voted_for = none.",
-    readings: but({ newTermClearsVote: false }),
+    variants: but({ newTermClearsVote: false }),
   },
   {
     id: "vote-cleared-on-append",
@@ -163,7 +163,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Every AppendEntries goes through become_follower, which clears the vote.",
     runbook: "voted_for",
     fix: "On an AppendEntries of the node's own term, set the role and the timer, but not voted_for.",
-    readings: but({ appendKeepsVote: false }),
+    variants: but({ appendKeepsVote: false }),
   },
   {
     id: "refusals-counted",
@@ -174,7 +174,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler checks the role and the term, but never reads granted.",
     runbook: "role",
     fix: "Ignore a RequestVoteReply unless granted is true.",
-    readings: but({ refusalsCount: true }),
+    variants: but({ refusalsCount: true }),
   },
   {
     id: "denied-vote-resets",
@@ -186,7 +186,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler begins by resetting the timer.",
     runbook: "current_term",
     fix: "In RequestVote, reset the timer only if the vote is granted.",
-    readings: but({ deniedVoteResetsTimer: true }),
+    variants: but({ deniedVoteResetsTimer: true }),
   },
   {
     id: "append-no-reset",
@@ -197,7 +197,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only a vote counts as a reason to wait.",
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own.",
-    readings: but({ appendResetsTimer: false }),
+    variants: but({ appendResetsTimer: false }),
   },
   {
     id: "step-down-no-reset",
@@ -208,7 +208,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The Raft paper only resets the timer for a vote and for a leader.",
     runbook: "current_term",
     fix: "Call reset_timer(t) in become_follower.",
-    readings: but({ newTermResetsTimer: false }),
+    variants: but({ newTermResetsTimer: false }),
   },
   {
     id: "step-down-keeps-role",
@@ -218,7 +218,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Every handler begins by adopting the term, but forgets the role.",
     runbook: "role",
     fix: "On a higher term, set role = Follower, also if it comes in a reply.",
-    readings: but({ newTermEndsRole: false }),
+    variants: but({ newTermEndsRole: false }),
   },
   {
     id: "candidate-ignores-append",
@@ -229,7 +229,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The role only changes on a higher term.",
     runbook: "role",
     fix: "Set role = Follower on every AppendEntries whose term isn't below the node's own.",
-    readings: but({ appendMakesFollower: false }),
+    variants: but({ appendMakesFollower: false }),
   },
   {
     id: "prev-term-unchecked",
@@ -240,7 +240,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The consistency check only compares lengths.",
     runbook: "entry-term",
     fix: "Also refuse if the term of the node's entry prev_index isn't prev_term.",
-    readings: but({ prevTermIsChecked: false }),
+    variants: but({ prevTermIsChecked: false }),
   },
   {
     id: "heartbeat-skips-check",
@@ -254,7 +254,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Heartbeats have a separate handler, which returns before the check.",
     runbook: "commit_index",
     fix: "Treat an AppendEntries without entries like any other.",
-    readings: but({ emptyAppendIsChecked: false }),
+    variants: but({ emptyAppendIsChecked: false }),
   },
   {
     id: "truncate-always",
@@ -267,7 +267,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler always truncates and appends, without looking for a conflict.",
     runbook: "log_len",
     fix: "Only remove entries from the first one with a different term on. If there is none, remove nothing.",
-    readings: but({ truncates: "always" }),
+    variants: but({ truncates: "always" }),
   },
   {
     id: "conflict-not-truncated",
@@ -278,7 +278,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only the entries beyond the node's own length are appended.",
     runbook: "log_len",
     fix: "Remove the first entry with a different term and all after it, then append.",
-    readings: but({ truncates: "never" }),
+    variants: but({ truncates: "never" }),
   },
   {
     id: "commit-any-term",
@@ -290,7 +290,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Section 5.4.2 of the paper was overlooked.",
     runbook: "commit_index",
     fix: "Only count entries whose term is current_term. Earlier entries commit with them.",
-    readings: but({ commitNeedsCurrentTerm: false }),
+    variants: but({ commitNeedsCurrentTerm: false }),
   },
   {
     id: "commit-excludes-leader",
@@ -301,7 +301,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "match_index has no entry for the leader itself.",
     runbook: "commit_index",
     fix: "Count the leader too: 1 + |{peer p : match_index[p] >= N}| >= quorum.",
-    readings: but({ leaderCountsItself: false }),
+    variants: but({ leaderCountsItself: false }),
   },
   {
     id: "propose-no-advance",
@@ -311,7 +311,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The quorum is only checked when a reply arrives.",
     runbook: "commit_index",
     fix: "Call advance_commit at the end of propose(): the leader alone may be a quorum.",
-    readings: but({ proposeAdvancesCommit: false }),
+    variants: but({ proposeAdvancesCommit: false }),
   },
   {
     id: "heartbeat-no-commit",
@@ -322,7 +322,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Heartbeats have a separate handler, which only resets the timer.",
     runbook: "commit_index",
     fix: "Set commit_index = max(commit_index, min(commit, prev_index + number of entries)) on every accepted AppendEntries.",
-    readings: but({ emptyAppendCommits: false }),
+    variants: but({ emptyAppendCommits: false }),
   },
   {
     id: "commit-not-max",
@@ -334,7 +334,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The paper's condition leaderCommit > commitIndex was left out.",
     runbook: "commit_index",
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
-    readings: but({ commitIsKept: false }),
+    variants: but({ commitIsKept: false }),
   },
   {
     id: "heartbeat-empty",
@@ -345,7 +345,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "One original page says that a heartbeat is empty.",
     runbook: "log_len",
     fix: "A heartbeat carries all entries after next_index, like any AppendEntries.",
-    readings: but({ heartbeatsCarryEntries: false }),
+    variants: but({ heartbeatsCarryEntries: false }),
   },
   {
     id: "next-index-plus-one",
@@ -358,7 +358,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "The original text says so, because its indexes count from 1. Here, next_index is a number of entries.",
     runbook: "log_len",
     fix: "next_index[f] = match_index[f].",
-    readings: but({ nextBeyondMatch: 1 }),
+    variants: but({ nextBeyondMatch: 1 }),
   },
   {
     id: "match-from-length",
@@ -370,7 +370,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The reply was assumed to be for the last AppendEntries.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match), where match is the number in the reply.",
-    readings: but({ matchIs: "own-length" }),
+    variants: but({ matchIs: "own-length" }),
   },
   {
     id: "match-not-max",
@@ -381,7 +381,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text says so. It makes no difference if replies arrive in order.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match).",
-    readings: but({ matchIsKept: false }),
+    variants: but({ matchIsKept: false }),
   },
   {
     id: "reject-no-retry",
@@ -392,7 +392,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "In the original text, the next heartbeat retries.",
     runbook: "log_len",
     fix: "After a refusal, immediately send the entries after the new next_index.",
-    readings: but({ refusalIsRetried: false }),
+    variants: but({ refusalIsRetried: false }),
   },
   {
     id: "no-noop",
@@ -403,7 +403,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text has no no-ops, and the Raft paper only mentions them in section 8.",
     runbook: "log_len",
     fix: "At a heartbeat, append an empty entry if last_term != current_term and (length > commit_index or tail_seen).",
-    readings: but({ noOps: "never" }),
+    variants: but({ noOps: "never" }),
   },
   {
     id: "noop-always",
@@ -414,7 +414,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Section 8 of the Raft paper and many implementations do so.",
     runbook: "log_len",
     fix: "Only append a no-op at a heartbeat, and only if it is needed.",
-    readings: but({ noOps: "at-elections-too" }),
+    variants: but({ noOps: "at-elections-too" }),
   },
   {
     id: "drop-when-leaderless",
@@ -425,7 +425,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The queue is emptied before the leader is determined.",
     runbook: "log_len",
     fix: "Keep commands in the queue until there is a Leader.",
-    readings: but({ commandsWaitForLeader: false }),
+    variants: but({ commandsWaitForLeader: false }),
   },
   {
     id: "late-vote-elects-again",
@@ -437,7 +437,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler checks the term and the quorum, but not the role.",
     runbook: "commit_index",
     fix: "Ignore a RequestVoteReply unless the node is a Candidate.",
-    readings: but({ leaderCountsVotes: true }),
+    variants: but({ leaderCountsVotes: true }),
   },
   {
     id: "refused-append-no-reset",
@@ -449,7 +449,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The timer is reset at the end of the handler, and a failed log check returns early.",
     runbook: "current_term",
     fix: "In AppendEntries, call reset_timer(t) after the check of the term and before the check of the log.",
-    readings: but({ refusedAppendResetsTimer: false }),
+    variants: but({ refusedAppendResetsTimer: false }),
   },
   {
     id: "votes-kept-on-election",
@@ -461,7 +461,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "The set is created once, with the node, and the first election works without clearing it.",
     runbook: "role",
     fix: "In start_election, set votes = {id}.",
-    readings: but({ electionClearsVotes: false }),
+    variants: but({ electionClearsVotes: false }),
   },
   {
     id: "own-vote-not-counted",
@@ -472,7 +472,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Votes are only counted when a reply arrives, and a node sends itself no request.",
     runbook: "role",
     fix: "In start_election, set votes = {id}.",
-    readings: but({ ownVoteCounts: false }),
+    variants: but({ ownVoteCounts: false }),
   },
   {
     id: "commit-before-check",
@@ -483,7 +483,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler takes over the leader's term, role and commit together, at its start.",
     runbook: "commit_index",
     fix: "Only change commit_index after the log check has passed and the carried entries are stored.",
-    readings: but({ commitFollowsCheck: false }),
+    variants: but({ commitFollowsCheck: false }),
   },
   {
     id: "heartbeat-no-reset",
@@ -495,7 +495,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own, even if it is empty.",
     // The reset comes before the log check, or after it.
-    readings: but(
+    variants: but(
       { emptyAppendResetsTimer: false },
       { emptyAppendResetsTimer: false, refusedAppendResetsTimer: false },
     ),
@@ -510,7 +510,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A heartbeat was taken for a mere sign of life, so the handler returns early.",
     runbook: "commit_index",
     fix: "Treat an AppendEntries without entries like any other: check the log, update commit_index and reply.",
-    readings: but({ emptyAppendIsAnswered: false }),
+    variants: but({ emptyAppendIsAnswered: false }),
   },
   {
     id: "reject-jumps-back",
@@ -522,7 +522,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "Section 5.3 of the Raft paper suggests a faster back-off, but this lab doesn't have one.",
     runbook: "log_len",
     fix: "After a refusal, go back by one entry: next_index[f] = max(0, next_index[f] - 1).",
-    readings: but({ refusalGoesBackOne: false }),
+    variants: but({ refusalGoesBackOne: false }),
   },
   {
     id: "peers-descending",
@@ -533,7 +533,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A loop counts down, or a map has another order.",
     runbook: null,
     fix: "Send to the peers in ascending id order.",
-    readings: but({ peersAscend: false }),
+    variants: but({ peersAscend: false }),
     is_observable: false,
   },
   {
@@ -545,7 +545,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only granted is checked.",
     runbook: null,
     fix: "Count a vote only if its term is current_term.",
-    readings: but({ votesCountInTheirTerm: false }),
+    variants: but({ votesCountInTheirTerm: false }),
     is_observable: false,
   },
   {
@@ -557,7 +557,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text says so.",
     runbook: null,
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
-    readings: but({ commitsUpTo: "length" }),
+    variants: but({ commitsUpTo: "length" }),
     is_observable: false,
   },
   {
@@ -569,7 +569,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The limit was forgotten.",
     runbook: null,
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
-    readings: but({ commitsUpTo: "anything" }),
+    variants: but({ commitsUpTo: "anything" }),
     is_observable: false,
   },
 ];

@@ -45,7 +45,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "C and C++: a whole struct was written, with the padding that aligns the next field.",
     runbook: "role",
     fix: "Write the fields one by one, or declare the struct packed.",
-    readings: at(ROLE, (role) => [role, constantText("role_padding", "\0\0\0")]),
+    variants: at(ROLE, (role) => [role, constantText("role_padding", "\0\0\0")]),
   },
   common.bigEndian,
   {
@@ -57,7 +57,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "ZooKeeper's own representation of a zxid.",
     runbook: "last_zxid",
     fix: "Write two u32: the epoch, then the counter.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       field.kind === "group" && /zxid$|last_committed$/.test(kind)
         ? [{ ...field, fields: swapped(field.fields, "epoch", "counter") }]
         : [field],
@@ -72,7 +72,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The fields are written in the order in which the handshake sets them.",
     runbook: "epochs",
     fix: "Write current_epoch, then accepted_epoch.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       field.kind === "repeat" && kind === "nodes"
         ? [{ ...field, fields: swapped(field.fields, "current_epoch", "accepted_epoch") }]
         : [field],
@@ -87,7 +87,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The fields are written in the order of their importance.",
     runbook: "last_zxid",
     fix: "Write last_zxid, then last_committed.",
-    readings: changed((field, kind) =>
+    variants: changed((field, kind) =>
       field.kind === "repeat" && kind === "nodes"
         ? [{ ...field, fields: swapped(field.fields, "last_zxid", "last_committed") }]
         : [field],
@@ -102,7 +102,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "A byte string was written without its length.",
     runbook: "history-entry",
     fix: "Write payload_len as a u32 before each payload.",
-    readings: at("nodes[].history[].payload_len", () => []),
+    variants: at("nodes[].history[].payload_len", () => []),
   },
   {
     id: "payload-nul",
@@ -112,7 +112,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "C: strlen + 1 was copied, or sizeof of a literal.",
     runbook: "history-entry",
     fix: "Only write the text: zab-0 has five bytes.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (kind === PAYLOAD) {
         const { value } = field as TextField<Transaction>;
         return [text(field.name, "payload_len", (of: Transaction) => `${value(of)}\0`)];
@@ -130,7 +130,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "The state machine's log was dumped instead of the node's history.",
     runbook: "history_len",
     fix: "Write the whole history, committed or not.",
-    readings: changed((field, kind) => {
+    variants: changed((field, kind) => {
       if (kind === "nodes[].history_len") {
         return [{ ...field, value: (of: NodeView) => committed(of).length } as AnyField];
       }

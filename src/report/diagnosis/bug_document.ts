@@ -82,10 +82,10 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
 /** Everything about one bug. `assay` begins the command that tries it. */
 export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
   const { id, title, description, effect, cause, fix, variants } = bug;
-  const readings = variants > 1 ? ` This can be read in ${variants} ways; each is tried.` : "";
+  const variantsNote = variants > 1 ? ` This can be read in ${variants} ways; each is tried.` : "";
   return [
     `${id} (${lab?.id ?? "every lab"}): ${title}`,
-    `  what      ${description}${readings}`,
+    `  what      ${description}${variantsNote}`,
     `  effect    ${effect}`,
     `  cause     ${cause}`,
     `  fix       ${fix}`,

@@ -32,7 +32,7 @@ export function reportOfFiles(
   command: string,
 ): Report {
   const { comparison, alignment, base, left_out, ignored, text, binary, doubts = [] } = findings;
-  const { cause = null, wrong, has_ignored, readings } = findings.layout ?? {};
+  const { cause = null, wrong, has_ignored, parseResults } = findings.layout ?? {};
   const { name, sha256 } = layout ?? NO_LAYOUT;
   const aligned = alignmentDocument(alignment);
   const first = firstOf(findings);
@@ -84,7 +84,7 @@ export function reportOfFiles(
       ...(findings.differing_runs ? { differing_runs: findings.differing_runs } : {}),
       ignored: ignored.map(({ path, reason }) => ({ field: path, reason })),
       ignored_total: findings.ignored_total,
-      is_misfit: isMisread(readings?.[0].unread ?? null, first),
+      is_misfit: isMisread(parseResults?.[0].unread ?? null, first),
       notes: [
         ...(binary ? binaryNotes(binary) : [...formatNotes(text), ...recurringNotes(findings)]),
         ...doubts.map(describeNote),

@@ -48,7 +48,7 @@ function resizedDocument({ path, sizes: [expected, actual], next }: ResizedField
 
 /** The report's notes on how the layout fits, and on what wasn't compared. `expected` and `actual` are the files' names. */
 export function layoutNotes(findings: LayoutFindings, expected: string, actual: string): string[] {
-  const { distances, readings, cause, counted } = findings;
+  const { distances, parseResults, cause, counted } = findings;
   return [
     ...(distances ? floatNotes(distances) : []),
     ...(findings.ignores_nothing
@@ -63,8 +63,8 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
       (list) =>
         `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
     ),
-    ...readings[0].warnings,
-    ...readings.flatMap(({ parseError, breaches, shortness }, i) => {
+    ...parseResults[0].warnings,
+    ...parseResults.flatMap(({ parseError, breaches, shortness }, i) => {
       const file = i === 0 ? expected : actual;
       // The cause explains why the layout doesn't fit.
       if (i === 1 && cause !== null) return [];

@@ -102,9 +102,9 @@ describe("a large body", () => {
   test("is read once memory is available", async () => {
     const first = light();
     const all = [first, light(), light()].map((runContext) =>
-      watched(runContext.reading(HALF, async () => {})),
+      watched(runContext.withBodyMemory(HALF, async () => {})),
     );
-    const small = watched(light().reading(1_000, async () => {}));
+    const small = watched(light().withBodyMemory(1_000, async () => {}));
     await pass(1_000);
     expect([...all, small].map(({ state }) => state)).toEqual(["done", "done", "waits", "done"]);
     first.end();
@@ -113,10 +113,10 @@ describe("a large body", () => {
   });
 
   test("may arrive slowly, unless others wait", async () => {
-    const slow = watched(light().reading(2 * HALF, () => new Promise(() => {})));
+    const slow = watched(light().withBodyMemory(2 * HALF, () => new Promise(() => {})));
     await pass(30_000);
     expect(slow.state).toBe("waits");
-    const other = watched(light().reading(HALF, async () => {}));
+    const other = watched(light().withBodyMemory(HALF, async () => {}));
     await pass(0);
     expect([slow.state, other.state]).toEqual(["too-many-requests", "done"]);
   });

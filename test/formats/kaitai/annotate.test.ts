@@ -11,15 +11,15 @@ type Rendering = typeof annotatedText;
 
 function written(render: Rendering, layout: string, dump: string) {
   const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (pair) => Number(`0x${pair}`));
-  const reading: DumpParseResult = { parseError: null, end: 0, breaches: [] };
+  const parseResult: DumpParseResult = { parseError: null, end: 0, breaches: [] };
   const text = [
     ...render(
       readLayout("t.ksy", layout, () => null),
       bytes,
-      reading,
+      parseResult,
     ),
   ].join("");
-  return { text, reading };
+  return { text, reading: parseResult };
 }
 
 const ORDER = `
@@ -66,7 +66,11 @@ types:
 `;
 
 test("instances that have a position are listed once, after the other fields", () => {
-  const { text, reading } = written(annotatedText, TABLE, "04 02 ffff 0800 0804 616200");
+  const { text, reading: parseResult } = written(
+    annotatedText,
+    TABLE,
+    "04 02 ffff 0800 0804 616200",
+  );
   expect(text).toBe(
     `0x00  04                       at = 4
 0x01  02                       n = 2
@@ -78,8 +82,8 @@ test("instances that have a position are listed once, after the other fields", (
 0x02  ff ff                    @0x02
 `,
   );
-  expect(reading).toMatchObject({ parseError: null, breaches: [] });
-  expect(reading.unreadable).toEqual([
+  expect(parseResult).toMatchObject({ parseError: null, breaches: [] });
+  expect(parseResult.unreadable).toEqual([
     "far at byte 100 needs 1 byte; 0 are left in the dump (t.ksy:7)",
   ]);
 });

@@ -110,10 +110,10 @@ describe("an unsafe bug breaks an invariant:", () => {
 
   const unsafe = raft.bugs.filter(({ effect }) => effect.startsWith("Unsafe"));
 
-  test.each(unsafe.flatMap(variantsOf))("$bug, variant $variant", (reading) => {
-    const scenario = scenarioOfArguments(raft, SCENARIOS[reading.bug] as string);
+  test.each(unsafe.flatMap(variantsOf))("$bug, variant $variant", (bugVariant) => {
+    const scenario = scenarioOfArguments(raft, SCENARIOS[bugVariant.bug] as string);
     const right = scenario.start();
-    const wrong = scenario.start({ bugs: [reading] });
+    const wrong = scenario.start({ bugs: [bugVariant] });
     const violations: string[] = [];
     while (right.step_index < right.steps) {
       right.step();

@@ -20,7 +20,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The minus was forgotten.",
     runbook: "balance",
     fix: "Negate the value before adding to it.",
-    readings: [{ ...RIGHT, valueIsNegated: false }],
+    variants: [{ ...RIGHT, valueIsNegated: false }],
   },
   {
     id: "note-newest",
@@ -30,7 +30,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Links taken to be FIFO.",
     runbook: null,
     fix: "Keep the note that came last.",
-    readings: [{ ...RIGHT, newestNoteCounts: true }],
+    variants: [{ ...RIGHT, newestNoteCounts: true }],
   },
   {
     id: "laps-from-one",
@@ -40,7 +40,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Counting by hand.",
     runbook: null,
     fix: "The token begins with lap 0.",
-    readings: [
+    variants: [
       { ...RIGHT, lapsBegin: 1 },
       { ...RIGHT, lapsBegin: -1 },
     ],
@@ -56,7 +56,7 @@ export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
     cause: "Network byte order by habit.",
     runbook: "byte-order",
     fix: "Write balances with the lowest byte first.",
-    readings: [edited(layout, bigEndian)],
+    variants: [edited(layout, bigEndian)],
   },
   {
     id: "flag-missing",
@@ -66,7 +66,7 @@ export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
     cause: "A type that is optional is written as its value.",
     runbook: null,
     fix: "Write one byte, 0 or 1, before the note.",
-    readings: [edited(layout, (field) => (field.name === "has_note" ? [] : [field]))],
+    variants: [edited(layout, (field) => (field.name === "has_note" ? [] : [field]))],
   },
   {
     id: "name-ascii",
@@ -76,7 +76,7 @@ export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
     cause: "A string copied character by character.",
     runbook: null,
     fix: "Write names in UTF-8.",
-    readings: [
+    variants: [
       edited(layout, (field) =>
         field.kind === "text" && field.name === "name" ? [{ ...field, type: "bytes" }] : [field],
       ),

@@ -70,7 +70,7 @@ function fixed(bits: 32 | 64, read: (view: DataView, at: number) => number | big
 
 const zigzag = (value: bigint) => (value >> 1n) ^ -(value & 1n);
 
-const READINGS = {
+const DECODINGS = {
   int32: varint(32, (value) => BigInt.asIntN(32, value)),
   int64: varint(64, (value) => BigInt.asIntN(64, value)),
   uint32: varint(32, (value) => value),
@@ -92,5 +92,5 @@ const READINGS = {
 
 /** The field types by their names in .proto files. An enum is an int32 with named values. */
 export const KINDS = Object.fromEntries(
-  Object.entries(READINGS).map(([name, one]) => [name, { ...one, name }]),
-) as Readonly<Record<keyof typeof READINGS, Kind>>;
+  Object.entries(DECODINGS).map(([name, one]) => [name, { ...one, name }]),
+) as Readonly<Record<keyof typeof DECODINGS, Kind>>;

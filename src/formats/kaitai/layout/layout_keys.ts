@@ -67,7 +67,7 @@ export function checkKeys(
     const isOurs = key.startsWith("-assay-");
     if (keys.has(key) || OWN_KEYS.includes(key) || (key.startsWith("-") && !isOurs)) continue;
     const known = isOurs ? OWN_KEYS : [...keys];
-    if (isOurs || readingKeysAround(keys).some((one) => mayMean(key, one))) {
+    if (isOurs || parsingKeysNear(keys).some((one) => mayMean(key, one))) {
       const remedy = didYouMean(key, known, `expected one of ${known.join(", ")}`);
       refuse(node, `${of} has the unknown key ${key}; ${remedy}`);
     }
@@ -79,16 +79,16 @@ export function checkKeys(
 }
 
 /** The keys that affect parsing, by section. */
-const READING = {
+const PARSING_KEYS = {
   meta: words("imports encoding endian bit-endian"),
   type: words("meta params seq instances types enums"),
 };
 const DESCRIBING = words("id doc doc-ref");
 
 /** The keys that affect parsing and may have been misspelt or misplaced in a section that allows `keys`. */
-function readingKeysAround(keys: ReadonlySet<string>): string[] {
+function parsingKeysNear(keys: ReadonlySet<string>): string[] {
   if (keys === KEYS.member) return [];
-  const typeKeys = [...READING.meta, ...READING.type];
+  const typeKeys = [...PARSING_KEYS.meta, ...PARSING_KEYS.type];
   if (keys === KEYS.meta) return typeKeys;
   return [...typeKeys, ...KEYS.switch, ...ALL].filter((key) => !DESCRIBING.has(key));
 }

@@ -324,9 +324,9 @@ export class DumpWalk {
 
   /** Starts reading an instance that an expression needs. The current field is restored afterwards. */
   private readAside({ of, field, range }: UnreadInstance): void {
-    const isReading = ({ aside, struct, fields }: WalkFrame) =>
+    const readsSameInstance = ({ aside, struct, fields }: WalkFrame) =>
       aside !== null && struct === of && fields[0]?.id === field.id;
-    if (this.frames.slice(0, this.depth + 1).some(isReading)) {
+    if (this.frames.slice(0, this.depth + 1).some(readsSameInstance)) {
       throw parseErrorAt(of, field, -1, "can't be read: the instance needs itself", range.at);
     }
     this.enterStruct(of, [field], range, this.found);

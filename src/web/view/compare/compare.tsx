@@ -212,8 +212,8 @@ function Progress({
     () => isLarge && isShown && sidesAround(at, a.bytes, b.bytes, null),
     [a, b, isShown],
   );
-  const isReading = percent !== null && percent < 100;
-  const share = isReading && percent > 0 ? percent : null;
+  const isParsing = percent !== null && percent < 100;
+  const share = isParsing && percent > 0 ? percent : null;
   return (
     <>
       <p class="comparing">
@@ -224,7 +224,7 @@ function Progress({
           {...(share === null ? {} : { value: share })}
         />{" "}
         <span role="status">
-          {isReading ? "Reading both files by the layout…" : "Comparing…"}
+          {isParsing ? "Reading both files by the layout…" : "Comparing…"}
           {isShown && ` The first byte that differs is ${at} (${hexOffset(at)}).`}
         </span>
         {share !== null && ` about ${share} %`}
