@@ -26,7 +26,7 @@ if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.le
 /** The subjects take turns within this many samples, so that a bug in any of them shows early. */
 const ROUND = 1000;
 /** The number of samples between two progress lines. */
-const PIECE = 20_000;
+const PROGRESS_INTERVAL = 20_000;
 
 const runs = subjects.map((subject) => ({ subject, judged: new Judged(), done: 0 }));
 const sum = (part: (run: (typeof runs)[number]) => number) =>
@@ -45,7 +45,8 @@ for (let at = 0; at < count; ) {
       console.log(`false: ${kind}; ${commandFor(subject, sample)}`);
     }
   }
-  if (at % PIECE === 0) console.log(`${at} pairs with ${sum((run) => run.judged.changes)} changes`);
+  if (at % PROGRESS_INTERVAL === 0)
+    console.log(`${at} pairs with ${sum((run) => run.judged.changes)} changes`);
 }
 
 let falseStatements = 0;

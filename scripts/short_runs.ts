@@ -59,8 +59,8 @@ async function problemOf(
   };
   const timer = setTimeout(stop, TIMEOUT_MS, "late");
   for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding("utf8").on("data", (piece: string) => {
-      output += piece;
+    stream.setEncoding("utf8").on("data", (chunk: string) => {
+      output += chunk;
       if (isServer && prints?.test(output)) stop("ready");
     });
   }

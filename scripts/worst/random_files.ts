@@ -112,7 +112,7 @@ function damaged(draws: Draws, whole: Uint8Array<ArrayBuffer>): Uint8Array<Array
   let bytes = whole.slice();
   for (let i = 0; i < changes && bytes.length > 0; i++) {
     const [at, size] = [draws.below(bytes.length), draws.between(1, 40)];
-    const [before, piece, after] = [
+    const [before, slice, after] = [
       bytes.subarray(0, at),
       bytes.slice(at, at + size),
       bytes.subarray(at + size),
@@ -122,10 +122,10 @@ function damaged(draws: Draws, whole: Uint8Array<ArrayBuffer>): Uint8Array<Array
         bytes = joined(before, after);
         break;
       case 1:
-        bytes = joined(before, piece, piece, after);
+        bytes = joined(before, slice, slice, after);
         break;
       case 2:
-        bytes = joined(after, piece, before);
+        bytes = joined(after, slice, before);
         break;
       default:
         bytes[at] = draws.below(256);

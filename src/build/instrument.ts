@@ -312,11 +312,13 @@ export class Instrumenter {
         return this.loop(node);
       case "ConditionalExpression":
         this.condition(node["test"], false);
-        return this.pieces(node, [node["test"], node["consequent"], node["alternate"]], (child) =>
-          child === node["test"] ? this.emit(child) : this.arm(child),
+        return this.rewriteParts(
+          node,
+          [node["test"], node["consequent"], node["alternate"]],
+          (child) => (child === node["test"] ? this.emit(child) : this.arm(child)),
         );
       case "LogicalExpression":
-        return this.pieces(node, [node["left"], node["right"]], (child) =>
+        return this.rewriteParts(node, [node["left"], node["right"]], (child) =>
           child === node["left"] ? this.emit(child) : this.arm(child),
         );
       case "NewExpression":
@@ -328,12 +330,12 @@ export class Instrumenter {
 
   /** The text of a node, with its children rewritten. */
   private emitChildren(node: Node): string {
-    return this.pieces(node, children(node), (child) =>
+    return this.rewriteParts(node, children(node), (child) =>
       isStatement(child) ? this.statement(child) : this.emit(child),
     );
   }
 
-  private pieces(node: Node, parts: readonly Node[], write: (part: Node) => string): string {
+  private rewriteParts(node: Node, parts: readonly Node[], write: (part: Node) => string): string {
     let text = "";
     let at = node.start;
     for (const part of parts) {
@@ -396,7 +398,7 @@ export class Instrumenter {
   private arrow(node: Node): string {
     const { body } = node;
     if (body.type === "BlockStatement") return this.emitChildren(node);
-    return this.pieces(node, children(node), (child) =>
+    return this.rewriteParts(node, children(node), (child) =>
       child === body ? `(${this.arm(body)})` : this.emit(child),
     );
   }
@@ -606,7 +608,7 @@ export class Instrumenter {
       Boolean,
     ) as Node[];
     parts.sort((a, b) => a.start - b.start);
-    return this.pieces(node, parts, (part) => {
+    return this.rewriteParts(node, parts, (part) => {
       if (part === body) return `{${fuel}${this.branch(body)}}`;
       const other = reversed?.parts.get(part);
       // Don't mutate the update: a loop that counts in the wrong direction just never ends.

@@ -25,26 +25,26 @@ interface DumpChunks {
   readonly total: number;
 }
 
-function piecesOf(dump: Uint8Array): DumpChunks {
+function chunksOf(dump: Uint8Array): DumpChunks {
   const counts = new Map<number, number>();
-  const total = piecesIn(dump.length);
-  let piece = 0;
+  const total = chunkCount(dump.length);
+  let chunk = 0;
   for (let i = 0; i < total + CHUNK_BYTES - 1; i++) {
-    piece = (piece << 8) | (dump[i] as number);
-    if (i >= CHUNK_BYTES - 1) counts.set(piece, (counts.get(piece) ?? 0) + 1);
+    chunk = (chunk << 8) | (dump[i] as number);
+    if (i >= CHUNK_BYTES - 1) counts.set(chunk, (counts.get(chunk) ?? 0) + 1);
   }
   return { counts, total };
 }
 
 /** The number of chunks in a dump of this size. */
-function piecesIn(bytes: number): number {
+function chunkCount(bytes: number): number {
   return Math.max(0, Math.min(bytes, MAX_BYTES) - CHUNK_BYTES + 1);
 }
 
 /** The share of chunks that two dumps have in common, at any offset: from 0 (none) to 1000 (all). */
 function likeness(a: DumpChunks, b: DumpChunks): number {
   let common = 0;
-  for (const [piece, count] of a.counts) common += Math.min(count, b.counts.get(piece) ?? 0);
+  for (const [chunk, count] of a.counts) common += Math.min(count, b.counts.get(chunk) ?? 0);
   return inThousandths(common, a.total, b.total);
 }
 
@@ -307,12 +307,12 @@ async function mostSimilar(
   shown: readonly ShownValue[] | null,
   runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
-  const given = piecesOf(dump);
+  const given = chunksOf(dump);
   const bonusOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
   const comparedBytes = shown === null ? dump.length : MAX_BYTES;
   const candidates = scenarios
     .map((scenario) => {
-      const total = piecesIn(Math.min(scenario.size_bytes, comparedBytes));
+      const total = chunkCount(Math.min(scenario.size_bytes, comparedBytes));
       return { scenario, max: maxLikeness(given.total, total) + bonusOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
@@ -325,7 +325,7 @@ async function mostSimilar(
     if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
     best.push({
       scenario,
-      score: likeness(given, piecesOf(right.subarray(0, comparedBytes))) + bonusOf(scenario),
+      score: likeness(given, chunksOf(right.subarray(0, comparedBytes))) + bonusOf(scenario),
     });
     best.sort((a, b) => b.score - a.score);
   }

@@ -547,7 +547,7 @@ class Differ {
   }
 
   private compareSpelling(
-    piece: Region,
+    region: Region,
     { one, other, place }: Pair,
     expectedSpan: Span,
     actualSpan: Span,
@@ -555,7 +555,7 @@ class Differ {
   ): void {
     const { expected, actual } = this;
     const forms = expected.spelling?.(
-      piece,
+      region,
       { tree: expected, node: one, start: expectedSpan.start, end: expectedSpan.end },
       { tree: actual, node: other, start: actualSpan.start, end: actualSpan.end },
     ) ?? [VALUE_SPELLING];
@@ -563,7 +563,7 @@ class Differ {
       if (form === excused) continue;
       const finding = { what: "respelled", one, other, place, form } as const;
       this.addForm(
-        piece === "value" ? finding : { ...finding, piece, spans: [expectedSpan, actualSpan] },
+        region === "value" ? finding : { ...finding, region, spans: [expectedSpan, actualSpan] },
       );
     }
   }

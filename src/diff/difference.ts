@@ -48,7 +48,7 @@ export interface Difference {
    * Set if the texts show something other than the value. For "respelled": the region that differs, or the "style" in which the
    * value is written. For "changed": the "bytes" of a packed file without a format, from the first mismatch on.
    */
-  readonly piece: "lead" | "gap" | "style" | "bytes" | null;
+  readonly region: "lead" | "gap" | "style" | "bytes" | null;
   /** For a difference inside a packed file: its offsets in the unpacked bytes. `offsets` then locate the packed file. */
   readonly innerOffsets?: Difference["offsets"];
 }

@@ -108,14 +108,14 @@ test("the changes turn the expected text into the actual one", async () => {
       });
       expect(found === null).toBe(expected.equals(actual));
       if (found?.changes == null) return;
-      const pieces: Buffer[] = [];
+      const parts: Buffer[] = [];
       let done = 0;
       for (const { expected_offset, expected_size, actual_offset, actual_size } of found.changes) {
-        pieces.push(expected.subarray(done, expected_offset));
-        pieces.push(actual.subarray(actual_offset, actual_offset + actual_size));
+        parts.push(expected.subarray(done, expected_offset));
+        parts.push(actual.subarray(actual_offset, actual_offset + actual_size));
         done = expected_offset + expected_size;
       }
-      expect(Buffer.concat([...pieces, expected.subarray(done)]).toString()).toBe(texts[1]);
+      expect(Buffer.concat([...parts, expected.subarray(done)]).toString()).toBe(texts[1]);
     }),
   );
 });

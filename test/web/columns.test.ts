@@ -6,11 +6,11 @@ import {
   cellsOf,
   columnsByOffset,
   columnsOf,
-  type Piece,
+  type Segment,
 } from "../../src/web/model/columns.ts";
 
 /** Consecutive segments of two dumps. */
-const pieces: fc.Arbitrary<Piece[]> = fc
+const segments: fc.Arbitrary<Segment[]> = fc
   .array(
     fc.oneof(
       fc.nat(9).map((size) => [size, size] as const),
@@ -22,21 +22,22 @@ const pieces: fc.Arbitrary<Piece[]> = fc
   .map((sizes) => {
     let [expected_offset, actual_offset] = [0, 0];
     return sizes.map(([expected_size, actual_size]) => {
-      const piece = { expected_offset, actual_offset, expected_size, actual_size };
+      const segment = { expected_offset, actual_offset, expected_size, actual_size };
       expected_offset += expected_size;
       actual_offset += actual_size;
-      return piece;
+      return segment;
     });
   });
 
 describe("columns", () => {
   test("hold every byte of both dumps once and in order, and never a gap on both sides", () => {
     fc.assert(
-      fc.property(pieces, (given) => {
+      fc.property(segments, (given) => {
         const columns = columnsOf(given);
         const cells = cellsOf(columns, 0, columns.size);
         expect(cells).toHaveLength(columns.size);
-        const sum = (of: (piece: Piece) => number) => given.reduce((all, one) => all + of(one), 0);
+        const sum = (of: (segment: Segment) => number) =>
+          given.reduce((all, one) => all + of(one), 0);
         const counted = (size: number) => Array.from({ length: size }, (_, i) => i);
         const offsets = (side: "expected" | "actual") =>
           cells.flatMap(({ [side]: at }) => (at === null ? [] : [at]));
@@ -51,7 +52,7 @@ describe("columns", () => {
 
   test("are found by an offset in either dump", () => {
     fc.assert(
-      fc.property(pieces, (given) => {
+      fc.property(segments, (given) => {
         const columns = columnsOf(given);
         for (const [cell, { expected, actual }] of cellsOf(columns, 0, columns.size).entries()) {
           if (expected !== null) expect(cellOf(columns, "expected", expected)).toBe(cell);
@@ -63,7 +64,7 @@ describe("columns", () => {
 
   test("are the same in any window as in the whole", () => {
     fc.assert(
-      fc.property(pieces, fc.nat(60), fc.nat(20), (given, from, size) => {
+      fc.property(segments, fc.nat(60), fc.nat(20), (given, from, size) => {
         const columns = columnsOf(given);
         const all = cellsOf(columns, 0, columns.size);
         expect(cellsOf(columns, from, from + size)).toEqual(all.slice(from, from + size));

@@ -82,12 +82,12 @@ test.each([
 ])("the digest of chunks of %j bytes equals the digest of the whole", async (sizes) => {
   const all = Uint8Array.from({ length: sizes.reduce((a, b) => a + b, 0) }, (_, i) => i * 31);
   const digest = new StreamedDigest("sha-256");
-  const piece = new Uint8Array(70_000);
+  const chunk = new Uint8Array(70_000);
   let at = 0;
   for (const size of sizes) {
     // The buffer is reused, like that of a reader.
-    piece.set(all.subarray(at, at + size));
-    await digest.write(piece.subarray(0, size));
+    chunk.set(all.subarray(at, at + size));
+    await digest.write(chunk.subarray(0, size));
     at += size;
   }
   expect(hex(await digest.finish())).toBe(hex(await sha256(all)));

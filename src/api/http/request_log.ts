@@ -3,7 +3,7 @@ import type { ProblemCode } from "../../base/errors.ts";
 import { bindingsOf } from "./bindings.ts";
 
 /** The context variable in which a handler stores its number of time slices for the log. */
-export const PIECES = "pieces";
+export const SLICE_COUNT_KEY = "pieces";
 
 export interface Answered {
   readonly operation: string;
@@ -26,6 +26,6 @@ export function isLogged(c: Context): boolean {
 export function logRequest(c: Context, entry: Answered, headers: Headers): void {
   const verdict = headers.get("Assay-Verdict");
   const from = headers.get("Assay-Expected");
-  const pieces = (c.get(PIECES) as number | undefined) ?? 0;
+  const pieces = (c.get(SLICE_COUNT_KEY) as number | undefined) ?? 0;
   console.log(JSON.stringify({ ...entry, verdict, expected: from, pieces }));
 }

@@ -8,7 +8,7 @@ import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { PIECES } from "../http/request_log.ts";
+import { SLICE_COUNT_KEY } from "../http/request_log.ts";
 import { RequestRunContext } from "../http/request_run_context.ts";
 import type { Content } from "./declarations.ts";
 import { offerSimulated } from "./offer_simulated.ts";
@@ -110,7 +110,7 @@ export function defineEndpoint<
       } finally {
         // The body of a response to HEAD is never read, so don't wait for it to be sent.
         runContext.end(c.req.method === "HEAD");
-        c.set(PIECES, runContext.sliceCount);
+        c.set(SLICE_COUNT_KEY, runContext.sliceCount);
       }
     },
   };

@@ -7,7 +7,7 @@ export class OpenQuoteError extends Error {
 }
 
 /** A quoted string or one character. A backslash doesn't escape letters or digits, so `\d` and `C:\saves` stay intact. */
-const PIECE =
+const TOKEN =
   /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>[^A-Za-z0-9])|(?<bare>.)/gs;
 
 /**
@@ -17,7 +17,7 @@ const PIECE =
 export function splitWords(line: string, { hasComments = false } = {}): string[] {
   const words: string[] = [];
   let word: string | null = null;
-  for (const { groups } of line.matchAll(PIECE)) {
+  for (const { groups } of line.matchAll(TOKEN)) {
     const { single, double, escaped, bare = "" } = groups ?? {};
     if (bare === "'" || bare === '"') throw new OpenQuoteError(bare);
     if (bare === "#" && hasComments && word === null) break;
@@ -37,7 +37,7 @@ const PLAIN = /[\w@%+=:,./ \t-]|[^\0-\x7f\s]/;
 
 /** The first character that a shell might expand, execute or split differently from {@link splitWords}; null if there is none. */
 export function shellSyntaxIn(line: string): string | null {
-  for (const { groups } of line.matchAll(PIECE)) {
+  for (const { groups } of line.matchAll(TOKEN)) {
     const { double, escaped, bare } = groups ?? {};
     if (bare !== undefined && !PLAIN.test(bare)) return bare;
     if (escaped === "\n") return escaped;

@@ -1,24 +1,27 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
-import type { FlagGroup, FlagPattern, PatternPiece, PatternWord } from "./flag_pattern.ts";
+import type { FlagGroup, FlagPattern, PatternSegment, PatternWord } from "./flag_pattern.ts";
 
 /** The random value for one segment of a word. */
-type DrawnPiece =
+type DrawnSegment =
   | { readonly kind: "fixed"; readonly text: string }
-  | { readonly kind: "number"; readonly piece: PieceOf<"number">; readonly value: bigint }
+  | { readonly kind: "number"; readonly segment: SegmentOf<"number">; readonly value: bigint }
   | {
       readonly kind: "text";
-      readonly piece: PieceOf<"text">;
+      readonly segment: SegmentOf<"text">;
       readonly characters: readonly string[];
     }
   | {
       readonly kind: "choice";
-      readonly piece: PieceOf<"choice">;
+      readonly segment: SegmentOf<"choice">;
       readonly option: number;
       readonly word: DrawnWord;
     };
-type PieceOf<Kind extends PatternPiece["kind"]> = Extract<PatternPiece, { readonly kind: Kind }>;
-type DrawnWord = readonly DrawnPiece[];
+type SegmentOf<Kind extends PatternSegment["kind"]> = Extract<
+  PatternSegment,
+  { readonly kind: Kind }
+>;
+type DrawnWord = readonly DrawnSegment[];
 
 /** The flags of one run. Groups that the run leaves out are missing. */
 export type DrawnFlags = readonly (readonly DrawnWord[])[];
@@ -31,25 +34,28 @@ export function drawFlags(pattern: FlagPattern, draws: Draws): DrawnFlags {
 }
 
 function drawWord(word: PatternWord, draws: Draws): DrawnWord {
-  return word.map((piece): DrawnPiece => {
-    if (piece.kind === "fixed") return piece;
-    if (piece.kind === "number") return { kind: "number", piece, value: drawNumber(piece, draws) };
-    if (piece.kind === "text") {
-      const length = Number(drawNumber({ from: BigInt(piece.from), to: BigInt(piece.to) }, draws));
+  return word.map((segment): DrawnSegment => {
+    if (segment.kind === "fixed") return segment;
+    if (segment.kind === "number")
+      return { kind: "number", segment, value: drawNumber(segment, draws) };
+    if (segment.kind === "text") {
+      const length = Number(
+        drawNumber({ from: BigInt(segment.from), to: BigInt(segment.to) }, draws),
+      );
       // Programs often handle plain text well, so half of the texts have nothing else.
       const characters = draws.below(2) === 0 ? PLAIN : [...PLAIN, ...OTHERS];
       return {
         kind: "text",
-        piece,
+        segment,
         characters: Array.from({ length }, () => draws.pick(characters)),
       };
     }
-    const option = draws.below(piece.options.length);
+    const option = draws.below(segment.options.length);
     return {
       kind: "choice",
-      piece,
+      segment,
       option,
-      word: drawWord(piece.options[option] as PatternWord, draws),
+      word: drawWord(segment.options[option] as PatternWord, draws),
     };
   });
 }
@@ -115,17 +121,17 @@ export function* simplerFlags(flags: DrawnFlags): Generator<DrawnFlags> {
 
 function* simplerWords(word: DrawnWord): Generator<DrawnWord> {
   for (const [i, drawn] of word.entries()) {
-    for (const simpler of simplerPieces(drawn)) yield word.with(i, simpler);
+    for (const simpler of simplifySegment(drawn)) yield word.with(i, simpler);
   }
 }
 
-function* simplerPieces(drawn: DrawnPiece): Generator<DrawnPiece> {
+function* simplifySegment(drawn: DrawnSegment): Generator<DrawnSegment> {
   if (drawn.kind === "number") {
     for (const value of simplerNumbers(drawn)) yield { ...drawn, value };
   } else if (drawn.kind === "text") {
     for (const characters of simplerTexts(drawn)) yield { ...drawn, characters };
   } else if (drawn.kind === "choice") {
-    for (const [option, word] of drawn.piece.options.slice(0, drawn.option).entries()) {
+    for (const [option, word] of drawn.segment.options.slice(0, drawn.option).entries()) {
       yield { ...drawn, option, word: simplestWord(word) };
     }
     for (const word of simplerWords(drawn.word)) yield { ...drawn, word };
@@ -133,7 +139,10 @@ function* simplerPieces(drawn: DrawnPiece): Generator<DrawnPiece> {
 }
 
 /** Yields the number in range that is nearest to 0, then numbers that halve the remaining distance to `value`. */
-function* simplerNumbers({ piece: { from, to }, value }: Extract<DrawnPiece, { kind: "number" }>) {
+function* simplerNumbers({
+  segment: { from, to },
+  value,
+}: Extract<DrawnSegment, { kind: "number" }>) {
   const nearest = nearestToZero(from, to);
   for (let step = value - nearest; step !== 0n; step /= 2n) yield value - step;
 }
@@ -143,8 +152,8 @@ function nearestToZero(from: bigint, to: bigint): bigint {
   return to < 0n ? to : 0n;
 }
 
-function* simplerTexts({ piece, characters }: Extract<DrawnPiece, { kind: "text" }>) {
-  for (let size = characters.length - piece.from; size > 0; size = Math.floor(size / 2)) {
+function* simplerTexts({ segment, characters }: Extract<DrawnSegment, { kind: "text" }>) {
+  for (let size = characters.length - segment.from; size > 0; size = Math.floor(size / 2)) {
     for (let i = 0; i + size <= characters.length; i += size) yield characters.toSpliced(i, size);
   }
   for (const [i, character] of characters.entries()) {
@@ -153,19 +162,19 @@ function* simplerTexts({ piece, characters }: Extract<DrawnPiece, { kind: "text"
 }
 
 function simplestWord(word: PatternWord): DrawnWord {
-  return word.map((piece): DrawnPiece => {
-    if (piece.kind === "fixed") return piece;
-    if (piece.kind === "number") {
-      return { kind: "number", piece, value: nearestToZero(piece.from, piece.to) };
+  return word.map((segment): DrawnSegment => {
+    if (segment.kind === "fixed") return segment;
+    if (segment.kind === "number") {
+      return { kind: "number", segment, value: nearestToZero(segment.from, segment.to) };
     }
-    if (piece.kind === "text") {
-      return { kind: "text", piece, characters: Array.from({ length: piece.from }, () => "a") };
+    if (segment.kind === "text") {
+      return { kind: "text", segment, characters: Array.from({ length: segment.from }, () => "a") };
     }
     return {
       kind: "choice",
-      piece,
+      segment,
       option: 0,
-      word: simplestWord(piece.options[0] as PatternWord),
+      word: simplestWord(segment.options[0] as PatternWord),
     };
   });
 }

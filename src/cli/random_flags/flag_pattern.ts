@@ -5,14 +5,14 @@ import { readText } from "../files.ts";
 import { UsageError } from "../usage.ts";
 
 /** A part of a word: fixed text, or something that varies from run to run. */
-export type PatternPiece =
+export type PatternSegment =
   | { readonly kind: "fixed"; readonly text: string }
   | { readonly kind: "number"; readonly from: bigint; readonly to: bigint }
   /** A text of `from` to `to` characters. */
   | { readonly kind: "text"; readonly from: number; readonly to: number }
   | { readonly kind: "choice"; readonly options: readonly PatternWord[] };
 
-export type PatternWord = readonly PatternPiece[];
+export type PatternWord = readonly PatternSegment[];
 
 /** A flag with its values, or a word that belongs to no flag. */
 export interface FlagGroup {
@@ -94,13 +94,13 @@ function readWord(text: string): PatternWord {
   const [, start = "", rest = ""] = /^(-[^=|]*=)?(.*)$/su.exec(text) ?? [];
   const before: PatternWord = start === "" ? [] : [{ kind: "fixed", text: start }];
   const options = rest.split("|");
-  if (options.length === 1) return [...before, ...readChunks(rest)];
+  if (options.length === 1) return [...before, ...readSegments(rest)];
   if (options.includes("")) {
     throw new UsageError(
       `${text} has an empty alternative; for an optional flag, expected [--flag]`,
     );
   }
-  return [...before, { kind: "choice", options: options.map(readChunks) }];
+  return [...before, { kind: "choice", options: options.map(readSegments) }];
 }
 
 const VARYING = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
@@ -108,7 +108,7 @@ const VARYING = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
 /** Matches malformed ranges: `1...9`, `0.5..1.5`, `text:5`. */
 const NO_RANGE = /^text:|\d\.\.|\.\.\d/;
 
-function readChunks(text: string): PatternWord {
+function readSegments(text: string): PatternWord {
   const parts = text.split(VARYING);
   const isCut = parts.some(
     (part, i) => i % 2 === 0 && /^\.\d|\d\.$/.test(part) && parts.length > 1,
@@ -120,17 +120,17 @@ function readChunks(text: string): PatternWord {
   }
   return parts.flatMap((part, i): PatternWord => {
     if (i % 2 === 0) return part === "" ? [] : [{ kind: "fixed", text: part }];
-    return [part.startsWith("text:") ? textPiece(part) : numberPiece(part)];
+    return [part.startsWith("text:") ? textSegment(part) : numberSegment(part)];
   });
 }
 
-function numberPiece(range: string): PatternPiece {
+function numberSegment(range: string): PatternSegment {
   const [from, to] = range.split("..").map(BigInt) as [bigint, bigint];
   if (from > to) throw new UsageError(`${range} is empty; expected the smaller number first`);
   return { kind: "number", from, to };
 }
 
-function textPiece(range: string): PatternPiece {
+function textSegment(range: string): PatternSegment {
   const [from, to] = range.slice("text:".length).split("..").map(Number) as [number, number];
   if (from > to) throw new UsageError(`${range} is empty; expected the smaller length first`);
   if (to > TEXT_CHARACTERS) {

@@ -49,7 +49,7 @@ class LayoutWriter {
     return parts.flatMap((part) => {
       if (part.kind !== "member") {
         const keys = this.keysOfGap(part, path);
-        return piecesOf(part).map(([name, extent]) => field(idFor(name), { ...extent, ...keys }));
+        return gapFields(part).map(([name, extent]) => field(idFor(name), { ...extent, ...keys }));
       }
       const { name, type, widthBits } = part.member;
       const id = idFor(
@@ -179,15 +179,15 @@ class Definitions {
 }
 
 /** A gap as fields: the bits up to a whole byte, the whole bytes, and the bits after them. */
-function piecesOf({ kind, from, to }: Part): [name: string, extent: Keys][] {
+function gapFields({ kind, from, to }: Part): [name: string, extent: Keys][] {
   const name = (bit: number) => `${kind}_${Math.floor(bit / 8)}`;
   const first = Math.min(to, 8 * Math.ceil(from / 8));
   const last = Math.max(first, 8 * Math.floor(to / 8));
-  const pieces: [string, Keys][] = [];
-  if (first > from) pieces.push([`${name(from)}_bits`, { type: `b${first - from}` }]);
-  if (last > first) pieces.push([name(first), { size: (last - first) / 8 }]);
-  if (to > last) pieces.push([`${name(last)}_rest`, { type: `b${to - last}` }]);
-  return pieces;
+  const fields: [string, Keys][] = [];
+  if (first > from) fields.push([`${name(from)}_bits`, { type: `b${first - from}` }]);
+  if (last > first) fields.push([name(first), { size: (last - first) / 8 }]);
+  if (to > last) fields.push([`${name(last)}_rest`, { type: `b${to - last}` }]);
+  return fields;
 }
 
 function unwrapped(type: DataType): DataType {

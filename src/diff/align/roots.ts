@@ -20,15 +20,15 @@ export interface Root {
 
 /** Groups the byte changes from {@link slideGaps} into field changes, in order. No two results share a field. */
 export function rootsOf(table: FieldTable, actual: Uint8Array, changes: readonly Change[]): Root[] {
-  const pieces = changes.flatMap((change) => splitAtFields(table, change));
+  const parts = changes.flatMap((change) => splitAtFields(table, change));
   const clusters: Cluster[] = [];
-  for (const piece of pieces) {
+  for (const part of parts) {
     const cluster = clusters.at(-1);
-    const fields = longerText(table, cluster, piece) ?? fieldsOf(table, actual, piece);
+    const fields = longerText(table, cluster, part) ?? fieldsOf(table, actual, part);
     if (fields !== null && cluster?.fields && fields.first <= cluster.fields.last) {
-      cluster.pieces.push(piece);
+      cluster.parts.push(part);
       cluster.fields.last = Math.max(cluster.fields.last, fields.last);
-    } else clusters.push({ pieces: [piece], fields });
+    } else clusters.push({ parts: [part], fields });
   }
   return clusters.map((cluster) => rootOf(table, actual, cluster));
 }
@@ -44,7 +44,7 @@ export function rootsOfBytes(
 
 /** Changes in the same fields. */
 interface Cluster {
-  readonly pieces: Change[];
+  readonly parts: Change[];
   readonly fields: { readonly first: number; last: number } | null;
 }
 
@@ -54,7 +54,7 @@ function longerText(
   cluster: Cluster | undefined,
   { kind, expected_offset: offset }: Change,
 ): { first: number; last: number } | null {
-  const before = cluster?.pieces.at(-1);
+  const before = cluster?.parts.at(-1);
   if (kind !== "inserted" || before?.kind !== "replaced" || endOf(before) !== offset) return null;
   const field = table.fieldAt(offset - 1);
   return isTextType(table.leaf(field).type) ? { first: field, last: field } : null;
@@ -63,14 +63,14 @@ function longerText(
 /** Splits a replacement at the ends of fields. Other changes stay whole. */
 function splitAtFields(table: FieldTable, change: Change): Change[] {
   if (change.kind !== "replaced") return [change];
-  const pieces: Change[] = [];
+  const parts: Change[] = [];
   const end = change.expected_offset + change.expected_size;
   const toActual = change.actual_offset - change.expected_offset;
   let start = change.expected_offset;
   while (start < end) {
     const size = Math.min(end, table.end(table.fieldAt(start))) - start;
     if (size <= 0) throw new Error(`a change at byte ${start} lies behind the last field`);
-    pieces.push({
+    parts.push({
       kind: "replaced",
       expected_offset: start,
       actual_offset: start + toActual,
@@ -79,29 +79,29 @@ function splitAtFields(table: FieldTable, change: Change): Change[] {
     });
     start += size;
   }
-  return pieces;
+  return parts;
 }
 
 function fieldsOf(
   table: FieldTable,
   actual: Uint8Array,
-  piece: Change,
+  part: Change,
 ): { first: number; last: number } | null {
-  const { expected_offset: offset, expected_size: size } = piece;
+  const { expected_offset: offset, expected_size: size } = part;
   if (size > 0) return { first: table.fieldAt(offset), last: table.fieldAt(offset + size - 1) };
   const one = (field: number) => ({ first: field, last: field });
   if (!table.isBoundary(offset)) return one(table.fieldAt(offset));
   const before = offset === 0 ? null : table.fieldAt(offset - 1);
-  const isWider = before !== null && isWidening(table, before, bytesOf(actual, piece));
+  const isWider = before !== null && isWidening(table, before, bytesOf(actual, part));
   return isWider ? one(before) : null;
 }
 
-function rootOf(table: FieldTable, actual: Uint8Array, { pieces, fields }: Cluster): Root {
-  const [first, last] = [pieces[0] as Change, pieces.at(-1) as Change];
+function rootOf(table: FieldTable, actual: Uint8Array, { parts, fields }: Cluster): Root {
+  const [first, last] = [parts[0] as Change, parts.at(-1) as Change];
   if (fields === null) return { ...first, fields };
   const whole = wholeFields(table, first, last, fields);
   const kind = kindOf(table, actual, whole);
-  const isGap = pieces.length === 1 && first.kind !== "replaced";
+  const isGap = parts.length === 1 && first.kind !== "replaced";
   const isPart = kind === "replaced" || !isSameValue(table, actual, whole);
   return isGap && isPart ? { ...first, fields } : { ...whole, kind };
 }

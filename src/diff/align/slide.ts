@@ -67,9 +67,9 @@ function split(
     let before = 0;
     return wider.map(({ end, by }) => {
       const { expected_offset, actual_offset } = move(change, end);
-      const piece = { expected_offset, actual_offset: actual_offset + before, actual_size: by };
+      const part = { expected_offset, actual_offset: actual_offset + before, actual_size: by };
       before += by;
-      return { ...change, ...piece };
+      return { ...change, ...part };
     });
   }
   return null;

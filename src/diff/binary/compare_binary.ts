@@ -413,7 +413,7 @@ function asBytes([expected, actual]: TwoFiles, found: Diff): Diff {
     others: [],
     listSize: null,
     order: null,
-    piece: "bytes",
+    region: "bytes",
   };
   return { ...found, isSame: false, differences: [difference], total: 1, wrong: 1 };
 }

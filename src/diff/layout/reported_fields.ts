@@ -68,7 +68,7 @@ function differenceOf(
     others: [],
     listSize: null,
     order: null,
-    piece: null,
+    region: null,
   };
 }
 

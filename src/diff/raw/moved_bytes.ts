@@ -8,11 +8,11 @@ export interface MovedBytes {
 }
 
 /** The shortest run of bytes that counts as moved. */
-const PIECE = 4;
+const MIN_SEGMENT_BYTES = 4;
 /** The maximum number of source offsets tried for a segment. */
 const MAX_TRIED = 64;
 /** Matched segments must cover this percentage of the bytes. Otherwise the cause is more likely byte order. */
-const MAX_IN_PIECES = 75;
+const MIN_MATCHED_PERCENT = 75;
 const HASHES = 1 << 16;
 
 /** Checks whether two files of equal size have the same segments in another order, between their common prefix and suffix. */
@@ -27,8 +27,8 @@ export function movedBytes(
     file.subarray(prefix, end),
   ) as [Uint8Array, Uint8Array];
   if (!haveSameBytes(expectedBytes, actualBytes)) return null;
-  const { bytes, isMoved } = piecesOf(expectedBytes, actualBytes);
-  const isExplained = 100 * bytes >= MAX_IN_PIECES * expectedBytes.length;
+  const { bytes, isMoved } = matchSegments(expectedBytes, actualBytes);
+  const isExplained = 100 * bytes >= MIN_MATCHED_PERCENT * expectedBytes.length;
   return isMoved && isExplained ? { of: "bytes", from: prefix, until: end - 1 } : null;
 }
 
@@ -43,16 +43,20 @@ function haveSameBytes(expected: Uint8Array, actual: Uint8Array): boolean {
 }
 
 /** Matches segments of `actual` in `expected`. Returns how many bytes they cover, and whether any are out of order. */
-function piecesOf(expected: Uint8Array, actual: Uint8Array): { bytes: number; isMoved: boolean } {
+function matchSegments(
+  expected: Uint8Array,
+  actual: Uint8Array,
+): { bytes: number; isMoved: boolean } {
   const hashAt = (bytes: Uint8Array, at: number): number => {
     let hash = 0;
-    for (let i = at; i < at + PIECE; i++) hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x9e3779b1);
+    for (let i = at; i < at + MIN_SEGMENT_BYTES; i++)
+      hash = Math.imul(hash ^ (bytes[i] ?? 0), 0x9e3779b1);
     return hash >>> 16;
   };
   /** Hash chains: the last offset of each hash, and for each offset the previous one with the same hash. */
   const last = new Int32Array(HASHES).fill(-1);
   const before = new Int32Array(expected.length);
-  for (let at = 0; at + PIECE <= expected.length; at++) {
+  for (let at = 0; at + MIN_SEGMENT_BYTES <= expected.length; at++) {
     const hash = hashAt(expected, at);
     before[at] = last[hash] as number;
     last[hash] = at;
@@ -69,7 +73,7 @@ function piecesOf(expected: Uint8Array, actual: Uint8Array): { bytes: number; is
       if (length > size) [size, place] = [length, candidate];
       candidate = before[candidate] as number;
     }
-    if (size < PIECE) at++;
+    if (size < MIN_SEGMENT_BYTES) at++;
     else {
       if (place < reached) isMoved = true;
       reached = place;

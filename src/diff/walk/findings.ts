@@ -33,7 +33,7 @@ export interface Finding {
   readonly form?: string;
   /** The bytes that differ, if they aren't the whole nodes. */
   readonly spans?: readonly [expected: Span, actual: Span];
-  readonly piece?: "lead" | "gap";
+  readonly region?: "lead" | "gap";
   /** For "moved": the partners of the parts from index `from` on. */
   readonly partners?: Int32Array;
   readonly from?: number;
@@ -84,10 +84,10 @@ export class Findings {
   }
 
   add(finding: Finding): void {
-    const { what, place, form, piece } = finding;
+    const { what, place, form, region } = finding;
     if (form === undefined && what !== "moved") this.wrong++;
     this.tell(finding, null);
-    const key = piece === "lead" ? `${form} of a name` : form === undefined ? what : what + form;
+    const key = region === "lead" ? `${form} of a name` : form === undefined ? what : what + form;
     const groups = this.groupsFor(finding);
     const known = groups.get(key) as Group | undefined;
     if (known === undefined) groups.set(key, this.startGroup(finding));
@@ -208,7 +208,7 @@ export class Findings {
   private startGroup(finding: Finding): Group {
     const { what, place, one, other, form = null } = finding;
     const isStyled = what === "respelled" && this.expected.styles !== undefined;
-    const piece = finding.piece ?? (isStyled ? ("style" as const) : null);
+    const region = finding.region ?? (isStyled ? ("style" as const) : null);
     const about = one === NONE ? this.actual.about?.(other) : this.expected.about?.(one);
     const follows = (what === "changed" && about?.follows === true) || about?.isMetadata === true;
     const ranked = this.ranked[rankOf({ what, form }, place.isElement, follows)] as Difference[];
@@ -236,13 +236,13 @@ export class Findings {
       others: [],
       listSize: place.kind.listSize,
       order: finding.order?.() ?? null,
-      piece,
+      region,
     };
     ranked.push(group);
     return group;
   }
 
-  private stylesOf({ one, other, spans, piece, form }: Finding): readonly [Side, Side] {
+  private stylesOf({ one, other, spans, region, form }: Finding): readonly [Side, Side] {
     const spelled = (tree: Tree, node: number, span?: Span) => ({
       node,
       ...(span ?? { start: tree.start(node), end: tree.end(node) }),
@@ -254,7 +254,7 @@ export class Findings {
     ];
     const [text = "", otherText = ""] =
       expected.styles?.(
-        piece ?? "value",
+        region ?? "value",
         { ...expectedSpan, tree: expected },
         { ...actualSpan, tree: actual },
         form,

@@ -11,7 +11,7 @@ import type { NodeTable } from "./node_table.ts";
  * has such a string, DER inside strings is left unparsed in all files.
  */
 export const DER: BinaryFormat<boolean> = {
-  prepare: (files) => files.some(hasPieces),
+  prepare: (files) => files.some(hasChunkedString),
   read(input, out, hasChunks) {
     // The dashes of PEM would be read as a tag and a length.
     if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
@@ -81,7 +81,7 @@ function isChunked({ type, isConstructed }: Head): boolean {
 }
 
 /** Scans all headers for a constructed (chunked) string. */
-function hasPieces(bytes: Uint8Array): boolean {
+function hasChunkedString(bytes: Uint8Array): boolean {
   try {
     for (const input = new Cursor(bytes); !input.isAtEnd; ) {
       if (takesEnd(input)) continue;
@@ -151,30 +151,30 @@ function readParts(input: Cursor, size: number | null, readPart: () => void): vo
 }
 
 /** BER's constructed strings mostly have one level, and OpenSSL stops after five. */
-const NESTED_PIECES = 8;
+const MAX_CHUNK_DEPTH = 8;
 
 /** Joins the chunks of a constructed string. Each chunk of a BIT STRING begins with the number of its unused bits. */
 function readChunks(input: Cursor, whole: Head): Uint8Array {
   const isBits = whole.type === BIT_STRING;
   // Concatenate in batches: there may be millions of chunks, too many to keep a view of each.
   const blocks: Uint8Array[] = [];
-  let [pieces, unused] = [[] as Uint8Array[], 0];
-  const readPiece = (depth: number) => {
+  let [chunks, unused] = [[] as Uint8Array[], 0];
+  const readChunk = (depth: number) => {
     const { start, type, isConstructed, size } = readHead(input);
     const isValid = (type === whole.type || (!isBits && type === OCTET_STRING)) && unused === 0;
     if (!isValid || (isBits && size === 0 && !isConstructed))
       throw new Broken(start, "no piece of the string is there");
-    if (depth > NESTED_PIECES)
-      throw new TooLarge(start, `pieces are nested more than ${NESTED_PIECES} deep`);
-    if (isConstructed) return readParts(input, size, () => readPiece(depth + 1));
+    if (depth > MAX_CHUNK_DEPTH)
+      throw new TooLarge(start, `pieces are nested more than ${MAX_CHUNK_DEPTH} deep`);
+    if (isConstructed) return readParts(input, size, () => readChunk(depth + 1));
     if (isBits) unused = input.byte();
-    pieces.push(input.take((size as number) - Number(isBits)));
-    if (pieces.length < 1024) return;
-    blocks.push(concatenated(pieces));
-    pieces = [];
+    chunks.push(input.take((size as number) - Number(isBits)));
+    if (chunks.length < 1024) return;
+    blocks.push(concatenated(chunks));
+    chunks = [];
   };
-  readParts(input, whole.size, () => readPiece(1));
-  return concatenated([...(isBits ? [Uint8Array.of(unused)] : []), ...blocks, ...pieces]);
+  readParts(input, whole.size, () => readChunk(1));
+  return concatenated([...(isBits ? [Uint8Array.of(unused)] : []), ...blocks, ...chunks]);
 }
 
 /** The tags that DER inside a string usually begins with. A BIT STRING allows fewer, because an elliptic curve point begins with 4. */

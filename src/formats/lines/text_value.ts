@@ -109,11 +109,11 @@ export class TextValues {
 
 /** Shows just the parts of two texts that have this formatting difference; null if the whole texts should be shown. */
 export function shownForm(
-  { form, piece }: { readonly form: string | null; readonly piece: string | null },
+  { form, region }: { readonly form: string | null; readonly region: string | null },
   ...both: [Uint8Array, Uint8Array]
 ): readonly string[] | null {
   if (form === LINE_ENDS) return both.map(describeEnd);
-  if (piece === "gap") return both.map((bytes) => quoted(excerpt(bytes)));
+  if (region === "gap") return both.map((bytes) => quoted(excerpt(bytes)));
   if (form === VALUE_SPELLING) return both.map((bytes) => excerpt(bytes));
   return (
     LineMask.of([form ?? ""])

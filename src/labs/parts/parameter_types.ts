@@ -160,9 +160,9 @@ export function tuples<const Name extends string>(
       const half = groups.length >> 1;
       const halves = [groups.slice(0, half), groups.slice(half)];
       // Remove an eighth of a long list at a time, or a single group of a short one.
-      const piece = groups.length > 12 ? Math.floor((groups.length + 7) / 8) : 1;
-      const starts = groups.flatMap((_, i) => (i % piece === 0 ? [i] : []));
-      return [...halves, ...starts.map((i) => groups.toSpliced(i, piece))];
+      const chunkSize = groups.length > 12 ? Math.floor((groups.length + 7) / 8) : 1;
+      const starts = groups.flatMap((_, i) => (i % chunkSize === 0 ? [i] : []));
+      return [...halves, ...starts.map((i) => groups.toSpliced(i, chunkSize))];
     },
   };
 }

@@ -30,7 +30,7 @@ export function describeDiff(
   // Formatting differences are listed last, so if one comes first, no value differs.
   // An absent value is excluded: only a schema can tell whether it equals the default.
   if (first?.form != null && partOfLine(first) === null && first.expected && first.actual) {
-    const subject = `the spelling of ${first.piece === "lead" ? "the name " : ""}${describePlace(first.path)}`;
+    const subject = `the spelling of ${first.region === "lead" ? "the name " : ""}${describePlace(first.path)}`;
     const form = first.order ? describeReordering(first, false) : describeSpelling(first, subject);
     return [`the values are the same, but ${form}`, ...rest.map((one) => describe(one))];
   }
@@ -134,18 +134,18 @@ export function isAllLines(path: Path): boolean {
   return path.length === 1 && path[0] === ALL_LINES;
 }
 
-export function spelled({ piece }: Difference): string {
-  return piece === "lead" ? "name" : "value";
+export function spelled({ region }: Difference): string {
+  return region === "lead" ? "name" : "value";
 }
 
 /** The texts of both sides; empty for an absent side. Strips the colon after a member's name. */
 export function textsOf({
   expected,
   actual,
-  piece,
+  region,
 }: Difference): [expected: string, actual: string] {
   const textOf = (text = "") =>
-    piece === "lead" ? text.trimEnd().replace(/:$/, "").trimEnd() : text;
+    region === "lead" ? text.trimEnd().replace(/:$/, "").trimEnd() : text;
   return [textOf(expected?.text), textOf(actual?.text)];
 }
 
@@ -157,8 +157,8 @@ function describePair(difference: Difference, max = SHOWN_CHARACTERS, verb = "is
 }
 
 function describeChange(difference: Difference): string {
-  const { path, count, isUniform, piece, innerOffsets } = difference;
-  if (piece === "bytes") {
+  const { path, count, isUniform, region, innerOffsets } = difference;
+  if (region === "bytes") {
     const content = pathText(path) || "the content";
     return `from its byte ${innerOffsets?.[1]} on, ${content} ${describePair(difference, SHOWN_CHARACTERS, "has")}`;
   }
@@ -258,7 +258,7 @@ export function describeOthers({ what, others, count }: Difference): [string] | 
 function describeSpelling(difference: Difference, subject: string): string {
   const [, among] = describeLocation(difference);
   const more = difference.count === 1 ? "" : `; the spelling differs in ${among}`;
-  if (difference.piece !== "style") return `${subject} ${describePair(difference)}${more}`;
+  if (difference.region !== "style") return `${subject} ${describePair(difference)}${more}`;
   const pair = describePair(difference, STYLE_CHARACTERS, "is written as");
   return `${describePlace(difference.path)} ${pair}${more}`;
 }

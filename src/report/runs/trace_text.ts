@@ -20,14 +20,14 @@ export function traceLineAsJson(
 const ROWS_PER_SLICE = 500;
 
 /** The lines of a trace, in chunks. */
-function* piecesOf(lines: readonly TraceLine[]): Generator<readonly TraceLine[]> {
+function* splitIntoChunks(lines: readonly TraceLine[]): Generator<readonly TraceLine[]> {
   const count = Math.max(1, Math.floor(ROWS_PER_SLICE / (lines[0]?.rows.length || 1)));
   for (let i = 0; i < lines.length; i += count) yield lines.slice(i, i + count);
 }
 
 /** A trace as lines of JSON, in chunks. */
 export function* traceAsNdjson(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
-  for (const chunk of piecesOf(lines)) {
+  for (const chunk of splitIntoChunks(lines)) {
     yield chunk.map((line) => `${traceLineAsJson(lab, line)}\n`).join("");
   }
 }
@@ -55,7 +55,7 @@ export function* traceInChunks(lab: Lab, lines: readonly TraceLine[]): Generator
   const values = new Columns(columns);
   // An unchanged row is the same array as in the line before, so it isn't measured or formatted again.
   const measured: Row[] = [];
-  for (const chunk of piecesOf(lines)) {
+  for (const chunk of splitIntoChunks(lines)) {
     for (const { step, rows } of chunk) {
       places.widenFor([step, rows.length - 1]);
       for (const [node, row] of rows.entries()) {
@@ -67,7 +67,7 @@ export function* traceInChunks(lab: Lab, lines: readonly TraceLine[]): Generator
   }
   yield lineOf(places.head(), values.head());
   const formatted: { readonly row: Row; readonly text: string }[] = [];
-  for (const chunk of piecesOf(lines)) {
+  for (const chunk of splitIntoChunks(lines)) {
     let text = "";
     for (const { step, rows, changed, events } of chunk) {
       for (const [node, row] of rows.entries()) {

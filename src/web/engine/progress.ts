@@ -16,7 +16,7 @@ export function progressRunContext(
   [a, b]: readonly [Uint8Array, Uint8Array],
   tell: (percent: number) => void,
 ): RunContext {
-  const share = bytesOfPiece(layout, a) / (a.length + b.length);
+  const share = estimateBytesPerSlice(layout, a) / (a.length + b.length);
   let [slices, reported] = [0, 0];
   return {
     counter: new YieldCounter(),
@@ -29,7 +29,7 @@ export function progressRunContext(
 }
 
 /** Returns 0 if parsing ends or fails within the sample. */
-function bytesOfPiece(layout: LayoutFile, dump: Uint8Array): number {
+function estimateBytesPerSlice(layout: LayoutFile, dump: Uint8Array): number {
   const walk = new DumpWalk(layout, dump).withValues();
   let end = 0;
   try {

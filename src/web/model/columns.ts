@@ -6,7 +6,7 @@ import { lastWhere } from "./last_where.ts";
  */
 
 /** A byte range in each dump. Together, the segments cover both dumps. A size of 0 means that this dump has a gap here. */
-export interface Piece {
+export interface Segment {
   readonly expected_offset: number;
   readonly actual_offset: number;
   readonly expected_size: number;
@@ -14,7 +14,7 @@ export interface Piece {
 }
 
 /** A segment with the index of its first cell. */
-export type ColumnRun = Piece & { readonly cell: number };
+export type ColumnRun = Segment & { readonly cell: number };
 
 export interface Columns {
   readonly runs: readonly ColumnRun[];
@@ -31,39 +31,39 @@ export interface Cell {
 /** Compares two dumps by offset. The end of the longer one is beside a gap. */
 export function columnsByOffset(expectedSize: number, actualSize: number): Columns {
   const common = Math.min(expectedSize, actualSize);
-  const piece = (at: number, expected_size: number, actual_size: number): Piece => ({
+  const segment = (at: number, expected_size: number, actual_size: number): Segment => ({
     expected_offset: at,
     actual_offset: at,
     expected_size,
     actual_size,
   });
   return columnsOf([
-    piece(0, common, common),
-    piece(common, expectedSize - common, actualSize - common),
+    segment(0, common, common),
+    segment(common, expectedSize - common, actualSize - common),
   ]);
 }
 
 /** Lays out the segments of an edit script. Adjacent segments that have equal sizes on both sides merge into one run. */
-export function columnsOf(pieces: readonly Piece[]): Columns {
+export function columnsOf(segments: readonly Segment[]): Columns {
   const runs: ColumnRun[] = [];
   let cell = 0;
-  for (const piece of pieces) {
-    const size = sizeOf(piece);
+  for (const segment of segments) {
+    const size = sizeOf(segment);
     if (size === 0) continue;
     const last = runs.at(-1);
-    if (last !== undefined && isPaired(last) && isPaired(piece)) {
+    if (last !== undefined && isPaired(last) && isPaired(segment)) {
       runs[runs.length - 1] = {
         ...last,
         expected_size: last.expected_size + size,
         actual_size: last.actual_size + size,
       };
-    } else runs.push({ ...piece, cell });
+    } else runs.push({ ...segment, cell });
     cell += size;
   }
   return { runs, size: cell };
 }
 
-function isPaired({ expected_size, actual_size }: Piece): boolean {
+function isPaired({ expected_size, actual_size }: Segment): boolean {
   return expected_size === actual_size;
 }
 
@@ -76,7 +76,7 @@ function lastRun(runs: readonly ColumnRun[], isBefore: (run: ColumnRun) => boole
   return lastWhere(runs.length, (i) => isBefore(runs[i] as ColumnRun));
 }
 
-export function sizeOf({ expected_size, actual_size }: Piece): number {
+export function sizeOf({ expected_size, actual_size }: Segment): number {
   return Math.max(expected_size, actual_size);
 }
 
@@ -144,7 +144,7 @@ export function spanOf({ runs }: Columns, side: keyof Cell): [from: number, unti
 
 /** Keeps the cells from `from` up to `until`, renumbered from 0. Byte offsets don't change. */
 export function cutColumns({ runs }: Columns, from: number, until: number): Columns {
-  const pieces = runs.map(
+  const segments = runs.map(
     ({ cell, expected_offset, actual_offset, expected_size, actual_size }) => {
       const before = (end: number, size: number) => Math.min(Math.max(0, end - cell), size);
       return {
@@ -155,5 +155,5 @@ export function cutColumns({ runs }: Columns, from: number, until: number): Colu
       };
     },
   );
-  return columnsOf(pieces);
+  return columnsOf(segments);
 }

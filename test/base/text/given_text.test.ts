@@ -59,9 +59,9 @@ describe.each(SAVED)("a text saved as %s", (_, save) => {
       const bytes = save(TEXT);
       const buffer = new Uint8Array(size);
       for (let i = 0; i < bytes.length; i += size) {
-        const piece = bytes.subarray(i, i + size);
-        buffer.set(piece);
-        await lines.push(buffer.subarray(0, piece.length));
+        const chunk = bytes.subarray(i, i + size);
+        buffer.set(chunk);
+        await lines.push(buffer.subarray(0, chunk.length));
         buffer.fill(0);
       }
       await lines.finish();

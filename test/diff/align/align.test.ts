@@ -520,15 +520,15 @@ test("finds insertions at five places of a large dump, reading each byte only a 
 /** Applies the edits to the expected dump. If some edits aren't listed, returns the submission. */
 function apply({ edits, edits_total }: Alignment, expected: Uint8Array, actual: Uint8Array) {
   if (edits.length < edits_total) return actual;
-  const pieces: Uint8Array[] = [];
+  const parts: Uint8Array[] = [];
   let end = 0;
   for (const { offset, size_expected, actual_offset, size_actual } of edits) {
-    pieces.push(expected.subarray(end, offset));
-    pieces.push(actual.subarray(actual_offset, actual_offset + size_actual));
+    parts.push(expected.subarray(end, offset));
+    parts.push(actual.subarray(actual_offset, actual_offset + size_actual));
     end = offset + size_expected;
   }
-  pieces.push(expected.subarray(end));
-  return Uint8Array.from(pieces.flatMap((piece) => [...piece]));
+  parts.push(expected.subarray(end));
+  return Uint8Array.from(parts.flatMap((segment) => [...segment]));
 }
 
 const subject = fc.constantFrom(...SUBJECTS);
@@ -661,18 +661,18 @@ describe("recognises damage:", () => {
           expect(changes !== null).toBe(isInOrder);
           if (changes === null) return;
           expect(apply(alignment, dump, actual)).toEqual(actual);
-          const pieces = tile(changes, dump.length).flatMap((piece) => {
+          const parts = tile(changes, dump.length).flatMap((segment) => {
             const inExpected = dump.subarray(
-              piece.expected_offset,
-              piece.expected_offset + piece.expected_size,
+              segment.expected_offset,
+              segment.expected_offset + segment.expected_size,
             );
             const inActual = actual.subarray(
-              piece.actual_offset,
-              piece.actual_offset + piece.actual_size,
+              segment.actual_offset,
+              segment.actual_offset + segment.actual_size,
             );
-            return [...(piece.kind === "equal" ? inExpected : inActual)];
+            return [...(segment.kind === "equal" ? inExpected : inActual)];
           });
-          expect(Uint8Array.from(pieces)).toEqual(actual);
+          expect(Uint8Array.from(parts)).toEqual(actual);
         },
       ),
       samples,

@@ -5,7 +5,7 @@ export const FIELD_UNITS = 16;
 /** More than one field a byte, because fields may be empty or smaller than a byte. */
 const FIELDS_PER_BYTE = 16;
 /** Units between two pauses: a few milliseconds. */
-const PIECE_UNITS = 160_000;
+const UNITS_PER_SLICE = 160_000;
 
 /** Limits the work of reading a dump, because even a short layout can demand any amount. */
 export class Effort {
@@ -14,7 +14,7 @@ export class Effort {
   private left: number;
   /** The work ends when `left` gets below this. */
   private floor = 0;
-  private pieceEnd: number;
+  private sliceEnd: number;
   private readonly refuse: () => never;
 
   /** `refuse` is called to throw the error when the total budget runs out. */
@@ -22,7 +22,7 @@ export class Effort {
     const usual = LIMITS.layout_steps + FIELDS_PER_BYTE * bytes;
     this.isCapped = max !== undefined && max < usual;
     this.left = FIELD_UNITS * Math.min(usual, max ?? usual);
-    this.pieceEnd = this.left - PIECE_UNITS;
+    this.sliceEnd = this.left - UNITS_PER_SLICE;
     this.refuse = refuse;
   }
 
@@ -50,8 +50,8 @@ export class Effort {
 
   /** Whether it is time to pause. */
   isSliceOver(): boolean {
-    if (this.left > this.pieceEnd) return false;
-    this.pieceEnd = this.left - PIECE_UNITS;
+    if (this.left > this.sliceEnd) return false;
+    this.sliceEnd = this.left - UNITS_PER_SLICE;
     return true;
   }
 }

@@ -21,7 +21,7 @@ export interface DumpParseResult {
 type WriteField = (found: FoundField, ...path: readonly string[]) => void;
 
 /** Text is yielded in chunks of about this size. */
-const PIECE = 1 << 16;
+const CHUNK_BYTES = 1 << 16;
 
 /** Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete when the generator ends. */
 export function* listed(
@@ -43,7 +43,7 @@ export function* listed(
       if (found.index < 0) write(found, prefix, id);
       else write(found, prefix, id, `[${found.index}]`);
       parsed.end = Math.max(parsed.end, found.end);
-      if (text.length >= PIECE) yield text.take();
+      if (text.length >= CHUNK_BYTES) yield text.take();
     }
   } catch (error) {
     if (!(error instanceof DumpParseError)) throw error;

@@ -22,15 +22,15 @@ export function readBits(
     }
     const size = Math.min(count - done, range.bitsLeft);
     const rest = range.bitsLeft - size;
-    const piece = lowFirst ? range.bits & ((1 << size) - 1) : range.bits >> rest;
+    const chunk = lowFirst ? range.bits & ((1 << size) - 1) : range.bits >> rest;
     range.bits = lowFirst ? range.bits >> size : range.bits & ((1 << rest) - 1);
     range.bitsLeft = rest;
     if (count <= PLAIN_BITS)
-      plain = lowFirst ? plain + piece * 2 ** done : plain * 2 ** size + piece;
+      plain = lowFirst ? plain + chunk * 2 ** done : plain * 2 ** size + chunk;
     else
       large = lowFirst
-        ? large | (BigInt(piece) << BigInt(done))
-        : (large << BigInt(size)) | BigInt(piece);
+        ? large | (BigInt(chunk) << BigInt(done))
+        : (large << BigInt(size)) | BigInt(chunk);
     done += size;
   }
   return count <= PLAIN_BITS ? plain : exact(large);

@@ -37,7 +37,7 @@ export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNo
     if ("hidden" in line) return null;
     const from = line.row * width;
     const cells = cellsOf(sides.columns, from, from + width);
-    return { cells, pieces: piecesOf(pane, cells, from) };
+    return { cells, groups: groupCells(pane, cells, from) };
   });
   const all = (["expected", "actual"] as const).filter((side) => sides[side] !== null);
   return (
@@ -94,7 +94,7 @@ export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNo
 function rowOf(
   { sides, names, digits }: Drawn,
   side: Side,
-  { cells, pieces }: { cells: readonly Cell[]; pieces: readonly Piece[] },
+  { cells, groups }: { cells: readonly Cell[]; groups: readonly CellGroup[] },
 ): VNode {
   const labels = { expected: names[0].toLowerCase(), actual: names[1].toLowerCase() };
   const offset = offsetOf(cells, side, digits);
@@ -104,7 +104,7 @@ function rowOf(
       role="row"
       aria-label={`${offset === null ? "no bytes" : `0x${offset}`}, ${labels[side]}`}
     >
-      {pieces.map(({ start, cells: own, classes, differs }) => (
+      {groups.map(({ start, cells: own, classes, differs }) => (
         <span
           class={own[0]?.[side] === null ? `${classes} gap` : classes}
           role="cell"
@@ -139,7 +139,7 @@ function describeDifference(
   return `differs: ${read(name)}, ${labels[other]} ${read(other)}`;
 }
 
-interface Piece {
+interface CellGroup {
   /** Its first cell. */
   readonly start: number;
   readonly cells: readonly Cell[];
@@ -148,12 +148,12 @@ interface Piece {
 }
 
 /** Joins neighbouring cells of a row that look the same. */
-function piecesOf(
+function groupCells(
   { sides: { expected, actual, fields }, selection: selected }: Drawn,
   cells: readonly Cell[],
   from: number,
-): Piece[] {
-  const pieces: (Piece & { cells: Cell[]; key: string })[] = [];
+): CellGroup[] {
+  const groups: (CellGroup & { cells: Cell[]; key: string })[] = [];
   for (const [i, cell] of cells.entries()) {
     const number = from + i;
     const field = cell.expected === null ? null : fieldAt(fields, cell.expected);
@@ -167,11 +167,11 @@ function piecesOf(
     const tint = field === null ? "extra" : `tint${(fields.leaf_indexes[field] as number) % TINTS}`;
     const classes = `piece ${tint}${differs ? " differs" : ""}${isSelected ? " selected" : ""}`;
     const key = `${field} ${classes} ${cell.expected === null} ${cell.actual === null}`;
-    const last = pieces.at(-1);
+    const last = groups.at(-1);
     if (last?.key === key) last.cells.push(cell);
-    else pieces.push({ key, start: number, cells: [cell], classes, differs });
+    else groups.push({ key, start: number, cells: [cell], classes, differs });
   }
-  return pieces;
+  return groups;
 }
 
 function hexOf(sides: Sides, side: Side, cells: readonly Cell[]): string {
