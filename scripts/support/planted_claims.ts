@@ -11,7 +11,7 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { type Built, keyOf, keyOfFolders } from "./planted_builds.ts";
 import type { Plant } from "./planted_patches.ts";
-import { FileCache, type Printed, printedBy, sha256, TROUBLE } from "./planted_runs.ts";
+import { FileCache, type Printed, printedBy, RUN_FAILED, sha256 } from "./planted_runs.ts";
 
 /** An explanation by the engine, reduced to what can be compared with the planted bug. */
 export interface Claim {
@@ -110,9 +110,11 @@ async function claimsOfProgram(
 ): Promise<readonly Claim[]> {
   // As in an exam, a failed run doesn't count.
   const seen = (actual: string | null, expected: string | null) =>
-    actual === null || actual === TROUBLE ? null : { sha256: actual, agrees: actual === expected };
+    actual === null || actual === RUN_FAILED
+      ? null
+      : { sha256: actual, agrees: actual === expected };
   let rounds = 0;
-  const answered = cases.filter(({ printed }) => printed.hash !== TROUBLE);
+  const answered = cases.filter(({ printed }) => printed.hash !== RUN_FAILED);
   return claimsOf(
     await diagnoseAndConfirm(
       {
@@ -143,10 +145,10 @@ async function observed(built: Built, scenarios: readonly Scenario[]): Promise<O
   const events = await printedBy(built, scenarios, "events");
   return scenarios.flatMap((scenario, i) => {
     const [sha256, digests_sha256] = [hashes[i] as string, listings[i] as string];
-    if (sha256 === TROUBLE || digests_sha256 === TROUBLE) return [];
+    if (sha256 === RUN_FAILED || digests_sha256 === RUN_FAILED) return [];
     const observation = { scenario, sha256, digests_sha256, digests: null };
     return [
-      { ...observation, events_sha256: events[i] === TROUBLE ? null : (events[i] as string) },
+      { ...observation, events_sha256: events[i] === RUN_FAILED ? null : (events[i] as string) },
     ];
   });
 }

@@ -20,7 +20,7 @@ export interface Printed {
 const MODES = { hash: null, listing: "--digests", events: "--events" } as const;
 
 /** Replaces the hash if the program crashes, hangs, or prints more events than an exam reads. */
-export const TROUBLE = "trouble";
+export const RUN_FAILED = "trouble";
 
 const TIMEOUT_MILLISECONDS = 20_000;
 const MAX_BYTES = 1 << 28;
@@ -107,9 +107,9 @@ async function hashesOf(
       throw new Error(`${program} gave ${codes.length} of ${all.length} answers`);
     }
     return codes.map((code, i) => {
-      if (code !== "0") return TROUBLE;
+      if (code !== "0") return RUN_FAILED;
       const printed = readFileSync(join(folder, String(i)));
-      if (mode === MODES.events && linesOf(printed) > LIMITS.verified_events) return TROUBLE;
+      if (mode === MODES.events && linesOf(printed) > LIMITS.verified_events) return RUN_FAILED;
       // Without a mode, a program prints its hash itself.
       return mode === null ? printed.toString("latin1").replace(/\n+$/, "") : sha256(printed);
     });

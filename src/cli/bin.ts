@@ -9,7 +9,7 @@ for (const stream of [process.stdout, process.stderr]) {
     // A reader may stop early: `assay … | head`.
     if (error.code === "EPIPE") return;
     process.stderr.write(`assay: the output cannot be written: ${error.message}\n`);
-    process.exit(EXIT.trouble);
+    process.exit(EXIT.noVerdict);
   });
 }
 const assay = typedCommand(process.env, process.argv[1]);

@@ -106,6 +106,6 @@ export async function diffFolders(
       .filter((text) => text !== "")
       .join("\n"),
   );
-  if (errors.length > 0) return EXIT.trouble;
+  if (errors.length > 0) return EXIT.noVerdict;
   return wrong.length === 0 ? EXIT.match : EXIT.divergence;
 }

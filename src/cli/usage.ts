@@ -40,14 +40,14 @@ export function messagesOf(error: Error): string[] {
 }
 
 /** Exit codes of every command. */
-export const EXIT = { match: 0, divergence: 1, trouble: 2 } as const;
+export const EXIT = { match: 0, divergence: 1, noVerdict: 2 } as const;
 
 /** The exit code of an exam. A run failure takes precedence over a mismatch. An interrupted exam is never a success. */
 export function exitCodeOf({ totals, stale_entries }: Exam, isInterrupted = false): number {
-  if (totals.trouble > 0) return EXIT.trouble;
+  if (totals.trouble > 0) return EXIT.noVerdict;
   const isWrong = totals.failed + totals.unexpectedly_passed + stale_entries.length > 0;
   if (isWrong) return EXIT.divergence;
-  return isInterrupted ? EXIT.trouble : EXIT.match;
+  return isInterrupted ? EXIT.noVerdict : EXIT.match;
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Row } from "../../src/cli/exam/examine.ts";
 import { KnownFailing } from "../../src/cli/exam/known_failing.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Case } from "../../src/report/exam/exam.ts";
-import { caseOf, mismatch, trouble } from "../report/exams.ts";
+import { caseOf, mismatch, runFailure } from "../report/exams.ts";
 
 /** `mismatch`, the report of every failure here, diverges in this field. */
 const FIELD = "nodes[0].last_committed.epoch";
@@ -15,7 +15,7 @@ const failed = (name: string): Case => caseOf(name, "failed", { report: mismatch
 const byHash = (name: string): Case =>
   caseOf(name, "failed", { report: { ...mismatch, first_divergence: null, differences: null } });
 const gone = (name: string): Case =>
-  caseOf(name, "trouble", { trouble: trouble("crashed", "it crashed") });
+  caseOf(name, "trouble", { trouble: runFailure("crashed", "it crashed") });
 
 function check(text: string, given: readonly Case[], others: readonly string[] = []) {
   const list = new KnownFailing(text, "list.txt");

@@ -20,7 +20,7 @@ import {
 const PATIENCE = 30_000;
 const IMPATIENCE = 150;
 
-type Troubled = Extract<Awaited<ReturnType<typeof runProgram>>, { kind: "trouble" }>;
+type FailedRun = Extract<Awaited<ReturnType<typeof runProgram>>, { kind: "trouble" }>;
 
 function timed(program: string, timeoutMilliseconds = PATIENCE) {
   return { program, timeoutMilliseconds };
@@ -175,13 +175,13 @@ describe.concurrent("runProgram reports", () => {
   });
 
   test("a syntax error in the command, with the shell's message", async () => {
-    const { trouble } = (await runProgram(timed("./it's.x"), "--seed 1")) as Troubled;
+    const { trouble } = (await runProgram(timed("./it's.x"), "--seed 1")) as FailedRun;
     expect(trouble).toMatchObject({ kind: "not-started", stderr: expect.stringMatching(/\w/) });
     expect(trouble.message).toMatch(/^the shell cannot read the command: .*(quote|matching)/);
   });
 
   test("a file of the current folder that is given without ./", async () => {
-    const { trouble } = (await runProgram(timed("package.json --x"), "")) as Troubled;
+    const { trouble } = (await runProgram(timed("package.json --x"), "")) as FailedRun;
     expect(trouble.message).toContain("expected ./package.json, a file of this folder");
   });
 

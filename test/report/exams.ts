@@ -90,7 +90,7 @@ export function caseOf(name: string, outcome: Case["outcome"], rest: Partial<Cas
   };
 }
 
-export function trouble(kind: RunFailure["kind"], message: string, stderr = ""): RunFailure {
+export function runFailure(kind: RunFailure["kind"], message: string, stderr = ""): RunFailure {
   return { kind, message, stderr };
 }
 
@@ -128,7 +128,7 @@ export async function everyOutcome(): Promise<Exam> {
       caseOf("zab/A", "passed", { report: match, seconds: 0.25 }),
       caseOf("zab/B", "failed", { report: mismatch, seconds: 1.5 }),
       caseOf("zab/C", "trouble", {
-        trouble: trouble("crashed", "the program was killed by SIGSEGV", "panic\n  at main\n"),
+        trouble: runFailure("crashed", "the program was killed by SIGSEGV", "panic\n  at main\n"),
         seconds: 0,
       }),
       caseOf("zab/D", "known-failing", { report: mismatch, note: "it is listed as known to fail" }),
@@ -166,7 +166,7 @@ export async function hostile(): Promise<Exam> {
       caseOf(`4 ${HOSTILE_LINES}`, "failed", { ...evil, report: forged }),
       caseOf(`5 ${HOSTILE_LINES}`, "trouble", {
         ...evil,
-        trouble: trouble("bad-output", HOSTILE_LINES, HOSTILE_LINES.repeat(9)),
+        trouble: runFailure("bad-output", HOSTILE_LINES, HOSTILE_LINES.repeat(9)),
       }),
       caseOf(`6 ${HOSTILE_LINES}`, "known-failing", { ...evil, report: payload }),
       caseOf(`7 ${HOSTILE_LINES}`, "unexpectedly-passed", { ...evil, report: match }),
@@ -182,7 +182,7 @@ export function many(number: number): Exam {
   return examOf(
     Array.from({ length: number }, (_, i) => [
       caseOf(`zab/bad-${i}`, "failed", { report: mismatch }),
-      caseOf(`zab/gone-${i}`, "trouble", { trouble: trouble("timed-out", "it took too long") }),
+      caseOf(`zab/gone-${i}`, "trouble", { trouble: runFailure("timed-out", "it took too long") }),
     ]).flat(),
   );
 }

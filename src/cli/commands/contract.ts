@@ -45,6 +45,6 @@ export async function run(call: Invocation): Promise<number> {
   const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
   writeFormats(line, RENDERINGS, contract);
   const { trouble, broken } = contract.totals;
-  if (trouble > 0) return EXIT.trouble;
+  if (trouble > 0) return EXIT.noVerdict;
   return broken > 0 ? EXIT.divergence : EXIT.match;
 }

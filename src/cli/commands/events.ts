@@ -54,7 +54,7 @@ async function compared(line: CommandLine, scenario: Scenario, range: EventRange
   if ("trouble" in report) {
     const { message, stderr } = report.trouble;
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());
-    return EXIT.trouble;
+    return EXIT.noVerdict;
   }
   writeFormats(line, RENDERINGS, scenario, report, line.has("details"));
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;

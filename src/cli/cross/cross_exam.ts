@@ -96,5 +96,5 @@ export function writeCrossExam<One extends NamedCase>(
     ...(notes.length > 0 && { notes }),
   });
   writeOutputs(line, exam, (paint, isDetailed) => renderExamText(exam, { paint, isDetailed }));
-  return cases.length === 0 ? EXIT.trouble : exitCodeOf(exam, interruption.isOver);
+  return cases.length === 0 ? EXIT.noVerdict : exitCodeOf(exam, interruption.isOver);
 }

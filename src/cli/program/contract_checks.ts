@@ -77,7 +77,7 @@ async function checkHash(runner: Examined): Promise<Printed | null> {
   const promise = "64 lower-case hex digits and nothing else on standard output";
   const plain = await runner.run(flags);
   if (plain.kind === "trouble") {
-    runner.addCheck("hash", promise, flags, troubled(plain));
+    runner.addCheck("hash", promise, flags, failureFinding(plain));
     return null;
   }
   const hash = await readPrintedHash(scenario, plain.stdout);
@@ -104,7 +104,7 @@ async function checkOrder(runner: Examined, plain: Buffer): Promise<void> {
     "any-order",
     "the order of the flags makes no difference",
     reversed,
-    result.kind === "trouble" ? troubled(result) : finding,
+    result.kind === "trouble" ? failureFinding(result) : finding,
   );
 }
 
@@ -115,7 +115,7 @@ async function checkDumps(
 ): Promise<boolean> {
   const { flags, steps, lab } = runner.scenario;
   const agreesWithHash = async (result: ProgramResult): Promise<Finding> => {
-    if (result.kind === "trouble") return troubled(result);
+    if (result.kind === "trouble") return failureFinding(result);
     const sha256 = await sha256Hex(result.stdout);
     if (sha256 === hash.sha256) return PASSED;
     if (hash.sha256 === null) return broken("no hash was printed to compare it with");
@@ -154,7 +154,7 @@ async function checkDigests(runner: Examined, hasDumpAfter: boolean): Promise<vo
   const validator = new ListingForm([middle, last]);
   const digests = await runner.run(listing, (chunk) => validator.push(chunk));
   if (digests.kind === "trouble") {
-    const finding = isRefusal(digests) ? absent("--digests") : troubled(digests);
+    const finding = isRefusal(digests) ? absent("--digests") : failureFinding(digests);
     runner.addCheck("digests", formPromise, listing, finding);
     return;
   }
@@ -185,7 +185,7 @@ async function checkEvents(runner: Examined): Promise<void> {
   const validator = new EventsForm(scenario, range);
   const printed = await runner.run(args, (chunk) => validator.push(chunk));
   if (printed.kind === "trouble") {
-    const finding = isRefusal(printed) ? absent("--events") : troubled(printed);
+    const finding = isRefusal(printed) ? absent("--events") : failureFinding(printed);
     runner.addCheck("events", promise, args, finding);
     return;
   }
@@ -201,7 +201,7 @@ async function checkEvents(runner: Examined): Promise<void> {
     "--events-from and --events-until select lines of --events",
     partArgs,
     part.kind === "trouble"
-      ? troubled(part)
+      ? failureFinding(part)
       : isSame
         ? PASSED
         : broken("the lines differ from those of --events"),
@@ -218,7 +218,7 @@ function isRefusal(result: ProgramResult): boolean {
   return result.kind === "trouble" && result.trouble.kind === "refused";
 }
 
-function troubled(result: ProgramResult): Finding {
+function failureFinding(result: ProgramResult): Finding {
   if (result.kind !== "trouble") return { outcome: "trouble", message: "" };
   const { message, stderr } = result.trouble;
   // Adds the last line that the program or the shell printed.
@@ -235,7 +235,7 @@ function refused(result: ProgramResult): Finding {
   if (result.kind === "output") return broken("the program ended with exit code 0; expected 2");
   const { kind, stderr } = result.trouble;
   if (kind === "crashed" && result.ending) return broken(otherEnd(result.ending, 2));
-  if (kind !== "refused") return troubled(result);
+  if (kind !== "refused") return failureFinding(result);
   return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : PASSED;
 }
 
@@ -256,7 +256,7 @@ async function agreesWithDigest(
   const dumps: Buffer[] = [];
   for (const { flags } of parts) {
     const result = await ask(`${flags} --dump-after ${step}`);
-    if (result.kind === "trouble") return troubled(result);
+    if (result.kind === "trouble") return failureFinding(result);
     dumps.push(result.stdout);
   }
   const sha256 = await sha256Hex(Buffer.concat(dumps));

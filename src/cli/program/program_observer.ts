@@ -96,10 +96,10 @@ export class ProgramObserver {
     this.run.add(flags);
     const nothing = { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
     const printed = await runProgram(this.timed, flags);
-    if (printed.kind === "trouble") return this.troubled(nothing, flags, printed.trouble);
+    if (printed.kind === "trouble") return this.addFailure(nothing, flags, printed.trouble);
     const hash = await readPrintedHash(scenario, printed.stdout);
     if (hash.kind === "bad-output") {
-      return this.troubled(nothing, flags, badOutput(hash.message, printed.stderr));
+      return this.addFailure(nothing, flags, badOutput(hash.message, printed.stderr));
     }
     const final = { ...nothing, sha256: hash.sha256 };
     if (steps === 0 || steps > LIMITS.kept_lines) return final;
@@ -116,13 +116,13 @@ export class ProgramObserver {
     const listing = await runProgram(this.timed, args);
     if (listing.kind === "trouble") {
       if (listing.trouble.kind === "refused") this.lacksDigests = true;
-      else this.troubled(final, args, listing.trouble);
+      else this.addFailure(final, args, listing.trouble);
       return final;
     }
     const parseError = digestsParseError(listing.stdout, steps);
     if (parseError !== null) {
       const message = `--digests prints invalid output: ${parseError}`;
-      return this.troubled(final, args, badOutput(message, listing.stderr));
+      return this.addFailure(final, args, badOutput(message, listing.stderr));
     }
     const lines = listing.stdout.toString("latin1").trimEnd().split("\n");
     return {
@@ -140,7 +140,7 @@ export class ProgramObserver {
     return null;
   }
 
-  private troubled(seen: Seen, flags: string, trouble: RunFailure): Seen {
+  private addFailure(seen: Seen, flags: string, trouble: RunFailure): Seen {
     if (!this.isOver()) this.trouble.push({ scenario: seen.scenario, flags, trouble });
     return seen;
   }

@@ -82,7 +82,7 @@ export async function randomRecordedLab(
 function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
   const all = exams.flatMap(({ random }) => random ?? []);
   if (all.some(({ differed }) => differed > 0)) return EXIT.divergence;
-  return isInterrupted || all.some(({ agreed }) => agreed === 0) ? EXIT.trouble : EXIT.match;
+  return isInterrupted || all.some(({ agreed }) => agreed === 0) ? EXIT.noVerdict : EXIT.match;
 }
 
 /** Prints the flags of the runs that `--list` asks for. */
