@@ -82,10 +82,10 @@ const STATES: Readonly<Record<string, State>> = {
   "verify-digests": {
     address: "#verify?lab=zab&scenario=D",
     async reach(page) {
-      const listing = (await (await fetch(`${oracle.url}/v1/labs/zab/digests?scenario=D`)).text())
+      const digests = (await (await fetch(`${oracle.url}/v1/labs/zab/digests?scenario=D`)).text())
         .split("\n")
         .map((line, i) => (i < 40 ? line : line.replace(/^(\d+ )./, "$10")));
-      await dropFile(page, "digests.txt", new TextEncoder().encode(listing.join("\n")));
+      await dropFile(page, "digests.txt", new TextEncoder().encode(digests.join("\n")));
       await waitFor(".result .verdict")(page);
     },
   },

@@ -130,7 +130,7 @@ async function evidenceOf(
         return { step, sha256, of: "digest" as const, agrees };
       });
       const final = { sha256: seen.final, agrees: seen.final === expected.final };
-      cases.push({ scenario, final, listing: null, states });
+      cases.push({ scenario, final, digestsHash: null, states });
     }
   } catch (error) {
     if (error instanceof MutantEnded || error instanceof WorkLimitError) return null;

@@ -26,8 +26,8 @@ import { ambiguousScenarios, bugVariantsOf } from "./support/mutation.ts";
 import {
   foundBefore,
   killsOfScenarios,
-  listingsOf,
   prepare,
+  publishedDigestHashes,
   suiteFileOf,
   suiteOf,
   writeSuites,
@@ -143,7 +143,7 @@ async function write(lab: Lab, file: string): Promise<void> {
     : scenariosOf(before.thorough.scenarios);
   const rare = rareOf(lab, [...others, ...own]);
   const found = {
-    listings: await listingsOf(lab),
+    digestHashes: await publishedDigestHashes(lab),
     catalogue,
     thorough: await suiteOf(before.thorough, [...own, ...rare], "T"),
   };

@@ -30,7 +30,7 @@ export function scoresOf(
   tried: number,
   { classes, scenarios, random }: Pick<MutationTable, "classes" | "scenarios" | "random">,
 ): Record<string, MutationScore> {
-  const isOtherListing = (letter: string): boolean => letter === "l" || isOtherDump(letter);
+  const hasWrongDigests = (letter: string): boolean => letter === "l" || isOtherDump(letter);
   const count = (isCounted: (row: MutationClassRow) => boolean): number =>
     classes.filter(isCounted).reduce((sum, { members }) => sum + members.length, 0);
   const scores: Record<string, MutationScore> = {};
@@ -43,7 +43,7 @@ export function scoresOf(
       tried,
       seen: count(() => true),
       by_dump: countShown(isOtherDump),
-      by_listing: countShown(isOtherListing),
+      by_listing: countShown(hasWrongDigests),
       random,
       by_scenario: Object.fromEntries(
         columns.map((column) => [

@@ -17,11 +17,11 @@ export async function lastQuestion(lab: Lab, id: string): Promise<string> {
   for (let i = 0; i < QUESTIONS; i++) {
     const { next } = await explain(lab, [...seen.values()], { fresh_work: LIMITS.fresh_work });
     for (const scenario of next?.scenarios ?? []) {
-      const { dump_sha256, listing_sha256, digests } = await seenOf(program(scenario));
+      const { dump_sha256, digests_sha256, digests } = await seenOf(program(scenario));
       seen.set(scenario.flags, {
         scenario,
         sha256: dump_sha256,
-        digests_sha256: listing_sha256,
+        digests_sha256,
         digests: next?.kind === "listings" ? digests : null,
       });
     }

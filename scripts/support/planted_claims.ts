@@ -26,7 +26,7 @@ export interface Claim {
 export interface WrongAnswer {
   readonly scenario: Scenario;
   readonly dump: Uint8Array | null;
-  readonly listing: Uint8Array | null;
+  readonly digests: Uint8Array | null;
 }
 
 /** A scenario, a program's output for it, and the expected output. */
@@ -45,8 +45,8 @@ export class Engine {
 
   /** The explanations for the wrong output of one scenario, best first. */
   explainOutput(output: WrongAnswer): Promise<readonly Claim[]> {
-    const { scenario, dump, listing } = output;
-    const hashes = [dump, listing].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
+    const { scenario, dump, digests } = output;
+    const hashes = [dump, digests].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
     return this.cache.getOrCompute(keyOf([scenario.command, ...hashes]), () =>
       claimsOfAnswer(output),
     );
@@ -74,13 +74,13 @@ function expectedOf(scenario: Scenario): Promise<Expected> {
 }
 
 /** Explains the digests first, which are most informative, and then the dump, which most people send. */
-async function claimsOfAnswer({ scenario, dump, listing }: WrongAnswer): Promise<readonly Claim[]> {
+async function claimsOfAnswer({ scenario, dump, digests }: WrongAnswer): Promise<readonly Claim[]> {
   const claims: Claim[] = [];
-  if (listing !== null) {
+  if (digests !== null) {
     const { diagnosis } = await checkDigests(
       scenario,
       wholeRun(scenario),
-      (push) => push(listing),
+      (push) => push(digests),
       {
         limits: { lines: scenario.steps + 2, hashed_bytes: Number.MAX_SAFE_INTEGER },
       },
@@ -122,7 +122,7 @@ async function claimsOfProgram(
         cases: answered.map(({ scenario, printed, expected }) => ({
           scenario,
           final: seen(printed.hash, expected.hash),
-          listing: seen(printed.listing, expected.listing),
+          digestsHash: seen(printed.listing, expected.listing),
           states: [],
         })),
       },
@@ -141,10 +141,10 @@ async function claimsOfProgram(
 /** The program's output for the scenarios, omitting failed runs. */
 async function observed(built: Built, scenarios: readonly Scenario[]): Promise<Observation[]> {
   const hashes = await printedBy(built, scenarios, "hash");
-  const listings = await printedBy(built, scenarios, "listing");
+  const digestHashes = await printedBy(built, scenarios, "listing");
   const events = await printedBy(built, scenarios, "events");
   return scenarios.flatMap((scenario, i) => {
-    const [sha256, digests_sha256] = [hashes[i] as string, listings[i] as string];
+    const [sha256, digests_sha256] = [hashes[i] as string, digestHashes[i] as string];
     if (sha256 === RUN_FAILED || digests_sha256 === RUN_FAILED) return [];
     const observation = { scenario, sha256, digests_sha256, digests: null };
     return [

@@ -101,14 +101,14 @@ async function casesOfSuite(
 ): Promise<SeenCase[]> {
   const cases: SeenCase[] = [];
   const hashes = await printedBy(built, scenarios, "hash");
-  const listings = await printedBy(built, scenarios, "listing");
+  const digestHashes = await printedBy(built, scenarios, "listing");
   for (const [i, scenario] of scenarios.entries()) {
-    const printed = { hash: hashes[i] as string, listing: listings[i] as string };
-    const [hash, listing] = [
+    const printed = { hash: hashes[i] as string, listing: digestHashes[i] as string };
+    const [hash, digests] = [
       await expectedHashes.get(scenario, "hash"),
       await expectedHashes.get(scenario, "listing"),
     ];
-    cases.push({ scenario, printed, expected: { hash, listing } });
+    cases.push({ scenario, printed, expected: { hash, listing: digests } });
   }
   return cases;
 }
@@ -153,6 +153,6 @@ async function answerIn(
 ): Promise<WrongAnswer> {
   const wrong = (what: keyof Printed, mode: "--dump" | "--digests") =>
     printed[what] === expected[what] ? null : output(built.program, scenario.flags, mode);
-  const [dump, listing] = [await wrong("hash", "--dump"), await wrong("listing", "--digests")];
-  return { scenario, dump, listing };
+  const [dump, digests] = [await wrong("hash", "--dump"), await wrong("listing", "--digests")];
+  return { scenario, dump, digests };
 }

@@ -150,13 +150,13 @@ export class Right {
 
   get(scenario: Scenario, what: keyof Printed): Promise<string> {
     return this.cache.getOrCompute(`${scenario.command} ${what}`, () => {
-      const listing = createHash("sha256");
+      const digestsHash = createHash("sha256");
       const run = scenario.start();
       for (let step = 0; step < run.steps; step++) {
         run.step();
-        if (what === "listing") listing.update(`${step} ${sha256(run.digestInput())}\n`);
+        if (what === "listing") digestsHash.update(`${step} ${sha256(run.digestInput())}\n`);
       }
-      return what === "listing" ? listing.digest("hex") : sha256(run.dump());
+      return what === "listing" ? digestsHash.digest("hex") : sha256(run.dump());
     });
   }
 

@@ -30,7 +30,7 @@ export type FoundSuite = Pick<Suite, "version" | "scenarios">;
 
 export interface FoundSuites {
   /** The hashes of the published scenarios' digests, by scenario id. */
-  readonly listings: SuiteData["listings"];
+  readonly digestHashes: SuiteData["listings"];
   readonly catalogue: FoundSuite;
   /** Without the scenarios of the other suites. */
   readonly thorough: FoundSuite;
@@ -81,7 +81,7 @@ export function writeSuites(
   const isUnchanged = catalogue.version === before.catalogue.version;
   const earlier = isUnchanged ? earlierOf(before.thorough, thorough) : {};
   writeData(file, {
-    listings: found.listings,
+    listings: found.digestHashes,
     catalogue,
     thorough: { version: thorough.version, earlier, scenarios: thorough.scenarios },
     kills: Object.fromEntries(Object.entries(kills).map(([bug, rows]) => [bug, rows.join(" ")])),
@@ -134,9 +134,9 @@ export function foundBefore(lab: Lab): FoundSuites {
     if (suite === null) return NOT_SEARCHED;
     return { version: suite.version, scenarios: own.get(suite) ?? [] };
   };
-  const listings = lab.scenarios.map(({ id, digests_sha256 }) => [id, digests_sha256] as const);
+  const digestHashes = lab.scenarios.map(({ id, digests_sha256 }) => [id, digests_sha256] as const);
   return {
-    listings: Object.fromEntries(listings),
+    digestHashes: Object.fromEntries(digestHashes),
     catalogue: currentSuite("catalogue"),
     thorough: currentSuite("thorough"),
   };
@@ -167,12 +167,12 @@ export async function suiteOf(
 }
 
 /** The hashes of the published scenarios' digests. */
-export async function listingsOf(lab: Lab): Promise<FoundSuites["listings"]> {
-  const listings: Record<string, string> = {};
+export async function publishedDigestHashes(lab: Lab): Promise<FoundSuites["digestHashes"]> {
+  const digestHashes: Record<string, string> = {};
   for (const scenario of lab.scenarios) {
-    listings[scenario.id] = await digestsSha256(scenarioOfSuite(lab, scenario));
+    digestHashes[scenario.id] = await digestsSha256(scenarioOfSuite(lab, scenario));
   }
-  return listings;
+  return digestHashes;
 }
 
 /** Runs every known bug of the lab in the scenarios. Returns nothing if there are no scenarios. */

@@ -45,7 +45,7 @@ const SHOWN_ENOUGH = 6;
 /** The mutations that a scenario reveals, by the final dump or only by the digests. */
 interface Shown {
   readonly dump: readonly number[];
-  readonly listing: readonly number[];
+  readonly digests: readonly number[];
 }
 
 interface Candidate {
@@ -64,7 +64,7 @@ export function searchThorough(
   const all = Array.from({ length: mutations.count }, (_, i) => i + 1);
 
   const byDump = new Set<number>();
-  const byListing = new Set<number>();
+  const byDigests = new Set<number>();
   options.base.forEach((scenario, i) => {
     options.progress(`${lab.id}: scenario ${i + 1} of ${options.base.length} of the other suites`);
     const shown = cache.getOrCompute(scenario.flags, () =>
@@ -75,10 +75,10 @@ export function searchThorough(
       ),
     );
     for (const number of shown.dump) byDump.add(number);
-    for (const number of shown.listing) byListing.add(number);
+    for (const number of shown.digests) byDigests.add(number);
   });
   const baseByDump = new Set(byDump);
-  const isBaseListing = new Set(byListing);
+  const baseByDigests = new Set(byDigests);
 
   const open = all.filter((number) => !baseByDump.has(number));
   const times = new Map<number, number>();
@@ -98,37 +98,37 @@ export function searchThorough(
       byDump.add(number);
       times.set(number, (times.get(number) ?? 0) + 1);
     }
-    for (const number of shown.listing) byListing.add(number);
+    for (const number of shown.digests) byDigests.add(number);
     if (i % 20 === 0) {
       const left = open.filter((number) => !byDump.has(number)).length;
       options.progress(
-        `${lab.id}: candidate ${i} of ${options.candidates}; ${left} mutations in no dump, ${byDump.size + onlyIn(byListing, byDump)} seen`,
+        `${lab.id}: candidate ${i} of ${options.candidates}; ${left} mutations in no dump, ${byDump.size + onlyIn(byDigests, byDump)} seen`,
       );
     }
   }
 
   const isTarget = (number: number, shows: "dump" | "listing"): boolean =>
-    shows === "dump" ? !baseByDump.has(number) : !byDump.has(number) && !isBaseListing.has(number);
+    shows === "dump" ? !baseByDump.has(number) : !byDump.has(number) && !baseByDigests.has(number);
   const candidates = found.map(
-    ({ scenario, dump, listing }): Candidate => ({
+    ({ scenario, dump, digests }): Candidate => ({
       scenario,
       targets: new Set([
         ...dump.filter((number) => isTarget(number, "dump")).map((number) => `d${number}`),
-        ...listing.filter((number) => isTarget(number, "listing")).map((number) => `l${number}`),
+        ...digests.filter((number) => isTarget(number, "listing")).map((number) => `l${number}`),
       ]),
     }),
   );
   const chosen = withoutSuperfluous(greedy(candidates, options.max));
   const shownBy = new Set(chosen.flatMap(({ targets }) => [...targets]));
   const dump = baseByDump.size + [...shownBy].filter((target) => target.startsWith("d")).length;
-  const shownListing = [...byListing].filter(
-    (number) => !byDump.has(number) && (isBaseListing.has(number) || shownBy.has(`l${number}`)),
+  const shownByDigests = [...byDigests].filter(
+    (number) => !byDump.has(number) && (baseByDigests.has(number) || shownBy.has(`l${number}`)),
   ).length;
   return {
     scenarios: chosen.map(({ scenario }) => scenario),
     candidates: found.length,
-    seen: { dump: byDump.size, all: byDump.size + onlyIn(byListing, byDump) },
-    shown: { dump, all: dump + shownListing },
+    seen: { dump: byDump.size, all: byDump.size + onlyIn(byDigests, byDump) },
+    shown: { dump, all: dump + shownByDigests },
   };
 }
 
@@ -189,5 +189,5 @@ function shownIn(scenario: Scenario, mutations: Mutations, numbers: readonly num
   const outcomes = numbers.map((number) => [number, runner.outcomeOf(number)] as const);
   const withOutcome = (what: string): number[] =>
     outcomes.flatMap(([number, outcome]) => (outcome === what ? [number] : []));
-  return { dump: withOutcome("dump"), listing: withOutcome("listing") };
+  return { dump: withOutcome("dump"), digests: withOutcome("listing") };
 }

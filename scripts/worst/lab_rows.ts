@@ -7,9 +7,9 @@ import { DUMP, GOALS, type Row, TEXT } from "./row.ts";
 
 const MILLION_KEYS = "seed=1&ops=1000000&keys=4294967295";
 const NOTHING_COMMITS = `${MILLION_KEYS}&workload=partition&cut=0&cut_from=0&cut_until=1000000`;
-const listing = (from: number, lines: number): string =>
+const zeroDigests = (from: number, lines: number): string =>
   Array.from({ length: lines }, (_, i) => `${from + i} ${"0".repeat(64)}\n`).join("");
-const hashes = (from: number): string => listing(from, LIMITS.bisect_digests);
+const hashes = (from: number): string => zeroDigests(from, LIMITS.bisect_digests);
 
 /** Cuts all links between three nodes for a while. */
 const ALL_CUT = [0, 1, 2]
@@ -168,7 +168,7 @@ function rowsOfLogs(id: string): Row[] {
     {
       name: `${id} digests/verify of the same`,
       path: `${base}/digests/verify?seed=7&nodes=5&rounds=20000&proposals=1000`,
-      body: () => listing(0, LIMITS.digest_lines),
+      body: () => zeroDigests(0, LIMITS.digest_lines),
       headers: TEXT,
     },
     {
@@ -207,7 +207,7 @@ export const LAB_ROWS: readonly Row[] = [
   {
     name: "kv digests/verify of the same",
     path: `/v1/labs/kv/digests/verify?${NOTHING_COMMITS}`,
-    body: () => listing(980_000, LIMITS.digest_lines),
+    body: () => zeroDigests(980_000, LIMITS.digest_lines),
     headers: TEXT,
   },
   {

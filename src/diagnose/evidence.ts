@@ -20,7 +20,7 @@ export interface CaseEvidence {
   /** The hash of the scenario's dump; null if unknown. */
   readonly final: SeenHash | null;
   /** The hash of the whole output of --digests; null if unknown, or if `states` has its lines. */
-  readonly listing: SeenHash | null;
+  readonly digestsHash: SeenHash | null;
   /** Single states, sorted by step. */
   readonly states: readonly SeenState[];
   /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
@@ -39,8 +39,8 @@ export interface SeenState extends SeenHash {
 }
 
 /** All hashes of one scenario. */
-function seenIn({ final, listing, states }: CaseEvidence): readonly SeenHash[] {
-  return [...states, ...[final, listing].filter((one) => one !== null)];
+function seenIn({ final, digestsHash, states }: CaseEvidence): readonly SeenHash[] {
+  return [...states, ...[final, digestsHash].filter((one) => one !== null)];
 }
 
 /** Whether any hash of the case is wrong. */
@@ -49,8 +49,8 @@ export function isWrong(one: CaseEvidence): boolean {
 }
 
 /** Whether the state after every step is known. */
-export function isWhole({ scenario, listing, states }: CaseEvidence): boolean {
-  if (listing !== null) return true;
+export function isWhole({ scenario, digestsHash, states }: CaseEvidence): boolean {
+  if (digestsHash !== null) return true;
   const steps = new Set(states.flatMap(({ step, of }) => (of === "digest" ? [step] : [])));
   return scenario.steps > 0 && steps.size === scenario.steps;
 }
@@ -80,8 +80,8 @@ export function extentOf({ cases }: Evidence): EvidenceExtent {
 /** Whether the program was run in all scenarios of the lab's suites. */
 export function isSuiteSeen({ lab, cases }: Evidence): boolean {
   const seen = new Set(
-    cases.flatMap(({ scenario: { listed, after }, final, listing }) =>
-      listed !== null && after === null && (final ?? listing) !== null ? [listed.id] : [],
+    cases.flatMap(({ scenario: { listed, after }, final, digestsHash }) =>
+      listed !== null && after === null && (final ?? digestsHash) !== null ? [listed.id] : [],
     ),
   );
   return listedScenarios(lab).every(({ id }) => seen.has(id));

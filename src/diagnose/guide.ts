@@ -61,7 +61,7 @@ export class Guide {
   /** The work of the correct run. */
   readonly work: number;
   private readonly checkpoints: readonly Checkpoint[];
-  private readonly listing: string | null;
+  private readonly digestsHash: string | null;
   private readonly runs: ChangedRuns;
   private readonly budget: WorkLeft;
   private readonly runContext: RunContext | undefined;
@@ -75,7 +75,7 @@ export class Guide {
       readonly runContext: RunContext | undefined;
     },
   ) {
-    const { scenario, states, final, listing } = seen;
+    const { scenario, states, final, digestsHash } = seen;
     this.scenario = scenario;
     this.isWrong = isWrong(seen);
     this.work = work;
@@ -83,7 +83,7 @@ export class Guide {
     const end = { step: after ?? steps - 1, of: "dump" as const, isEnd: after === null };
     const finalCheckpoints = final === null ? [] : [{ ...final, ...end }];
     this.checkpoints = [...states, ...finalCheckpoints].toSorted((a, b) => a.step - b.step);
-    this.listing = listing?.sha256 ?? null;
+    this.digestsHash = digestsHash?.sha256 ?? null;
     this.runs = context.runs;
     this.budget = context.budget;
     this.runContext = context.runContext;
@@ -162,7 +162,7 @@ export class Guide {
     base: Profile | null,
     fingerprints: number[] | null,
   ): Promise<Agreement> {
-    const total = this.checkpoints.length + (this.listing === null ? 0 : 1);
+    const total = this.checkpoints.length + (this.digestsHash === null ? 0 : 1);
     let agreeing = 0;
     let run: Run | null = null;
     let units = 0;
@@ -189,10 +189,10 @@ export class Guide {
         if ((await stateSha256(state)) !== sha256) return divergedAt(step);
         agreeing++;
       }
-      if (this.listing !== null) {
+      if (this.digestsHash !== null) {
         run.release?.();
         units += this.work;
-        if ((await this.listingOf(parts)) !== this.listing)
+        if ((await this.hashDigests(parts)) !== this.digestsHash)
           return divergedAt(this.scenario.steps - 1);
         agreeing++;
       }
@@ -235,7 +235,7 @@ export class Guide {
     return true;
   }
 
-  private async listingOf(parts: readonly ChangedPart[]): Promise<string> {
+  private async hashDigests(parts: readonly ChangedPart[]): Promise<string> {
     const run = this.start(parts);
     const hashes = new StateHashes(run, {
       runContext: this.runContext,

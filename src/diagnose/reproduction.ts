@@ -300,7 +300,7 @@ class Reproducer {
 
   private async matchesHashes(
     run: Run,
-    { scenario, states, final, listing }: CaseEvidence,
+    { scenario, states, final, digestsHash }: CaseEvidence,
   ): Promise<boolean> {
     const hashes: Readonly<Record<StateKind, StateHashes>> = {
       dump: this.hashes(run, (state) => state.dump()),
@@ -308,7 +308,7 @@ class Reproducer {
     };
     const lines: string[] = [];
     const list = async (until: number): Promise<void> => {
-      if (listing === null) return;
+      if (digestsHash === null) return;
       for (let step = lines.length; step < until; step++) {
         lines.push(`${step} ${await hashes.digest.after(step)}\n`);
       }
@@ -321,9 +321,9 @@ class Reproducer {
       await list(step + 1);
       if ((await hashes[of].after(step)) !== sha256) return false;
     }
-    if (listing === null) return true;
+    if (digestsHash === null) return true;
     await list(run.steps);
-    return (await textSha256(lines.join(""))) === listing.sha256;
+    return (await textSha256(lines.join(""))) === digestsHash.sha256;
   }
 
   private hashes(run: Run, bytesOf: (run: Run) => Uint8Array): StateHashes {
@@ -339,16 +339,17 @@ function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   const { listed, after } = seen.scenario;
   const known = listed === null ? null : hypothesis.precomputedOutcome(listed.id);
   if (known === null) return false;
-  const { final, listing, states } = seen;
+  const { final, digestsHash, states } = seen;
   // The hypothesis makes no difference in this scenario.
   if (known === ".") return isWrong(seen);
   // The run hangs or crashes, so it has neither a final dump nor complete digests.
-  if (known === "e" || known === "c") return (final !== null && after === null) || listing !== null;
-  if (listing?.agrees === true) return true;
+  if (known === "e" || known === "c")
+    return (final !== null && after === null) || digestsHash !== null;
+  if (digestsHash?.agrees === true) return true;
   if (final === null || after !== null) return false;
   if (final.agrees || known !== "d") return final.agrees === (known === "d");
   // The recorded hashes are of runs that write only the final dump.
-  const isAlone = states.length === 0 && listing === null;
+  const isAlone = states.length === 0 && digestsHash === null;
   return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
 }
 
@@ -360,10 +361,10 @@ function firstWrong(seen: CaseEvidence): CaseEvidence | null {
     return {
       ...seen,
       final: null,
-      listing: null,
+      digestsHash: null,
       states: states.slice(Math.max(0, at - 1), at + 1),
     };
   }
-  if (final !== null && !final.agrees) return { ...seen, listing: null, states: [] };
+  if (final !== null && !final.agrees) return { ...seen, digestsHash: null, states: [] };
   return null;
 }

@@ -199,7 +199,7 @@ interface Listed {
 }
 
 /** Summarizes a report on digests or an event log. May suggest a next step even if no cause was found. */
-export function answerOfListing(
+export function summarizeRunLog(
   { lab, diagnosis, reproduce }: Listed,
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,

@@ -37,7 +37,7 @@ const range = { from: 390_000, until: 395_000, stride: 1 };
 
 describe("long work gives the same result with pauses, and stops if a pause throws:", () => {
   const hashes = [{ step: 399_000, sha256: "0".repeat(64) }];
-  const listing = new TextEncoder().encode(`399000 ${"0".repeat(64)}\n`);
+  const digestBytes = new TextEncoder().encode(`399000 ${"0".repeat(64)}\n`);
   const all = { from: 0, until: long.steps, stride: 1 };
   const run = runOf(ofKv("seed=1&ops=100000&keys=4294967295&workload=default"));
   function* manyKeys(): Work<number> {
@@ -60,7 +60,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     [
       "a listing that is judged",
       20,
-      (runContext) => checkDigests(long, all, (push) => push(listing), { runContext }),
+      (runContext) => checkDigests(long, all, (push) => push(digestBytes), { runContext }),
     ],
     [
       "a trace",

@@ -19,8 +19,8 @@ class Observer {
 
   async observe(scenarios: readonly Scenario[]): Promise<void> {
     for (const scenario of scenarios) {
-      const { dump_sha256: sha256, ...listing } = await seenOf(scenario.start(this.options));
-      const { listing_sha256: digests_sha256, digests } = listing;
+      const { dump_sha256: sha256, ...digestResult } = await seenOf(scenario.start(this.options));
+      const { digests_sha256, digests } = digestResult;
       this.seen.set(scenario.flags, { scenario, sha256, digests_sha256, digests });
     }
   }

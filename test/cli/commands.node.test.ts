@@ -131,14 +131,14 @@ describe("assay expected", () => {
   });
 
   test("writes the hash, the dump and the annotated dump to files", async () => {
-    const [hash, dump, listing] = ["h", "d", "l"].map((name) =>
+    const [hash, dump, annotated] = ["h", "d", "l"].map((name) =>
       join(folder, `expected-${name}`),
     ) as [string, string, string];
-    const line = `expected --lab zab --scenario A --format hash --output ${hash} --format dump --output ${dump} --format annotated --output ${listing}`;
+    const line = `expected --lab zab --scenario A --format hash --output ${hash} --format dump --output ${dump} --format annotated --output ${annotated}`;
     expect(await within(words(line))).toEqual({ code: 0, stdout: "", stderr: "" });
     expect(readFileSync(hash, "utf8")).toBe(HASH_OF_A);
     expect(createHash("sha256").update(readFileSync(dump)).digest("hex")).toBe(HASH_OF_A);
-    expect(readFileSync(listing, "utf8")).toMatch(
+    expect(readFileSync(annotated, "utf8")).toMatch(
       /^0x00 +44 53 45 5a 41 42 30 31 {2}magic = "DSEZAB01"\n/,
     );
   });

@@ -284,7 +284,7 @@ async function oracle(answers: (asked: string) => string | null = () => null) {
     const after = url.searchParams.get("after");
     const scenario = after === null ? D : afterStep(D, after);
     const answer = async (): Promise<unknown> => {
-      if (path === "digests/verify") return local.onListing(scenario, (push) => push(body), true);
+      if (path === "digests/verify") return local.onDigests(scenario, (push) => push(body), true);
       if (path === "bisect") return local.onDumps(scenario, JSON.parse(String(body)).digests);
       const isHash = request.headers["content-type"] === "application/json";
       const checker = new LocalChecker();

@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { type Examination, examine } from "../../src/cli/exam/examine_scenario.ts";
 import { type Fingerprint, fingerprintOf, isAlike } from "../../src/cli/exam/shrink.ts";
 import { stateOracleOf } from "../../src/cli/oracles/oracles.ts";
-import { Listings } from "../../src/cli/program/listings.ts";
+import { DigestChecker } from "../../src/cli/program/listings.ts";
 import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../src/front_door/local_checker.ts";
@@ -22,7 +22,7 @@ const folder = temporaryFolder();
 const ZERO = "0".repeat(64);
 
 /** A scenario's expected digests, corrupted at the steps in `wrong`. */
-async function listing(scenario: Scenario, wrong: readonly number[] = []): Promise<string> {
+async function digestLines(scenario: Scenario, wrong: readonly number[] = []): Promise<string> {
   let text = "";
   for await (const { step, sha256 } of digestsOf(scenario, wholeRun(scenario))) {
     text += `${step} ${wrong.includes(step) ? ZERO : sha256}\n`;
@@ -34,12 +34,15 @@ async function listing(scenario: Scenario, wrong: readonly number[] = []): Promi
 function programOf(name: string, answer: string): Examination {
   const body = `case "$*" in *--digests) ${answer} ;; *) printf ${HASH_OF_A} ;; esac`;
   const program = script(folder, name, body);
-  const listings = new Listings({ program, timeoutMilliseconds: 30_000 }, stateOracleOf(undefined));
-  return { program, checker: new LocalChecker(), timeoutMilliseconds: 30_000, listings };
+  const digestChecker = new DigestChecker(
+    { program, timeoutMilliseconds: 30_000 },
+    stateOracleOf(undefined),
+  );
+  return { program, checker: new LocalChecker(), timeoutMilliseconds: 30_000, digestChecker };
 }
 
 const printing = async (name: string, wrong: readonly number[]): Promise<string> =>
-  `cat ${write(folder, `${name}.txt`, await listing(A, wrong))}`;
+  `cat ${write(folder, `${name}.txt`, await digestLines(A, wrong))}`;
 
 describe("a program with the correct hash", () => {
   test("and correct digests passes", async () => {
@@ -69,7 +72,7 @@ describe("a program with the correct hash", () => {
       "trouble",
     ],
   ])("and --digests output %s: %s", async (name, change, outcome) => {
-    const file = write(folder, `${name.length}.txt`, change(await listing(A)));
+    const file = write(folder, `${name.length}.txt`, change(await digestLines(A)));
     const exam = programOf(`${name.length}.sh`, `cat ${file}`);
     const one = await examine(exam, { name: "x", scenario: A });
     expect(one.outcome).toBe(outcome);
@@ -94,7 +97,7 @@ describe("a program with the correct hash", () => {
     ["a line after the end", 1, "1 line too many after the last tick"],
     ["a line missing at the end", -1, "1 line missing at the end"],
   ])("fails with %s of its digests", async (name, extra_lines, words) => {
-    const right = await listing(A);
+    const right = await digestLines(A);
     const lines = extra_lines > 0 ? `${right}${A.steps} ${ZERO}\n` : right.replace(/[^\n]*\n$/, "");
     const file = write(folder, `${extra_lines}.txt`, lines);
     const exam = programOf(`${extra_lines}.sh`, `cat ${file}`);
@@ -117,7 +120,7 @@ describe("a program with the correct hash", () => {
     expect(one.listing).toBeUndefined();
     if (note === null) expect(one.note).toBeNull();
     else expect(one.note).toContain(note);
-    expect(exam.listings?.isRefused === true).toBe(isRefused);
+    expect(exam.digestChecker?.isRefused === true).toBe(isRefused);
   });
 });
 
@@ -131,15 +134,20 @@ describe("a run with more steps than fit into one response", () => {
     ]),
   );
   const examined = async (endpoint?: string) => {
-    const file = write(folder, "long.txt", await listing(LONG, [20_000]));
+    const file = write(folder, "long.txt", await digestLines(LONG, [20_000]));
     const hash = (await seal(LONG, simulate(LONG))).sha256;
     const answer = `case "$*" in *--digests) cat ${file} ;; *) printf ${hash} ;; esac`;
     const program = script(folder, "long.sh", answer);
-    const listings = new Listings(
+    const digestChecker = new DigestChecker(
       { program, timeoutMilliseconds: 30_000 },
       stateOracleOf(endpoint),
     );
-    const exam = { program, checker: new LocalChecker(), timeoutMilliseconds: 30_000, listings };
+    const exam = {
+      program,
+      checker: new LocalChecker(),
+      timeoutMilliseconds: 30_000,
+      digestChecker,
+    };
     return examine(exam, { name: "x", scenario: LONG });
   };
   const failed = {

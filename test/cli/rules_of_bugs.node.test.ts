@@ -13,16 +13,16 @@ import { eventDivergence } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
-const listingOf = (scenario: Scenario, options: RunOptions = {}): string =>
+const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
   [...listedEvents(scenario, whole(scenario), { options })].join("");
 
 /** The place of the rule that is quoted for a bug's first wrong event; null if no listed scenario shows one. */
 async function placeOf(lab: Lab, bug: string): Promise<string | null> {
   const scenarios = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
   for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps)) {
-    const listing = listingOf(scenario, { bugs: [{ bug, variant: 0 }] });
-    if (listing === listingOf(scenario)) continue;
-    const bytes = new TextEncoder().encode(listing);
+    const eventLog = eventLogOf(scenario, { bugs: [{ bug, variant: 0 }] });
+    if (eventLog === eventLogOf(scenario)) continue;
+    const bytes = new TextEncoder().encode(eventLog);
     const found = await checkEvents(scenario, whole(scenario), async (push) => push(bytes));
     const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
     return first && (quoteOf(eventDivergence(lab, first).rule.paths[0])?.place ?? null);

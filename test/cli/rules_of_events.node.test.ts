@@ -12,7 +12,7 @@ import { eventDivergence } from "../../src/report/exam/fault_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
 /** The rule that is quoted for a program that prints the expected event log, changed by `edit`. */
-async function quoteFor(id: string, edit: (listing: string) => string, areStatesRight: boolean) {
+async function quoteFor(id: string, edit: (eventLog: string) => string, areStatesRight: boolean) {
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");
   const range = { from: 0, until: scenario.steps };
@@ -26,8 +26,8 @@ async function quoteFor(id: string, edit: (listing: string) => string, areStates
 }
 
 /** Sets a number in the first message of a type. */
-const withValue = (type: string, member: string) => (listing: string) =>
-  listing.replace(new RegExp(`("type":"${type}".*${member}":)\\d+`), "$177");
+const withValue = (type: string, member: string) => (eventLog: string) =>
+  eventLog.replace(new RegExp(`("type":"${type}".*${member}":)\\d+`), "$177");
 
 test.each([
   ["raft", "AppendReply", "match", "6. Reply `AppendReply{current_term, true,"],
@@ -63,13 +63,13 @@ test("a wrong value that a new leader proposes again leads to the merging of pro
 });
 
 test("a command that isn't proposed leads to the schedule and to the choice of the leader", async () => {
-  const edit = (listing: string) => listing.replace(/.*"injected".*\n/, "");
+  const edit = (eventLog: string) => eventLog.replace(/.*"injected".*\n/, "");
   expect(await quoteFor("raft", edit, true)).toMatch(/Schedule\..*Inject\./);
 });
 
 test("a missing reply to a newer term leads to the step before the handlers too", async () => {
-  const without = (type: string) => (listing: string) =>
-    listing.replace(new RegExp(`.*"sent".*"${type}".*\\n`), "");
+  const without = (type: string) => (eventLog: string) =>
+    eventLog.replace(new RegExp(`.*"sent".*"${type}".*\\n`), "");
   expect(await quoteFor("raft", without("RequestVoteReply"), true)).toContain("Before any handler");
   expect(await quoteFor("raft", without("AppendReply"), true)).not.toContain("Before any handler");
 });
@@ -87,11 +87,11 @@ test.each([
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 2 --rounds 300 --proposals 1");
   const range = { from: 0, until: scenario.steps };
   let count = 0;
-  const listing = [...listedEvents(scenario, range)]
+  const eventLog = [...listedEvents(scenario, range)]
     .join("")
     .replace(/("sent".*"index":)\d+/g, (all, head) => (count++ === nth ? `${head}77` : all));
   const found = await checkEvents(scenario, range, async (push) =>
-    push(new TextEncoder().encode(listing)),
+    push(new TextEncoder().encode(eventLog)),
   );
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (!first?.expected) throw new Error("the edit changes nothing");
@@ -102,6 +102,6 @@ test.each([
 });
 
 test("nodes that tick in another order lead to the cluster loop", async () => {
-  const edit = (listing: string) => listing.replace(/^(.*\n.*\n)(.*\n.*\n)/, "$2$1");
+  const edit = (eventLog: string) => eventLog.replace(/^(.*\n.*\n)(.*\n.*\n)/, "$2$1");
   expect(await quoteFor("zab", edit, true)).toContain("on every node in ascending id");
 });

@@ -69,7 +69,9 @@ describe("an exam of the thorough suite", () => {
     const small = await programOf(zab, "bug:quorum-minus-one/0");
     const program = only(small, ({ parameters }) => (parameters["nodes"] as number) % 2 === 1);
     const all = await examEvidence(zab, program, "thorough");
-    const wrong = all.cases.filter(({ final, listing }) => !(final?.agrees && listing?.agrees));
+    const wrong = all.cases.filter(
+      ({ final, digestsHash }) => !(final?.agrees && digestsHash?.agrees),
+    );
     expect(wrong.length).toBeGreaterThan(0);
     const ofWrong = await diagnoseEvidence({ lab: zab, cases: wrong }, PATIENT);
     expect(named(ofWrong)).toContain("reproduces: quorum-minus-one");
@@ -103,7 +105,7 @@ test("a change is found even if the wrong run has much more work than the correc
   ]);
   const scenario = legalScenario(zab, quiet) as Scenario;
   const sha256 = await finalOf(program(scenario));
-  const seen = { scenario, final: { sha256, agrees: false }, listing: null, states: [] };
+  const seen = { scenario, final: { sha256, agrees: false }, digestsHash: null, states: [] };
   const { cases } = await examEvidence(zab, program, "published");
   const { candidates } = await diagnoseEvidence({ lab: zab, cases: [...cases, seen] }, PATIENT);
   expect(candidates.flat().map((one) => one.id)).toContain(id);
@@ -171,7 +173,7 @@ test("digests that no bug explains have no finding", async () => {
   const seen = {
     scenario: scenarioById(zab, "D"),
     final: null,
-    listing: null,
+    digestsHash: null,
     states: states ?? [],
   };
   expect((await diagnoseEvidence({ lab: zab, cases: [seen] })).findings).toEqual([]);

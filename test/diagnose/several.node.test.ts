@@ -42,7 +42,7 @@ async function evidenceOf(
       agrees: sha256 === right.digests[step],
     }));
     const final = { sha256: own.dump_sha256, agrees: own.dump_sha256 === right.dump_sha256 };
-    cases.push({ scenario, final, listing: null, states: of === "states" ? states : [] });
+    cases.push({ scenario, final, digestsHash: null, states: of === "states" ? states : [] });
   }
   return { lab, cases };
 }

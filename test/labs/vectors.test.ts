@@ -46,10 +46,10 @@ test.each(
 
 test.each(
   LABS.flatMap((lab) =>
-    fixturesOf(lab, "listings.tsv").map(([file, listings]) => ({ lab, file, listings })),
+    fixturesOf(lab, "listings.tsv").map(([file, digestVectors]) => ({ lab, file, digestVectors })),
   ),
-)("simulates the same digests as in $file", async ({ lab, listings }) => {
-  for (const line of listings.trimEnd().split("\n")) {
+)("simulates the same digests as in $file", async ({ lab, digestVectors }) => {
+  for (const line of digestVectors.trimEnd().split("\n")) {
     const [args, sha256] = line.split("\t") as [string, string];
     expect([args, await digestsSha256(scenarioOfArguments(lab, args))]).toEqual([args, sha256]);
   }

@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
 import type * as z from "zod";
 import olderBisection from "../../fixtures/answers/0.2.0/bisect.json" with { type: "json" };
-import olderListing from "../../fixtures/answers/0.2.0/digests_verify.json" with { type: "json" };
+import olderDigestsReport from "../../fixtures/answers/0.2.0/digests_verify.json" with {
+  type: "json",
+};
 import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
 import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -115,7 +117,7 @@ describe("from an older oracle without schema_version", () => {
   });
 
   test("digest reports and bisect responses are read", () => {
-    expect(readAnswer(digestsReportSchema, olderListing)).toMatchObject({
+    expect(readAnswer(digestsReportSchema, olderDigestsReport)).toMatchObject({
       isRead: true,
       value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },
     });

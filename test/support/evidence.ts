@@ -12,7 +12,7 @@ export interface SeenRun {
   readonly dump_sha256: string;
   /** The digests of all steps. */
   readonly digests: readonly string[];
-  readonly listing_sha256: string;
+  readonly digests_sha256: string;
 }
 
 export async function seenOf(run: Run): Promise<SeenRun> {
@@ -25,7 +25,7 @@ export async function seenOf(run: Run): Promise<SeenRun> {
   return {
     dump_sha256: await stateSha256(run.dump()),
     digests,
-    listing_sha256: await textSha256(text),
+    digests_sha256: await textSha256(text),
   };
 }
 
@@ -58,22 +58,22 @@ export async function examEvidence(
   lab: Lab,
   program: Program,
   suite: string,
-  { listings = true } = {},
+  { listings: withRunLogs = true } = {},
 ): Promise<Evidence> {
   const cases: CaseEvidence[] = [];
   for (const listed of suiteById(lab.suites, suite)?.scenarios ?? []) {
     const scenario = scenarioOfSuite(lab, listed);
-    const seen = listings ? await seenOf(program(scenario)) : null;
+    const seen = withRunLogs ? await seenOf(program(scenario)) : null;
     const final = seen?.dump_sha256 ?? (await finalOf(program(scenario)));
     cases.push({
       scenario,
       final: { sha256: final, agrees: final === listed.sha256 },
-      listing: seen && {
-        sha256: seen.listing_sha256,
-        agrees: seen.listing_sha256 === listed.digests_sha256,
+      digestsHash: seen && {
+        sha256: seen.digests_sha256,
+        agrees: seen.digests_sha256 === listed.digests_sha256,
       },
       states: [],
-      events: listings ? await eventsSha256(lab, program(scenario), undefined) : null,
+      events: withRunLogs ? await eventsSha256(lab, program(scenario), undefined) : null,
     });
   }
   return { lab, cases };
@@ -89,5 +89,5 @@ export async function digestsEvidence(program: Program, scenario: Scenario): Pro
     of: "digest" as const,
     agrees: sha256 === expected[step],
   }));
-  return { lab: scenario.lab, cases: [{ scenario, final: null, listing: null, states }] };
+  return { lab: scenario.lab, cases: [{ scenario, final: null, digestsHash: null, states }] };
 }

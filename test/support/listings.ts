@@ -3,7 +3,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { published } from "./scenarios.ts";
 
 /** The expected output of `--digests` for a published scenario. */
-export async function publishedListing(id: string, scenarioId: string): Promise<string> {
+export async function publishedDigests(id: string, scenarioId: string): Promise<string> {
   const lab = LABS.find((one) => one.id === id);
   if (lab === undefined) throw new Error(`no lab ${id}`);
   const scenario = published(lab, scenarioId);

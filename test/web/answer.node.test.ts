@@ -223,7 +223,7 @@ test("the web UI asks before its verdict if a mutation gives a dump that may be 
   await page.getByText("MISMATCH", { exact: true }).waitFor();
 });
 
-async function listingOf(scenario: Scenario): Promise<Uint8Array> {
+async function digestsFileOf(scenario: Scenario): Promise<Uint8Array> {
   let text = "";
   for await (const { step, sha256 } of digestsOf(scenario, wholeRun(scenario))) {
     text += `${step} ${sha256}\n`;
@@ -251,7 +251,7 @@ test("a program with several bugs gets the nearest scenario, the correct tick an
   await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
   await page.getByText(`Runbook: Assay's row "a node's current_term"`).waitFor();
   expect(await page.getByText("splitmix64").isVisible()).toBe(true);
-  await dropFile(page, "digests.txt", await listingOf(wrong));
+  await dropFile(page, "digests.txt", await digestsFileOf(wrong));
   await page.getByRole("heading", { name: "in part The quorum is one too small" }).waitFor();
   await page.getByText("Another bug may then show.").waitFor();
   await page.getByText("node 1's election timer runs out", { exact: true }).waitFor();

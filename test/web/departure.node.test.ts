@@ -42,11 +42,11 @@ test("one cause is expanded and quotes its rule, and digests get their own cause
   // Each cause has a name, and says what to check.
   expect(await page.locator(".finding:visible:has(h3 b)", { hasText: "Check" }).count()).toBe(5);
   expect(await violations(page)).toEqual([]);
-  let listing = "";
+  let digests = "";
   for await (const { step, sha256 } of digestsOf(changed, wholeRun(scenario))) {
-    listing += `${step} ${sha256}\n`;
+    digests += `${step} ${sha256}\n`;
   }
-  await dropFile(page, "digests.txt", new TextEncoder().encode(listing));
+  await dropFile(page, "digests.txt", new TextEncoder().encode(digests));
   await page.getByRole("heading", { name: /Your (event log|digests)/ }).waitFor();
   await page.locator(".finding", { hasText: "The quorum is one too small" }).waitFor();
   await page.getByRole("heading", { name: /^What .* cause does to the run/ }).waitFor();

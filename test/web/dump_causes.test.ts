@@ -152,22 +152,22 @@ test("among equally good scenarios, a dump and its digests suggest the one that 
     scenarioById(findLab("raft"), "K02"),
     "commit-any-term",
   );
-  let listing = "";
+  let digests = "";
   for await (const { step, sha256 } of digestsOf(changed, {
     from: 0,
     until: changed.steps,
     stride: 1,
   })) {
-    listing += `${step} ${sha256}\n`;
+    digests += `${step} ${sha256}\n`;
   }
   const given = { subject: { ...subject, scenario: "K02" }, origin: null, diagnoses: true };
-  const ofDump = await HANDLERS.explain({
+  const fromDump = await HANDLERS.explain({
     ...given,
     submission: { dump: simulate(changed), sha256: null },
   });
-  const ofListing = await HANDLERS.digests({ ...given, listing: utf8Bytes(listing) });
-  expect(ofDump.report.diagnosis?.decided_by).toBe("K03");
-  expect(ofListing.report).toContain("Run scenario K03:");
+  const fromDigests = await HANDLERS.digests({ ...given, runLog: utf8Bytes(digests) });
+  expect(fromDump.report.diagnosis?.decided_by).toBe("K03");
+  expect(fromDigests.report).toContain("Run scenario K03:");
 });
 
 test("the state of a distant step ranks below every other cause, and no cause is certain", {

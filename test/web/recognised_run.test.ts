@@ -11,7 +11,7 @@ test("a dump of an unknown run may be from every listed scenario with its number
   const found = await recognisedRun({
     dump: wrongIn("C"),
     sha256: null,
-    listing: null,
+    runLog: null,
     likely: null,
   });
   const three = listedScenarios(raft).filter(({ parameters }) => parameters.nodes === "3");

@@ -22,7 +22,7 @@ describe("a list of digests", () => {
     for await (const { step, sha256 } of digestsOf(run, { ...wholeRun(run), until: 300 })) {
       text += `${step} ${step < damaged ? sha256 : "0".repeat(64)}\n`;
     }
-    return reportDigests({ subject: of, listing: utf8Bytes(text), diagnoses: of === subject });
+    return reportDigests({ subject: of, runLog: utf8Bytes(text), diagnoses: of === subject });
   }
 
   test("names the known bug that gives all of its lines", async () => {
@@ -56,7 +56,7 @@ describe("a list of digests", () => {
 describe("an event log", () => {
   const linesOf = (run: typeof right) => [...listedEvents(run, wholeRun(run))].join("");
   const reported = (text: string) =>
-    reportEventLog({ subject, listing: utf8Bytes(text), diagnoses: true });
+    reportEventLog({ subject, runLog: utf8Bytes(text), diagnoses: true });
 
   test("names the known bug that gives all of its lines", async () => {
     const { causes } = (await reported(linesOf(await withBug("noop-always")))).answer;
@@ -98,10 +98,10 @@ describe("an event log", () => {
 test("a timer that isn't reset leads to the message that should have reset it", async () => {
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
-  const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
+  const eventLog = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
   const { divergence } = await reportEventLog({
     subject: long,
-    listing,
+    runLog: eventLog,
     diagnoses: false,
   });
   expect(divergence?.sentence).toMatch(
@@ -114,7 +114,7 @@ test("a wrong timer constant is named before the search for a cause", async () =
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const name = "misreading:timers-40-150-150";
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), name);
-  const listing = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
-  const { report } = await reportEventLog({ subject: long, listing, diagnoses: false });
+  const eventLog = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
+  const { report } = await reportEventLog({ subject: long, runLog: eventLog, diagnoses: false });
   expect(report).toContain("heartbeat interval is 40");
 });

@@ -93,9 +93,9 @@ test("the smallest wrong dump comes first; without a cause, its events are offer
     "raft-E.events": eventsOf("E"),
     ".DS_Store": Uint8Array.of(0),
   });
-  const listing = page.getByRole("heading", { name: /Your event log, line/ });
+  const eventLogHeading = page.getByRole("heading", { name: /Your event log, line/ });
   await page.getByRole("button", { name: "Check this run's events" }).click();
-  await listing.waitFor();
+  await eventLogHeading.waitFor();
   await show(page, "A");
   await page.locator(".next-step").getByText("--digests > digests.txt").waitFor();
   await show(page, "E");

@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { testRows } from "../support/deep.ts";
-import { publishedListing } from "../support/listings.ts";
+import { publishedDigests } from "../support/listings.ts";
 import { call, dumpOf, getJson, type ProblemBody, post } from "./client.ts";
 
-const OF_A = (await publishedListing("zab", "A")).split("\n");
+const OF_A = (await publishedDigests("zab", "A")).split("\n");
 
 describe("the digests of a run", () => {
   testRows(1, [
@@ -14,7 +14,7 @@ describe("the digests of a run", () => {
   ])("are complete for %s %s", async (lab, id) => {
     const response = await call(`/v1/labs/${lab}/digests?scenario=${id}`);
     expect(response.headers.get("Content-Type")).toBe("text/plain; charset=utf-8");
-    expect(await response.text()).toBe(await publishedListing(lab, id));
+    expect(await response.text()).toBe(await publishedDigests(lab, id));
   });
 
   test("may have a range, and are NDJSON by format or Accept", async () => {
@@ -40,13 +40,13 @@ describe("the digests of a run", () => {
         expect(older.headers.get("ETag")).toBe(newer.headers.get("ETag"));
         const text = await newer.text();
         expect(await older.text()).toBe(text);
-        const listing = await post(
+        const response = await post(
           `/v1/labs/${id}/digests/verify?scenario=A&from=3&until=90&step=7`,
           text,
         );
         if (path === "digests") {
-          expect(listing.headers.get("Assay-Verdict")).toBe("match");
-          expect(await listing.json()).toMatchObject({ part: { from: 3, until: 90, stride: 7 } });
+          expect(response.headers.get("Assay-Verdict")).toBe("match");
+          expect(await response.json()).toMatchObject({ part: { from: 3, until: 90, stride: 7 } });
         }
       }
     },
@@ -163,9 +163,9 @@ describe("the state after a step", () => {
   });
 
   test("has an annotated dump", async () => {
-    const listing = await (
+    const response = await (
       await call("/v1/labs/zab/expected/annotated?scenario=D&after=40")
     ).text();
-    expect(listing).toContain("nodes[0].history_len = 1");
+    expect(response).toContain("nodes[0].history_len = 1");
   });
 });

@@ -3,13 +3,13 @@ import { LABS } from "../../src/labs/index.ts";
 import { type BisectAnswer, bisectAnswerSchema } from "../../src/report/runs/bisect_answer.ts";
 import { type DigestsReport, digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { testRows } from "../support/deep.ts";
-import { publishedListing } from "../support/listings.ts";
+import { publishedDigests } from "../support/listings.ts";
 import { call, type ProblemBody, post } from "./client.ts";
 
 /** Finds the first wrong tick over HTTP, from digests and by bisection. */
 
-const OF_A = await publishedListing("zab", "A");
-const OF_KV_B = await publishedListing("kv", "B");
+const OF_A = await publishedDigests("zab", "A");
+const OF_KV_B = await publishedDigests("kv", "B");
 const NOBODY = "0".repeat(64);
 const wrongAt = (text: string, step: number): string =>
   text.replace(new RegExp(`^${step} .*$`, "m"), `${step} ${NOBODY}`);

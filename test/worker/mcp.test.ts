@@ -106,8 +106,8 @@ describe("an MCP client", () => {
     expect((await use("verify", { ...named, dump_base64: base64 })).text).toBe(await of.text());
     const hash = await use("verify", { ...named, sha256: "0".repeat(64), format: "json" });
     expect(JSON.parse(hash.text)).toMatchObject({ verdict: "mismatch" });
-    const listing = await (await call("/v1/labs/zab/digests?scenario=D")).text();
-    const digests = listing.replace(/^7 \w{8}/m, "7 deadbeef");
+    const digestLines = await (await call("/v1/labs/zab/digests?scenario=D")).text();
+    const digests = digestLines.replace(/^7 \w{8}/m, "7 deadbeef");
     expect((await use("verify", { ...named, digests })).text).toContain("tick 7");
     const events = (await (await call("/v1/labs/zab/events?scenario=D")).text()).replace(
       /.*\n/,

@@ -18,7 +18,7 @@ async function linesOf(path: string): Promise<string[]> {
   return (await (await call(path)).text()).trimEnd().split("\n");
 }
 const dump = () => bytesOf(`${ZAB}/expected?scenario=D&format=dump`);
-const listing = () => linesOf(`${ZAB}/digests?scenario=D`);
+const digests = () => linesOf(`${ZAB}/digests?scenario=D`);
 const events = () => linesOf(`${ZAB}/events?scenario=D`);
 const WRONG_LINE = `100 ${"0".repeat(64)}`;
 
@@ -28,10 +28,10 @@ const BODIES: Readonly<Record<string, () => Promise<BodyInit>>> = {
   "a wrong dump": async () => (await dump()).fill(0, 33, 41),
   "a part of a dump": async () => (await dump()).slice(0, 60),
   "a dump and more": async () => new Blob([await dump(), "xx"]),
-  "a listing": async () => (await listing()).join("\n"),
-  "a wrong listing": async () => (await listing()).with(100, WRONG_LINE).join("\n"),
-  "two states": async () => `${(await listing())[99]}\n${WRONG_LINE}\n`,
-  "every tenth line": async () => (await listing()).filter((_, i) => i % 10 === 0).join("\n"),
+  "a listing": async () => (await digests()).join("\n"),
+  "a wrong listing": async () => (await digests()).with(100, WRONG_LINE).join("\n"),
+  "two states": async () => `${(await digests())[99]}\n${WRONG_LINE}\n`,
+  "every tenth line": async () => (await digests()).filter((_, i) => i % 10 === 0).join("\n"),
   events: async () => (await events()).join("\n"),
   "events but one": async () => (await events()).toSpliced(2, 1).join("\n"),
   "right hashes": async () => {

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import olderBisection from "../../fixtures/answers/0.2.0/bisect.json" with { type: "json" };
-import olderListing from "../../fixtures/answers/0.2.0/digests_verify.json" with { type: "json" };
+import olderDigestsReport from "../../fixtures/answers/0.2.0/digests_verify.json" with {
+  type: "json",
+};
 import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
 import { findLab } from "../../src/labs/index.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -15,8 +17,8 @@ const wrongDump = dumpWith(published(findLab("zab"), "D"), {
 });
 
 /** The expected digests, with the same wrong line as in the stored responses. */
-async function wrongListing(): Promise<string[]> {
-  const { step, actual_sha256 } = olderListing.first_divergence;
+async function wrongDigests(): Promise<string[]> {
+  const { step, actual_sha256 } = olderDigestsReport.first_divergence;
   const right = await (await call("/v1/labs/zab/digests?scenario=D")).text();
   return right.split("\n").map((line, i) => (i === step ? `${step} ${actual_sha256}` : line));
 }
@@ -30,10 +32,10 @@ function shapeOf(value: unknown): unknown {
 
 test.each<[string, () => BodyInit | Promise<BodyInit>, object]>([
   ["verify?scenario=D", () => wrongDump, olderReport],
-  ["digests/verify?scenario=D", async () => (await wrongListing()).join("\n"), olderListing],
+  ["digests/verify?scenario=D", async () => (await wrongDigests()).join("\n"), olderDigestsReport],
   [
     "bisect?scenario=D&of=digest",
-    async () => (await wrongListing()).slice(3, 5).join("\n"),
+    async () => (await wrongDigests()).slice(3, 5).join("\n"),
     olderBisection,
   ],
 ])("POST /0.2/…/%s has the form of 0.2.0", async (path, body, older) => {

@@ -2,7 +2,7 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { GivenText } from "../../base/text/given_text.ts";
-import { hashLine, isListingHeading } from "../../diagnose/digests/digest_line.ts";
+import { hashLine, isDigestsHeading } from "../../diagnose/digests/digest_line.ts";
 import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { choice, withArticle } from "../../labs/parts/parameter_types.ts";
@@ -70,7 +70,7 @@ function knownLines(given: GivenText): KnownLine[] {
       known.push({ ...line, offset });
       continue;
     }
-    if (known.length + problems.length === 0 && isListingHeading(text)) continue;
+    if (known.length + problems.length === 0 && isDigestsHeading(text)) continue;
     const shown = JSON.stringify(text.slice(0, 80));
     problems.push({
       offset,

@@ -173,8 +173,10 @@ function renderScored(
   const lines = [
     `${isPassed ? "PASSED" : "FAILED"}  ${lab}`,
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
-      const isListing = verdict === "failed" && actual === expected;
-      const what = isListing ? ": the final dump is right, but an earlier state is wrong" : "";
+      const onlyDigestsDiffer = verdict === "failed" && actual === expected;
+      const what = onlyDigestsDiffer
+        ? ": the final dump is right, but an earlier state is wrong"
+        : "";
       return `${id}  ${verdict}${what}${causeSuffix(causesOf(diagnosis))}`;
     }),
     ...conclusion,

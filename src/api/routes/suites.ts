@@ -76,10 +76,10 @@ export const getSuite = defineEndpoint({
       if (format === "job") return textResponse(renderJob(lab, summary.scenarios), 200, headers);
       const lines = scenarios.map(({ id, size_bytes, sha256, digests_sha256 }) => {
         // Optional, because a loop that reads four columns would take a fifth one for a part of the id.
-        const listing =
+        const digestsColumn =
           query.digests === true && digests_sha256 !== null ? `\t${digests_sha256}` : "";
         // A shell's read drops an empty first column.
-        return `${lab.flagsOf(id) || " "}\t${size_bytes}\t${sha256}\t${id}${listing}\n`;
+        return `${lab.flagsOf(id) || " "}\t${size_bytes}\t${sha256}\t${id}${digestsColumn}\n`;
       });
       return textResponse(lines.join(""), 200, headers);
     });

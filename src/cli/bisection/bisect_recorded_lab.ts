@@ -4,7 +4,7 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { stateDifference } from "../../front_door/compare_states.ts";
 import type { DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
-import { isListingFailure } from "../../report/exam/summary.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
 import { block, textOf } from "../../report/words/block.ts";
 import { labelled, type Paint } from "../../report/words/labelled.ts";
@@ -78,7 +78,7 @@ async function byRecordedDigests(
   const called = { assay: line.assay, program: program.command };
   const reference = known || "REFERENCE";
   const next = folderCommand("bisect", called, folderOf(context), one.name, { reference });
-  const isFinalDumpCorrect = isListingFailure(result);
+  const isFinalDumpCorrect = isDigestsFailure(result);
   const sentence = [
     `the first wrong step is ${step}, by --digests`,
     ...(again === null ? [] : [`step ${again} is right again`]),

@@ -15,7 +15,7 @@ import { failedRunVerdict } from "../exam/examine.ts";
 import { commandOf, ofProgram } from "../exam/examine_scenario.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
 import type { Checker } from "../oracles/oracles.ts";
-import { COMPARED_RUNS, differingListings } from "../program/differing_runs.ts";
+import { COMPARED_RUNS, findDifferingDigests } from "../program/differing_runs.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
 import { badOutput, failureWithFlag, fedBy, ProgramFailure } from "../program/program_feed.ts";
@@ -142,7 +142,7 @@ export class SimulatedSteps implements SteppedCase {
     let report: DigestsReport;
     try {
       this.runs++;
-      report = await target.oracle.onListing(scenario, fedBy(target, `${flags} --digests`), true);
+      report = await target.oracle.onDigests(scenario, fedBy(target, `${flags} --digests`), true);
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (error.trouble.kind === "refused") return null;
@@ -170,7 +170,7 @@ export class SimulatedSteps implements SteppedCase {
       );
     }
     // A nondeterministic program may reach the same final state through different intermediate ones.
-    const differing = await differingListings(target, scenario);
+    const differing = await findDifferingDigests(target, scenario);
     if (differing !== null) refuse(differing.message);
     if (steps <= LIMITS.kept_lines) this.runs += COMPARED_RUNS;
     const { step, actual_sha256: sha256, agrees_again, shift } = first;

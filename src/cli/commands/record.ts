@@ -2,7 +2,7 @@ import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
-import type { Case, ListingCheck } from "../../report/exam/exam.ts";
+import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, shownName } from "../../report/exam/summary.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { matchingCases, select } from "../exam/cases.ts";
@@ -95,12 +95,13 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
     progress(++done, selected.length);
     return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
   });
-  const listings = (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
+  const regeneratedFiles =
+    (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
   const cases = recorded.map(({ result }) => result);
   const exam = examOfFolder(context, program, "recording", cases);
   tellOrphans("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
-    textOf(recorded, listings, folder, paint, isDetailed),
+    textOf(recorded, regeneratedFiles, folder, paint, isDetailed),
   );
   return exitCodeOf(exam);
 }
@@ -130,7 +131,7 @@ function caseOf(name: string, program: OwnProgram, one: RecordedCase, recording:
 }
 
 /** Says how digests changed although the dump is the same. */
-function digestWords({ first_step, extra_lines, agrees_again }: ListingCheck): string {
+function digestWords({ first_step, extra_lines, agrees_again }: DigestsCheck): string {
   if (first_step === null) {
     const lines = `${plural(Math.abs(extra_lines), "line")} ${extra_lines > 0 ? "more" : "less"}`;
     return `The dump is the same, but --digests has ${lines}.`;
@@ -141,7 +142,7 @@ function digestWords({ first_step, extra_lines, agrees_again }: ListingCheck): s
 
 function textOf(
   recorded: readonly Recorded[],
-  listings: number,
+  regeneratedFiles: number,
   folder: string,
   paint: Paint,
   isDetailed = false,
@@ -178,6 +179,6 @@ function textOf(
   const isWritten = recorded.some(
     ({ recording: { kind } }) => kind === "new" || kind === "updated",
   );
-  const end = isWritten || listings > 0 ? [`Commit ${folder}/golden.`] : [];
+  const end = isWritten || regeneratedFiles > 0 ? [`Commit ${folder}/golden.`] : [];
   return paragraphs([rows, ...blocks, next, end]);
 }

@@ -54,7 +54,7 @@ export class CrossExaminer<One extends NamedCase> {
     // Missing digests only count as a failure once the program has printed some in another case, so such cases run again.
     const doubtful = [...results].flatMap(([one, { outcome, cross }]) => {
       const lacksDigests = ({ digests }: Participant, i: number) =>
-        digests.hasListed && cross?.outputs?.[i]?.digests_command === null;
+        digests.hasPrintedDigests && cross?.outputs?.[i]?.digests_command === null;
       const isAsked = outcome !== "trouble" && this.lab.comparesDigests(one);
       return isAsked && this.programs.some(lacksDigests) ? [one] : [];
     });
@@ -114,7 +114,7 @@ export class CrossExaminer<One extends NamedCase> {
     const list = await digests.of(given, state.dump);
     if (list !== null && "words" in list) return { ...output, digests: list };
     // --digests is optional, but must work for all cases or none. Otherwise some steps would silently go unchecked.
-    const failure = digests.hasListed ? digests.failureOf(given) : null;
+    const failure = digests.hasPrintedDigests ? digests.failureOf(given) : null;
     const trouble = failure ?? (list?.kind === "bad-output" ? list : null);
     return trouble === null ? output : { name, command: program.digestsCommand(given), trouble };
   }

@@ -109,7 +109,7 @@ async function areBuiltInDigests(scenario: Scenario, text: string): Promise<bool
   const known = scenario.listed?.digests_sha256;
   if (known) return known === (await sha256Hex(bytes));
   try {
-    const report = await stateOracleOf(undefined).onListing(scenario, (push) => push(bytes), false);
+    const report = await stateOracleOf(undefined).onDigests(scenario, (push) => push(bytes), false);
     return report.verdict === "match";
   } catch (error) {
     if (error instanceof Problem) return false;

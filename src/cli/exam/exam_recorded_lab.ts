@@ -142,7 +142,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
 
   /** --digests is optional, but must work for all cases or none. Otherwise some steps would silently go unchecked. */
   recheck({ one }: FolderCase, result: Case): Case {
-    const failure = this.digests.hasListed ? this.digests.failureOf(one) : null;
+    const failure = this.digests.hasPrintedDigests ? this.digests.failureOf(one) : null;
     if (result.outcome !== "passed" || failure === null) return result;
     return { ...result, ...failedRunVerdict(this.program.digestsCommand(one), failure) };
   }

@@ -18,7 +18,7 @@ import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
-import { differingHashes, differingListings } from "../program/differing_runs.ts";
+import { differingHashes, findDifferingDigests } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { type Invocation, notice } from "../usage.ts";
@@ -166,14 +166,14 @@ async function causeOfFailures(
 }
 
 /** The failed runs with their known results, so that they needn't run again. */
-function wrongRunsIn({ listings }: Examination, results: Results): WrongRun[] {
+function wrongRunsIn({ digestChecker }: Examination, results: Results): WrongRun[] {
   return results.flatMap(({ one: { scenario }, result: { outcome, seconds, report, listing } }) => {
     const isShort = (seconds ?? 0) < LONGEST_SECONDS;
     if (scenario.steps === 0 || !isFailure(outcome) || !isShort) return [];
     const firstWrongStep = async () => {
       // For a diagnosed case, --digests has already been tried.
       const isAsked = listing !== undefined || (report !== null && report.diagnosis !== null);
-      const check = isAsked ? listing : (await listings?.compare(scenario))?.check;
+      const check = isAsked ? listing : (await digestChecker?.compare(scenario))?.check;
       return check?.first_step ?? null;
     };
     return [{ scenario, firstWrongStep, report }];
@@ -198,7 +198,7 @@ function evidenceOfExam(lab: Lab, results: Results): Evidence {
       sha256: listing.actual_sha256,
       agrees: listing.verdict === "match",
     };
-    return [{ scenario: one.scenario, final, listing: listed ?? null, states: [] }];
+    return [{ scenario: one.scenario, final, digestsHash: listed ?? null, states: [] }];
   });
   return { lab, cases };
 }
@@ -211,7 +211,7 @@ async function lackedFlags(
   { examination, interruption }: Asked,
   results: Results,
 ): Promise<string[]> {
-  const known = examination.listings?.isRefused ?? null;
+  const known = examination.digestChecker?.isRefused ?? null;
   if (known !== null) return known ? ["--digests"] : [];
   const [shortest] = scenariosOf(results, ({ report }) => report !== null);
   if (shortest === undefined || shortest.steps > LIMITS.digest_lines || interruption.isOver)
@@ -230,8 +230,8 @@ async function differingRunsIn(
     (one) => one.listing !== undefined && isFailure(one.outcome),
   );
   if (interruption.isOver) return null;
-  const listings = shortest && (await differingListings(examination, shortest));
-  if (listings) return listings;
+  const differing = shortest && (await findDifferingDigests(examination, shortest));
+  if (differing) return differing;
   // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
   // to agree by chance.
   const unconfirmed = scenariosOf(results, ({ dump_fault }) => dump_fault !== undefined).at(-1);

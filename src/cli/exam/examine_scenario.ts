@@ -9,7 +9,7 @@ import { programLines } from "../../report/words/local_commands.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import { COMPARED_RUNS } from "../program/differing_runs.ts";
-import { Listings } from "../program/listings.ts";
+import { DigestChecker } from "../program/listings.ts";
 import { type PrintedHash, readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
 import { badOutput } from "../program/program_feed.ts";
@@ -27,13 +27,17 @@ import {
 export interface Examination extends TimedProgram {
   readonly checker: Checker;
   /** Compares the digests of a case; missing if only final states are checked. */
-  readonly listings?: Listings;
+  readonly digestChecker?: DigestChecker;
 }
 
 /** Applies --timeout and --endpoint. */
 export function examinationOf(line: CommandLine, program: string, checker: Checker): Examination {
   const timed = { program, timeoutMilliseconds: timeoutOf(line) };
-  return { ...timed, checker, listings: new Listings(timed, stateOracleOf(line.text("endpoint"))) };
+  return {
+    ...timed,
+    checker,
+    digestChecker: new DigestChecker(timed, stateOracleOf(line.text("endpoint"))),
+  };
 }
 
 export function examinerOf(exam: Examination): Examiner<SuiteCase> {
@@ -48,7 +52,7 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
         report: ofProgram(answer.report, command),
         note: joinedNotes(answer.note, noteOnStatedHash(answer.report, stated_sha256)),
         async compareDigests() {
-          const compared = is_large ? undefined : await exam.listings?.compare(scenario);
+          const compared = is_large ? undefined : await exam.digestChecker?.compare(scenario);
           const shown = compared?.defect === undefined ? command : `${command} --digests`;
           return { check: null, note: null, ...compared, command: shown };
         },

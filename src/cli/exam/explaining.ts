@@ -273,7 +273,7 @@ export class Explaining {
       const isOfSuites = scenarios.some(({ listed }) => listed !== null);
       if (isOfSuites) await observer.observe(scenarios, jobs);
       else await this.observeInTime(observer, scenarios);
-      const hasShown = next.ask === "listings" && observer.showListings(scenarios);
+      const hasShown = next.ask === "listings" && observer.includeDigests(scenarios);
       if (observer.observations.length === before && !hasShown) break;
       if (this.deadline === Number.POSITIVE_INFINITY) {
         const wrong = observer.observations.filter(isWrongBySuite).map((one) => one.scenario);
@@ -286,7 +286,7 @@ export class Explaining {
         await this.shrink(observer, wrong);
         // Send the digests of several scenarios: in a single scenario, one bug may hide another.
         const cheapest = wrong.toSorted((a, b) => a.weight - b.weight);
-        observer.showListings(cheapest.slice(0, oracle.maxListings));
+        observer.includeDigests(cheapest.slice(0, oracle.maxDigestLists));
       }
       const limitText = i === 0 ? `, for up to ${this.input.seconds} s` : "";
       say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${limitText}`);
@@ -395,7 +395,7 @@ export class Explaining {
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);
-    observer.showListings(wrong);
+    observer.includeDigests(wrong);
     await this.findDivergences(observer, wrong);
     await this.shrink(observer, wrong);
     return true;
@@ -406,10 +406,10 @@ export class Explaining {
     const { lab, interruption, seconds } = this.input;
     const [scenario] = wrong.toSorted((a, b) => a.steps - b.steps);
     if (scenario === undefined) return;
-    const { listings, ...others } = this.input.examination;
+    const { digestChecker, ...others } = this.input.examination;
     // Comparing the digests of a long run would hash millions of states per attempt.
     const isLong = scenario.steps > LIMITS.kept_lines;
-    const examination = isLong || listings === undefined ? others : this.input.examination;
+    const examination = isLong || digestChecker === undefined ? others : this.input.examination;
     say("shrinks the smallest failing scenario");
     const isInTime = interruption.startTimeLimit(seconds / 4);
     // A run without steps has no first wrong step.
@@ -424,7 +424,7 @@ export class Explaining {
     const from = commandOf(examination.program, scenario);
     this.smallest = { command, shrunk_from: command === from ? null : from };
     await observer.observe([found.scenario], 1);
-    observer.showListings([found.scenario]);
+    observer.includeDigests([found.scenario]);
     const { flags } = found.scenario;
     const seen = observer.observations.find(({ scenario: one }) => one.flags === flags);
     if (seen !== undefined) {

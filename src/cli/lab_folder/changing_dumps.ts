@@ -2,7 +2,7 @@ import { compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
-import { isListingFailure } from "../../report/exam/summary.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import type { FolderLine } from "./folder_line.ts";
 import { digestsOfProgram } from "./program_digests.ts";
@@ -25,7 +25,7 @@ export async function randomIn(
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
     const changed = await changedBetween(lab.layout, dump, again, settings);
     if (changed !== null) return randomBy(who, changed.what, suspect.dumpCommand(one));
-    if (!isListingFailure(result)) continue;
+    if (!isDigestsFailure(result)) continue;
     const digests = await digestsOfProgram(suspect, one);
     const others = await digestsOfProgram(suspect, one);
     if (digests === null || others === null) continue;

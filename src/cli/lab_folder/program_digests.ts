@@ -21,7 +21,7 @@ export class ProgramDigests {
   /** Whether the program printed nothing for some case. That is inconclusive, because a run without steps has no digests. */
   private isSilent = false;
   /** Whether the program printed digests for any case. */
-  hasListed = false;
+  hasPrintedDigests = false;
   /** Why the program printed no digests, by case. */
   private readonly failures = new Map<RecordedCase, RunFailure>();
   private readonly program: OwnProgram;
@@ -74,7 +74,7 @@ export class ProgramDigests {
   ): Promise<DigestList | RunFailure | null> {
     // A program that reads inputs gets no flags from us.
     if (this.isLacking === true || one.input !== undefined) return null;
-    const printed = await this.program.listing(one);
+    const printed = await this.program.digests(one);
     if (!Buffer.isBuffer(printed)) {
       this.failures.set(one, printed);
       this.isLacking ??= printed.kind === "refused";
@@ -89,11 +89,11 @@ export class ProgramDigests {
     const digests = readDigests(text, steps);
     if ("words" in digests) {
       this.isLacking = false;
-      this.hasListed = true;
+      this.hasPrintedDigests = true;
       return digests;
     }
     const isDump = dump !== null && areEqual(printed, dump);
-    const isOther = !digests.isListing || isDump || !isText(Buffer.from(text));
+    const isOther = !digests.looksLikeDigests || isDump || !isText(Buffer.from(text));
     this.isLacking ??= isOther;
     const failure = badOutput(`--digests can't be read: ${digests.parseError}`);
     if (!this.isLacking) return failure;

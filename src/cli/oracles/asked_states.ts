@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
-import { LISTING_LINE, wholeRun } from "../../diagnose/digests/digests_comparator.ts";
+import { DIGEST_LINE_FORMAT, wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { bisect } from "../../front_door/bisect.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
@@ -18,13 +18,13 @@ const UNLIMITED = Number.POSITIVE_INFINITY;
 /** Checks the intermediate states of a run, with the built-in engine or a remote oracle. */
 export interface StateOracle {
   /** Checks --digests output of any length. Throws a Problem or an OracleError if it doesn't parse. */
-  onListing(scenario: Scenario, feed: Feed, diagnoses: boolean): Promise<DigestsReport>;
+  onDigests(scenario: Scenario, feed: Feed, diagnoses: boolean): Promise<DigestsReport>;
   /** Says which dump to ask for next, or what was found. */
   onDumps(scenario: Scenario, known: readonly KnownState[]): Promise<BisectAnswer>;
 }
 
 export const LOCAL_STATES: StateOracle = {
-  async onListing(scenario, feed, diagnoses) {
+  async onDigests(scenario, feed, diagnoses) {
     const limits = { lines: UNLIMITED, hashed_bytes: UNLIMITED };
     const options = { limits, diagnoses, isExact: true };
     return verifyDigests(scenario, wholeRun(scenario), feed, options);
@@ -37,7 +37,7 @@ export const LOCAL_STATES: StateOracle = {
 
 export const remoteStates = (endpoint: string): StateOracle => ({
   /** Sends the digests in batches, and stops after the first batch with a divergence. */
-  async onListing(scenario, feed, diagnoses) {
+  async onDigests(scenario, feed, diagnoses) {
     const { steps } = scenario;
     const reports: DigestsReport[] = [];
     let [lines, from]: [string[], number] = [[], 0];
@@ -56,7 +56,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
       const until = from + LIMITS.digest_lines;
       if (lines.length === LIMITS.digest_lines && until < steps) await send(until);
     };
-    const submitted = new SubmittedLines(LIMITS.digest_line_bytes, LISTING_LINE, take, true);
+    const submitted = new SubmittedLines(LIMITS.digest_line_bytes, DIGEST_LINE_FORMAT, take, true);
     await feed((chunk) => submitted.push(chunk));
     await submitted.finish();
     await send(steps);

@@ -13,7 +13,7 @@ import { askOnLab } from "./remote_checker.ts";
 /** Diagnoses a program from its observed output, with the built-in engine or a remote oracle. */
 export interface ExplainOracle {
   /** For how many failing scenarios the digests are sent unasked. Every request repeats them. */
-  readonly maxListings: number;
+  readonly maxDigestLists: number;
   /** Returns null if interrupted before a cause was known. */
   ask(
     lab: Lab,
@@ -33,7 +33,7 @@ export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed
 const SEVERAL_WORK = 50 * LIMITS.several_work;
 
 class LocalExplainOracle implements ExplainOracle {
-  readonly maxListings = 16;
+  readonly maxDigestLists = 16;
   /** Cached results stay valid between calls, because each instance serves one program. */
   private readonly memory: ExplainMemory = { observed: new Map(), reproductions: new WeakMap() };
 
@@ -67,7 +67,7 @@ class LocalExplainOracle implements ExplainOracle {
 }
 
 class RemoteExplainOracle implements ExplainOracle {
-  readonly maxListings = 0;
+  readonly maxDigestLists = 0;
   private readonly endpoint: string;
   /** Whether the oracle takes hashes of events. Older ones refuse the whole body. */
   private takesEvents = true;

@@ -33,7 +33,7 @@ export function stateOracleOf(endpoint: string | undefined): StateOracle {
     return url === null ? LOCAL_STATES : remoteStates(url);
   };
   return {
-    onListing: async (...args) => (await load()).onListing(...args),
+    onDigests: async (...args) => (await load()).onDigests(...args),
     onDumps: async (...args) => (await load()).onDumps(...args),
   };
 }

@@ -7,7 +7,7 @@ import type { ContractCheck } from "../../report/contract.ts";
 import { differingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";
 import { eventFlags } from "./event_range.ts";
-import { EventsForm, ListingForm, lengthError } from "./listing_form.ts";
+import { DigestsValidator, EventsForm, lengthError } from "./listing_form.ts";
 import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
 import { otherEnd } from "./program_failure.ts";
@@ -148,21 +148,21 @@ async function checkDumps(
 async function checkDigests(runner: Examined, hasDumpAfter: boolean): Promise<void> {
   const { scenario } = runner;
   const { flags, steps, lab } = scenario;
-  const listing = `${flags} --digests`;
+  const digestFlags = `${flags} --digests`;
   const formPromise = `--digests prints a line for each ${lab.step_name}, its number from 0, a space and 64 hex digits`;
   const [middle, last] = [Math.floor((steps - 1) / 2), steps - 1];
-  const validator = new ListingForm([middle, last]);
-  const digests = await runner.run(listing, (chunk) => validator.push(chunk));
+  const validator = new DigestsValidator([middle, last]);
+  const digests = await runner.run(digestFlags, (chunk) => validator.push(chunk));
   if (digests.kind === "trouble") {
     const finding = isRefusal(digests) ? absent("--digests") : failureFinding(digests);
-    runner.addCheck("digests", formPromise, listing, finding);
+    runner.addCheck("digests", formPromise, digestFlags, finding);
     return;
   }
   const parseError = validator.parseError ?? lengthError(validator, steps);
   runner.addCheck(
     "digests",
     formPromise,
-    listing,
+    digestFlags,
     parseError === null ? PASSED : broken(parseError),
   );
   if (parseError !== null || !hasDumpAfter) return;
@@ -171,7 +171,12 @@ async function checkDigests(runner: Examined, hasDumpAfter: boolean): Promise<vo
     if (!(await isOrdered(parts, step))) continue;
     const finding = await agreesWithDigest(parts, step, digest, (args) => runner.run(args));
     const promise = `--digests and --dump-after agree after ${lab.step_name} ${step}`;
-    runner.addCheck(`digest-of-${step === last ? "last" : "middle"}`, promise, listing, finding);
+    runner.addCheck(
+      `digest-of-${step === last ? "last" : "middle"}`,
+      promise,
+      digestFlags,
+      finding,
+    );
   }
 }
 

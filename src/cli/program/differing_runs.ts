@@ -21,7 +21,7 @@ export async function differingRuns(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<DifferingRuns | null> {
-  return (await differingListings(timed, scenario)) ?? differingHashes(timed, scenario);
+  return (await findDifferingDigests(timed, scenario)) ?? differingHashes(timed, scenario);
 }
 
 /** Detects nondeterminism by comparing the final hashes of repeated runs. */
@@ -51,15 +51,15 @@ export async function differingRunsAmong(
 }
 
 /** Detects nondeterminism by running --digests repeatedly. Skips long runs. */
-export async function differingListings(
+export async function findDifferingDigests(
   timed: TimedProgram,
   { flags, steps, lab }: Scenario,
 ): Promise<DifferingRuns | null> {
   if (steps === 0 || steps > LIMITS.kept_lines) return null;
   const args = `${flags} --digests`;
-  const isListing = (output: Buffer): boolean => digestsParseError(output, steps) === null;
-  const listings = await outputsOf(timed, args, isListing);
-  const step = firstDifferentLine(listings.map(String));
+  const isWellFormed = (output: Buffer): boolean => digestsParseError(output, steps) === null;
+  const outputs = await outputsOf(timed, args, isWellFormed);
+  const step = firstDifferentLine(outputs.map(String));
   if (step === null) return null;
   const message = `the program is random: runs of the same command differ first in ${lab.step_name} ${step}`;
   return { message, command: `${timed.program} ${args}` };

@@ -8,7 +8,7 @@ import { PrintedLines } from "./program_feed.ts";
  * Validates the format of --digests output, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space, and
  * 64 lower-case hex digits. Doesn't check whether the digests are correct.
  */
-export class ListingForm {
+export class DigestsValidator {
   /** The digests of the wanted steps. */
   readonly digests = new Map<number, string>();
   private readonly wanted: ReadonlySet<number>;
@@ -46,13 +46,13 @@ export class ListingForm {
 }
 
 /** The error in the format or line count of a complete --digests output; null if it is valid. */
-export function digestsParseError(listing: Buffer, steps: number): string | null {
-  const validator = new ListingForm();
-  validator.push(listing);
+export function digestsParseError(output: Buffer, steps: number): string | null {
+  const validator = new DigestsValidator();
+  validator.push(output);
   return validator.parseError ?? lengthError(validator, steps);
 }
 
-export function lengthError({ lines }: ListingForm, steps: number): string | null {
+export function lengthError({ lines }: DigestsValidator, steps: number): string | null {
   return lines === steps ? null : `it has ${lines} lines; expected ${steps}`;
 }
 

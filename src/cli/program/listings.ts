@@ -13,7 +13,7 @@ import type { TimedProgram } from "./program.ts";
 import { fedBy, PrintedLines, ProgramFailure } from "./program_feed.ts";
 
 /** All members are null if the program has no --digests. */
-export interface ComparedListing extends ComparedDigests {
+export interface DigestCheckResult extends ComparedDigests {
   /** The full report; null if the digests match or weren't compared. */
   readonly report: DigestsReport | null;
 }
@@ -21,13 +21,13 @@ export interface ComparedListing extends ComparedDigests {
 /** The UTF-8 bytes, read as Latin-1. */
 const BYTE_ORDER_MARK = "\xef\xbb\xbf";
 
-const NOTHING: ComparedListing = { note: null, check: null, report: null };
+const NOTHING: DigestCheckResult = { note: null, check: null, report: null };
 
 /**
  * Compares a program's digests with the expected ones, if it has --digests. Tolerates other line endings, other separators and empty
  * lines; `assay contract` reports those.
  */
-export class Listings {
+export class DigestChecker {
   /** Whether the program refuses --digests; null before it was asked. */
   isRefused: boolean | null = null;
   private readonly timed: TimedProgram;
@@ -38,17 +38,17 @@ export class Listings {
     this.oracle = oracle;
   }
 
-  async compare(scenario: Scenario): Promise<ComparedListing> {
+  async compare(scenario: Scenario): Promise<DigestCheckResult> {
     const { steps, flags, listed } = scenario;
     if (this.isRefused === true || steps === 0) return NOTHING;
     const expected_sha256 = listed?.digests_sha256 || null;
     const print = fedBy(this.timed, `${flags} --digests`);
-    const listing = new PrintedDigests(print, steps);
+    const digests = new PrintedDigests(print, steps);
     try {
       // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
-      const feed = steps > LIMITS.kept_lines ? listing.feed : await listing.buffer();
-      const isKnown = expected_sha256 !== null && listing.sha256 === expected_sha256;
-      const report = isKnown ? null : await this.oracle.onListing(scenario, feed, false);
+      const feed = steps > LIMITS.kept_lines ? digests.feed : await digests.buffer();
+      const isKnown = expected_sha256 !== null && digests.sha256 === expected_sha256;
+      const report = isKnown ? null : await this.oracle.onDigests(scenario, feed, false);
       this.isRefused = false;
       // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
       const verdict = report === null || report.verdict === "match" ? "match" : "mismatch";
@@ -56,19 +56,22 @@ export class Listings {
       const check = {
         verdict,
         expected_sha256,
-        actual_sha256: listing.sha256 as string,
+        actual_sha256: digests.sha256 as string,
         first_step: first?.step ?? null,
         agrees_again: first?.agrees_again ?? null,
-        extra_lines: listing.lines - steps,
+        extra_lines: digests.lines - steps,
       } as const;
       return { note: null, check, report: verdict === "match" ? null : report };
     } catch (error) {
-      return this.uncompared(error, listing);
+      return this.uncompared(error, digests);
     }
   }
 
   /** The result if the digests couldn't be compared. */
-  private uncompared(error: unknown, { parseError, isListing }: PrintedDigests): ComparedListing {
+  private uncompared(
+    error: unknown,
+    { parseError, looksLikeDigests }: PrintedDigests,
+  ): DigestCheckResult {
     if (error instanceof ProgramFailure) {
       const { kind, message } = error.trouble;
       this.isRefused ??= kind === "refused";
@@ -82,7 +85,7 @@ export class Listings {
     }
     if (parseError === null)
       return notCompared(`the oracle gave no report on it: ${error.message}`);
-    if (isListing) return { ...NOTHING, defect: `--digests can't be read: ${parseError}` };
+    if (looksLikeDigests) return { ...NOTHING, defect: `--digests can't be read: ${parseError}` };
     return notCompared(`--digests prints invalid output: ${parseError}`);
   }
 }
@@ -106,8 +109,8 @@ class PrintedDigests {
   }
 
   /** Whether the output is an attempt at digests, rather than something unrelated. */
-  get isListing(): boolean {
-    return this.lines > 0 || this.count.isListing(this.steps);
+  get looksLikeDigests(): boolean {
+    return this.lines > 0 || this.count.looksLikeDigests(this.steps);
   }
 
   /** Throws a Problem if a line can't be read. */
@@ -153,6 +156,6 @@ class PrintedDigests {
   }
 }
 
-function notCompared(why: string): ComparedListing {
+function notCompared(why: string): DigestCheckResult {
   return { ...NOTHING, note: `the digests were not compared: ${why}` };
 }

@@ -52,7 +52,7 @@ export class OwnProgram {
   }
 
   /** Runs a case with --digests and returns the output. */
-  listing(one: Flags): Promise<Buffer | RunFailure> {
+  digests(one: Flags): Promise<Buffer | RunFailure> {
     return this.run(one, words(one.flags, "--digests"));
   }
 

@@ -80,7 +80,7 @@ export class ProgramObserver {
   }
 
   /** Adds the digests of these scenarios to the observations. Returns whether any were added. */
-  showListings(scenarios: readonly Scenario[]): boolean {
+  includeDigests(scenarios: readonly Scenario[]): boolean {
     let hasShown = false;
     for (const { flags } of scenarios) {
       const seen = this.seen.get(flags);
@@ -103,31 +103,31 @@ export class ProgramObserver {
     }
     const final = { ...nothing, sha256: hash.sha256 };
     if (steps === 0 || steps > LIMITS.kept_lines) return final;
-    const seen = await this.listing(final);
+    const seen = await this.addDigests(final);
     return { ...seen, events_sha256: await this.eventsOf(scenario) };
   }
 
   /** Adds the output of --digests, if the program supports that flag. */
-  private async listing(final: Seen): Promise<Seen> {
+  private async addDigests(final: Seen): Promise<Seen> {
     const { flags, steps } = final.scenario;
     if (this.lacksDigests) return final;
 
     const args = `${flags} --digests`;
-    const listing = await runProgram(this.timed, args);
-    if (listing.kind === "trouble") {
-      if (listing.trouble.kind === "refused") this.lacksDigests = true;
-      else this.addFailure(final, args, listing.trouble);
+    const result = await runProgram(this.timed, args);
+    if (result.kind === "trouble") {
+      if (result.trouble.kind === "refused") this.lacksDigests = true;
+      else this.addFailure(final, args, result.trouble);
       return final;
     }
-    const parseError = digestsParseError(listing.stdout, steps);
+    const parseError = digestsParseError(result.stdout, steps);
     if (parseError !== null) {
       const message = `--digests prints invalid output: ${parseError}`;
-      return this.addFailure(final, args, badOutput(message, listing.stderr));
+      return this.addFailure(final, args, badOutput(message, result.stderr));
     }
-    const lines = listing.stdout.toString("latin1").trimEnd().split("\n");
+    const lines = result.stdout.toString("latin1").trimEnd().split("\n");
     return {
       ...final,
-      digests_sha256: await sha256Hex(listing.stdout),
+      digests_sha256: await sha256Hex(result.stdout),
       printed: lines.map((line) => line.slice(line.indexOf(" ") + 1)),
     };
   }

@@ -12,7 +12,7 @@ export async function diagnoseStates(
   runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
   const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
-  const seen = { scenario, final: null, listing: null, states };
+  const seen = { scenario, final: null, digestsHash: null, states };
   const evidence = { lab: scenario.lab, cases: [seen] };
   return withEffectsIn(evidence, await diagnoseEvidence(evidence, { runContext }), runContext);
 }

@@ -126,14 +126,14 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
   const cases = scored.flatMap(({ scenario, actual, actual_digests }) => {
     if (actual === null) return [];
     const final = { sha256: actual, agrees: actual === scenario.sha256 };
-    const listing =
+    const digestsHash =
       actual_digests === null
         ? null
         : {
             sha256: actual_digests,
             agrees: actual_digests === scenario.digests_sha256,
           };
-    return [{ scenario: scenarioOfSuite(lab, scenario), final, listing, states: [] }];
+    return [{ scenario: scenarioOfSuite(lab, scenario), final, digestsHash, states: [] }];
   });
   return { lab, cases };
 }
@@ -144,8 +144,9 @@ function verdictOf(
   given: GivenHashes | null,
 ): ScoredScenario["verdict"] {
   if (given === null) return "missing";
-  const isListingRight = given.digests_sha256 === null || given.digests_sha256 === digests_sha256;
-  return given.sha256 === sha256 && isListingRight ? "passed" : "failed";
+  const areDigestsCorrect =
+    given.digests_sha256 === null || given.digests_sha256 === digests_sha256;
+  return given.sha256 === sha256 && areDigestsCorrect ? "passed" : "failed";
 }
 
 async function findingsOfHash(

@@ -27,12 +27,12 @@ interface Candidate {
  * begin alike, so digests must also have the expected length or be truncated.
  */
 export async function recogniseDigests(
-  listing: Uint8Array,
+  runLog: Uint8Array,
   of: "digests" | "events",
   registry: Registry,
   likely: Scenario | null = null,
 ): Promise<Recognised | null> {
-  const lines = [...new GivenText(listing.subarray(0, MAX_BYTES)).lines()];
+  const lines = [...new GivenText(runLog.subarray(0, MAX_BYTES)).lines()];
   const given = new Set(lines.map(({ text }) => (of === "digests" ? digestIn(text) : text)));
   const linesOf = of === "digests" ? digestLines : eventLines;
   const candidates = await candidatesFor(registry, given, linesOf);
@@ -49,7 +49,7 @@ export async function recogniseDigests(
     const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, LINES);
     return { ...found, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
   }
-  const last = lastDigest(listing);
+  const last = lastDigest(runLog);
   const steps = last === null ? given.size : last.step + 1;
   // A program may make one step too many or too few.
   const hasLength = (run: Scenario) => run.steps - steps <= 1 && steps - run.steps <= 1;
@@ -105,8 +105,8 @@ async function likeInOtherTicks(
 }
 
 /** The last line of the digests; null if it is invalid. */
-function lastDigest(listing: Uint8Array): StepDigest | null {
-  const end = new GivenText(listing.subarray(-LONGEST_LINE)).text.trimEnd();
+function lastDigest(digests: Uint8Array): StepDigest | null {
+  const end = new GivenText(digests.subarray(-LONGEST_LINE)).text.trimEnd();
   const [step = "", sha256] = digestIn(end.slice(end.lastIndexOf("\n") + 1).trim()).split(" ");
   return /^\d+$/.test(step) && sha256 !== undefined ? { step: Number(step), sha256 } : null;
 }

@@ -49,7 +49,7 @@ export function hashLine(text: string): { readonly step: number; readonly sha256
 }
 
 /** Whether a line is a spreadsheet's header row, such as `step,sha256`. */
-export function isListingHeading(text: string): boolean {
+export function isDigestsHeading(text: string): boolean {
   const names = cellsOf(text);
   return names.length === 2 && names.some((name) => STEP.test(name)) && names.some(isHashName);
 }

@@ -8,7 +8,7 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import { StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
-import { hashLine, isListingHeading } from "./digest_line.ts";
+import { hashLine, isDigestsHeading } from "./digest_line.ts";
 
 /**
  * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet rows are accepted too. The lines
@@ -87,7 +87,7 @@ const LIMITS_OF_REQUEST: DigestsLimits = {
 };
 
 /** Describes a valid line, for error messages. */
-export const LISTING_LINE = '"<step> <64 hex digits>"';
+export const DIGEST_LINE_FORMAT = '"<step> <64 hex digits>"';
 const DECODER = new TextDecoder();
 /** A line is compared with the steps before and after it as well as its own. */
 const WINDOW_SIZE = 3;
@@ -140,7 +140,7 @@ export class DigestsComparator {
   ) {
     const { digest_line_bytes } = LIMITS;
     const take = (line: Uint8Array): Promise<void> => this.take(line);
-    this.submitted = new SubmittedLines(digest_line_bytes, LISTING_LINE, take, isExact);
+    this.submitted = new SubmittedLines(digest_line_bytes, DIGEST_LINE_FORMAT, take, isExact);
     this.scenario = scenario;
     this.part = part;
     this.stride = part.stride;
@@ -207,7 +207,7 @@ export class DigestsComparator {
 
   private async take(bytes: Uint8Array): Promise<void> {
     const text = DECODER.decode(bytes);
-    if (this.submitted.count === 1 && isListingHeading(text)) return;
+    if (this.submitted.count === 1 && isDigestsHeading(text)) return;
     const line = this.parse(text);
     const { offset } = this.submitted;
     if (this.count > this.limits.lines) {

@@ -80,7 +80,7 @@ export class Observing {
         of: "digest" as const,
         agrees: hash === right.digests?.[step],
       })) ?? [];
-    const listing =
+    const digestsHash =
       digests_sha256 === null || digests !== null
         ? null
         : { sha256: digests_sha256, agrees: digests_sha256 === right.digests_sha256 };
@@ -88,8 +88,8 @@ export class Observing {
     const wrong = states.find(({ agrees }) => !agrees);
     return {
       observation,
-      seen: { scenario, final, listing, states, events },
-      isWrong: wrong !== undefined || listing?.agrees === false || final?.agrees === false,
+      seen: { scenario, final, digestsHash, states, events },
+      isWrong: wrong !== undefined || digestsHash?.agrees === false || final?.agrees === false,
       first_wrong_step: wrong?.step ?? null,
       work: right.work,
     };
@@ -152,6 +152,6 @@ export function evidenceOf(lab: Lab, observed: readonly Observed[]): Evidence {
   return { lab, cases: observed.map(({ seen }) => seen).filter(isSeen) };
 }
 
-function isSeen({ final, listing, states }: CaseEvidence): boolean {
-  return final !== null || listing !== null || states.length > 0;
+function isSeen({ final, digestsHash, states }: CaseEvidence): boolean {
+  return final !== null || digestsHash !== null || states.length > 0;
 }

@@ -3,7 +3,7 @@ import { plural } from "../../base/text/plural.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { digestLine } from "../digests/digest_line.ts";
 
-/** How two lists of digests compare. An exam reports it as its `ListingCheck`, whose schema describes the members. */
+/** How two lists of digests compare. An exam reports it as its `DigestsCheck`, whose schema describes the members. */
 export interface DigestComparison {
   readonly verdict: "match" | "mismatch";
   readonly expected_sha256: string;
@@ -18,7 +18,7 @@ export interface UnreadDigests {
   /** `line 1 is "step hash"; expected a number and a word for each step`. */
   readonly parseError: string;
   /** Whether the text looks like an attempt at digests. If not, the program printed something else. */
-  readonly isListing: boolean;
+  readonly looksLikeDigests: boolean;
 }
 
 /** Counts lines, and how many are numbered consecutively from 0 or 1, in any format. */
@@ -36,7 +36,7 @@ export class StepCount {
   }
 
   /** Whether unparsable lines look like digests: they are numbered consecutively, or there are exactly `steps` of them. */
-  isListing(steps: number | null): boolean {
+  looksLikeDigests(steps: number | null): boolean {
     return this.lines > 1 && (this.numbered === this.lines || this.lines === steps);
   }
 }
@@ -65,8 +65,8 @@ export function readDigests(text: string, steps: number | null = null): DigestLi
   }
   const { lines } = count;
   if (parseError === null && lines > 0) return { first, words };
-  const isListing = (read > 0 && 2 * read >= lines) || count.isListing(steps);
-  return { parseError: parseError ?? "it has no line", isListing };
+  const looksLikeDigests = (read > 0 && 2 * read >= lines) || count.looksLikeDigests(steps);
+  return { parseError: parseError ?? "it has no line", looksLikeDigests };
 }
 
 export function digestText({ first, words }: DigestList): string {

@@ -77,7 +77,7 @@ export interface Comparison {
 interface OpenField {
   readonly end: number;
   /** Where the report will list the field; null if it is only counted. */
-  readonly listing: { readonly into: FieldDifference[]; readonly actual: Uint8Array } | null;
+  readonly entry: { readonly into: FieldDifference[]; readonly actual: Uint8Array } | null;
 }
 
 /**
@@ -162,13 +162,13 @@ export class Comparator {
     const group = this.countInGroup();
     const end = this.cursor.offset + this.cursor.size;
     if (group === null || this.listed === LIMITS.listed_differences) {
-      this.open = { end, listing: null };
+      this.open = { end, entry: null };
       return;
     }
     this.listed++;
     const actual = new Uint8Array(this.cursor.size);
     actual.set(this.expected.subarray(this.cursor.offset, offset));
-    this.open = { end, listing: { into: group.fields, actual } };
+    this.open = { end, entry: { into: group.fields, actual } };
   }
 
   /** Counts the current field in its group. Returns null if that group is beyond LIMITS.listed_groups. */
@@ -202,23 +202,23 @@ export class Comparator {
       const byte = chunk[i] as number;
       const offset = this.position + i;
       if (byte !== this.expected[offset]) this.differingBytes++;
-      if (open.listing !== null) open.listing.actual[offset - this.cursor.offset] = byte;
+      if (open.entry !== null) open.entry.actual[offset - this.cursor.offset] = byte;
     }
     if (this.position + until === open.end) this.closeField(open, open.end);
     return until;
   }
 
   /** Adds the current field to the report. `end` is short of the field's end if the submission is truncated. */
-  private closeField({ listing }: OpenField, end: number): void {
+  private closeField({ entry }: OpenField, end: number): void {
     this.open = null;
-    if (listing === null) return;
+    if (entry === null) return;
     const { offset, size } = this.cursor;
     const leaf = this.cursor.leaf as Leaf;
-    listing.into.push({
+    entry.into.push({
       offset,
       path: this.cursor.path(),
       expected_value: decodeValue(leaf, this.expected.subarray(offset, offset + size), size),
-      actual_value: decodeValue(leaf, listing.actual.subarray(0, end - offset), size),
+      actual_value: decodeValue(leaf, entry.actual.subarray(0, end - offset), size),
     });
   }
 

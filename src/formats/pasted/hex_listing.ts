@@ -21,7 +21,7 @@ export const HEX_DUMP: Form = {
     const head = text.trimStart().slice(0, 128).replaceAll("\u00a0", " ");
     return FIRST_ROWS.some((pattern) => pattern.test(head));
   },
-  read: (text, maxBytes) => readListing(text.replaceAll("\u00a0", " "), maxBytes),
+  read: (text, maxBytes) => readHexDump(text.replaceAll("\u00a0", " "), maxBytes),
 };
 
 const OFFSET = /([0-9a-f]{4,16})(:?)(?=\s|$)/iy;
@@ -30,7 +30,7 @@ const REST_OF_ROW = /[^\r\n]*/y;
 /** Applies to all hex dumps except xxd's, whose width is configurable. */
 const ROW_BYTES = 16;
 
-function readListing(text: string, maxBytes: number): Uint8Array {
+function readHexDump(text: string, maxBytes: number): Uint8Array {
   let bytes = new Uint8Array(text.length >> 1);
   let [size, lastRow] = [0, 0];
   /** The position of a `*` whose repeats end at the next offset. */

@@ -304,7 +304,7 @@ type EvidenceSupport = Extract<Support, { readonly kind: "evidence" }>;
 /** `gives everything your program printed in 6 scenarios, 5 of them failing` */
 function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): string {
   const { scenarios, wrong_scenarios, states, wrong_states } = extent;
-  const listing =
+  const statesNote =
     states > 1 ? ` (the states after ${states} ${stepName}s, ${wrong_states} wrong)` : "";
   if (scenarios < seen) {
     return `gives everything your program printed in the ${scenarios} of ${seen} scenarios it was tried in, ${wrong_scenarios} of them failing`;
@@ -312,7 +312,7 @@ function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): st
   if (scenarios > 1) {
     return `gives everything your program printed in ${scenarios} scenarios, ${wrong_scenarios} of them failing`;
   }
-  return `gives everything your program printed${listing}`;
+  return `gives everything your program printed${statesNote}`;
 }
 
 /** How far a bug explains a dump. */

@@ -6,7 +6,7 @@ import {
   type ExamFailure,
   examFailures,
   isBad,
-  isListingFailure,
+  isDigestsFailure,
   TOOL,
 } from "../exam/summary.ts";
 
@@ -96,7 +96,7 @@ function result(one: Case): string | null {
   if (outcome === "known-failing") return `<skipped${attributes({ message })}/>`;
   if (!isBad(outcome)) return null;
   const element = outcome === "trouble" ? "error" : "failure";
-  const verdict = isListingFailure(one) ? "listing" : report?.verdict;
+  const verdict = isDigestsFailure(one) ? "listing" : report?.verdict;
   const type = trouble?.kind ?? (outcome === "failed" ? verdict : null);
   const body = caseLines(one, { isDetailed: true }).join("\n");
   return `<${element}${attributes({ message, type: type ?? outcome })}>${content(body)}</${element}>`;

@@ -12,7 +12,7 @@ import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { ruleAddresses } from "../diagnosis/specification_address.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
-import { answerOfListing } from "../next_step.ts";
+import { summarizeRunLog } from "../next_step.ts";
 import {
   diagnosisSchema,
   schemaVersion,
@@ -162,14 +162,14 @@ export function renderDigestsReport(
   scenario: Scenario,
   report: DigestsReport,
   isDetailed = false,
-  summary = answerOfListing(report, "digests"),
+  summary = summarizeRunLog(report, "digests"),
 ): string {
-  const head = `${report.verdict.toUpperCase()}  ${describeSubject(report)}: ${listingVerdict(scenario.lab, report)}\n`;
-  return head + textOf(listingBlocks(scenario, report, summary), { isDetailed });
+  const head = `${report.verdict.toUpperCase()}  ${describeSubject(report)}: ${digestsVerdict(scenario.lab, report)}\n`;
+  return head + textOf(digestsBlocks(scenario, report, summary), { isDetailed });
 }
 
 /** The paragraphs below the verdict. */
-export function listingBlocks(
+export function digestsBlocks(
   scenario: Scenario,
   report: DigestsReport,
   summary: ReportSummary,
@@ -208,11 +208,11 @@ export function recordedDigestsText(report: DigestsReport): string {
   const words = { step_name: "step" };
   const groups = [[block("rerun", reproduce.program, reproduce.curl)], placeBlocks(words, report)];
   const below = verdict === "match" ? "" : textOf(groups, { isDetailed: true });
-  return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${listingVerdict(words, report)}\n${below}`;
+  return `${verdict.toUpperCase()}  ${lab} ${scenario}: ${digestsVerdict(words, report)}\n${below}`;
 }
 
 /** Names the first wrong line or, if none is wrong, says how much of the run the digests cover. */
-export function listingVerdict(
+export function digestsVerdict(
   { step_name }: Pick<Lab, "step_name">,
   { verdict, listing, first_divergence: first }: DigestsReport,
 ): string {

@@ -15,7 +15,7 @@ export async function dumpSet(input: {
   const found: (SetDump & { readonly possible: readonly string[] })[] = [];
   for (const { name, bytes } of input.files) {
     const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;
-    const submission = { dump: bytes, sha256: null, listing: null, likely: null };
+    const submission = { dump: bytes, sha256: null, runLog: null, likely: null };
     const run = named === undefined ? await recognisedRun(submission) : null;
     if (named === undefined && run?.subject.lab !== lab.id) return null;
     const scenario =

@@ -50,5 +50,5 @@ export async function examOfSet(
 }
 
 function caseOf(scenario: Scenario, sha256: string, agrees: boolean) {
-  return { scenario, final: { sha256, agrees }, listing: null, states: [] };
+  return { scenario, final: { sha256, agrees }, digestsHash: null, states: [] };
 }

@@ -4,11 +4,11 @@ import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { firstOf, type Subject } from "../../report/page_url.ts";
-import type { HeldListing, RecognisedSubject, Submitted } from "./protocol.ts";
+import type { RecognisedSubject, RunLogFile, Submitted } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 interface Given extends Submitted {
-  readonly listing: Pick<HeldListing, "of" | "listing"> | null;
+  readonly runLog: Pick<RunLogFile, "of" | "runLog"> | null;
   /** The run shown before, because digests and event logs are often from the same run. */
   readonly likely: Subject | null;
 }
@@ -29,12 +29,12 @@ export async function recognisedRun(input: Given): Promise<RecognisedSubject | n
   };
 }
 
-async function recognisedIn({ dump, sha256, listing, likely }: Given): Promise<Recognised | null> {
-  if (listing !== null) {
+async function recognisedIn({ dump, sha256, runLog, likely }: Given): Promise<Recognised | null> {
+  if (runLog !== null) {
     const { recogniseDigests } = await import("../../diagnose/check/recognise_digests.ts");
     const isListed = likely !== null && likely.scenario !== null;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
-    return recogniseDigests(listing.listing, listing.of, REGISTRY, before);
+    return recogniseDigests(runLog.runLog, runLog.of, REGISTRY, before);
   }
   if (dump !== null) return recognise(dump, REGISTRY);
   const correct = await recogniseHash(sha256 ?? "", REGISTRY);

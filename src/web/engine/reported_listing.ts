@@ -3,11 +3,11 @@ import { verifyDigests } from "../../front_door/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
 import { NO_ANSWER } from "../../report/answer.ts";
 import { eventDivergence } from "../../report/exam/fault_words.ts";
-import { answerOfListing } from "../../report/next_step.ts";
+import { summarizeRunLog } from "../../report/next_step.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
 import {
-  listingBlocks,
-  listingVerdict,
+  digestsBlocks,
+  digestsVerdict,
   renderDigestsReport,
 } from "../../report/runs/digests_report.ts";
 import {
@@ -16,31 +16,31 @@ import {
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
 import { shownRule } from "../model/shown_rule.ts";
-import type { About, ReportedListing } from "./protocol.ts";
+import type { About, RunLogReport } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
 const UNBOUNDED = Number.POSITIVE_INFINITY;
 
 interface Listed extends About {
-  readonly listing: Uint8Array;
+  readonly runLog: Uint8Array;
   /** Whether to search for the cause, which takes longer. */
   readonly diagnoses: boolean;
 }
 
 export async function reportEventLog({
   subject,
-  listing,
+  runLog,
   diagnoses,
-}: Listed): Promise<ReportedListing> {
+}: Listed): Promise<RunLogReport> {
   const scenario = await scenarioOfSubject(subject);
   const options = { maxLines: UNBOUNDED, diagnoses };
-  const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(listing), options);
+  const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(runLog), options);
   const { verdict, first_difference: first } = report;
   const tick = first?.tick ?? null;
   // An event log that is merely too short or too long has no wrong event.
   const divergence = first && verdict === "mismatch" ? eventDivergence(scenario.lab, first) : null;
-  const answer = answerOfListing(report, "events", false);
+  const answer = summarizeRunLog(report, "events", false);
   return {
     verdict,
     tick,
@@ -56,38 +56,26 @@ export async function reportEventLog({
   };
 }
 
-export async function reportDigests({
-  subject,
-  listing,
-  diagnoses,
-}: Listed): Promise<ReportedListing> {
+export async function reportDigests({ subject, runLog, diagnoses }: Listed): Promise<RunLogReport> {
   const scenario = await scenarioOfSubject(subject);
   const options = { limits: { lines: UNBOUNDED, hashed_bytes: UNBOUNDED }, diagnoses };
-  const report = await verifyDigests(
-    scenario,
-    wholeRun(scenario),
-    (push) => push(listing),
-    options,
-  );
+  const report = await verifyDigests(scenario, wholeRun(scenario), (push) => push(runLog), options);
   const { verdict, first_divergence: first } = report;
   // If only the step numbering differs, no step is wrong.
   const tick = first === null || first.shift?.cause === "numbering" ? null : first.step;
-  const answer = answerOfListing(report, "digests", false);
+  const answer = summarizeRunLog(report, "digests", false);
   return {
     verdict,
     tick,
     answer,
     run: describeRun(scenario),
-    sentence: `Your digests: ${listingVerdict(scenario.lab, report)}.`,
-    blocks: listingBlocks(scenario, report, NO_ANSWER).flat(),
+    sentence: `Your digests: ${digestsVerdict(scenario.lab, report)}.`,
+    blocks: digestsBlocks(scenario, report, NO_ANSWER).flat(),
     report: renderDigestsReport(scenario, report, true, answer),
   };
 }
 
-export async function areEventsRight({
-  subject,
-  listing,
-}: About & { readonly listing: Uint8Array }) {
+export async function areEventsRight({ subject, runLog }: About & { readonly runLog: Uint8Array }) {
   const run = await scenarioOfSubject(subject);
-  return eventsMatch(run, wholeRun(run), (push) => push(listing), { maxLines: UNBOUNDED });
+  return eventsMatch(run, wholeRun(run), (push) => push(runLog), { maxLines: UNBOUNDED });
 }

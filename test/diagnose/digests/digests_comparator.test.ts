@@ -24,7 +24,7 @@ const OF_A = await digests(A);
 const OF_D = await digests(D);
 
 /** Joins every `stride`-th digest line of `from` .. `until` - 1. */
-const listing = (all: readonly string[], from = 0, until = all.length, stride = 1): string =>
+const digestText = (all: readonly string[], from = 0, until = all.length, stride = 1): string =>
   all
     .map((sha256, step) => `${step} ${sha256}\n`)
     .filter((_, step) => step >= from && step < until && (step - from) % stride === 0)
@@ -53,7 +53,7 @@ describe("a digest list without wrong lines", () => {
     ["kv B", published(kv, "B")],
   ])("of %s matches", async (_, scenario) => {
     const all = await digests(scenario);
-    expect(await compare(scenario, listing(all))).toEqual({
+    expect(await compare(scenario, digestText(all))).toEqual({
       verdict: "match",
       lines: all.length,
       first_step: 0,
@@ -77,11 +77,14 @@ describe("a digest list without wrong lines", () => {
     ],
     ["sha256sum", (text: string) => text.replaceAll("\n", "  -\n")],
   ])("matches if it comes from %s", async (_, saved) => {
-    expect(await compare(D, saved(listing(OF_D)))).toMatchObject({ verdict: "match", lines: 200 });
+    expect(await compare(D, saved(digestText(OF_D)))).toMatchObject({
+      verdict: "match",
+      lines: 200,
+    });
   });
 
   test("matches without its last newline, in upper case, as NDJSON, or mixed", async () => {
-    const text = listing(OF_D);
+    const text = digestText(OF_D);
     const ndjson = OF_D.map((sha256, step) => `${JSON.stringify({ step, sha256 })}\n`);
     const mixed = OF_D.map((sha256, step) =>
       step % 2 === 0 ? `{ "step": ${step}, "sha256": "${sha256}" }` : `${step} ${sha256}`,
@@ -114,7 +117,7 @@ describe("a digest list without wrong lines", () => {
   ] as const)(
     "with from, until and stride %j, when %j is expected, is %s",
     async ([from, until, stride], part, verdict, missing_from, missing_lines) => {
-      const result = await compare(D, listing(OF_D, from, until, stride), part);
+      const result = await compare(D, digestText(OF_D, from, until, stride), part);
       const first_step = from;
       expect(result).toMatchObject({ verdict, first_step, missing_from, missing_lines });
     },
@@ -131,7 +134,7 @@ describe("a digest list without wrong lines", () => {
     await fc.assert(
       fc.asyncProperty(range, range, async (given, meant) => {
         const [has, wanted] = [steps(given), steps(meant)];
-        const text = listing(OF_D, given.from, given.until, given.stride);
+        const text = digestText(OF_D, given.from, given.until, given.stride);
         const verdict = await compare(D, text, meant).then(
           (result) => result.verdict,
           () => "refused",
@@ -148,14 +151,14 @@ describe("a digest list without wrong lines", () => {
   });
 
   test("can have too many lines", async () => {
-    const extra = `${listing(OF_D)}200 ${NOBODY}\n201 ${NOBODY}\n`;
+    const extra = `${digestText(OF_D)}200 ${NOBODY}\n201 ${NOBODY}\n`;
     expect(await compare(D, extra)).toMatchObject({
       verdict: "trailing-lines",
       lines: 200,
       last_step: 199,
       extra_lines: 2,
     });
-    expect(await compare(D, listing(OF_D), { until: 150 })).toMatchObject({
+    expect(await compare(D, digestText(OF_D), { until: 150 })).toMatchObject({
       extra_lines: 50,
       lines: 150,
     });
@@ -165,7 +168,7 @@ describe("a digest list without wrong lines", () => {
 describe("a digest list with a wrong line", () => {
   test.each([0, 1, 33, 199])("is wrong from step %i on", async (wrong) => {
     const lines = OF_D.with(wrong, NOBODY);
-    const { verdict, divergence } = await compare(D, listing(lines));
+    const { verdict, divergence } = await compare(D, digestText(lines));
     expect(verdict).toBe("mismatch");
     expect(divergence).toEqual({
       step: wrong,
@@ -181,11 +184,11 @@ describe("a digest list with a wrong line", () => {
 
   test("is a mismatch, even if it also ends too early or too late", async () => {
     const wrong = OF_D.with(5, NOBODY);
-    expect(await compare(D, listing(wrong, 0, 50))).toMatchObject({
+    expect(await compare(D, digestText(wrong, 0, 50))).toMatchObject({
       verdict: "mismatch",
       missing_from: 50,
     });
-    expect(await compare(D, `${listing(wrong)}200 ${NOBODY}\n`)).toMatchObject({
+    expect(await compare(D, `${digestText(wrong)}200 ${NOBODY}\n`)).toMatchObject({
       verdict: "mismatch",
       extra_lines: 1,
     });
@@ -200,7 +203,7 @@ describe("a digest list that is shifted by one step", () => {
   };
 
   test("is recognised if every line matches the step before", async () => {
-    const { divergence } = await compare(A, listing([await initial(), ...OF_A.slice(0, -1)]));
+    const { divergence } = await compare(A, digestText([await initial(), ...OF_A.slice(0, -1)]));
     expect(divergence?.shift).toEqual({
       steps: -1,
       lines: 1000 - (divergence?.step ?? 0),
@@ -209,7 +212,7 @@ describe("a digest list that is shifted by one step", () => {
   });
 
   test("is recognised if every line matches the step after", async () => {
-    const { divergence } = await compare(A, listing([...OF_A.slice(1), NOBODY]));
+    const { divergence } = await compare(A, digestText([...OF_A.slice(1), NOBODY]));
     expect(divergence?.shift).toEqual({
       steps: 1,
       lines: 1000 - (divergence?.step ?? 0),
@@ -219,15 +222,15 @@ describe("a digest list that is shifted by one step", () => {
 
   test("is recognised from the step in which it falls behind", async () => {
     const late = [...OF_A.slice(0, 170), OF_A[169] as string, ...OF_A.slice(170, -1)];
-    const { divergence } = await compare(A, listing(late));
+    const { divergence } = await compare(A, digestText(late));
     expect(divergence).toMatchObject({ step: 170, shift: { steps: -1, lines: 830 } });
   });
 
   test("is recognised if it is partial or has every other line", async () => {
     const late = [NOBODY, ...OF_A.slice(0, -1)];
-    const part = await compare(A, listing(late, 160, 400));
+    const part = await compare(A, digestText(late, 160, 400));
     expect(part.divergence?.shift).toMatchObject({ steps: -1 });
-    const other = await compare(A, listing(late, 1, 1000, 2));
+    const other = await compare(A, digestText(late, 1, 1000, 2));
     expect(other.divergence?.shift).toMatchObject({ steps: -1 });
   });
 
@@ -264,15 +267,15 @@ describe("a digest list that is shifted by one step", () => {
 
   test("isn't recognised if only one line is shifted, or one line isn't", async () => {
     const once = OF_A.with(169, OF_A[168] as string);
-    expect((await compare(A, listing(once, 0, 170))).divergence?.shift).toBe(null);
+    expect((await compare(A, digestText(once, 0, 170))).divergence?.shift).toBe(null);
     const late = [...OF_A.slice(0, 170), ...OF_A.slice(169, -1)];
     const broken = late.with(900, NOBODY);
-    expect((await compare(A, listing(broken))).divergence?.shift).toBe(null);
+    expect((await compare(A, digestText(broken))).divergence?.shift).toBe(null);
   });
 });
 
 test("empty lines, comments and trailing white space only change the line numbers", async () => {
-  const wrong = listing(OF_D.with(77, NOBODY));
+  const wrong = digestText(OF_D.with(77, NOBODY));
   const saved = `\ufeff# mine\n\n${wrong.replaceAll("\n", " \r\n")}\n`;
   const { divergence, ...rest } = await compare(D, wrong);
   const line = (divergence?.line ?? 0) + 2;
@@ -280,7 +283,7 @@ test("empty lines, comments and trailing white space only change the line number
 });
 
 test("a digest list may arrive in any chunks", async () => {
-  const wrong = listing(OF_D.with(77, NOBODY));
+  const wrong = digestText(OF_D.with(77, NOBODY));
   const whole = await compare(D, wrong);
   await fc.assert(
     fc.asyncProperty(fc.array(fc.nat(20_000), { maxLength: 30 }), async (cuts) => {
@@ -291,7 +294,7 @@ test("a digest list may arrive in any chunks", async () => {
 });
 
 describe("an invalid digest list is rejected with the line's number", () => {
-  const [zero, one] = listing(OF_D, 0, 2).split("\n") as [string, string];
+  const [zero, one] = digestText(OF_D, 0, 2).split("\n") as [string, string];
   test.each([
     ["hello", 1, "hello"],
     [`${zero}\n\nhello\n`, 3, "hello"],
@@ -318,20 +321,20 @@ describe("an invalid digest list is rejected with the line's number", () => {
     [{ from: 5 }, 0, 1, "is for tick 0; expected tick 5 or a later one"],
     [{ stride: 10 }, 15, 1, "is for tick 15; expected tick 0 or one of every 10 after it"],
   ])("a line outside of the expected part %j is rejected", async (part, from, stride, words) => {
-    const text = listing(OF_D, from, 200, stride);
+    const text = digestText(OF_D, from, 200, stride);
     await expect(compare(D, text, part)).rejects.toThrow(words);
   });
 
   test("too many lines are rejected", async () => {
     const limits = { lines: 10, hashed_bytes: 1_000_000 };
     const comparator = new DigestsComparator(D, wholeRun(D), limits);
-    const bytes = new TextEncoder().encode(listing(OF_D, 0, 11));
+    const bytes = new TextEncoder().encode(digestText(OF_D, 0, 11));
     await expect(comparator.push(bytes)).rejects.toThrow("more than 10 lines");
   });
 
   test("too many bytes to hash are rejected", async () => {
     const comparator = new DigestsComparator(D, wholeRun(D), { lines: 1000, hashed_bytes: 1000 });
-    const bytes = new TextEncoder().encode(listing(OF_D));
+    const bytes = new TextEncoder().encode(digestText(OF_D));
     await expect(comparator.push(bytes)).rejects.toMatchObject({ code: "work-limit-exceeded" });
   });
 });
@@ -345,13 +348,13 @@ describe("the text report", () => {
   };
 
   test("is short for a match", async () => {
-    expect(await rendered(D, listing(OF_D))).toBe(
+    expect(await rendered(D, digestText(OF_D))).toBe(
       "MATCH  zab scenario D: all 200 lines are right\n",
     );
   });
 
   test("says where the mismatch is and what a correct run does there", async () => {
-    const text = await rendered(D, listing(OF_D.with(33, NOBODY)));
+    const text = await rendered(D, digestText(OF_D.with(33, NOBODY)));
     expect(text).toContain(
       "MISMATCH  zab scenario D: the first wrong line is line 34, of tick 33\n",
     );
@@ -367,14 +370,14 @@ describe("the text report", () => {
   });
 
   test("names the possible ticks if the digest list has every tenth line", async () => {
-    const text = await rendered(D, listing(OF_D.with(40, NOBODY), 0, 200, 10));
+    const text = await rendered(D, digestText(OF_D.with(40, NOBODY), 0, 200, 10));
     expect(text).toContain("20 lines, ticks 0 .. 190 of 0 .. 199, 10 apart");
     expect(text).toContain("one of 31 .. 40: send all their lines to see which");
     expect(text).not.toContain("right run does this");
   });
 
   test("says that the program is one tick behind", async () => {
-    const text = await rendered(A, listing([NOBODY, ...OF_A.slice(0, -1)], 1));
+    const text = await rendered(A, digestText([NOBODY, ...OF_A.slice(0, -1)], 1));
     expect(text).toMatch(
       /shifted {3}from there on every line has the hash of the tick before: the program is one tick behind, or number the lines from 0, not from 1\n/,
     );
@@ -390,7 +393,7 @@ describe("the text report", () => {
   });
 
   test("says which lines are missing, and how to ask for this part only", async () => {
-    const text = await rendered(D, listing(OF_D, 120, 200, 2));
+    const text = await rendered(D, digestText(OF_D, 120, 200, 2));
     expect(text).toMatch(
       /^PARTIAL {2}zab scenario D: every line is right, but 160 of 200 are missing\n/,
     );

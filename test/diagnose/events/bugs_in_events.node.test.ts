@@ -136,7 +136,7 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
   },
 };
 
-const listingOf = (scenario: Scenario, options: RunOptions = {}): string =>
+const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
   [...listedEvents(scenario, { from: 0, until: scenario.steps }, { options })].join("");
 
 /** A bug's first wrong event, in the shortest scenario that has one; null if none has. */
@@ -146,11 +146,11 @@ async function firstWrong(
   bug: string,
 ): Promise<EventDifference | null> {
   for (const scenario of scenarios) {
-    const listing = listingOf(scenario, { bugs: [{ bug, variant: 0 }] });
-    if (listing === rightOf(scenario)) continue;
+    const eventLog = eventLogOf(scenario, { bugs: [{ bug, variant: 0 }] });
+    if (eventLog === rightOf(scenario)) continue;
     const comparator = new EventComparator(scenario, { from: 0, until: scenario.steps });
     try {
-      await comparator.push(new TextEncoder().encode(listing));
+      await comparator.push(new TextEncoder().encode(eventLog));
       return withSetting(scenario, (await comparator.finish()).difference);
     } finally {
       comparator.end();
@@ -197,9 +197,9 @@ describe.each(LABS)("the first wrong event of a bug in $id", (lab) => {
       .toSorted((a, b) => a.steps - b.steps);
     const known = new Map<Scenario, string>();
     const rightOf = (scenario: Scenario): string => {
-      const listing = known.get(scenario) ?? listingOf(scenario);
-      known.set(scenario, listing);
-      return listing;
+      const eventLog = known.get(scenario) ?? eventLogOf(scenario);
+      known.set(scenario, eventLog);
+      return eventLog;
     };
     const others: Record<string, string> = {};
     for (const { id } of protocolBugs(lab)) {

@@ -13,8 +13,8 @@ import { testRows } from "../../support/deep.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 
-async function causeIn(scenario: Scenario, listing: string): Promise<TimerCause | null> {
-  const bytes = new TextEncoder().encode(listing);
+async function causeIn(scenario: Scenario, eventLog: string): Promise<TimerCause | null> {
+  const bytes = new TextEncoder().encode(eventLog);
   const { timer } = await checkEvents(scenario, whole(scenario), async (push) => {
     await push(bytes);
   });
@@ -29,8 +29,8 @@ async function causeOf(lab: Lab, bug: string): Promise<TimerCause | null> {
     .toSorted((a, b) => a.steps - b.steps);
   for (const scenario of scenarios) {
     const options = { bugs: [{ bug, variant: 0 }] };
-    const listing = [...listedEvents(scenario, whole(scenario), { options })].join("");
-    const cause = await causeIn(scenario, listing);
+    const eventLog = [...listedEvents(scenario, whole(scenario), { options })].join("");
+    const cause = await causeIn(scenario, eventLog);
     if (cause !== null) return cause;
   }
   return null;

@@ -29,7 +29,7 @@ async function said(
       async observe(scenarios) {
         asked.push(...scenarios);
         const seen = scenarios.map(async (scenario) => {
-          const { dump_sha256, listing_sha256 } = await seenOf(program(scenario));
+          const { dump_sha256, digests_sha256: listing_sha256 } = await seenOf(program(scenario));
           const digests_sha256 = listings ? listing_sha256 : null;
           const events_sha256 = listings
             ? await eventsSha256(kv, program(scenario), undefined)

@@ -36,7 +36,7 @@ async function observe(
   return {
     scenario,
     sha256: seen?.dump_sha256 ?? (await finalOf(run)),
-    digests_sha256: seen?.listing_sha256 ?? null,
+    digests_sha256: seen?.digests_sha256 ?? null,
     digests: null,
     all: seen?.digests ?? null,
   };

@@ -146,8 +146,8 @@ test.each([
     last = longer(last);
     dumps.push(...last);
   }
-  const listings = new Set(dumps.map((dump) => written(namesAndValues, layout, dump).text));
-  expect(listings.size).toBe(dumps.length);
+  const annotations = new Set(dumps.map((dump) => written(namesAndValues, layout, dump).text));
+  expect(annotations.size).toBe(dumps.length);
 });
 
 test("a bit field that is marked as signed is shown with its sign", () => {

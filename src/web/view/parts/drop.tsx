@@ -3,12 +3,12 @@ import { hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { GivenText } from "../../../base/text/given_text.ts";
 import { leaveFiles, takeEarlyFiles } from "../../engine/early.ts";
-import type { HeldListing } from "../../engine/protocol.ts";
+import type { RunLogFile } from "../../engine/protocol.ts";
 
 /** The content of a dropped or chosen file: a dump, digests, an event log or a hash. `error` says why it can't be used. */
 export type Taken =
   | { readonly name: string; readonly dump: Uint8Array }
-  | HeldListing
+  | RunLogFile
   | { readonly hash: string }
   | { readonly error: string };
 
@@ -19,7 +19,7 @@ const HASH_FILE_BYTES = 4_096;
 export const EVENTS_FILE = /\.events$/;
 
 /** Recognises digests or an event log by the first line; null for any other file. */
-function listedIn(beginning: GivenText): HeldListing["of"] | null {
+function listedIn(beginning: GivenText): RunLogFile["of"] | null {
   const [first] = beginning.lines();
   const line = first?.text ?? "";
   if (/^\{.*"kind"\s*:/.test(line)) return "events";
@@ -38,12 +38,12 @@ export async function take(file: File): Promise<Taken> {
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
     const of = listedIn(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));
-    if (of !== null) return { name: file.name, of, listing: dump };
+    if (of !== null) return { name: file.name, of, runLog: dump };
     const isSmall = dump.length <= HASH_FILE_BYTES;
     const hash = isSmall ? hashInText(new GivenText(dump).text) : null;
     if (hash !== null) return { hash };
     // Fall back on the file name: stray output may come first, or the run may have no events.
-    if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", listing: dump };
+    if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", runLog: dump };
     return { name: file.name, dump };
   } catch {
     return { error: `${file.name} cannot be read; expected a file, not a folder` };

@@ -69,8 +69,8 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
 
 async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boolean> {
   if (events === null) return true;
-  const listing = new Uint8Array(await events.arrayBuffer());
-  return ask("are_events_right", { subject: { ...firstOf(lab), scenario }, listing });
+  const runLog = new Uint8Array(await events.arrayBuffer());
+  return ask("are_events_right", { subject: { ...firstOf(lab), scenario }, runLog });
 }
 
 /** Finds a dump's event log. Checks the content, because a program without `--events` may have written its hash there. */
@@ -78,7 +78,7 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
   const file = all.find(({ name }) => name === dump.name.replace(/(\.bin)?$/, ".events"));
   if (file === undefined) return null;
   const beginning = new File([file.slice(0, LIMITS.event_line_bytes)], file.name);
-  return "listing" in (await take(beginning)) ? file : null;
+  return "runLog" in (await take(beginning)) ? file : null;
 }
 
 /** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */

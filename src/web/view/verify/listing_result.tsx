@@ -5,7 +5,7 @@ import { CHECK_COMMAND, dropDigests } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { RECOGNISED_SCENARIO } from "../../../report/sentence.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
-import type { HeldListing, LabSummary, ReportedListing } from "../../engine/protocol.ts";
+import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
 import { RuleQuote } from "../parts/read_rule.tsx";
 import { SectionLink } from "../parts/rule_text.tsx";
 import { Causes } from "./causes.tsx";
@@ -14,7 +14,7 @@ import { Rows, Verdict } from "./report.tsx";
 import { RunOfCause } from "./run_of_cause.tsx";
 
 /** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
-export function ListingResult({
+export function RunLogResult({
   lab,
   subject,
   of,
@@ -26,8 +26,8 @@ export function ListingResult({
 }: {
   lab: LabSummary;
   subject: Subject;
-  of: HeldListing["of"];
-  reported: ReportedListing;
+  of: RunLogFile["of"];
+  reported: RunLogReport;
   /** Whether the log came with a wrong dump of the same run. */
   isDumpWrong: boolean;
   isDiagnosing: boolean;

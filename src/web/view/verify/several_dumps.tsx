@@ -18,7 +18,7 @@ export function DumpSet({
   if (set.length === 0) return null;
   const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;
-  const listings = set.filter(({ events }) => events !== null).length;
+  const eventLogCount = set.filter(({ events }) => events !== null).length;
   const recognised = set.filter((one) => one.isCorrect && !one.isNamed).map((one) => one.scenario);
   const isAllCorrect = correctCount === set.length;
   const label = isAllCorrect
@@ -35,11 +35,11 @@ export function DumpSet({
         .
       </b>
       {others.length > 0 && label}
-      {isAllCorrect && listings === 0 && "No events came with them."}
+      {isAllCorrect && eventLogCount === 0 && "No events came with them."}
       {isAllCorrect &&
-        listings > 0 &&
+        eventLogCount > 0 &&
         others.length === 0 &&
-        `So are the events of ${plural(listings, "run")}.`}
+        `So are the events of ${plural(eventLogCount, "run")}.`}
       {others.map((one) => (
         <button key={one.name} type="button" aria-pressed={one === shown} onClick={() => open(one)}>
           {one.isSure ? one.scenario : one.name}

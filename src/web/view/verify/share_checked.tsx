@@ -14,7 +14,7 @@ import { describeGuess } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { describeParameters, reportBlocks, wholeAnswerOf } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
-import type { Explained, HeldListing, ReportedListing, Verified } from "../../engine/protocol.ts";
+import type { Explained, RunLogFile, RunLogReport, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
 import type { HeldDump } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
@@ -127,11 +127,11 @@ function describeHeld(held: HeldDump | null, { state, isTooLarge }: Checked): st
   return isTooLarge ? "only the hash and the first difference" : null;
 }
 
-export function ShareListing({
-  listing,
+export function ShareRunLog({
+  runLog,
   reported: { verdict, sentence, report, blocks, answer },
   ...checked
-}: Checked & { listing: HeldListing; reported: ReportedListing }) {
+}: Checked & { runLog: RunLogFile; reported: RunLogReport }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
   const beside = textOf([[guessBlock(state)]]);
@@ -140,17 +140,17 @@ export function ShareListing({
   const { files } = state;
   const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
   const html = async () => {
-    const { htmlOfListing } = await import("../../../report/formats/html.ts");
+    const { htmlOfRunLog: htmlOfListing } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
     const eventSection = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
     const rules = [ruleOfSection(eventSection), answer.causes[0]?.rule ?? null];
-    return htmlOfListing({ verdict, sentence, text, page, rules }, listing.name);
+    return htmlOfListing({ verdict, sentence, text, page, rules }, runLog.name);
   };
   return (
     <Share
       link={link}
       holds={isTooLarge ? "Your file is too large for a link." : "your file"}
-      name={`${subject?.lab}-${listing.of}-report`}
+      name={`${subject?.lab}-${runLog.of}-report`}
       report={html}
       text={async () => text}
     />

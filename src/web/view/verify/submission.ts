@@ -16,7 +16,7 @@ import {
 import { ask, type EngineError } from "../../engine/client.ts";
 import { keepFiles } from "../../engine/early.ts";
 import { forgetDumps, keepDump, loadStoredDump } from "../../engine/kept_dumps.ts";
-import type { GivenFile, HeldListing, RecognisedSubject } from "../../engine/protocol.ts";
+import type { GivenFile, RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
 import { labRunBy } from "../../model/run_command.ts";
 import { take } from "../parts/drop.tsx";
 import type { ChangeState, HeldDump } from "../parts/props.ts";
@@ -26,7 +26,7 @@ import { useLinkedFile } from "./linked_file.ts";
 /** The submission (a dump, a hash, digests or an event log), its recognised run, and ways to replace it. */
 export interface HandedOver {
   readonly held: HeldDump | null;
-  readonly listing: HeldListing | null;
+  readonly runLog: RunLogFile | null;
   /** Dumps of several scenarios that were submitted together; may be empty. */
   readonly set: readonly HeldInSet[];
   /** Checks a dump of `set`, or its event log if only that is wrong. */
@@ -83,7 +83,7 @@ export function useSubmission(
   change: ChangeState,
 ): HandedOver {
   const [held, setHeld] = useState<HeldDump | null>(() => linkedDump(state));
-  const [listing, setListing] = useState<HeldListing | null>(null);
+  const [runLog, setRunLog] = useState<RunLogFile | null>(null);
   const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
   const [error, setError] = useState<string | null>(null);
   const [set, setSet] = useState<readonly HeldInSet[]>([]);
@@ -93,22 +93,22 @@ export function useSubmission(
   /** The subject that the user or a link has chosen. New dumps are checked against it, unless they are from another lab. */
   const chosen = useRef(state.guess === null ? state.subject : null);
   const isRestored = useStoredDump(state, held, setHeld);
-  const packed = useLinkedFile(state, packedFile(held, listing), change, async (file) => {
+  const packed = useLinkedFile(state, packedFile(held, runLog), change, async (file) => {
     const content = file === null ? null : await take(file);
     if (content !== null && "dump" in content) setHeld({ ...content, sha256: null });
-    else if (content !== null && "listing" in content) setListing(content);
+    else if (content !== null && "runLog" in content) setRunLog(content);
     else {
       setError("The file of this link can't be read: part of it may be missing.");
       change({ files: null });
     }
   });
   const { subject, sha256, tab } = state;
-  const hasSubmission = held !== null || listing !== null || sha256 !== null || packed.isUnpacking;
+  const hasSubmission = held !== null || runLog !== null || sha256 !== null || packed.isUnpacking;
   const lastSubject = useRef(subject);
   if (subject !== null) lastSubject.current = subject;
 
   const put = useCallback(
-    (dump: HeldDump | null, other: HeldListing | null, address: Partial<PageState>) => {
+    (dump: HeldDump | null, other: RunLogFile | null, address: Partial<PageState>) => {
       setError(null);
       setRecognised(null);
       submissions.current++;
@@ -116,7 +116,7 @@ export function useSubmission(
       setSet((before) => (before.some((one) => one.dump === dump?.dump) ? before : []));
       setHeld(dump);
       lastDump = dump ?? lastDump;
-      setListing(other);
+      setRunLog(other);
       change({ tab: "verify", sha256: null, ...NO_DUMP, ...address }, "push");
     },
     [change],
@@ -155,7 +155,7 @@ export function useSubmission(
       const content = await take(file);
       if ("error" in content) return setError(content.error);
       if ("hash" in content) return takeHash(content.hash);
-      if ("listing" in content) return put(null, content, { subject: chosenSubject });
+      if ("runLog" in content) return put(null, content, { subject: chosenSubject });
       const { name, dump } = content;
       if (dump.length === 0) {
         return setError(
@@ -177,7 +177,7 @@ export function useSubmission(
       const subject = isSure ? { ...firstOf(lab), scenario } : null;
       const guess = one.isNamed || scenario === null ? null : { id: scenario, others: [] };
       chosen.current = subject;
-      if (content !== null && "listing" in content) put(null, content, { subject });
+      if (content !== null && "runLog" in content) put(null, content, { subject });
       else {
         const beside = besideOf(all.filter((other) => other !== one && other.dump.length > 0));
         put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside, guess });
@@ -227,7 +227,7 @@ export function useSubmission(
   useEffect(() => {
     if (!needsRecognition) return;
     let isCurrent = true;
-    ask("recognise", { dump, sha256, listing, likely: lastSubject.current }).then(
+    ask("recognise", { dump, sha256, runLog, likely: lastSubject.current }).then(
       (found) => {
         if (!isCurrent) return;
         if (found === null && held !== null) return compareAlone(held, change);
@@ -242,11 +242,11 @@ export function useSubmission(
     return () => {
       isCurrent = false;
     };
-  }, [needsRecognition, dump, sha256, listing]);
+  }, [needsRecognition, dump, sha256, runLog]);
 
   return {
     held,
-    listing,
+    runLog,
     set,
     open: (one) => open(one, set),
     openEvents: (one) => open(one, set, true),
@@ -289,7 +289,7 @@ export function useSubmission(
       if (guess !== null) change({ guess });
       else if (!isOwn) chosen.current = next.subject;
       const isStart = next.subject === null && next.files === null;
-      if (next.dump !== null || next.sha256 !== null || isStart) setListing(null);
+      if (next.dump !== null || next.sha256 !== null || isStart) setRunLog(null);
       setHeld((before) => {
         if (next.dump === null) {
           // Keep the dump on other tabs, because the user may come back to Verify.
@@ -362,8 +362,8 @@ async function shortText(file: File): Promise<string> {
 }
 
 /** The file to pack into the URL: digests, an event log, or a dump that is too large to include uncompressed. */
-function packedFile(held: HeldDump | null, listing: HeldListing | null): GivenFile | null {
-  if (listing !== null) return { name: listing.name, bytes: listing.listing };
+function packedFile(held: HeldDump | null, runLog: RunLogFile | null): GivenFile | null {
+  if (runLog !== null) return { name: runLog.name, bytes: runLog.runLog };
   const isPacked = held !== null && linked(held.dump) === null;
   return isPacked ? { name: held.name, bytes: held.dump } : null;
 }

@@ -3,9 +3,9 @@ import type { Subject } from "../../../report/page_url.ts";
 import { abandon, ask, type EngineError } from "../../engine/client.ts";
 import type {
   Explained,
-  HeldListing,
   JobError,
-  ReportedListing,
+  RunLogFile,
+  RunLogReport,
   Verified,
 } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
@@ -88,22 +88,22 @@ export function useVerification(
   return progress;
 }
 
-interface ListingState {
-  readonly reported: ReportedListing | null;
+interface RunLogState {
+  readonly reported: RunLogReport | null;
   readonly isDiagnosing: boolean;
   readonly error: JobError | null;
 }
 
 /** Checks digests or an event log whenever the file or the subject changes, and diagnoses a mismatch. */
-export function useListing(subject: Subject, held: HeldListing | null): ListingState {
+export function useRunLogCheck(subject: Subject, held: RunLogFile | null): RunLogState {
   const dependencies = [subject, held];
-  const [reported, setReported] = useAnswer<ReportedListing | null>(null, dependencies);
+  const [reported, setReported] = useAnswer<RunLogReport | null>(null, dependencies);
   const [isDiagnosing, setDiagnosing] = useAnswer(false, dependencies);
   const [error, setError] = useAnswer<JobError | null>(null, dependencies);
   useEffect(() => {
     let isCurrent = true;
-    const compare = async ({ of, listing }: HeldListing) => {
-      const input = { subject, listing };
+    const compare = async ({ of, runLog }: RunLogFile) => {
+      const input = { subject, runLog };
       const first = await ask(of, { ...input, diagnoses: false });
       if (isCurrent) setReported(first);
       if (isCurrent) setDiagnosing(true);
