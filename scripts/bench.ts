@@ -20,18 +20,18 @@ import type { Diagnosis } from "../src/diagnose/findings.ts";
 import { LABS } from "../src/labs/index.ts";
 import type { Lab } from "../src/labs/lab.ts";
 import { PORTS, programOf } from "./exam/ports.ts";
-import { sample, sized } from "./support/bench_size.ts";
-import { cpuRows } from "./support/cpu_per_endpoint.ts";
-import { diffRows } from "./support/diff_cpu.ts";
-import { examRows } from "./support/exam_cpu.ts";
-import { loadRows } from "./support/mixed_load.ts";
-import { randomRows } from "./support/random_speed.ts";
-import { verifyRows } from "./support/verify_cpu.ts";
+import { fullOrShort, sample } from "./support/bench_size.ts";
+import { benchEndpoints } from "./support/cpu_per_endpoint.ts";
+import { benchDiff } from "./support/diff_cpu.ts";
+import { benchExam } from "./support/exam_cpu.ts";
+import { benchLoad } from "./support/mixed_load.ts";
+import { benchRandom } from "./support/random_speed.ts";
+import { benchVerify } from "./support/verify_cpu.ts";
 
-const LARGE = `seed=7&nodes=5&${sized("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
+const LARGE = `seed=7&nodes=5&${fullOrShort("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
 const SMALL = "scenario=A";
-const RUNS = sized(7, 1);
-const REQUESTS = sized(400, 3);
+const RUNS = fullOrShort(7, 1);
+const REQUESTS = fullOrShort(400, 3);
 
 interface Figure {
   readonly median: number;
@@ -63,17 +63,17 @@ async function measureInTurn(
   });
 }
 
-function row(what: string, { median, minimum }: Figure, rate: string): void {
+function printRow(what: string, { median, minimum }: Figure, rate: string): void {
   const figures = [median, minimum].map((ms) => `${ms.toFixed(ms < 10 ? 2 : 0)} ms`.padStart(10));
   console.log(`${what.padEnd(44)}${figures.join("")}  ${rate}`);
 }
 
-async function speedRows(): Promise<void> {
+async function benchSpeed(): Promise<void> {
   console.log(`${"".padEnd(44)}${"median".padStart(10)}${"minimum".padStart(10)}`);
-  await withOracle(simulationRows);
+  await withOracle(benchSimulation);
   // In a new isolate: otherwise small requests would wait for the garbage of large dumps.
-  await withOracle(requestRows);
-  await withOracle(diagnosisRows);
+  await withOracle(benchRequests);
+  await withOracle(benchDiagnosis);
 }
 
 async function withOracle(rows: (client: Client) => Promise<void>): Promise<void> {
@@ -117,7 +117,7 @@ class Client {
 }
 
 /** Measures a large run of each lab that has one, and the same run with the ports. */
-async function simulationRows(client: Client): Promise<void> {
+async function benchSimulation(client: Client): Promise<void> {
   const fits = ({ parameters }: Lab): boolean =>
     [...new URLSearchParams(LARGE).keys()].every((name) => name in parameters);
   for (const lab of LABS.filter(fits)) {
@@ -143,11 +143,11 @@ async function simulationRows(client: Client): Promise<void> {
     ])) as [Figure, Figure, Figure, ...Figure[]];
 
     const speed = (messages / simulation.median / 1000).toFixed(1);
-    row(`simulate ${lab.id} ${messages} messages`, simulation, `${speed} million messages/s`);
+    printRow(`simulate ${lab.id} ${messages} messages`, simulation, `${speed} million messages/s`);
     const rate = (bytes / encoding.median / 1000).toFixed(0);
-    row(`encode its dump of ${bytes} bytes`, encoding, `${rate} MB/s`);
+    printRow(`encode its dump of ${bytes} bytes`, encoding, `${rate} MB/s`);
     const times = (encoding.median / filling.median).toFixed(1);
-    row(
+    printRow(
       "as many new bytes, filled (the ceiling)",
       filling,
       `the encoder takes ${times} times as long`,
@@ -155,7 +155,11 @@ async function simulationRows(client: Client): Promise<void> {
     for (const [index, { name }] of ports.entries()) {
       const figure = portTimings[index] as Figure;
       const ratio = ((simulation.median + encoding.median) / figure.median).toFixed(2);
-      row(`${name}: all of it, with start and hash`, figure, `ours takes ${ratio} times as long`);
+      printRow(
+        `${name}: all of it, with start and hash`,
+        figure,
+        `ours takes ${ratio} times as long`,
+      );
     }
     const absent = PORTS.filter(({ name }) => !ports.some((port) => port.name === name));
     for (const { name } of absent) console.log(`${name}: not built, left out`);
@@ -163,7 +167,7 @@ async function simulationRows(client: Client): Promise<void> {
 
   const large = await client.dumpOf(LARGE);
   const verify = await measure(RUNS, () => client.verify(LARGE, large));
-  row(
+  printRow(
     "verify that dump (the expected one is cached)",
     verify,
     `${(large.length / verify.median / 1000).toFixed(0)} MB/s`,
@@ -171,20 +175,20 @@ async function simulationRows(client: Client): Promise<void> {
 }
 
 /** Measures typical small requests. */
-async function requestRows(client: Client): Promise<void> {
+async function benchRequests(client: Client): Promise<void> {
   const plain = await measure(REQUESTS, () => client.get("/plain"));
-  row("a plain fetch handler (the ceiling)", plain, "1.0");
+  printRow("a plain fetch handler (the ceiling)", plain, "1.0");
   const small = await client.dumpOf(SMALL);
   const ratio = (figure: Figure): string =>
     `${(figure.median / plain.median).toFixed(1)} times the ceiling`;
   const verify = await measure(REQUESTS, () => client.verify(SMALL, small));
-  row(`verify ${small.length} bytes (scenario A)`, verify, ratio(verify));
+  printRow(`verify ${small.length} bytes (scenario A)`, verify, ratio(verify));
   const expected = `/v1/labs/zab/expected?${SMALL}&format=text`;
   const hash = await measure(REQUESTS, () => client.get(expected));
-  row("expected hash (scenario A)", hash, ratio(hash));
+  printRow("expected hash (scenario A)", hash, ratio(hash));
 }
 
-async function diagnosisRows(client: Client): Promise<void> {
+async function benchDiagnosis(client: Client): Promise<void> {
   for (const { id, scenarios } of sample(LABS)) {
     for (const scenario of sample(scenarios)) {
       const path = `/diagnose?${new URLSearchParams({ lab: id, ...scenario.parameters })}`;
@@ -193,7 +197,7 @@ async function diagnosisRows(client: Client): Promise<void> {
       const figure = await measure(RUNS, () => client.get(path));
       const rate = Math.round((compared / figure.median) * 1000);
       const what = `${compared} suspects, ${rate} a second`;
-      row(`diagnose ${id} ${scenario.id}, nothing known before`, figure, what);
+      printRow(`diagnose ${id} ${scenario.id}, nothing known before`, figure, what);
     }
   }
 }
@@ -205,13 +209,13 @@ interface Part {
 }
 
 const PARTS: Readonly<Record<string, Part>> = {
-  speed: { run: speedRows },
-  verify: { run: verifyRows, isOptional: true },
-  diff: { run: diffRows },
-  random: { run: randomRows },
-  exam: { run: examRows },
-  load: { run: loadRows },
-  cpu: { run: cpuRows },
+  speed: { run: benchSpeed },
+  verify: { run: benchVerify, isOptional: true },
+  diff: { run: benchDiff },
+  random: { run: benchRandom },
+  exam: { run: benchExam },
+  load: { run: benchLoad },
+  cpu: { run: benchEndpoints },
 };
 
 const { values, positionals } = parseArgs({

@@ -10,11 +10,11 @@ import { LABS } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 import { examineCurlJob } from "./exam/curl_job.ts";
 import { examineExampleLab } from "./exam/example_lab.ts";
-import { examineDamage, missedBy, refusedBy, reportOn } from "./exam/judged.ts";
+import { examineDamage, oracleMismatches, programMismatches, reportOn } from "./exam/judged.ts";
 import { build, missingTool, PORTS, type Port, programOf, runOwnTests } from "./exam/ports.ts";
 import { findByRandomFlags } from "./exam/random_flags.ts";
-import { groupsOf, type Recorded } from "./exam/recorded.ts";
-import { mark, row, secondsSince } from "./exam/table.ts";
+import { type Recorded, recordedGroups } from "./exam/recorded.ts";
+import { formatScore, printRow, secondsSince } from "./exam/table.ts";
 import { Tally } from "./exam/tally.ts";
 
 const SEED = { hi: 0, lo: 20 };
@@ -34,7 +34,7 @@ async function timed<T>(name: string, work: Promise<T>): Promise<T> {
 }
 
 /** Builds the ports and returns those that succeeded. */
-async function builtPorts(ports: readonly Port[]): Promise<Port[]> {
+async function buildPorts(ports: readonly Port[]): Promise<Port[]> {
   const problems = await Promise.all(ports.map((port) => timed(port.name, build(port))));
   return ports.filter(({ name }, i) => {
     const problem = problems[i] ?? null;
@@ -49,20 +49,20 @@ const ports = PORTS.filter((port) => {
   return missing === null;
 });
 console.log(`building ${["the oracle", ...ports.map(({ name }) => name)].join(", ")} ...`);
-const [oracle, built] = await Promise.all([timed("oracle", startOracle()), builtPorts(ports)]);
+const [oracle, built] = await Promise.all([timed("oracle", startOracle()), buildPorts(ports)]);
 try {
   console.log();
-  row("scenario", ["oracle", ...built.map(({ name }) => name)]);
+  printRow("scenario", ["oracle", ...built.map(({ name }) => name)]);
   for (const lab of LABS) {
     const programs = built.map((port) => programOf(port, lab.program));
-    for (const { name, runs } of groupsOf(lab)) {
+    for (const { name, runs } of recordedGroups(lab)) {
       const wrong = await Promise.all([
-        refusedBy(oracle.url, runs),
-        ...programs.map((program) => missedBy(program, runs)),
+        oracleMismatches(oracle.url, runs),
+        ...programs.map((program) => programMismatches(program, runs)),
       ]);
-      row(
+      printRow(
         name,
-        wrong.map(({ length }) => mark(runs.length - length, runs.length)),
+        wrong.map(({ length }) => formatScore(runs.length - length, runs.length)),
       );
       for (const [i, missed] of wrong.entries()) {
         tally.count(runs.length - missed.length, runs.length);
@@ -74,9 +74,9 @@ try {
   }
   const failures = await Promise.all(built.map(runOwnTests));
   const marks = failures.map((failure) =>
-    mark(Number(tally.check(failure === null, failure ?? "")), 1),
+    formatScore(Number(tally.check(failure === null, failure ?? "")), 1),
   );
-  row("their own tests", ["", ...marks]);
+  printRow("their own tests", ["", ...marks]);
   console.log();
   const draws = new Draws(SEED);
   for (const [i, port] of built.entries()) {

@@ -13,9 +13,9 @@ import { examineKnownBugs } from "./exam/known_bugs.ts";
 import { examineMistakes } from "./exam/mistakes.ts";
 import { build, missingTool, PORTS, type Port } from "./exam/ports.ts";
 import { examineRandomRuns } from "./exam/random_runs.ts";
-import { row, secondsSince } from "./exam/table.ts";
+import { printRow, secondsSince } from "./exam/table.ts";
 import { Tally } from "./exam/tally.ts";
-import { bombard } from "./exam/traffic.ts";
+import { sendFuzzRequests } from "./exam/traffic.ts";
 import { examineUploads } from "./exam/uploads.ts";
 
 const BODIES = 2000;
@@ -39,10 +39,10 @@ const PARTS: Readonly<Record<string, Part>> = {
 
 async function examineBodies(run: DeepRun): Promise<void> {
   await examineUploads(run);
-  const wrong = await bombard(run.origin, new Draws(SEED), BODIES, 3);
+  const wrong = await sendFuzzRequests(run.origin, new Draws(SEED), BODIES, 3);
   run.tally.count(BODIES - wrong.length, BODIES);
   run.tally.failures.push(...wrong);
-  row(`${BODIES - wrong.length}/${BODIES}`, ["bodies answered rightly"]);
+  printRow(`${BODIES - wrong.length}/${BODIES}`, ["bodies answered rightly"]);
 }
 
 const requestedParts = process.argv.slice(2);
@@ -54,7 +54,7 @@ if (unknown !== undefined) {
 
 const tally = new Tally();
 
-async function builtPorts(): Promise<Port[]> {
+async function buildPorts(): Promise<Port[]> {
   const built: Port[] = [];
   for (const port of PORTS) {
     const problem = missingTool(port) ?? (await build(port));
@@ -65,7 +65,7 @@ async function builtPorts(): Promise<Port[]> {
 
 let building: Promise<Port[]> | undefined;
 const ports = () => {
-  building ??= builtPorts();
+  building ??= buildPorts();
   return building;
 };
 

@@ -7,8 +7,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT, startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { documentPaths, withExamples } from "./exam/examples.ts";
-import { wholeDocuments, withGenerated } from "./support/generated.ts";
-import { LIBRARY_PAGE, withPrinted } from "./support/library_example.ts";
+import { generatedDocuments, withGenerated } from "./support/generated.ts";
+import { LIBRARY_PAGE, updateExampleOutput } from "./support/library_example.ts";
 
 const named = process.argv.slice(2);
 const unknown = named.find((path) => !documentPaths().includes(path));
@@ -20,11 +20,11 @@ if (unknown !== undefined) {
 // On its first run, bin/assay prints what it installs. That must not appear in an example.
 execFileSync(join(ROOT, "bin/assay"), ["--help"], { stdio: "ignore" });
 
-const whole = wholeDocuments();
+const whole = generatedDocuments();
 for (const [path, text] of Object.entries(whole)) writeFileSync(join(ROOT, path), text);
 
 const library = join(ROOT, LIBRARY_PAGE);
-writeFileSync(library, withPrinted(readFileSync(library, "utf8")));
+writeFileSync(library, updateExampleOutput(readFileSync(library, "utf8")));
 
 const oracle = await startOracle();
 try {

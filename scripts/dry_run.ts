@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { MAX_KIB, MAX_KIB_IN_ALL, workerSize } from "./support/worker_size.ts";
-import { cpuOfStart, IS_COUNTED } from "./support/workerd_cpu.ts";
+import { IS_COUNTED, measureStartupCpu } from "./support/workerd_cpu.ts";
 
 /** The CPU limit for startup, including warm-up. The platform rejects a Worker that needs 1000 ms. */
 const START_MS = 500;
@@ -18,7 +18,7 @@ const ENVIRONMENTS = [
 
 let isOverLimit = false;
 
-function row(what: string, value: number, unit: string, max: number): void {
+function checkLimit(what: string, value: number, unit: string, max: number): void {
   const verdict = value <= max ? `at most ${max}` : `MORE THAN ${max}`;
   if (value > max) isOverLimit = true;
   console.log(`  ${what.padEnd(44)}${value.toFixed(1).padStart(7)} ${unit}  ${verdict}`);
@@ -46,10 +46,11 @@ for (const [name, environment] of ENVIRONMENTS) {
   const [upload] = /Total Upload: .*/.exec(output) ?? ["no upload"];
   console.log(`${name}: ${upload}`);
   const { main, largest, all } = workerSize(folder);
-  row("the main module and its imports, gzip", main, "KiB", MAX_KIB);
-  row("the largest of the other modules, gzip", largest, "KiB", MAX_KIB);
-  row("all modules, gzip", all, "KiB", MAX_KIB_IN_ALL);
+  checkLimit("the main module and its imports, gzip", main, "KiB", MAX_KIB);
+  checkLimit("the largest of the other modules, gzip", largest, "KiB", MAX_KIB);
+  checkLimit("all modules, gzip", all, "KiB", MAX_KIB_IN_ALL);
 }
-if (IS_COUNTED) row("CPU of the start, in workerd", await cpuOfStart(), "ms ", START_MS);
+if (IS_COUNTED)
+  checkLimit("CPU of the start, in workerd", await measureStartupCpu(), "ms ", START_MS);
 else console.log("  CPU of the start: left out, there is no /proc here");
 if (isOverLimit) process.exitCode = 1;

@@ -4,7 +4,7 @@
  */
 import { startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
-import { bombard } from "./exam/traffic.ts";
+import { sendFuzzRequests } from "./exam/traffic.ts";
 
 const count = Number(process.argv[2] ?? 100_000);
 const seed = Number(process.argv[3] ?? 1);
@@ -16,7 +16,7 @@ if (!Number.isSafeInteger(count) || count < 1 || !Number.isSafeInteger(seed)) {
 }
 
 const oracle = await startOracle();
-const wrong = await bombard(
+const wrong = await sendFuzzRequests(
   oracle.url,
   new Draws({ hi: 0, lo: seed }),
   count,

@@ -4,7 +4,7 @@
  * `--sample` starts at that sample; without a count, only that sample is checked.
  */
 import { parseArgs } from "node:util";
-import { Judged, judgeSamples, smallestOf } from "../test/support/judge/run_samples.ts";
+import { describeSmallestSample, Judged, judgeSamples } from "../test/support/judge/run_samples.ts";
 import { SUBJECTS } from "../test/support/judge/subjects.ts";
 
 const { values, positionals } = parseArgs({
@@ -55,7 +55,7 @@ for (const { subject, judged } of runs) {
     falseStatements += group.count;
     const command = commandFor(subject, group.sample);
     console.log(`\n### ${subject.name}, ${group.kind}: ${group.count}; ${command}`);
-    console.log(await smallestOf(subject, group));
+    console.log(await describeSmallestSample(subject, group));
   }
 }
 const changes = sum((run) => run.judged.changes);

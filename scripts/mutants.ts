@@ -26,7 +26,7 @@ import type { MutationTable } from "../src/labs/parts/mutation_table.ts";
 import { classify, scoresOf } from "./support/classify.ts";
 import { writeTable } from "./support/mutation_file.ts";
 import { suiteFileOf, writeScores } from "./support/suite_files.ts";
-import { updated } from "./support/update_table.ts";
+import { updateTable } from "./support/update_table.ts";
 
 const SEED = 1;
 const { values: options, positionals } = parseArgs({
@@ -60,14 +60,14 @@ if (command === "classify") await classifyAll();
 if (command === "update") await updateAll();
 if (command === "scores") await writeAllScores();
 
-async function ofLab(lab: Lab): Promise<Mutations> {
+async function loadMutations(lab: Lab): Promise<Mutations> {
   const mutations = await mutationsOf(lab);
   if (mutations === null) throw new Error(`${lab.id} has no src/labs/${lab.id}/simulation.ts`);
   return mutations;
 }
 
 async function measure(lab: Lab): Promise<void> {
-  const mutations = await ofLab(lab);
+  const mutations = await loadMutations(lab);
   const classes = await mutations.classes();
   console.log(`${lab.id}: ${mutations.count} mutants, ${classes.length} to be tried`);
   for (const id of ["A", "B"]) {
@@ -129,7 +129,7 @@ function timed(call: () => unknown): number {
 }
 
 /** Returns a function that prints a text and the seconds since this call. */
-function progressing(): (text: string) => void {
+function progressLogger(): (text: string) => void {
   const start = performance.now();
   return (text) =>
     console.error(`${((performance.now() - start) / 1000).toFixed(0).padStart(5)} s  ${text}`);
@@ -137,30 +137,30 @@ function progressing(): (text: string) => void {
 
 async function updateAll(): Promise<void> {
   for (const lab of only === undefined ? LABS : [only]) {
-    const mutations = await ofLab(lab);
-    writeTable(lab, updated(lab, mutations, tableOf(lab), { progress: progressing() }));
+    const mutations = await loadMutations(lab);
+    writeTable(lab, updateTable(lab, mutations, tableOf(lab), { progress: progressLogger() }));
   }
-  writeScoresAnew();
+  rewriteScores();
 }
 
 async function classifyAll(): Promise<void> {
   const [random = "5000", listed = "1000"] = numbers;
   for (const lab of only === undefined ? LABS : [only]) {
-    const mutations = await ofLab(lab);
+    const mutations = await loadMutations(lab);
     const table = classify(lab, mutations, {
       random: Number(random),
       listed: Number(listed),
       seed: SEED,
       seconds: Number(options.seconds),
-      progress: progressing(),
+      progress: progressLogger(),
     });
     writeTable(lab, table);
   }
-  writeScoresAnew();
+  rewriteScores();
 }
 
 /** Runs in a new process, because this one has already loaded the old tables. */
-function writeScoresAnew(): void {
+function rewriteScores(): void {
   execFileSync("node", [import.meta.filename, "scores"], { stdio: "inherit" });
 }
 
@@ -173,15 +173,15 @@ function tableOf(lab: Lab): MutationTable {
 
 async function writeAllScores(): Promise<void> {
   for (const lab of LABS) {
-    const mutations = await ofLab(lab);
+    const mutations = await loadMutations(lab);
     const table = tableOf(lab);
-    console.log(`${lab.id}: ${describeSeen(mutations.count, table)}`);
+    console.log(`${lab.id}: ${describeCoverage(mutations.count, table)}`);
     const file = suiteFileOf(join(ROOT, "src/labs", lab.id));
     writeScores(file, scoresOf(lab, mutations.count, table));
   }
 }
 
-function describeSeen(count: number, { classes, unseen, broken }: MutationTable): string {
+function describeCoverage(count: number, { classes, unseen, broken }: MutationTable): string {
   const seen = classes.reduce((sum, { members }) => sum + members.length, 0);
   return `${count} mutations: ${seen} seen in ${classes.length} classes, ${unseen.length} seen nowhere, ${broken.length} never run to the end`;
 }

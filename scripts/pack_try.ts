@@ -20,7 +20,8 @@ const base = mkdtempSync(join(tmpdir(), "assay-try-"));
 try {
   const [tarball, packing] = timed(() => pack(base));
   console.log(`packed: ${Math.ceil(statSync(tarball).size / 1024)} KiB in ${packing}`);
-  for (const node of [process.execPath, earlierNode()]) if (node !== null) tryWith(node, tarball);
+  for (const node of [process.execPath, installOlderNode()])
+    if (node !== null) tryWith(node, tarball);
 } finally {
   rmSync(base, { recursive: true });
 }
@@ -64,7 +65,7 @@ function programUnderExam(lab: Lab): string {
 }
 
 /** Installs an earlier version of Node from the registry; null if that fails. */
-function earlierNode(): string | null {
+function installOlderNode(): string | null {
   try {
     const node = installNode(EARLIER, base);
     execFileSync(node, ["--version"]);

@@ -11,11 +11,11 @@ import { randomCases } from "../src/cli/exam/cases.ts";
 import { inParallel } from "../src/cli/exam/examine.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
-import { type Built, builtInTurn } from "./support/planted_builds.ts";
+import { type Built, buildSequentially } from "./support/planted_builds.ts";
 import { Engine } from "./support/planted_claims.ts";
-import { type Examined, examine, type Trial, trialOf } from "./support/planted_exam.ts";
-import { filesOf, type Plant, readPlants } from "./support/planted_patches.ts";
-import { printedBy, Right } from "./support/planted_runs.ts";
+import { type Examined, examine, planScenarios, type Trial } from "./support/planted_exam.ts";
+import { filesOf, type Plant, readPlantedBugs } from "./support/planted_patches.ts";
+import { outputHashes, Right } from "./support/planted_runs.ts";
 import { plantedText } from "./support/planted_text.ts";
 
 const RANDOM = 100;
@@ -25,7 +25,7 @@ const words = process.argv.slice(2);
 const seekCount = words[0] === "seek" ? Number(words[1]) : 0;
 const patterns = seekCount > 0 ? words.slice(2) : words;
 
-const plants = readPlants();
+const plants = readPlantedBugs();
 const wanted = plants.filter(
   ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
 );
@@ -35,14 +35,14 @@ const engine = new Engine();
 /** A sort key that puts bugs in the same file next to each other, so that only this file is recompiled. */
 const sortKey = (plant: Plant): string => [plant.port, ...filesOf(plant)].join(" ");
 const buildOrder = wanted.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en"));
-const builds = builtInTurn(buildOrder, ({ lab }) => findLab(lab));
+const builds = buildSequentially(buildOrder, ({ lab }) => findLab(lab));
 const programOf = (plant: Plant): Promise<Built> => builds.get(plant) as Promise<Built>;
 const trials = new Map(
   LABS.map((lab) => {
     const random = randomCases(lab, new Draws({ hi: 0, lo: SEED }), RANDOM);
     return [
       lab.id,
-      trialOf(
+      planScenarios(
         lab,
         random.map(({ scenario }) => scenario),
       ),
@@ -85,7 +85,7 @@ async function seek(count: number): Promise<void> {
     for (const { plant } of hidden) {
       let found: string | null = null;
       for (const { scenario } of scenarios) {
-        const [printed] = await printedBy(await programOf(plant), [scenario], "listing");
+        const [printed] = await outputHashes(await programOf(plant), [scenario], "listing");
         if (printed === (await expectedHashes.get(scenario, "listing"))) continue;
         found = scenario.flags;
         break;

@@ -8,9 +8,14 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildMutants } from "../src/build/build_mutants.ts";
 import { findLab } from "../src/labs/index.ts";
-import { built } from "./support/planted_builds.ts";
-import { explained, isAll, isPart, nameOf } from "./support/planted_explained.ts";
-import { PLANTED, type Plant, readPlants } from "./support/planted_patches.ts";
+import { buildPlanted } from "./support/planted_builds.ts";
+import {
+  nameOf,
+  namesAllBugs,
+  namesOnlyPlantedBugs,
+  runExplain,
+} from "./support/planted_explained.ts";
+import { PLANTED, type Plant, readPlantedBugs } from "./support/planted_patches.ts";
 
 const SECONDS = 120;
 
@@ -24,7 +29,7 @@ interface Result {
 }
 
 await buildMutants();
-const plants = readPlants();
+const plants = readPlantedBugs();
 const patterns = process.argv.slice(2);
 const programs = readFileSync(join(PLANTED, "together.txt"), "utf8")
   .split("\n")
@@ -61,17 +66,17 @@ async function resultOf(planted: readonly Plant[]): Promise<Result> {
   const [first] = planted as [Plant];
   const lab = findLab(first.lab);
   const diff = planted.map((one) => one.diff).join("");
-  const { program } = await built({ ...first, diff }, lab);
-  const { answer } = explained(lab.id, program, SECONDS);
+  const { program } = await buildPlanted({ ...first, diff }, lab);
+  const { answer } = runExplain(lab.id, program, SECONDS);
   const explanations = answer?.explanations ?? [];
   const names = explanations.map(({ changes }) => changes.map(nameOf).join(" + ")).join(" | ");
   const isProven = explanations.some(({ certainty }) => certainty === "proven");
   const sets = explanations.map(({ changes }) => changes);
-  const outcome = sets.some((set) => isAll(planted, set))
+  const outcome = sets.some((set) => namesAllBugs(planted, set))
     ? "all"
     : sets.length === 0
       ? "nothing"
-      : sets.some((set) => isPart(planted, set))
+      : sets.some((set) => namesOnlyPlantedBugs(planted, set))
         ? "some"
         : "other";
   const nearest = answer?.closest

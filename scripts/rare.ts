@@ -9,7 +9,7 @@ import { findLab } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
-import { isOtherDump, keyOf } from "../src/labs/parts/mutation_table.ts";
+import { isWrongDumpLetter, keyOf } from "../src/labs/parts/mutation_table.ts";
 import { GroupedSights } from "./support/grouped_sights.ts";
 import { Examined, protocolVariants } from "./support/mutant_runs.ts";
 import { rareScenarios } from "./support/rare_scenarios.ts";
@@ -21,7 +21,7 @@ const mutations = await mutationsOf(lab);
 const table = readTable(id);
 if (!mutations || !table) throw new Error(`${id} has no table of changes`);
 const isInSuite = (outcomes: string): boolean =>
-  [...outcomes].some((letter) => letter === "l" || isOtherDump(letter));
+  [...outcomes].some((letter) => letter === "l" || isWrongDumpLetter(letter));
 const onlyRandom = table.classes.filter(({ outcomes }) => !isInSuite(outcomes));
 const keys = new Set([...table.unseen, ...onlyRandom.flatMap(({ members }) => members)]);
 const changes = (await mutations.describe()).filter((one) => keys.has(keyOf(one.id)));

@@ -167,7 +167,12 @@ const PICTURES = {
   "departure.png": { state: "explore-departure", from: 48, height: 800 },
 } as const;
 
-async function take(state: State, scheme: keyof typeof SCHEMES, width: number, height: number) {
+async function openState(
+  state: State,
+  scheme: keyof typeof SCHEMES,
+  width: number,
+  height: number,
+) {
   const { page, complaints } = await openPage(browser, "about:blank");
   await page.setViewportSize({ width, height });
   await page.emulateMedia({ ...SCHEMES[scheme], reducedMotion: "reduce" });
@@ -186,7 +191,7 @@ try {
       for (const [name, state] of Object.entries(STATES)) {
         const file = `${name}-${scheme}-${width}.png`;
         if (!isWanted(file)) continue;
-        const page = await take(state, scheme, width, height);
+        const page = await openState(state, scheme, width, height);
         const tall = await page.evaluate(() => document.documentElement.scrollHeight);
         await page.screenshot({
           path: join(ALL, file),
@@ -200,7 +205,7 @@ try {
   for (const [name, { state, from, height }] of Object.entries(PICTURES)) {
     if (!isWanted(`docs/images/${name}`)) continue;
     const [{ width, height: tall }] = WINDOWS;
-    const page = await take(STATES[state] as State, "light", width, tall);
+    const page = await openState(STATES[state] as State, "light", width, tall);
     await page.screenshot({
       path: join(IMAGES, name),
       clip: { x: 0, y: from, width, height },

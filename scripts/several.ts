@@ -9,8 +9,8 @@ import { buildMutants } from "../src/build/build_mutants.ts";
 import { ChangedRuns } from "../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../src/diagnose/evidence.ts";
 import type { Hypothesis } from "../src/diagnose/hypotheses.ts";
-import { layoutMutationsOf } from "../src/diagnose/hypotheses.ts";
-import { type Several, severalGiving } from "../src/diagnose/several.ts";
+import { combinableHypotheses } from "../src/diagnose/hypotheses.ts";
+import { type Several, searchChangeSets } from "../src/diagnose/several.ts";
 import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
@@ -46,7 +46,7 @@ await buildMutants();
 const rows: string[] = [];
 let wronglyProven = 0;
 for (const lab of labIds.length === 0 ? LABS : labIds.map(findLab)) {
-  for (const kind of KINDS) rows.push(await measured(lab, kind));
+  for (const kind of KINDS) rows.push(await measure(lab, kind));
 }
 console.log(
   "\n| lab | of | programs | all named | a part gives all | something else | nothing | proven |",
@@ -56,24 +56,24 @@ console.log(rows.join("\n"));
 console.log(`\nwrongly proven: ${wronglyProven}`);
 process.exitCode = wronglyProven > 0 ? 1 : 0;
 
-async function measured(lab: Lab, kind: Kind): Promise<string> {
+async function measure(lab: Lab, kind: Kind): Promise<string> {
   const runs = await ChangedRuns.of(lab);
-  const pool = (await layoutMutationsOf(lab)).filter(kind.accepts);
+  const pool = (await combinableHypotheses(lab)).filter(kind.accepts);
   const expectedHashes = new Map<string, Seen>();
   for (const one of listedScenarios(lab)) {
-    expectedHashes.set(one.id, await seenOf(scenarioOfSuite(lab, one).start()));
+    expectedHashes.set(one.id, await hashRun(scenarioOfSuite(lab, one).start()));
   }
   const counts: Record<Said, number> = { all: 0, part: 0, other: 0, nothing: 0 };
   let proven = 0;
   const draws = new Draws({ hi: 0, lo: 1 });
   for (let made = 0; made < count; ) {
-    const members = drawn(pool, kind.size, draws);
+    const members = drawHypotheses(pool, kind.size, draws);
     if (!runs.canCombine(members.map(({ part }) => part))) continue;
     const evidence = await evidenceOf(lab, runs, members, expectedHashes);
     if (evidence === null) continue;
     made++;
-    const found = await severalGiving(evidence, { work: WORK });
-    const outcome = saidOf(members, found);
+    const found = await searchChangeSets(evidence, { work: WORK });
+    const outcome = outcomeOf(members, found);
     counts[outcome]++;
     const isProven = found.sets[0]?.certainty === "proven";
     if (isProven) proven++;
@@ -88,7 +88,7 @@ async function measured(lab: Lab, kind: Kind): Promise<string> {
   return `| ${lab.id} | ${kind.name} | ${count} | ${all} | ${part} | ${other} | ${nothing} | ${proven} |`;
 }
 
-function drawn(pool: readonly Hypothesis[], size: number, draws: Draws): Hypothesis[] {
+function drawHypotheses(pool: readonly Hypothesis[], size: number, draws: Draws): Hypothesis[] {
   const members: Hypothesis[] = [];
   while (members.length < size) {
     const one = pool[draws.below(pool.length)] as Hypothesis;
@@ -102,7 +102,7 @@ interface Seen {
   readonly final: string;
 }
 
-async function seenOf(run: Run): Promise<Seen> {
+async function hashRun(run: Run): Promise<Seen> {
   const digests: string[] = [];
   while (run.step_index < run.steps) {
     run.step();
@@ -124,7 +124,7 @@ async function evidenceOf(
     for (const one of listedScenarios(lab)) {
       const scenario = scenarioOfSuite(lab, one);
       const expected = expectedHashes.get(one.id) as Seen;
-      const seen = await seenOf(runs.start(parts, scenario));
+      const seen = await hashRun(runs.start(parts, scenario));
       const states = seen.digests.map((sha256, step) => {
         const agrees = sha256 === expected.digests[step];
         return { step, sha256, of: "digest" as const, agrees };
@@ -140,7 +140,7 @@ async function evidenceOf(
   return isSeen ? { lab, cases } : null;
 }
 
-function saidOf(members: readonly Hypothesis[], { sets }: Several): Said {
+function outcomeOf(members: readonly Hypothesis[], { sets }: Several): Said {
   if (sets.length === 0) return "nothing";
   const truth = namesOf(members);
   const all = sets.map((set) => namesOf(set.members));

@@ -37,7 +37,7 @@ function copyCheckout(folder: string): void {
 }
 
 /** Runs a script. Returns what went wrong, with the end of its output; null if it worked. */
-async function problemOf(
+async function runScript(
   { command, prints, isServer }: ShortRun,
   cwd: string,
 ): Promise<string | null> {
@@ -77,7 +77,7 @@ const tally = new Tally();
 async function runInTurn(runs: readonly ShortRun[], cwd: string): Promise<void> {
   for (const run of runs) {
     const start = performance.now();
-    const problem = await problemOf(run, cwd);
+    const problem = await runScript(run, cwd);
     tally.check(problem === null, `${run.command} ${problem}`);
     console.log(
       `${problem === null ? "ok    " : "FAILED"} ${run.command}: ${secondsSince(start)} s`,

@@ -24,7 +24,7 @@ import type { SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
 import { ambiguousScenarios, bugVariantsOf } from "./support/mutation.ts";
 import {
-  foundBefore,
+  currentSuites,
   killsOfScenarios,
   prepare,
   publishedDigestHashes,
@@ -66,7 +66,7 @@ if (![options.candidates, options.seconds].every((text) => /^[0-9]{1,6}$/.test(t
 }
 
 /** The lab that a folder exports. */
-async function labIn(folder: string): Promise<Lab> {
+async function importLab(folder: string): Promise<Lab> {
   const exported: object = await import(pathToFileURL(join(folder, "index.ts")).href);
   const lab = Object.values(exported).find((value) => value?.suites !== undefined);
   if (lab === undefined) throw new Error(`${folder}/index.ts exports no lab`);
@@ -82,14 +82,14 @@ function scenariosIn(lab: Lab, table: string, column: number): Scenario[] {
 }
 
 /** The scenarios of the lab's fixtures, which are known to be hard for programs. */
-function givenTo(lab: Lab): Scenario[] {
+function fixtureScenarios(lab: Lab): Scenario[] {
   return [...scenariosIn(lab, "bugs.tsv", 2), ...scenariosIn(lab, "vectors.tsv", 0)].filter(
     ({ steps, flags }) => steps <= MAX_STEPS && flags.length <= LONGEST_FLAGS,
   );
 }
 
 /** The scenarios of rare.tsv that aren't in `others`. They reveal bugs that random scenarios hardly ever do. */
-function rareOf(lab: Lab, others: readonly Scenario[]): Scenario[] {
+function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scenario[] {
   const listed = new Set(others.map(({ flags }) => flags));
   return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
 }
@@ -98,7 +98,7 @@ function search(lab: Lab): readonly Scenario[] {
   const { scenarios, candidates, confused } = searchSuite(
     lab,
     bugVariantsOf(lab),
-    givenTo(lab),
+    fixtureScenarios(lab),
     SEED,
   );
   console.log(
@@ -129,7 +129,7 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
 }
 
 async function write(lab: Lab, file: string): Promise<void> {
-  const before = foundBefore(lab);
+  const before = currentSuites(lab);
   const isSought = (suite: string): boolean => task === "both" || task === suite;
   const scenariosOf = (list: readonly SuiteScenario[]): Scenario[] =>
     list.map((one) => scenarioOfSuite(lab, one));
@@ -139,9 +139,9 @@ async function write(lab: Lab, file: string): Promise<void> {
   );
   const others = scenariosOf([...lab.scenarios, ...catalogue.scenarios]);
   const own = isSought("thorough")
-    ? await thorough(lab, [...others, ...rareOf(lab, others)])
+    ? await thorough(lab, [...others, ...extraRareScenarios(lab, others)])
     : scenariosOf(before.thorough.scenarios);
-  const rare = rareOf(lab, [...others, ...own]);
+  const rare = extraRareScenarios(lab, [...others, ...own]);
   const found = {
     digestHashes: await publishedDigestHashes(lab),
     catalogue,
@@ -157,7 +157,7 @@ const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "
 const restores = new Map(folders.map((folder) => [folder, prepare(suiteFileOf(folder))]));
 try {
   for (const folder of folders) {
-    await write(await labIn(folder), suiteFileOf(folder));
+    await write(await importLab(folder), suiteFileOf(folder));
     restores.delete(folder);
   }
 } finally {

@@ -11,7 +11,7 @@
  * On a busy machine a small request also waits for other processes. Its goal therefore applies to the lower of two values: its
  * waiting time, and the CPU time that workerd used meanwhile.
  */
-import { costOf, heldBy } from "./worst/costs.ts";
+import { measureCost, measurePeakMemory } from "./worst/costs.ts";
 import { CROWDS } from "./worst/crowds.ts";
 import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
 import { LAB_ROWS } from "./worst/lab_rows.ts";
@@ -26,14 +26,14 @@ console.log(
   `${"".padEnd(58)}at once  status  seconds  CPU s each  held MB  RSS MB  small request ms  busy ms`,
 );
 
-async function show(
+async function measureAndPrint(
   name: string,
   requests: readonly Row[],
   memory: number,
   clientsDisconnect = false,
 ): Promise<void> {
-  const { status, seconds, cpu, rss, latency } = await costOf(requests);
-  const held = await heldBy(requests);
+  const { status, seconds, cpu, rss, latency } = await measureCost(requests);
+  const held = await measurePeakMemory(requests);
   // Above CONCURRENCY requests, the latency goal only applies if the load includes small requests, and then to their median.
   const isCrowd = requests.length > AT_ONCE && !requests.some(({ isSmall }) => isSmall);
   const isMissed =
@@ -57,15 +57,15 @@ async function show(
 }
 
 for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
-  await show(row.name, [row], row.memory_mb ?? GOALS.memory_mb);
-  await show(
+  await measureAndPrint(row.name, [row], row.memory_mb ?? GOALS.memory_mb);
+  await measureAndPrint(
     row.name,
     times(AT_ONCE, () => row),
     AT_ONCE_MB,
   );
 }
 for (const { name, requests, memory_mb, clientsDisconnect } of CROWDS) {
-  if (name.includes(wanted)) await show(name, requests, memory_mb, clientsDisconnect);
+  if (name.includes(wanted)) await measureAndPrint(name, requests, memory_mb, clientsDisconnect);
 }
 await stopCachedOracles();
 console.log(missed === 0 ? "every row is within the goals" : `${missed} rows miss a goal`);

@@ -3,7 +3,7 @@
  * format, and how often it suggests a format. The files of a pair differ in one byte.
  */
 import { compareBinary } from "../src/diff/binary/compare_binary.ts";
-import { kindOfFiles } from "../src/formats/index.ts";
+import { detectFormats } from "../src/formats/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 
 const pairs = Number(process.argv[2] ?? 100_000);
@@ -78,7 +78,7 @@ for (const [kind, draw] of Object.entries(KINDS)) {
     const files = [one, one.with(at, (one[at] as number) + 1)] as const;
     const { binary, doubts } = await compareBinary(
       files,
-      kindOfFiles(files, {}).binary,
+      detectFormats(files, {}).binary,
       { ignoredPaths: [] },
       undefined,
     );

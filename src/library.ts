@@ -5,7 +5,7 @@
 
 import { Problem } from "./base/errors.ts";
 import { hashInText } from "./base/hash_text.ts";
-import { checkedFile, checkedOptions, refused } from "./front_door/checked_arguments.ts";
+import { checkedFile, checkedOptions, invalidArgument } from "./front_door/checked_arguments.ts";
 import type { OptionsBy } from "./front_door/compare_options.ts";
 import * as assay from "./index.ts";
 import { afterStep, scenarioById } from "./labs/define.ts";
@@ -61,7 +61,7 @@ export async function verify(
 ): Promise<Report> {
   const scenario = await scenarioOf(request);
   if (typeof submission !== "string" && !(submission instanceof Uint8Array)) {
-    throw refused("submission", submission, "a Uint8Array, or 64 hex digits");
+    throw invalidArgument("submission", submission, "a Uint8Array, or 64 hex digits");
   }
   const given = typeof submission === "string" ? hashOf(submission) : submission;
   return assay.verify(await assay.expected(scenario), given, CONTEXT);
@@ -105,7 +105,7 @@ async function scenarioOf({
   // Loaded on first use: `require` refuses a module that awaits at its top level.
   const lab = await findLabIn(REGISTRY, String(id)).load();
   if (scenario !== undefined && parameters !== undefined) {
-    throw refused("parameters", parameters, "either scenario or parameters");
+    throw invalidArgument("parameters", parameters, "either scenario or parameters");
   }
   const whole =
     scenario === undefined ? lab.scenario(textsOf(parameters ?? {})) : scenarioById(lab, scenario);
@@ -117,7 +117,7 @@ function textsOf(parameters: NonNullable<ScenarioRequest["parameters"]>): Map<st
     Object.entries(parameters).map(([name, value]) => {
       const isText = typeof value === "string" || typeof value === "bigint";
       if (isText || Number.isSafeInteger(value)) return [name, String(value)];
-      throw refused(name, value, "a safe integer, a bigint or a string");
+      throw invalidArgument(name, value, "a safe integer, a bigint or a string");
     }),
   );
 }
@@ -125,5 +125,5 @@ function textsOf(parameters: NonNullable<ScenarioRequest["parameters"]>): Map<st
 function hashOf(text: string): string {
   const hash = hashInText(text);
   if (hash !== null) return hash;
-  throw refused("submission", text, "64 hex digits, or the dump as a Uint8Array");
+  throw invalidArgument("submission", text, "64 hex digits, or the dump as a Uint8Array");
 }

@@ -12,7 +12,7 @@ export interface CommandResult {
  * Runs a program with each command line. All runs share one shell, because there are thousands, and a shell starts a process in a
  * third of the time that Node takes.
  */
-export async function answersOf(
+export async function runBatch(
   program: string,
   lines: readonly string[],
 ): Promise<CommandResult[]> {

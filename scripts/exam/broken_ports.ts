@@ -11,7 +11,7 @@ import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import type { Exam } from "../../src/report/exam/exam.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { folderOf, type Port } from "./ports.ts";
-import { row } from "./table.ts";
+import { printRow } from "./table.ts";
 
 const JOBS = 2;
 
@@ -163,7 +163,7 @@ export async function examineBrokenPorts({ tally, ports }: DeepRun): Promise<voi
         after === expectedStep && bugs.includes(mutation.bug),
         `${lab.program} with ${mutation.bug} is wrong from ${lab.step_name} ${expectedStep} on; bisected to ${summary}`,
       );
-      row(`${lab.id} ${isFound ? "found" : "NOT FOUND"}`, [summary]);
+      printRow(`${lab.id} ${isFound ? "found" : "NOT FOUND"}`, [summary]);
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -3,15 +3,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { shellWord } from "../../src/base/text/shell_word.ts";
-import { servedFolders } from "../../src/cli/lab_folder/open_folder.ts";
+import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { built } from "../support/planted_builds.ts";
+import { buildPlanted } from "../support/planted_builds.ts";
 import { type Edit, run } from "./broken_ports.ts";
 import { runJob } from "./curl_job.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { folderOf, PORTS, type Port, programOf } from "./ports.ts";
-import { mark, row } from "./table.ts";
+import { formatScore, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
 const ZAB = findLab("zab");
@@ -74,7 +74,7 @@ const CHANGES: readonly Change[] = [
 ];
 
 /** A file's text before and after an edit. */
-function textsOf(folder: string, { file, from, to }: Edit): [string, string] {
+function beforeAndAfter(folder: string, { file, from, to }: Edit): [string, string] {
   const text = readFileSync(join(folder, file), "utf8");
   if (text.split(from).length !== 2) throw new Error(`${file} must have ${from} exactly once`);
   return [text, text.replace(from, to)];
@@ -82,7 +82,7 @@ function textsOf(folder: string, { file, from, to }: Edit): [string, string] {
 
 /** Builds like a planted bug, because those builds are quick and cached. The patch replaces the whole file. */
 async function buildChanged(port: Port, edit: Edit): Promise<string> {
-  const [before = [], after = []] = textsOf(folderOf(port), edit).map((text) =>
+  const [before = [], after = []] = beforeAndAfter(folderOf(port), edit).map((text) =>
     text.trimEnd().split("\n"),
   );
   const diff = [
@@ -90,10 +90,10 @@ async function buildChanged(port: Port, edit: Edit): Promise<string> {
     ...before.map((line) => `-${line}\n`),
     ...after.map((line) => `+${line}\n`),
   ].join("");
-  return (await built({ port: port.name, diff }, ZAB)).program;
+  return (await buildPlanted({ port: port.name, diff }, ZAB)).program;
 }
 
-async function play(tally: Tally, change: Change, folder: string): Promise<void> {
+async function examineChange(tally: Tally, change: Change, folder: string): Promise<void> {
   const check = (what: string, isCorrect: boolean, log: string) =>
     tally.check(isCorrect, `${change.name}: ${what}\n${log}`);
   const assay = async (words: readonly string[], code = 0, pattern = /./) => {
@@ -122,10 +122,11 @@ async function play(tally: Tally, change: Change, folder: string): Promise<void>
   const record = ["record", `--lab=${lab}`];
   // Without --update, this fails unless the exported dumps and digests are the unchanged port's.
   await assay([...record, option(old)]);
-  if (change.layout) writeFileSync(join(lab, change.layout.file), textsOf(lab, change.layout)[1]);
+  if (change.layout)
+    writeFileSync(join(lab, change.layout.file), beforeAndAfter(lab, change.layout)[1]);
   await assay([...record, option(updated[0] as string), "--update=*"], 0, /^updated/m);
 
-  const oracle = await startOracle({ labs: await servedFolders([lab]) });
+  const oracle = await startOracle({ labs: await serveLabFolders([lab]) });
   try {
     for (const program of [...updated, old]) {
       const { code, log } = await runJob(
@@ -150,8 +151,8 @@ export async function examineChanges({ tally, ports }: DeepRun): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), "assay-changed-"));
     const { failed } = tally;
     try {
-      await play(tally, change, folder);
-      row(change.name, [mark(Number(tally.failed === failed), 1)]);
+      await examineChange(tally, change, folder);
+      printRow(change.name, [formatScore(Number(tally.failed === failed), 1)]);
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -1,11 +1,11 @@
 import { LABS } from "../../src/labs/index.ts";
-import { answersOf } from "./answers.ts";
+import { runBatch } from "./answers.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { missedBy, reportOn } from "./judged.ts";
+import { programMismatches, reportOn } from "./judged.ts";
 import { build, lint, type Port, programOf } from "./ports.ts";
-import { groupsOf } from "./recorded.ts";
+import { recordedGroups } from "./recorded.ts";
 import { refusedLines } from "./refused_lines.ts";
-import { mark, row } from "./table.ts";
+import { formatScore, printRow } from "./table.ts";
 
 /** Lints the ports, checks that they reject invalid command lines, and repeats all recorded runs with debug or sanitizer builds. */
 export async function examineCheckedPorts(run: DeepRun): Promise<void> {
@@ -16,7 +16,7 @@ export async function examineCheckedPorts(run: DeepRun): Promise<void> {
       return run.tally.check(complaint === null, `${port.name}: ${complaint}`);
     });
     if (port.linters.length > 0)
-      row(`${port.name} linters`, [mark(clean.length, complaints.length)]);
+      printRow(`${port.name} linters`, [formatScore(clean.length, complaints.length)]);
     await examineRefusals(run, port);
     await examineCheckedBuild(run, port);
   }
@@ -25,7 +25,7 @@ export async function examineCheckedPorts(run: DeepRun): Promise<void> {
 async function examineRefusals({ tally }: DeepRun, port: Port): Promise<void> {
   for (const { program } of LABS) {
     const lines = refusedLines(program);
-    const results = await answersOf(programOf(port, program), lines);
+    const results = await runBatch(programOf(port, program), lines);
     const passed = lines.filter((line, i) => {
       const { printed, exitCode } = results[i] ?? {};
       const summary = `exit code ${exitCode}, printed ${JSON.stringify(printed)}`;
@@ -35,8 +35,8 @@ async function examineRefusals({ tally }: DeepRun, port: Port): Promise<void> {
         `${port.name}: ${program} ${line}: ${summary}; expected a refusal`,
       );
     });
-    row(`${port.name} ${program}`, [
-      mark(passed.length, lines.length),
+    printRow(`${port.name} ${program}`, [
+      formatScore(passed.length, lines.length),
       "bad command lines refused",
     ]);
   }
@@ -47,14 +47,14 @@ async function examineCheckedBuild({ tally }: DeepRun, port: Port): Promise<void
   const problem = await build(port, port.checked);
   if (!tally.check(problem === null, `${port.name}: ${problem}`)) return;
   for (const lab of LABS) {
-    const runs = groupsOf(lab).flatMap((group) => group.runs);
+    const runs = recordedGroups(lab).flatMap((group) => group.runs);
     const program = programOf(port, lab.program, port.checked);
-    const missed = await missedBy(program, runs);
+    const missed = await programMismatches(program, runs);
     const [first] = missed;
     tally.count(runs.length - missed.length, runs.length);
     if (first !== undefined) tally.failures.push(await reportOn(program, first.scenario));
-    row(`${port.name} ${lab.program}`, [
-      mark(runs.length - missed.length, runs.length),
+    printRow(`${port.name} ${lab.program}`, [
+      formatScore(runs.length - missed.length, runs.length),
       port.checked.programs,
     ]);
   }

@@ -8,7 +8,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { buildBroken, type Edit } from "./broken_ports.ts";
 import { type Port, programOf } from "./ports.ts";
-import { mark, row } from "./table.ts";
+import { formatScore, printRow } from "./table.ts";
 import type { Tally } from "./tally.ts";
 
 const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
@@ -65,7 +65,7 @@ async function examineWrongPort(tally: Tally, origin: string, go: Port): Promise
       code === 1 && log.includes(FIRST_DIVERGENCE),
       `the curl job with a wrong port ended with ${code}; expected 1 and "${FIRST_DIVERGENCE}":\n${log}`,
     );
-    row("a wrong port", [isFound ? `fails: ${FIRST_DIVERGENCE}` : "NOT FOUND"]);
+    printRow("a wrong port", [isFound ? `fails: ${FIRST_DIVERGENCE}` : "NOT FOUND"]);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -79,9 +79,9 @@ export async function examineCurlJob(
 ): Promise<void> {
   for (const lab of LABS) {
     const results = await Promise.all(ports.map((port) => passes(tally, origin, lab, port)));
-    row(
+    printRow(
       `${lab.id} ${SUITE}`,
-      results.map((hasPassed) => mark(Number(hasPassed), 1)),
+      results.map((hasPassed) => formatScore(Number(hasPassed), 1)),
     );
   }
   const go = ports.find(({ name }) => name === "go");

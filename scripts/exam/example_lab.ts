@@ -19,10 +19,10 @@ export function examineExampleLab(tally: Tally): void {
   try {
     const source = readFileSync(join(ROOT, LAB, "life.cpp"), "utf8");
     if (!source.includes(RIGHT)) throw new Error("life.cpp has no line for the planted bug");
-    const exam = examOf({
+    const exam = runExam({
       reference: `node ${LAB}/life.mjs`,
-      port: built("port", source),
-      planted: built("planted", source.replace(RIGHT, PLANTED)),
+      port: compile("port", source),
+      planted: compile("planted", source.replace(RIGHT, PLANTED)),
     });
     for (const { name, exam: found } of exam.programs) {
       for (const { name: id, outcome, report } of found.cases) {
@@ -38,7 +38,7 @@ export function examineExampleLab(tally: Tally): void {
 }
 
 /** Compiles a port, with warnings as errors. */
-function built(name: string, source: string): string {
+function compile(name: string, source: string): string {
   mkdirSync(BUILD, { recursive: true });
   const program = join(BUILD, name);
   writeFileSync(`${program}.cpp`, source);
@@ -47,7 +47,7 @@ function built(name: string, source: string): string {
 }
 
 /** Examines all programs in one exam, and prints its table. */
-function examOf(programs: Readonly<Record<string, string>>): ProgramsExam {
+function runExam(programs: Readonly<Record<string, string>>): ProgramsExam {
   const json = join(BUILD, "exam.json");
   rmSync(json, { force: true });
   const words = [

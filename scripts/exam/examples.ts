@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { mark, row } from "./table.ts";
+import { formatScore, printRow } from "./table.ts";
 
 /** The oracle's URL in the documents. */
 const DOCUMENTED_ORIGIN = "http://127.0.0.1:8787";
@@ -43,7 +43,7 @@ function examplesOf(block: string): Example[] {
 }
 
 /** Runs a command in a shell that finds `assay`. Returns the output, with the documented URL in place of the real one. */
-function paste(command: string, origin: string, folder: string): Promise<string> {
+function runExample(command: string, origin: string, folder: string): Promise<string> {
   const localCommand = command.replaceAll(DOCUMENTED_ORIGIN, origin);
   const path = [join(ROOT, "bin"), dirname(process.execPath), process.env["PATH"]].join(delimiter);
   const options = {
@@ -54,14 +54,14 @@ function paste(command: string, origin: string, folder: string): Promise<string>
   };
   return new Promise((resolve) => {
     const child = exec(`exec 2>&1; ${localCommand}`, options, (_, printed) => {
-      resolve(onAnyMachine(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
+      resolve(normalizePlatform(printed).replaceAll(origin, DOCUMENTED_ORIGIN).trimEnd());
     });
     child.stdin?.end();
   });
 }
 
 /** Replaces the platform in the output, so that an example prints the same on every machine. */
-export function onAnyMachine(printed: string): string {
+export function normalizePlatform(printed: string): string {
   return printed.replace(/^(machine +).*$/m, "$1linux x64");
 }
 
@@ -93,13 +93,13 @@ export async function examineExamples({ tally, origin }: DeepRun): Promise<void>
     const passed = await inTemporaryFolder(document, async (folder) => {
       let count = 0;
       for (const { command, output } of examples) {
-        const printed = await paste(command, origin, folder);
+        const printed = await runExample(command, origin, folder);
         const what = `${path} (npm run docs writes it anew): ${command}\n  printed:\n${printed}`;
         if (tally.check(printed === output, what)) count++;
       }
       return count;
     });
-    row(path, [mark(passed, examples.length)]);
+    printRow(path, [formatScore(passed, examples.length)]);
   }
   tally.check(all > 5, `only ${all} examples were found in the documents`);
 }
@@ -112,7 +112,7 @@ export function withExamples(document: string, origin: string): Promise<string> 
     for (const match of document.matchAll(BLOCKS)) {
       const examples: string[] = [];
       for (const { command } of examplesOf(match[1] ?? "")) {
-        const printed = await paste(command, origin, folder);
+        const printed = await runExample(command, origin, folder);
         examples.push(`$ ${command}\n${printed}${printed === "" ? "" : "\n"}`);
       }
       written += `${document.slice(end, match.index)}\`\`\`console\n${examples.join("")}\`\`\``;

@@ -6,7 +6,7 @@ import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { renderText } from "../../src/report/text.ts";
-import { answersOf } from "./answers.ts";
+import { runBatch } from "./answers.ts";
 import type { Recorded } from "./recorded.ts";
 import type { Tally } from "./tally.ts";
 
@@ -14,7 +14,10 @@ const JOBS = 4;
 const TIMEOUT_MILLISECONDS = 60_000;
 
 /** The runs whose recorded hash doesn't match the oracle. */
-export async function refusedBy(origin: string, runs: readonly Recorded[]): Promise<Recorded[]> {
+export async function oracleMismatches(
+  origin: string,
+  runs: readonly Recorded[],
+): Promise<Recorded[]> {
   const checker = new RemoteChecker(origin);
   const verdicts = await inParallel(runs, JOBS, async ({ scenario, sha256 }) => {
     return (await checker.onHash(scenario, sha256, "place")).verdict;
@@ -23,8 +26,11 @@ export async function refusedBy(origin: string, runs: readonly Recorded[]): Prom
 }
 
 /** The runs for which a program doesn't print the recorded hash. */
-export async function missedBy(program: string, runs: readonly Recorded[]): Promise<Recorded[]> {
-  const answers = await answersOf(
+export async function programMismatches(
+  program: string,
+  runs: readonly Recorded[],
+): Promise<Recorded[]> {
+  const answers = await runBatch(
     program,
     runs.map(({ scenario }) => scenario.flags),
   );

@@ -9,7 +9,7 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type BugVariant, variantsOf } from "../../src/labs/parts/bug.ts";
 import type { Report } from "../../src/report/schema.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { mark, row } from "./table.ts";
+import { formatScore, printRow } from "./table.ts";
 
 const JOBS = 3;
 
@@ -22,7 +22,7 @@ function dumpWith(scenario: Scenario, variant: BugVariant): Uint8Array {
 }
 
 /** The known bugs that explain exactly these bytes, according to the report. */
-function reproducedBy({ diagnosis }: Report): string[] {
+function reproducingBugs({ diagnosis }: Report): string[] {
   return (diagnosis?.findings ?? []).flatMap(({ certainty, bug }) =>
     certainty === "reproduces" && bug !== null ? [bug] : [],
   );
@@ -35,19 +35,19 @@ function reproducedBy({ diagnosis }: Report): string[] {
 export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void> {
   const checker = new RemoteChecker(origin);
   for (const lab of LABS) {
-    const shown = await inParallel(shownBugs(lab), JOBS, async ({ variant, scenario, dump }) => {
+    const shown = await inParallel(bugCases(lab), JOBS, async ({ variant, scenario, dump }) => {
       const reports = [
         await checker.onDump(scenario, dump, "bugs"),
         await checker.onHash(scenario, await sha256Hex(dump), "bugs"),
       ];
-      const named = reports.map(reproducedBy);
+      const named = reports.map(reproducingBugs);
       return tally.check(
         named.every((bugs) => bugs.includes(variant.bug)),
         `${lab.id} ${variant.bug} on ${scenario.command}: diagnosed as ${named.join(" and ") || "nothing"}`,
       );
     });
-    row(lab.id, [
-      mark(shown.filter((isNamed) => isNamed).length, shown.length),
+    printRow(lab.id, [
+      formatScore(shown.filter((isNamed) => isNamed).length, shown.length),
       "readings of known bugs named",
     ]);
   }
@@ -60,7 +60,7 @@ interface Shown {
 }
 
 /** Every variant of every bug that can be seen in the suites, with the first scenario that reveals it. */
-function shownBugs(lab: Lab): Shown[] {
+function bugCases(lab: Lab): Shown[] {
   const scenarios = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
   const expectedDumps = scenarios.map(simulate);
   return lab.bugs.flatMap(variantsOf).flatMap((variant) => {

@@ -31,11 +31,11 @@ export function findByRandomFlags(tally: Tally): void {
       join(ROOT, LAB, "depot.cpp"),
     ]);
     for (const program of [rust, cpp]) {
-      const { totals } = examOf("exam", `--program=${program}`);
+      const { totals } = runExam("exam", `--program=${program}`);
       tally.check(totals.passed === 3 && totals.failed + totals.trouble === 0, `${program}: exam`);
     }
     const options = [`--program=${cpp}`, `--reference=${rust}`, "--count=200"];
-    const { cases, random } = examOf("random", ...options);
+    const { cases, random } = runExam("random", ...options);
     for (const field of WRONG) {
       const at = cases.findIndex(({ report }) => report?.first_divergence?.field.startsWith(field));
       const flags = random?.found[at]?.flags.match(/--\w+/g) ?? [];
@@ -46,7 +46,7 @@ export function findByRandomFlags(tally: Tally): void {
   }
 }
 
-function examOf(command: string, ...options: readonly string[]): Exam {
+function runExam(command: string, ...options: readonly string[]): Exam {
   const json = join(BUILD, "exam.json");
   rmSync(json, { force: true });
   const outputs = ["--format=json", `--output=${json}`, "--format=text"];

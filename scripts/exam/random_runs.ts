@@ -1,16 +1,16 @@
 import { sha256Hex, textSha256 } from "../../src/base/sha256.ts";
 import { randomCases } from "../../src/cli/exam/cases.ts";
 import { eventFlags } from "../../src/cli/program/event_range.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import { answersOf } from "./answers.ts";
+import { runBatch } from "./answers.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { programOf } from "./ports.ts";
-import { mark, row } from "./table.ts";
+import { formatScore, printRow } from "./table.ts";
 
 const SEED = { hi: 0, lo: 20 };
 /** How many runs each port gets in each lab. Every port gets different ones. */
@@ -42,7 +42,7 @@ async function digestsOf(scenario: Scenario): Promise<Expected> {
 async function eventsOf(scenario: Scenario): Promise<Expected> {
   const third = Math.floor(scenario.steps / 3);
   const range = { from: third, until: 2 * third };
-  const text = [...listedEvents(scenario, range)].join("");
+  const text = [...streamEventLog(scenario, range)].join("");
   return {
     flags: `${scenario.flags} ${eventFlags(scenario, range)}`,
     sha256: await textSha256(text),
@@ -61,7 +61,7 @@ function recordedDigests(lab: Lab): Expected[] {
 export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void> {
   const draws = new Draws(SEED);
   const built = await ports();
-  row(
+  printRow(
     "",
     built.map(({ name }) => name),
   );
@@ -77,7 +77,7 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
         events: await Promise.all(logged.map(eventsOf)),
       };
       for (const [name, expected] of Object.entries(groups)) {
-        const answers = await answersOf(
+        const answers = await runBatch(
           program,
           expected.map(({ flags }) => flags),
         );
@@ -87,9 +87,9 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
           const found = name === "random runs" ? printed : await textSha256(printed);
           if (tally.check(found === sha256, `${program} ${flags}`)) passed++;
         }
-        rows.set(name, [...(rows.get(name) ?? []), mark(passed, expected.length)]);
+        rows.set(name, [...(rows.get(name) ?? []), formatScore(passed, expected.length)]);
       }
     }
-    for (const [name, marks] of rows) row(`${lab.id} ${name}`, marks);
+    for (const [name, marks] of rows) printRow(`${lab.id} ${name}`, marks);
   }
 }

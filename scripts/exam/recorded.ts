@@ -18,7 +18,7 @@ export interface Group {
 }
 
 /** The scenarios for a lab's programs: the published ones, the suite `catalogue`, and the vectors of fixtures/. */
-export function groupsOf(lab: Lab): Group[] {
+export function recordedGroups(lab: Lab): Group[] {
   const recorded = (one: SuiteScenario): Recorded => ({
     scenario: scenarioOfSuite(lab, one),
     sha256: one.sha256,
@@ -33,13 +33,13 @@ export function groupsOf(lab: Lab): Group[] {
     ...["vectors", "requests"].flatMap((name) => {
       const file = join(ROOT, "fixtures", lab.id, `${name}.tsv`);
       const isMissing = name === "requests" && !("request" in lab.parameters);
-      return isMissing ? [] : { name: `${lab.id} ${name}`, runs: vectorsIn(lab, file) };
+      return isMissing ? [] : { name: `${lab.id} ${name}`, runs: readVectors(lab, file) };
     }),
   ];
 }
 
 /** The lines of a fixture: flags, and what independent programs print for them. */
-function vectorsIn(lab: Lab, file: string): Recorded[] {
+function readVectors(lab: Lab, file: string): Recorded[] {
   const text = readFileSync(file, "utf8");
   const lines = text.trimEnd().split("\n");
   return lines.map((line) => {

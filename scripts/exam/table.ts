@@ -1,10 +1,10 @@
 /** Prints a row: a name, and a text for each column. */
-export function row(name: string, columns: readonly string[]): void {
+export function printRow(name: string, columns: readonly string[]): void {
   console.log((name.padEnd(18) + columns.map((text) => text.padEnd(10)).join("")).trimEnd());
 }
 
 /** Formats a pass count as `3/4`, or as `ok` or `FAILED` for a single check. */
-export function mark(passed: number, total: number): string {
+export function formatScore(passed: number, total: number): string {
   if (total === 1) return passed === 1 ? "ok" : "FAILED";
   return `${passed}/${total}`;
 }

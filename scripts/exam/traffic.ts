@@ -25,7 +25,7 @@ interface Subject {
 }
 
 /** The dumps of the published scenarios. */
-function subjects(): Subject[] {
+function publishedDumps(): Subject[] {
   return LABS.flatMap((lab) =>
     lab.scenarios.map((published) => ({
       lab: lab.id,
@@ -51,14 +51,14 @@ const ODD_HEADERS: readonly Readonly<Record<string, string>>[] = [
   { Accept: "image/*;q=x, ;;,," },
 ];
 
-function bytesOf(draws: Draws, length: number): Uint8Array<ArrayBuffer> {
+function randomBytes(draws: Draws, length: number): Uint8Array<ArrayBuffer> {
   return Uint8Array.from({ length }, () => draws.below(256));
 }
 
 /** Damages a dump: changes, inserts, removes, cuts off or appends bytes, or replaces everything. */
 function damage(draws: Draws, dump: Uint8Array): Uint8Array<ArrayBuffer> {
   const at = draws.below(dump.length + 1);
-  const chunk = bytesOf(draws, 1 + draws.below(24));
+  const chunk = randomBytes(draws, 1 + draws.below(24));
   const [head, tail] = [dump.subarray(0, at), dump.subarray(at)];
   switch (draws.below(6)) {
     case 0:
@@ -70,7 +70,7 @@ function damage(draws: Draws, dump: Uint8Array): Uint8Array<ArrayBuffer> {
     case 3:
       return Uint8Array.from([...dump, ...chunk]);
     case 4:
-      return bytesOf(draws, draws.below(600));
+      return randomBytes(draws, draws.below(600));
     default:
       return Uint8Array.from([
         ...head,
@@ -147,8 +147,8 @@ async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
 }
 
 /** The next dump to verify: mostly a plain damaged one, but one in four has unusual headers and a body like JSON. */
-function nextVerify(draws: Draws, subjects: readonly Subject[]): Attempt {
-  const { lab, scenario, dump } = draws.pick(subjects);
+function nextVerify(draws: Draws, publishedDumps: readonly Subject[]): Attempt {
+  const { lab, scenario, dump } = draws.pick(publishedDumps);
   const path = `/v1/labs/${lab}/verify?scenario=${scenario}&diagnosis=${nextDiagnosis(draws)}`;
   const body = damage(draws, dump);
   if (draws.below(4) > 0) {
@@ -164,7 +164,7 @@ function nextVerify(draws: Draws, subjects: readonly Subject[]): Attempt {
 }
 
 /** Sends `count` fuzz requests, `parallel` at a time. Returns a message for every 5xx response and wrong result. */
-export async function bombard(
+export async function sendFuzzRequests(
   url: string,
   draws: Draws,
   count: number,
@@ -172,7 +172,7 @@ export async function bombard(
   areAllBinary = false,
 ): Promise<string[]> {
   const wrong: string[] = [];
-  const dumps = subjects();
+  const dumps = publishedDumps();
   let sent = 0;
   const worker = async (): Promise<void> => {
     while (sent < count) {

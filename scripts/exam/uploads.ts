@@ -1,7 +1,7 @@
 import { connect } from "node:net";
 import { LABS } from "../../src/labs/index.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { row } from "./table.ts";
+import { printRow } from "./table.ts";
 
 /** Sends a request as raw bytes, then closes the sending side. Returns the response's status line. */
 function rawRequest(origin: string, request: string): Promise<string> {
@@ -33,6 +33,6 @@ export async function examineUploads({ tally, origin }: DeepRun): Promise<void> 
   for (const [name, request] of Object.entries(uploads)) {
     const status = await rawRequest(origin, request);
     const isRefused = tally.check(status.startsWith("HTTP/1.1 400"), `${name}: ${status}`);
-    row(isRefused ? "refused" : "NOT REFUSED", [name]);
+    printRow(isRefused ? "refused" : "NOT REFUSED", [name]);
   }
 }

@@ -13,8 +13,8 @@ type Value = number | string | Value[] | { [name: string]: Value };
 
 const WORDS = ["", "a", "hp", "name", "line", "content", "1", "Zoë", "the wind", "a.b", '"'];
 
-function someValue(draws: Draws, depth = 0): Value {
-  const parts = () => Array.from({ length: draws.below(5) }, () => someValue(draws, depth + 1));
+function randomValue(draws: Draws, depth = 0): Value {
+  const parts = () => Array.from({ length: draws.below(5) }, () => randomValue(draws, depth + 1));
   switch (depth === 0 ? 3 + draws.below(2) : draws.below(depth > 2 ? 3 : 5)) {
     case 0:
       return draws.below(draws.pick([2, 300, 2 ** 31]));
@@ -84,15 +84,15 @@ const WRITERS: Record<string, (value: Value) => Uint8Array | Promise<Uint8Array>
 };
 
 /** The value with one part replaced, removed or added, or with two parts swapped. */
-function changed(draws: Draws, value: Value, depth = 0): Value {
-  if (typeof value !== "object") return someValue(draws, depth);
+function mutateValue(draws: Draws, value: Value, depth = 0): Value {
+  if (typeof value !== "object") return randomValue(draws, depth);
   const parts = Object.entries(value);
   const at = draws.below(parts.length + 1);
   const [name, part] = parts[at] ?? [draws.pick(WORDS), 0];
   const way = draws.below(5);
   if (way === 0) parts.splice(at, 1);
   else if (way === 1) parts.push(...parts.splice(at, 1));
-  else parts[at] = [name, changed(draws, part, depth + 1)];
+  else parts[at] = [name, mutateValue(draws, part, depth + 1)];
   return Array.isArray(value) ? parts.map(([, one]) => one) : Object.fromEntries(parts);
 }
 
@@ -105,7 +105,7 @@ export interface BinaryFiles {
 
 export async function binaryFiles(draws: Draws): Promise<BinaryFiles> {
   const [format, write] = draws.pick(Object.entries(WRITERS));
-  const value = someValue(draws);
+  const value = randomValue(draws);
   const expected = new Uint8Array(await write(value));
-  return { format, expected, actual: new Uint8Array(await write(changed(draws, value))) };
+  return { format, expected, actual: new Uint8Array(await write(mutateValue(draws, value))) };
 }

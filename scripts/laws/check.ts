@@ -10,11 +10,11 @@ import {
   type Column,
   drawRule,
   drawTables,
-  hasChosen,
   type ModelOptions,
   type ModelRule,
   mayMatch,
   mustMatch,
+  selectsAnything,
   TOLERANCE,
   type TwoTables,
 } from "./model.ts";
@@ -49,15 +49,16 @@ export async function checkLaws(
   };
 
   if (outcome === "match") law("no other change matches", mayMatch(tables, model));
-  else if (outcome === "refused") law("options work", !hasChosen(tables, model));
+  else if (outcome === "refused") law("options work", !selectsAnything(tables, model));
   // If `--only` chooses nothing in a log, all its lines are compared.
-  else if (hasChosen(tables, model))
+  else if (selectsAnything(tables, model))
     law("ignored parts don't count", !mustMatch(tables, model, keepsRows));
-  law("the report is true", report === null || isTrue(report, tables));
+  law("the report is true", report === null || isReportTrue(report, tables));
   law("swapping", (await run(actual, expected, fileName, options)).outcome === outcome);
   law(
     "identical files",
-    (await run(actual, actual, fileName, options)).outcome === "match" || !hasChosen(tables, model),
+    (await run(actual, actual, fileName, options)).outcome === "match" ||
+      !selectsAnything(tables, model),
   );
 
   if (outcome === "match") {
@@ -129,7 +130,7 @@ async function run(
 }
 
 /** Whether changed values differ, and a row that is missing or added by its key is absent from the other table. */
-function isTrue({ files }: Report, tables: TwoTables): boolean {
+function isReportTrue({ files }: Report, tables: TwoTables): boolean {
   return (files?.differences ?? []).every(({ what, path, expected, actual }) => {
     if (what === "changed") return expected !== actual;
     const [, column, value] = /\[([a-z]+)=([\d.]+)\]$/.exec(path) ?? [];

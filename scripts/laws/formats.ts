@@ -25,7 +25,7 @@ export interface LawFormat {
   path(rule: ModelRule): string | null;
 }
 
-function pathIn(list: string, firstIndex = 0, nameOf = (column: Column): string => column) {
+function pathFormatter(list: string, firstIndex = 0, nameOf = (column: Column): string => column) {
   return ({ index, key, column }: ModelRule) => {
     const row = key ? `${nameOf(key[0])}=${key[1]}` : index === undefined ? "" : index + firstIndex;
     return `${list}[${row}]${column ? `.${nameOf(column)}` : ""}`;
@@ -76,14 +76,14 @@ types:
   row:
     seq: [{id: id, type: u1}, {id: level, type: u1}, {id: hp, type: u1}, {id: x, type: f4}]`;
 
-function byLayout(text: string): LawFormat {
+function layoutFormat(text: string): LawFormat {
   return {
     fileName: "table.bin",
     options: { layout: [{ name: "table.ksy", text }] },
     // `--only` compares a declared key too, which the model doesn't know.
     ...(text.includes("-assay-key") && { lacksOnly: true }),
     write: (rows) => Buffer.concat(rows.map(struct)),
-    path: pathIn("rows"),
+    path: pathFormatter("rows"),
   };
 }
 
@@ -92,17 +92,17 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
     fileName: "table.json",
     form: "value spelling",
     write: (rows, isIndented) => Buffer.from(JSON.stringify({ rows }, null, isIndented ? 1 : 0)),
-    path: pathIn("rows"),
+    path: pathFormatter("rows"),
   },
   "json lines": {
     fileName: "table.jsonl",
     write: (rows) => lines(jsonLines(rows)),
-    path: pathIn("line", 1),
+    path: pathFormatter("line", 1),
   },
   "json lines after a banner": {
     fileName: "table.log",
     write: (rows) => lines(["started at 10:00:00", ...jsonLines(rows)]),
-    path: pathIn("line", 2),
+    path: pathFormatter("line", 2),
   },
   csv: {
     fileName: "table.csv",
@@ -110,7 +110,7 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
     form: "line ends",
     write: (rows, isWindows) =>
       lines([COLUMNS, ...rows.map(Object.values)].map(String), isWindows ? "\r\n" : "\n"),
-    path: pathIn("line", 2),
+    path: pathFormatter("line", 2),
   },
   text: {
     fileName: "table.txt",
@@ -130,25 +130,25 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
     fileName: "table.cbor",
     form: "member order",
     write: (rows, isReversed) => cbor({ rows: isReversed ? rows.map(reversed) : rows }),
-    path: pathIn("rows"),
+    path: pathFormatter("rows"),
   },
   msgpack: {
     fileName: "table.msgpack",
     form: "value spelling",
     write: (rows, forceIntegerToFloat) => msgpack(rows, { forceIntegerToFloat }),
-    path: pathIn(""),
+    path: pathFormatter(""),
   },
   protobuf: {
     fileName: "table.pb",
     options: { proto: [{ name: "table.proto", text: PROTO }], message: "Table" },
     write: (rows) => protobuf(rows, true),
-    path: pathIn("rows"),
+    path: pathFormatter("rows"),
   },
   "protobuf without a schema": {
     fileName: "table.pb",
     lacksFloats: true,
     write: (rows) => protobuf(rows, false),
-    path: pathIn("1", 0, (column) => String(COLUMNS.indexOf(column) + 1)),
+    path: pathFormatter("1", 0, (column) => String(COLUMNS.indexOf(column) + 1)),
   },
   der: { fileName: "table.der", lacksFloats: true, write: der, path: derPath },
   pem: {
@@ -167,8 +167,8 @@ export const LAW_FORMATS: Readonly<Record<string, LawFormat>> = {
     },
     path: derPath,
   },
-  layout: byLayout(LAYOUT),
-  "layout with a key": byLayout(LAYOUT.replace("eos", "eos, -assay-key: id")),
+  layout: layoutFormat(LAYOUT),
+  "layout with a key": layoutFormat(LAYOUT.replace("eos", "eos, -assay-key: id")),
 };
 
 export interface Packer {

@@ -136,7 +136,7 @@ export function mayMatch(tables: TwoTables, options: ModelOptions): boolean {
 }
 
 /** Whether `--only`, if it is given, leaves anything to compare. */
-export function hasChosen(tables: TwoTables, options: ModelOptions): boolean {
+export function selectsAnything(tables: TwoTables, options: ModelOptions): boolean {
   // Protobuf doesn't write a zero.
   const isCompared = ({ row, columns }: Selected) => columns.some((name) => row[name] !== 0);
   return options.only.length === 0 || tables.some((rows) => select(rows, options).some(isCompared));

@@ -2,11 +2,11 @@
 const IS_SHORT = process.argv.includes("--short");
 
 /** An amount of work: `full` for a measurement, `short` for a short run. */
-export function sized<T>(full: T, short: T): T {
+export function fullOrShort<T>(full: T, short: T): T {
   return IS_SHORT ? short : full;
 }
 
 /** All entries for a measurement, and only the first for a short run. */
 export function sample<T>(entries: readonly T[]): readonly T[] {
-  return sized(entries, entries.slice(0, 1));
+  return fullOrShort(entries, entries.slice(0, 1));
 }

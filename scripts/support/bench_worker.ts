@@ -1,6 +1,6 @@
 import { createApp } from "../../src/api/app.ts";
 import { release } from "../../src/base/memory.ts";
-import { seal, simulate } from "../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Run, Scenario } from "../../src/labs/lab.ts";
 import { loadLabs } from "../../src/labs/lab_entry.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
@@ -25,9 +25,9 @@ function scenarioOf(parameters: URLSearchParams): Scenario {
 }
 
 /** Diagnoses a hash that nothing explains, so that every known bug, pair, scenario and step is tried. */
-async function diagnoseNothing(scenario: Scenario): Promise<Response> {
+async function diagnoseUnexplained(scenario: Scenario): Promise<Response> {
   const { diagnose } = await import("../../src/diagnose/diagnose.ts");
-  const expected = await seal(scenario, simulate(scenario));
+  const expected = await toExpected(scenario, simulate(scenario));
   const evidence = { sha256: "0".repeat(64), bytes: null, isHash: true, row: null, shape: null };
   return Response.json(await diagnose(expected, evidence, REGISTRY));
 }
@@ -51,7 +51,7 @@ export default {
       finished = run;
       return new Response(String(run.messages));
     }
-    if (pathname === "/diagnose") return diagnoseNothing(scenarioOf(searchParams));
+    if (pathname === "/diagnose") return diagnoseUnexplained(scenarioOf(searchParams));
     if (pathname === "/encode") return new Response(String(finished?.dump().length));
     // The baseline for the encoder: allocates the same number of bytes and writes each once.
     if (pathname === "/fill") {

@@ -3,7 +3,7 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import {
-  isOtherDump,
+  isWrongDumpLetter,
   keyOf,
   type MutationClassRow,
   type MutationTable,
@@ -30,7 +30,7 @@ export function scoresOf(
   tried: number,
   { classes, scenarios, random }: Pick<MutationTable, "classes" | "scenarios" | "random">,
 ): Record<string, MutationScore> {
-  const hasWrongDigests = (letter: string): boolean => letter === "l" || isOtherDump(letter);
+  const hasWrongDigests = (letter: string): boolean => letter === "l" || isWrongDumpLetter(letter);
   const count = (isCounted: (row: MutationClassRow) => boolean): number =>
     classes.filter(isCounted).reduce((sum, { members }) => sum + members.length, 0);
   const scores: Record<string, MutationScore> = {};
@@ -42,13 +42,13 @@ export function scoresOf(
     scores[suite.id] = {
       tried,
       seen: count(() => true),
-      by_dump: countShown(isOtherDump),
+      by_dump: countShown(isWrongDumpLetter),
       by_listing: countShown(hasWrongDigests),
       random,
       by_scenario: Object.fromEntries(
         columns.map((column) => [
           scenarios[column] as string,
-          count(({ outcomes }) => isOtherDump(outcomes[column] as string)),
+          count(({ outcomes }) => isWrongDumpLetter(outcomes[column] as string)),
         ]),
       ),
     };
@@ -181,7 +181,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
       mutations,
     ),
     broken: keysOf(numbersBy(isBroken), mutations),
-    classes: withDumps(
+    classes: addDumpLetters(
       classesOf(numbersBy(isSeen), records, bugs, mutations),
       scenarios,
       mutations,
@@ -190,7 +190,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
 }
 
 /** Replaces each `d` in the classes' outcomes with a letter derived from the hash of the wrong dump. */
-function withDumps(
+function addDumpLetters(
   classes: readonly MutationClassRow[],
   scenarios: readonly Scenario[],
   mutations: Mutations,

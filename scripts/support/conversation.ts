@@ -2,7 +2,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { explain } from "../../src/diagnose/explain/explain.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { having, hypothesis, seenOf } from "../../test/support/evidence.ts";
+import { findHypothesis, hashRun, programWith } from "../../test/support/evidence.ts";
 
 /** The maximum number of requests that the simulated client sends. */
 const QUESTIONS = 6;
@@ -11,13 +11,13 @@ const QUESTIONS = 6;
  * The last request of a client of `explain`, as JSON. It has all output of a program with one bug or change, for the suites and for
  * the new scenarios that it was asked to run.
  */
-export async function lastQuestion(lab: Lab, id: string): Promise<string> {
-  const program = having(await hypothesis(lab, id));
+export async function lastExplainRequest(lab: Lab, id: string): Promise<string> {
+  const program = programWith(await findHypothesis(lab, id));
   const seen = new Map<string, Observation>();
   for (let i = 0; i < QUESTIONS; i++) {
     const { next } = await explain(lab, [...seen.values()], { fresh_work: LIMITS.fresh_work });
     for (const scenario of next?.scenarios ?? []) {
-      const { dump_sha256, digests_sha256, digests } = await seenOf(program(scenario));
+      const { dump_sha256, digests_sha256, digests } = await hashRun(program(scenario));
       seen.set(scenario.flags, {
         scenario,
         sha256: dump_sha256,

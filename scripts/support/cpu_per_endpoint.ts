@@ -2,9 +2,9 @@ import { scenarioOfSuite } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { sample, sized } from "./bench_size.ts";
+import { fullOrShort, sample } from "./bench_size.ts";
 import { freePlanBindings } from "./free_plan.ts";
-import { type Counted, type Cpu, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
+import { type Counted, type Cpu, IS_COUNTED, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /**
@@ -13,11 +13,11 @@ import { wrongDumps } from "./wrong_dumps.ts";
  */
 
 /** How many requests to send for a scenario and endpoint. The first third is a warm-up and doesn't count. */
-const REQUESTS = sized(39, 3);
+const REQUESTS = fullOrShort(39, 3);
 /** How many requests to send for a diagnosis with the full budget, which takes a second or two. */
 const LONG_REQUESTS = 3;
 /** How many isolates to start for each lab to measure the first request. The lowest value counts. */
-const STARTS = sized(3, 1);
+const STARTS = fullOrShort(3, 1);
 
 interface Ask {
   readonly path: string;
@@ -35,7 +35,7 @@ function queryOf({ query }: Scenario): string {
   return new URLSearchParams(query.map(([name, value]) => [name, value])).toString();
 }
 
-function wrong(scenario: Scenario): Uint8Array {
+function damagedDump(scenario: Scenario): Uint8Array {
   const dump = Uint8Array.from(simulate(scenario));
   const at = dump.length >> 1;
   dump[at] = (dump[at] as number) ^ 0x55;
@@ -58,12 +58,15 @@ const ENDPOINTS: readonly Endpoint[] = [
     "verify, match, kept by the isolate",
     (one) => ({ path: at(one, `verify?${queryOf(one)}`), body: simulate(one) }),
   ],
-  [CORRECT, (one, seed) => posted(reseeded(one, seed), "", simulate)],
+  [CORRECT, (one, seed) => verifyRequest(reseeded(one, seed), "", simulate)],
   [
     "verify, where only, simulated",
-    (one, seed) => posted(reseeded(one, seed), "&diagnosis=0", wrong),
+    (one, seed) => verifyRequest(reseeded(one, seed), "&diagnosis=0", damagedDump),
   ],
-  ["verify, where and why, simulated", (one, seed) => posted(reseeded(one, seed), "", wrong)],
+  [
+    "verify, where and why, simulated",
+    (one, seed) => verifyRequest(reseeded(one, seed), "", damagedDump),
+  ],
   [
     "digests, 100 lines",
     (one, seed) => ({
@@ -85,7 +88,11 @@ const ENDPOINTS: readonly Endpoint[] = [
   ],
 ];
 
-function posted(scenario: Scenario, more: string, bodyOf: (scenario: Scenario) => Uint8Array): Ask {
+function verifyRequest(
+  scenario: Scenario,
+  more: string,
+  bodyOf: (scenario: Scenario) => Uint8Array,
+): Ask {
   return { path: at(scenario, `verify?${queryOf(scenario)}${more}`), body: bodyOf(scenario) };
 }
 
@@ -113,7 +120,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
     const makeRequest = (scenario: Scenario, serial: number): Ask => {
       const all = dumps.get(scenario) ?? [];
       // Empty parameters make each URL unique, so that no response comes from the cache.
-      return posted(
+      return verifyRequest(
         scenario,
         "&".repeat(serial % REQUESTS),
         () => all[serial % all.length] as Uint8Array,
@@ -125,7 +132,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
 }
 
 /** Prints a row for each endpoint. */
-export async function cpuRows(): Promise<void> {
+export async function benchEndpoints(): Promise<void> {
   if (!IS_COUNTED) {
     console.log("CPU per endpoint: left out, there is no /proc here");
     return;
@@ -144,11 +151,11 @@ export async function cpuRows(): Promise<void> {
   for (const [what, bindings, endpoints, requests] of deployments) {
     console.log(`CPU of a request with ${what}, in ms`);
     console.log(`${"".padEnd(62)}${"all".padStart(8)}${"own".padStart(8)}  the dearest`);
-    const oracle = await startCounted(bindings);
+    const oracle = await startMeteredOracle(bindings);
     try {
       const means = new Map<string, number>();
       for (const endpoint of endpoints)
-        means.set(endpoint[0], await row(oracle, endpoint, requests));
+        means.set(endpoint[0], await benchEndpoint(oracle, endpoint, requests));
       for (const [name] of lookUps.filter(([name]) => means.has(name))) {
         const ratio = Number(means.get(name)) / Number(means.get(CORRECT));
         console.log(`  ${name}: ${ratio.toFixed(1)} times "${CORRECT}"`);
@@ -157,12 +164,12 @@ export async function cpuRows(): Promise<void> {
       await oracle.stop();
     }
     for (const endpoint of sample(endpoints.filter(([name]) => /simulated|looked up/.test(name)))) {
-      await firstRow(bindings, endpoint);
+      await benchColdStart(bindings, endpoint);
     }
   }
 }
 
-async function row(
+async function benchEndpoint(
   { url, cpu }: Counted,
   [name, makeRequest]: Endpoint,
   requests: number,
@@ -174,14 +181,14 @@ async function row(
     for (const warmUp of batch.slice(0, warmUps)) await send(url, warmUp);
     const before = cpu();
     for (const counted of batch.slice(warmUps)) await send(url, counted);
-    means.push({ name: scenario, ...since(before, cpu(), requests - warmUps) });
+    means.push({ name: scenario, ...cpuPerRequest(before, cpu(), requests - warmUps) });
   }
   print(`  ${name}`, means);
   return meanOf(means, "own");
 }
 
 /** Measures the first request to a new isolate, with the last published scenario of each lab. */
-async function firstRow(
+async function benchColdStart(
   bindings: Readonly<Record<string, number>>,
   [name, makeRequest]: Endpoint,
 ): Promise<void> {
@@ -191,14 +198,14 @@ async function firstRow(
     if (one === undefined) continue;
     const times: Cpu[] = [];
     for (let i = 0; i < STARTS; i++) {
-      const { url, cpu, stop } = await startCounted(bindings);
+      const { url, cpu, stop } = await startMeteredOracle(bindings);
       try {
         // Warm up the static asset server. Locally it shares the Worker's thread, but in production the Worker doesn't pay for its
         // start.
         await send(url, { path: "/openapi.json" });
         const before = cpu();
         await send(url, makeRequest(one.scenario, 1));
-        times.push(since(before, cpu(), 1));
+        times.push(cpuPerRequest(before, cpu(), 1));
       } finally {
         await stop();
       }
@@ -213,7 +220,7 @@ interface Figure extends Cpu {
   readonly name: string;
 }
 
-function since(before: Cpu, now: Cpu, requests: number): Cpu {
+function cpuPerRequest(before: Cpu, now: Cpu, requests: number): Cpu {
   return { own: (now.own - before.own) / requests, all: (now.all - before.all) / requests };
 }
 

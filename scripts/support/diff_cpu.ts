@@ -2,12 +2,12 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { sample, sized } from "./bench_size.ts";
-import { optionRows } from "./diff_options_cpu.ts";
-import { ROOT, secondsOfTool, type Used, usedBy } from "./used_cpu.ts";
+import { fullOrShort, sample } from "./bench_size.ts";
+import { benchDiffOptions } from "./diff_options_cpu.ts";
+import { measureUsage, ROOT, secondsOfTool, type Used } from "./used_cpu.ts";
 
 /** The sizes of the compared files. */
-const MEGABYTES = sized([5, 50], [0.01, 0.1]);
+const MEGABYTES = fullOrShort([5, 50], [0.01, 0.1]);
 
 /** The `i`-th of `count` parts in the expected and in the actual file. */
 type Part = (i: number, count: number) => readonly [expected: string, actual: string];
@@ -173,16 +173,16 @@ const START_GOAL = 4;
  * Measures the CPU time and the memory of `assay diff` for two files of each shape, ten times as large the second time. Neither may grow
  * faster than the files. The other columns are for the larger files. With a word, only shapes whose names have it.
  */
-export function diffRows(word = ""): void {
+export function benchDiff(word = ""): void {
   // Build first: after a source edit, the measured command would otherwise rebuild, or run without its bundle.
   spawnSync(process.execPath, [join(ROOT, "scripts/support/build_commands.js")]);
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
-  optionRows(word);
+  benchDiffOptions(word);
   const shapes = SHAPES.filter(({ name }) => name.includes(word));
   if (shapes.length === 0) return;
   const [few, many] = MEGABYTES.map((size) => size * 1_000_000) as [number, number];
   const parse = withFiles(JSON_RECORDS, many, (paths) =>
-    usedBy(process.execPath, ["-e", PARSE, ...paths], 0),
+    measureUsage(process.execPath, ["-e", PARSE, ...paths], 0),
   ).seconds;
   console.log(`JSON.parse of two files of ${MEGABYTES[1]} MB: ${parse.toFixed(2)} s`);
   const row = (name: string, cells: readonly string[]) =>
@@ -195,13 +195,13 @@ export function diffRows(word = ""): void {
     ...Object.keys(TOOLS),
   ]);
   for (const shape of sample(shapes)) {
-    const small = withFiles(shape, few, usedByAssay);
+    const small = withFiles(shape, few, measureAssay);
     const [large, tools] = withFiles(
       shape,
       many,
       (paths, options) =>
         [
-          usedByAssay(paths, options),
+          measureAssay(paths, options),
           Object.values(TOOLS).map((tool) => timeOfTool([...tool, ...paths])),
         ] as const,
     );
@@ -216,11 +216,11 @@ export function diffRows(word = ""): void {
     ]);
   }
   const fastest = (use: () => Used) =>
-    Math.min(...Array.from({ length: sized(5, 1) }, () => use().seconds));
+    Math.min(...Array.from({ length: fullOrShort(5, 1) }, () => use().seconds));
   const tiny = withFiles(JSON_RECORDS, 10 * JSON_RECORDS.bytes, (paths) =>
-    fastest(() => usedByAssay(paths, [])),
+    fastest(() => measureAssay(paths, [])),
   );
-  const start = fastest(() => usedBy(process.execPath, ["-e", "0"], 0));
+  const start = fastest(() => measureUsage(process.execPath, ["-e", "0"], 0));
   console.log(
     `two tiny files: ${tiny.toFixed(2)} s, ${(tiny / start).toFixed(1)} times \`node -e 0\` (goal: ${START_GOAL})`,
   );
@@ -260,8 +260,8 @@ function withFiles<T>(
   }
 }
 
-function usedByAssay(paths: readonly string[], options: readonly string[]): Used {
-  return usedBy(join(ROOT, "bin/assay"), ["diff", ...paths, ...options], 1);
+function measureAssay(paths: readonly string[], options: readonly string[]): Used {
+  return measureUsage(join(ROOT, "bin/assay"), ["diff", ...paths, ...options], 1);
 }
 
 function timeOfTool(words: readonly string[]): string {

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { encode } from "@msgpack/msgpack";
-import { sized } from "./bench_size.ts";
-import { ROOT, secondsOfTool, type Used, usedBy } from "./used_cpu.ts";
+import { fullOrShort } from "./bench_size.ts";
+import { measureUsage, ROOT, secondsOfTool, type Used } from "./used_cpu.ts";
 
-const RECORDS = sized(300_000, 100);
-const ROUNDS = sized(3, 1);
+const RECORDS = fullOrShort(300_000, 100);
+const ROUNDS = fullOrShort(3, 1);
 
 /** A comparison, and its rival: the script that people would write without Assay. */
 interface Task {
@@ -86,13 +86,13 @@ const TASKS: readonly Task[] = [
         })),
       ),
     rival: "@msgpack/msgpack",
-    runRival: (paths) => usedBy(process.execPath, ["-e", DECODE, ...paths], 0),
+    runRival: (paths) => measureUsage(process.execPath, ["-e", DECODE, ...paths], 0),
     goal: 1,
   },
 ];
 
 /** Measures the tasks whose names have `word`. Assay and its rival take turns, and the best round of each counts. */
-export function optionRows(word: string): void {
+export function benchDiffOptions(word: string): void {
   for (const task of TASKS.filter(({ name }) => name.includes(word))) {
     const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
     try {
@@ -107,7 +107,7 @@ export function optionRows(word: string): void {
 
 function measure(task: Task, paths: readonly string[]): string {
   const rounds = Array.from({ length: ROUNDS }, () => [
-    usedBy(join(ROOT, "bin/assay"), ["diff", ...paths, ...task.options], task.exitCode),
+    measureUsage(join(ROOT, "bin/assay"), ["diff", ...paths, ...task.options], task.exitCode),
     task.runRival(paths),
   ]);
   const [assay, rival] = [0, 1].map(

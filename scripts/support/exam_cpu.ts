@@ -3,12 +3,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { sized } from "./bench_size.ts";
+import { fullOrShort } from "./bench_size.ts";
 
-const CASES = sized(1_000, 10);
+const CASES = fullOrShort(1_000, 10);
 
 /** Measures an exam of small input files beside a bash loop with cmp. The program is `cat`, so nearly all the time is overhead. */
-export function examRows(): void {
+export function benchExam(): void {
   if (!existsSync("/proc/self/stat")) {
     console.log("assay exam: left out, because its CPU time is read from /proc");
     return;

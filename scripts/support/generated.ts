@@ -1,22 +1,22 @@
 import { LABS } from "../../src/labs/index.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
-import { pinList, withPins } from "./pins.ts";
+import { knownBugsSection, updateBugLinks } from "./pins.ts";
 import { reference } from "./reference.ts";
 import { suiteTable } from "./suite_table.ts";
 
 /** Documents that are completely generated, by path. */
-export function wholeDocuments(): Readonly<Record<string, string>> {
+export function generatedDocuments(): Readonly<Record<string, string>> {
   return { "docs/reference.md": reference() };
 }
 
 /** The parts between `<!-- generated: name -->` and `<!-- end -->`. */
-function partsOf(): ReadonlyMap<string, string> {
+function generatedParts(): ReadonlyMap<string, string> {
   return new Map([
     ["suites", suiteTable()],
     ["limits", limitTables()],
     ...LABS.map((lab) => [`events ${lab.id}`, eventTables(lab)] as const),
-    ...LABS.map((lab) => [`pins ${lab.id}`, pinList(lab)] as const),
+    ...LABS.map((lab) => [`pins ${lab.id}`, knownBugsSection(lab)] as const),
   ]);
 }
 
@@ -24,12 +24,12 @@ const PART = /<!-- generated: ([\w -]+?) -->\n[\s\S]*?<!-- end -->/g;
 
 /** Updates a document's generated parts, and its links to bugs that break a rule. */
 export function withGenerated(document: string): string {
-  const parts = partsOf();
+  const parts = generatedParts();
   const whole = document.replace(PART, (_, name: string) => {
     const content = parts.get(name);
     if (content === undefined)
       throw new Error(`a document has a part ${name}, which nothing generates`);
     return `<!-- generated: ${name} -->\n\n${content}\n\n<!-- end -->`;
   });
-  return withPins(whole);
+  return updateBugLinks(whole);
 }

@@ -30,7 +30,7 @@ export class GroupedSights {
   /** The mutations that this scenario reveals. They aren't tried again. */
   shownBy(detector: Scene): number[] {
     const before = this.groups.flat();
-    this.groups = this.groups.flatMap((group) => unseen(group, detector));
+    this.groups = this.groups.flatMap((group) => undetectedGroups(group, detector));
     const left = new Set(this.groups.flat());
     if (this.groups.length >= 2 * this.countAfterMerge) {
       this.groups = this.merge(this.groups, (numbers) => detector.isSeen(numbers));
@@ -55,12 +55,12 @@ export class GroupedSights {
 }
 
 /** Drops the members that the scenario detects. Returns the rest, in groups that it doesn't detect. */
-function unseen(group: Group, detector: Scene): Group[] {
+function undetectedGroups(group: Group, detector: Scene): Group[] {
   if (!detector.isSeen(group)) return [group];
   if (group.length === 1) return [];
   const middle = group.length >> 1;
   const halves = [group.slice(0, middle), group.slice(middle)].flatMap((half) =>
-    unseen(half, detector),
+    undetectedGroups(half, detector),
   );
   const rest = halves.flat();
   const isAnyShown = rest.length < group.length;

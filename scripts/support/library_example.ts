@@ -20,7 +20,7 @@ export function exampleOf(page: string): { readonly code: string; readonly print
 }
 
 /** Updates the output, running the example with the library's source instead of the package. */
-export function withPrinted(page: string): string {
+export function updateExampleOutput(page: string): string {
   const { code } = exampleOf(page);
   const library = pathToFileURL(join(ROOT, "src/library.ts")).href;
   const folder = mkdtempSync(join(tmpdir(), "assay-library-"));

@@ -1,17 +1,17 @@
 import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { formOf } from "../worst/two_files.ts";
-import { sized } from "./bench_size.ts";
-import { type Counted, IS_COUNTED, startCounted } from "./workerd_cpu.ts";
+import { fullOrShort } from "./bench_size.ts";
+import { type Counted, IS_COUNTED, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /** Simulates the load of many CI jobs on one oracle. Each concurrency level gets the same requests, so the rates are comparable. */
 
 const CLIENTS = [1, 8, 128];
 /** Large enough that most requests come after the initial burst, when all clients start at once. */
-const REQUESTS = sized(1_360, 34);
+const REQUESTS = fullOrShort(1_360, 34);
 /** The number of unmeasured requests that compile the code and fill the caches. */
-const WARM_UP = sized(136, 1);
+const WARM_UP = fullOrShort(136, 1);
 
 interface Kind {
   readonly name: string;
@@ -129,12 +129,12 @@ function print(cells: readonly string[]): void {
 }
 
 /** Prints a row for each number of clients: the rate, and the median latency of the cheap kinds. */
-export async function loadRows(): Promise<void> {
+export async function benchLoad(): Promise<void> {
   if (!IS_COUNTED) {
     console.log("mixed load: not measured, this system doesn't count the CPU time of threads");
     return;
   }
-  const oracle = await startCounted({});
+  const oracle = await startMeteredOracle({});
   try {
     const kinds = await kindsOf(oracle.url);
     const cheap = kinds.filter(({ isCheap }) => isCheap);

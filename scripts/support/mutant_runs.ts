@@ -112,13 +112,13 @@ export class Examined {
         const state = run.digestInput();
         if (areEqual(state, this.states[step] as Uint8Array)) continue;
         digestsMatch = false;
-        hash = mixed(mixedNumber(hash, step), state);
+        hash = hashBytes(hashNumber(hash, step), state);
       }
       const dump = run.dump();
       const isSame = areEqual(dump, this.dump);
       if (isSame && digestsMatch) return SAME;
       const outcome = isSame ? "listing" : "dump";
-      return { outcome, signature: `${mixed(hash, dump).toString(36)}.${dump.length}` };
+      return { outcome, signature: `${hashBytes(hash, dump).toString(36)}.${dump.length}` };
     } catch (error) {
       if (error instanceof MutantEnded) return { outcome: error.ending, signature: error.ending };
       // A run with a known bug may exceed the limits.
@@ -129,7 +129,7 @@ export class Examined {
 }
 
 /** A hash similar to FNV-1a that takes four bytes at a time. A classification spends most of its time here. */
-function mixed(hash: number, bytes: Uint8Array): number {
+function hashBytes(hash: number, bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const words = bytes.length - (bytes.length % 4);
   let result = Math.imul(hash ^ bytes.length, 0x01000193);
@@ -148,7 +148,7 @@ function areEqual(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && Buffer.compare(a, b) === 0;
 }
 
-function mixedNumber(hash: number, number: number): number {
+function hashNumber(hash: number, number: number): number {
   return Math.imul(hash ^ number, 0x01000193) >>> 0;
 }
 

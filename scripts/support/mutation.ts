@@ -25,7 +25,7 @@ const LABELS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
  * The result of each variant in a scenario, one character each as in {@link Kills}. Throws a WorkLimitError if a cluster with a bug
  * sends more than `message_limit` messages.
  */
-export function columnOf(
+export function killColumn(
   correct: Run,
   scenario: Scenario,
   variants: readonly VariantOfBug[],

@@ -8,11 +8,11 @@ import type { MutationData, MutationTable } from "../../src/labs/parts/mutation_
 export function writeTable({ id }: Lab, table: MutationTable): void {
   const file = join(ROOT, "data", id, "changes.json");
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify(dataOf(table), null, 2)}\n`);
+  writeFileSync(file, `${JSON.stringify(serializeMutationTable(table), null, 2)}\n`);
 }
 
 /** Converts a table to the form that `tableOf` reads. */
-export function dataOf(table: MutationTable): MutationData {
+export function serializeMutationTable(table: MutationTable): MutationData {
   const { scenarios, random, seed, unseen, broken, classes } = table;
   const bugs = classes.flatMap((one, i) => {
     const variants = one.bugs.map(({ bug, variant }) => `${bug}:${variant}`);

@@ -1,15 +1,15 @@
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
-import { describeDetection, firstRulingOut } from "../../src/labs/parts/suite.ts";
+import { describeDetection, firstSuiteDetecting } from "../../src/labs/parts/suite.ts";
 import { code, table } from "./reference.ts";
 
 /**
  * The text of the link from a rule of the specification to the known bug that breaks it: the first suite that every program with
  * that bug fails. The link leads to the table at the end of the lab's page.
  */
-export function pinOf({ suites }: Pick<Lab, "suites">, bug: Bug): string {
-  return firstRulingOut(suites, bug)?.id ?? "no suite";
+export function bugLinkText({ suites }: Pick<Lab, "suites">, bug: Bug): string {
+  return firstSuiteDetecting(suites, bug)?.id ?? "no suite";
 }
 
 /** The anchor of a bug on its lab's page. */
@@ -20,16 +20,18 @@ export function anchorOf(lab: Lab, bug: Bug): string {
 const MARK = /\[(\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\((\w+\.md)?#([\w-]+)\)/g;
 
 const PINS = new Map(
-  LABS.flatMap((lab) => lab.bugs.map((bug) => [anchorOf(lab, bug), pinOf(lab, bug)] as const)),
+  LABS.flatMap((lab) =>
+    lab.bugs.map((bug) => [anchorOf(lab, bug), bugLinkText(lab, bug)] as const),
+  ),
 );
 
 /** The anchors of the bugs that a page of the specification links to. */
-export function markedIn(page: string): string[] {
+export function linkedBugs(page: string): string[] {
   return [...page.matchAll(MARK)].map(([, , , anchor]) => anchor as string);
 }
 
 /** Updates the text of these links. Throws if a link leads to an unknown bug. */
-export function withPins(page: string): string {
+export function updateBugLinks(page: string): string {
   return page.replace(MARK, (_, prefix = "", file = "", anchor: string) => {
     const pin = PINS.get(anchor);
     if (pin === undefined) throw new Error(`a page has a link to ${anchor}, which is not a bug`);
@@ -38,10 +40,10 @@ export function withPins(page: string): string {
 }
 
 /** Lists a lab's known bugs, with anchors for the links, and what else the published hashes don't test. */
-export function pinList(lab: Lab): string {
+export function knownBugsSection(lab: Lab): string {
   const rows = lab.bugs.map((bug) => [
     `<a id="${anchorOf(lab, bug)}"></a>${code(bug.id)}`,
-    prose(bug.title),
+    escapeMarkdown(bug.title),
     describeDetection(lab.suites, bug) || "no suite",
   ]);
   return [
@@ -52,6 +54,6 @@ export function pinList(lab: Lab): string {
 }
 
 /** Escapes a sentence for Markdown. */
-function prose(text: string): string {
+function escapeMarkdown(text: string): string {
   return text.replace(/[\\`*_<>{}[\]]/g, (mark) => `\\${mark}`);
 }

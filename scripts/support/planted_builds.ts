@@ -57,12 +57,12 @@ function cppCommand(program: string, sources: ReadonlyMap<string, string>): stri
     `^src/(${program}|(cluster|${program.replace(/ctl$/, "")})/\\w+|\\w+(?<!ctl))\\.cpp$`,
   );
   const standard = [...new Set([...sources.values()].join("").match(/^#include <\w+>/gm))].sort();
-  const header = `build/${keyOf([COMPILE, ...standard])}.hpp`;
+  const header = `build/${cacheKey([COMPILE, ...standard])}.hpp`;
   const buildIfMissing = (target: string, command: string): string =>
     `{ [ -f ${target} ] || { ${command} -o build/part && mv build/part ${target}; }; }`;
   const objects = [...sources.keys()]
     .filter((file) => own.test(file))
-    .map((file) => ({ file, object: `build/${keyOf([COMPILE, ...textsOf(file, sources)])}.o` }));
+    .map((file) => ({ file, object: `build/${cacheKey([COMPILE, ...textsOf(file, sources)])}.o` }));
   return [
     "mkdir -p build",
     buildIfMissing(
@@ -100,11 +100,11 @@ export interface Built {
 const run = promisify(execFile);
 
 /** Builds programs one after the other, while the caller does other work. Returns a promise for each planted bug. */
-export function builtInTurn(plants: readonly Plant[], labOf: (plant: Plant) => Lab) {
+export function buildSequentially(plants: readonly Plant[], labOf: (plant: Plant) => Lab) {
   const builds = new Map<Plant, Promise<Built>>();
   let last: Promise<unknown> = Promise.resolve();
   for (const plant of plants) {
-    const build = last.then(() => built(plant, labOf(plant)));
+    const build = last.then(() => buildPlanted(plant, labOf(plant)));
     builds.set(plant, build);
     // The caller gets the error through `builds`. The remaining programs are still built.
     last = build.catch(() => {});
@@ -113,11 +113,11 @@ export function builtInTurn(plants: readonly Plant[], labOf: (plant: Plant) => L
 }
 
 /** Builds a port's program for the lab with the planted bug. Rejects with the compiler's output. */
-export async function built(plant: Pick<Plant, "port" | "diff">, lab: Lab): Promise<Built> {
+export async function buildPlanted(plant: Pick<Plant, "port" | "diff">, lab: Lab): Promise<Built> {
   const build = BUILDS[plant.port] as Build;
   const origin = join(ROOT, "conformance/ports", plant.port);
   const sources = sourcesIn(origin, build.sources);
-  const key = keyOf([lab.program, plant.diff, ...[...sources].flat()]);
+  const key = cacheKey([lab.program, plant.diff, ...[...sources].flat()]);
   const program = join(CACHE_FOLDER, "programs", key, lab.program);
   if (existsSync(program)) return { program, key };
 
@@ -154,7 +154,7 @@ function restore(work: string, sources: ReadonlyMap<string, string>): void {
 }
 
 /** A short hash of the parts, for use as a cache key. */
-export function keyOf(parts: readonly string[]): string {
+export function cacheKey(parts: readonly string[]): string {
   const hash = createHash("sha256");
   for (const part of parts) hash.update(`${part.length}:${part}`);
   return hash.digest("hex").slice(0, 24);
@@ -162,5 +162,5 @@ export function keyOf(parts: readonly string[]): string {
 
 /** A cache key for the contents of all files in these folders of the repository. */
 export function keyOfFolders(folders: readonly string[]): string {
-  return keyOf(folders.flatMap((folder) => [...sourcesIn(join(ROOT, folder), /./)].flat()));
+  return cacheKey(folders.flatMap((folder) => [...sourcesIn(join(ROOT, folder), /./)].flat()));
 }

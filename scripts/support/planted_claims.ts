@@ -6,12 +6,12 @@ import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { diagnoseAndConfirm } from "../../src/diagnose/explain/diagnose_and_confirm.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
-import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
+import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { type Built, keyOf, keyOfFolders } from "./planted_builds.ts";
+import { type Built, cacheKey, keyOfFolders } from "./planted_builds.ts";
 import type { Plant } from "./planted_patches.ts";
-import { FileCache, type Printed, printedBy, RUN_FAILED, sha256 } from "./planted_runs.ts";
+import { FileCache, outputHashes, type Printed, RUN_FAILED, sha256 } from "./planted_runs.ts";
 
 /** An explanation by the engine, reduced to what can be compared with the planted bug. */
 export interface Claim {
@@ -47,14 +47,14 @@ export class Engine {
   explainOutput(output: WrongAnswer): Promise<readonly Claim[]> {
     const { scenario, dump, digests } = output;
     const hashes = [dump, digests].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
-    return this.cache.getOrCompute(keyOf([scenario.command, ...hashes]), () =>
-      claimsOfAnswer(output),
+    return this.cache.getOrCompute(cacheKey([scenario.command, ...hashes]), () =>
+      claimsOfOutput(output),
     );
   }
 
   /** The explanations for a program, by its output for the lab's suites and then for new scenarios. */
   explainProgram(lab: Lab, built: Built, cases: readonly SeenCase[]): Promise<readonly Claim[]> {
-    const key = keyOf([lab.id, built.key, ...cases.map(({ scenario }) => scenario.command)]);
+    const key = cacheKey([lab.id, built.key, ...cases.map(({ scenario }) => scenario.command)]);
     return this.cache.getOrCompute(key, () => claimsOfProgram(lab, built, cases));
   }
 
@@ -68,13 +68,13 @@ const expectedDumps = new Map<string, Promise<Expected>>();
 
 function expectedOf(scenario: Scenario): Promise<Expected> {
   const { command } = scenario;
-  const expected = expectedDumps.get(command) ?? seal(scenario, simulate(scenario));
+  const expected = expectedDumps.get(command) ?? toExpected(scenario, simulate(scenario));
   expectedDumps.set(command, expected);
   return expected;
 }
 
 /** Explains the digests first, which are most informative, and then the dump, which most people send. */
-async function claimsOfAnswer({ scenario, dump, digests }: WrongAnswer): Promise<readonly Claim[]> {
+async function claimsOfOutput({ scenario, dump, digests }: WrongAnswer): Promise<readonly Claim[]> {
   const claims: Claim[] = [];
   if (digests !== null) {
     const { diagnosis } = await checkDigests(
@@ -130,7 +130,7 @@ async function claimsOfProgram(
         isOver: () => rounds >= MAX_ROUNDS,
         observe(scenarios) {
           rounds++;
-          return observed(built, scenarios);
+          return observeProgram(built, scenarios);
         },
       },
       LOCAL_BUDGET,
@@ -139,10 +139,13 @@ async function claimsOfProgram(
 }
 
 /** The program's output for the scenarios, omitting failed runs. */
-async function observed(built: Built, scenarios: readonly Scenario[]): Promise<Observation[]> {
-  const hashes = await printedBy(built, scenarios, "hash");
-  const digestHashes = await printedBy(built, scenarios, "listing");
-  const events = await printedBy(built, scenarios, "events");
+async function observeProgram(
+  built: Built,
+  scenarios: readonly Scenario[],
+): Promise<Observation[]> {
+  const hashes = await outputHashes(built, scenarios, "hash");
+  const digestHashes = await outputHashes(built, scenarios, "listing");
+  const events = await outputHashes(built, scenarios, "events");
   return scenarios.flatMap((scenario, i) => {
     const [sha256, digests_sha256] = [hashes[i] as string, digestHashes[i] as string];
     if (sha256 === RUN_FAILED || digests_sha256 === RUN_FAILED) return [];
@@ -168,7 +171,7 @@ export function sectionOf(section: string | null): string[] {
 }
 
 /** Whether an explanation names the planted bug: either the same known bug, or a mutation of the same rule. */
-export function isRight(plant: Plant, { bugs, places }: Claim): boolean {
+export function namesPlantedBug(plant: Plant, { bugs, places }: Claim): boolean {
   if (bugs.length > 0) return bugs.length === 1 && plant.is.includes(bugs[0] as string);
   // The specification's `NewEpoch` is the function `onNewEpoch` in our sources.
   return plant.rules.some((rule) => places.includes(rule) || places.includes(`on${rule}`));

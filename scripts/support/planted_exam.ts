@@ -4,12 +4,12 @@ import type { Built } from "./planted_builds.ts";
 import {
   type Claim,
   type Engine,
-  isRight,
+  namesPlantedBug,
   type SeenCase,
   type WrongAnswer,
 } from "./planted_claims.ts";
 import type { Plant } from "./planted_patches.ts";
-import { output, type Printed, printedBy, type Right } from "./planted_runs.ts";
+import { captureOutput, outputHashes, type Printed, type Right } from "./planted_runs.ts";
 
 /** The scenarios to run, in order, grouped by suite. */
 export interface Trial {
@@ -43,7 +43,7 @@ export interface Examined {
 }
 
 /** All suites of the lab, followed by the random scenarios. */
-export function trialOf(lab: Lab, random: readonly Scenario[]): Trial {
+export function planScenarios(lab: Lab, random: readonly Scenario[]): Trial {
   const suites = lab.suites.map(({ id, scenarios }) => ({
     name: id,
     scenarios: scenarios.map((one) => scenarioOfSuite(lab, one)),
@@ -66,13 +66,13 @@ export async function examine(
   for (const { name, scenarios } of [...groups, { name: OWN_GROUP, scenarios: own }]) {
     const isSuite = name !== RANDOM_GROUP && name !== OWN_GROUP;
     const cases = await (isSuite ? casesOfSuite : firstWrong)(built, scenarios, expectedHashes);
-    detections.set(name, strongest(cases.map(sightOf)));
+    detections.set(name, strongest(cases.map(detectionOf)));
     if (isSuite) suites.push(...cases);
-    wrong ??= cases.find((one) => sightOf(one) !== "nothing") ?? null;
+    wrong ??= cases.find((one) => detectionOf(one) !== "nothing") ?? null;
   }
   // Only explain the first failing scenario: explaining all would take longer than the runs, and a single scenario proves nothing.
   const firstClaims =
-    wrong === null ? [] : await engine.explainOutput(await answerIn(built, wrong));
+    wrong === null ? [] : await engine.explainOutput(await wrongOutputOf(built, wrong));
   const isDetected = [...detections.values()].some((sight) => sight !== "nothing");
   // There is no second diagnosis from final hashes alone, because they can't prove a cause.
   const concluded = isDetected ? await engine.explainProgram(lab, built, suites) : [];
@@ -87,7 +87,7 @@ export async function examine(
       { claims: concluded, of: "the suites" },
     ].flatMap(({ claims, of }) =>
       claims
-        .filter((claim) => claim.certainty === "proven" && !isRight(plant, claim))
+        .filter((claim) => claim.certainty === "proven" && !namesPlantedBug(plant, claim))
         .map((claim) => ({ claim, of })),
     ),
   };
@@ -100,8 +100,8 @@ async function casesOfSuite(
   expectedHashes: Right,
 ): Promise<SeenCase[]> {
   const cases: SeenCase[] = [];
-  const hashes = await printedBy(built, scenarios, "hash");
-  const digestHashes = await printedBy(built, scenarios, "listing");
+  const hashes = await outputHashes(built, scenarios, "hash");
+  const digestHashes = await outputHashes(built, scenarios, "listing");
   for (const [i, scenario] of scenarios.entries()) {
     const printed = { hash: hashes[i] as string, listing: digestHashes[i] as string };
     const [hash, digests] = [
@@ -122,7 +122,7 @@ async function firstWrong(
   for (const what of ["hash", "listing"] as const) {
     for (let from = 0; from < scenarios.length; from += AT_ONCE) {
       const some = scenarios.slice(from, from + AT_ONCE);
-      const printed = await printedBy(built, some, what);
+      const printed = await outputHashes(built, some, what);
       for (const [i, scenario] of some.entries()) {
         const expected = await expectedHashes.get(scenario, what);
         const actual = printed[i] as string;
@@ -136,7 +136,7 @@ async function firstWrong(
   return [];
 }
 
-function sightOf({ printed, expected }: SeenCase): Sight {
+function detectionOf({ printed, expected }: SeenCase): Sight {
   if (printed.hash !== expected.hash) return "dump";
   return printed.listing === expected.listing ? "nothing" : "listing";
 }
@@ -147,12 +147,12 @@ function strongest(detections: readonly Sight[]): Sight {
 }
 
 /** The complete wrong output in a scenario. */
-async function answerIn(
+async function wrongOutputOf(
   built: Built,
   { scenario, printed, expected }: SeenCase,
 ): Promise<WrongAnswer> {
   const wrong = (what: keyof Printed, mode: "--dump" | "--digests") =>
-    printed[what] === expected[what] ? null : output(built.program, scenario.flags, mode);
+    printed[what] === expected[what] ? null : captureOutput(built.program, scenario.flags, mode);
   const [dump, digests] = [await wrong("hash", "--dump"), await wrong("listing", "--digests")];
   return { scenario, dump, digests };
 }

@@ -2,11 +2,11 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { ExplainedChange, ExplainReport } from "../../src/report/explain/explain_schema.ts";
-import { isRight, sectionOf } from "./planted_claims.ts";
+import { namesPlantedBug, sectionOf } from "./planted_claims.ts";
 import type { Plant } from "./planted_patches.ts";
 
 /** The report of `assay explain` on a program. If there is none, throws an Error with the output. */
-export function explained(lab: string, program: string, seconds: number): ExplainReport {
+export function runExplain(lab: string, program: string, seconds: number): ExplainReport {
   const words = ["explain", "--lab", lab, "--program", program, "--budget", String(seconds)];
   const ended = spawnSync(
     process.execPath,
@@ -22,20 +22,23 @@ export function nameOf({ bug, changes }: ExplainedChange): string {
 }
 
 /** Whether the changes name every planted bug, and nothing else. */
-export function isAll(planted: readonly Plant[], changes: readonly ExplainedChange[]): boolean {
-  return planted.length === changes.length && isPart(planted, changes);
+export function namesAllBugs(
+  planted: readonly Plant[],
+  changes: readonly ExplainedChange[],
+): boolean {
+  return planted.length === changes.length && namesOnlyPlantedBugs(planted, changes);
 }
 
 /** Whether each change names a different planted bug. */
-export function isPart(
+export function namesOnlyPlantedBugs(
   planted: readonly Plant[],
   [change, ...others]: readonly ExplainedChange[],
 ): boolean {
   if (change === undefined) return true;
   return planted.some(
     (plant) =>
-      isRight(plant, claimOf(change)) &&
-      isPart(
+      namesPlantedBug(plant, claimOf(change)) &&
+      namesOnlyPlantedBugs(
         planted.filter((one) => one !== plant),
         others,
       ),

@@ -34,17 +34,17 @@ const HEADERS = ["Title", "Rule", "Is", "Shown by"] as const;
 type Header = (typeof HEADERS)[number];
 
 /** All planted bugs by id. Throws an Error that names an invalid file and its mistake. */
-export function readPlants(folder: string = PLANTED): Plant[] {
+export function readPlantedBugs(folder: string = PLANTED): Plant[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   return files
     .filter((file) => file.endsWith(".patch"))
     .map((file) => file.replaceAll("\\", "/"))
     .sort()
-    .map((file) => plantOf(file, readFileSync(join(folder, file), "utf8")));
+    .map((file) => parsePlantedBug(file, readFileSync(join(folder, file), "utf8")));
 }
 
 /** Reads a planted bug. `path` is relative to {@link PLANTED}. */
-export function plantOf(path: string, text: string): Plant {
+export function parsePlantedBug(path: string, text: string): Plant {
   const parseError = (what: string): Error => new Error(`${path}: ${what}`);
   const [, lab, port, name] = /^([a-z]+)\/([a-z]+)\/([a-z0-9-]+)\.patch$/.exec(path) ?? [];
   if (lab === undefined || port === undefined || name === undefined) {

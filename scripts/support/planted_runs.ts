@@ -59,7 +59,7 @@ export class FileCache<T> {
 }
 
 /** The hashes of the program's dumps, digests or event logs, in the order of the scenarios. */
-export async function printedBy(
+export async function outputHashes(
   built: Built,
   scenarios: readonly Scenario[],
   what: keyof typeof MODES,
@@ -109,7 +109,7 @@ async function hashesOf(
     return codes.map((code, i) => {
       if (code !== "0") return RUN_FAILED;
       const printed = readFileSync(join(folder, String(i)));
-      if (mode === MODES.events && linesOf(printed) > LIMITS.verified_events) return RUN_FAILED;
+      if (mode === MODES.events && countLines(printed) > LIMITS.verified_events) return RUN_FAILED;
       // Without a mode, a program prints its hash itself.
       return mode === null ? printed.toString("latin1").replace(/\n+$/, "") : sha256(printed);
     });
@@ -118,14 +118,14 @@ async function hashesOf(
   }
 }
 
-function linesOf(text: Buffer): number {
+function countLines(text: Buffer): number {
   let lines = 0;
   for (let at = text.indexOf(10); at >= 0; at = text.indexOf(10, at + 1)) lines++;
   return lines;
 }
 
 /** A program's standard output; null if it crashes or doesn't end. */
-export function output(
+export function captureOutput(
   program: string,
   flags: string,
   mode: "--dump" | "--digests",

@@ -1,5 +1,5 @@
 import type { Lab } from "../../src/labs/lab.ts";
-import { type Claim, isRight } from "./planted_claims.ts";
+import { type Claim, namesPlantedBug } from "./planted_claims.ts";
 import { type Examined, RANDOM_GROUP, type Sight } from "./planted_exam.ts";
 import type { Plant } from "./planted_patches.ts";
 
@@ -16,10 +16,10 @@ export function plantedText(labs: readonly Lab[], all: readonly Examined[]): str
       .trimEnd(),
   );
   const totals = labs.flatMap((lab) => {
-    const own = of(lab, all);
+    const own = resultsOfLab(lab, all);
     return own.length === 0
       ? []
-      : ["", `${lab.id}:`, ...figures(own).map(([what, count]) => `  ${what}: ${count}`)];
+      : ["", `${lab.id}:`, ...totalsOf(own).map(([what, count]) => `  ${what}: ${count}`)];
   });
   const wrong = all.flatMap(({ plant, wronglyProven }) =>
     wronglyProven.map(
@@ -39,7 +39,7 @@ export function plantedText(labs: readonly Lab[], all: readonly Examined[]): str
   ].join("\n");
 }
 
-function of({ id }: Lab, all: readonly Examined[]): readonly Examined[] {
+function resultsOfLab({ id }: Lab, all: readonly Examined[]): readonly Examined[] {
   return all.filter(({ plant }) => plant.lab === id);
 }
 
@@ -53,18 +53,18 @@ const CELLS: Readonly<Record<Sight, string>> = { dump: "dump", listing: "listing
 
 function cells(groups: readonly string[], one: Examined): string[] {
   const { plant, isDetected, first, concluded } = one;
-  const claims = [first, concluded].map((claim) => saidOf(plant, claim));
+  const claims = [first, concluded].map((claim) => describeClaim(plant, claim));
   return [
     ...groups.map((group) => CELLS[one.detections.get(group) ?? "nothing"]),
     ...(isDetected ? claims : ["not seen", ""]),
   ];
 }
 
-function saidOf(plant: Plant, claim: Claim | null): string {
+function describeClaim(plant: Plant, claim: Claim | null): string {
   if (claim === null) return "nothing";
   const isNaming = claim.bugs.length > 0 || claim.places.length > 0;
   return isNaming
-    ? `${nameOf(claim)}, ${isRight(plant, claim) ? "right" : "not it"}`
+    ? `${nameOf(claim)}, ${namesPlantedBug(plant, claim) ? "right" : "not it"}`
     : claim.certainty;
 }
 
@@ -73,7 +73,7 @@ function nameOf({ certainty, bugs, places }: Claim): string {
   return named.length === 0 ? certainty : `${certainty}: ${named.join(" and ")}`;
 }
 
-function figures(all: readonly Examined[]): (readonly [what: string, count: number])[] {
+function totalsOf(all: readonly Examined[]): (readonly [what: string, count: number])[] {
   const count = (isCounted: (one: Examined) => boolean): number => all.filter(isCounted).length;
   const detected = groupsOf(all).flatMap((group): (readonly [string, number])[] => [
     [
@@ -85,12 +85,12 @@ function figures(all: readonly Examined[]): (readonly [what: string, count: numb
       count(({ detections }) => detections.get(group) !== "nothing"),
     ],
   ]);
-  const claimTotals = (when: string, of: (one: Examined) => Claim | null) => {
+  const claimTotals = (when: string, claimOf: (one: Examined) => Claim | null) => {
     const countClaims = (certainties: readonly string[], isWanted: boolean | null): number =>
       count((one) => {
-        const claim = of(one);
+        const claim = claimOf(one);
         if (claim === null || !certainties.includes(claim.certainty)) return false;
-        return isWanted === null || isRight(one.plant, claim) === isWanted;
+        return isWanted === null || namesPlantedBug(one.plant, claim) === isWanted;
       });
     return [
       [`${when}: proven, rightly`, countClaims(["proven"], true)],
@@ -98,7 +98,7 @@ function figures(all: readonly Examined[]): (readonly [what: string, count: numb
       [`${when}: reproduced by what it is`, countClaims(["reproduces"], true)],
       [`${when}: reproduced by something else`, countClaims(["reproduces"], false)],
       [`${when}: consistent, or likely`, countClaims(["consistent", "likely"], null)],
-      [`${when}: nothing`, count((one) => one.isDetected && of(one) === null)],
+      [`${when}: nothing`, count((one) => one.isDetected && claimOf(one) === null)],
     ] as const;
   };
   return [

@@ -2,18 +2,18 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
-import { sized } from "./bench_size.ts";
+import { fullOrShort } from "./bench_size.ts";
 
 const LAB = "conformance/examples/depot";
 /** Built by scripts/cross_test.sh. */
 const PROGRAM = join(ROOT, "build/depot/reference");
-const RUNS = sized(1_000, 10);
+const RUNS = fullOrShort(1_000, 10);
 
 /**
  * Measures `assay random` with a program that agrees with itself, beside the same runs from a shell loop. Each random run starts the
  * program twice: once as the reference.
  */
-export function randomRows(): void {
+export function benchRandom(): void {
   if (!existsSync(PROGRAM)) {
     console.log(
       "assay random: left out, because bash scripts/cross_test.sh hasn't built its program",

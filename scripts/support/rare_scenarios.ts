@@ -1,4 +1,4 @@
-import { legalScenario } from "../../src/labs/define.ts";
+import { tryScenario } from "../../src/labs/define.ts";
 import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 
@@ -21,10 +21,10 @@ interface Cut {
 
 /** Scenarios that are small enough for a suite, of several kinds in turn. Always the same ones for a seed. */
 export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, never> {
-  const drawn = () => legalScenario(lab, lab.random(draws));
-  const directed = () => legalScenario(lab, (lab.directed ?? lab.random)(draws));
+  const drawn = () => tryScenario(lab, lab.random(draws));
+  const directed = () => tryScenario(lab, (lab.directed ?? lab.random)(draws));
   const [interrupted, returning] = [
-    () => restlessCluster(lab, draws),
+    () => interruptedElections(lab, draws),
     () => returningLeader(lab, draws),
   ];
   const shifting = () => shiftingMajority(lab, draws);
@@ -57,7 +57,7 @@ function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
   let from = draws.between(FIRST_LEADER - 100, FIRST_LEADER);
   for (let times = draws.between(3, 5); times > 0; times--) {
     const until = from + draws.pick([draws.between(10, 100), draws.between(180, ELECTION)]);
-    cuts.push({ from, until, side: new Set(someOf(draws, nodes, 2)) });
+    cuts.push({ from, until, side: new Set(randomNodes(draws, nodes, 2)) });
     // Where two cuts overlap, there may be no majority at all.
     from = Math.max(from, until - draws.pick([0, draws.below(100)]));
   }
@@ -68,11 +68,11 @@ function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
     ["proposals", String(draws.between(10, 60))],
     ["outage", outageOf(nodes, cuts)],
   ]);
-  return legalScenario(lab, given);
+  return tryScenario(lab, given);
 }
 
 /** A scenario whose faults begin just when a node changes its role, so that elections and synchronizations break off halfway. */
-function restlessCluster(lab: Lab, draws: Draws): Scenario | null {
+function interruptedElections(lab: Lab, draws: Draws): Scenario | null {
   const nodes = draws.pick([2, 3, 3, 3, 4, 4, 5, 5, 5]);
   const given = new Map([
     ["seed", draws.u64()],
@@ -81,24 +81,24 @@ function restlessCluster(lab: Lab, draws: Draws): Scenario | null {
     ["proposals", String(draws.pick([draws.below(8), draws.below(30), draws.below(120)]))],
   ]);
   const cuts: Cut[] = [];
-  let scenario = legalScenario(lab, given);
+  let scenario = tryScenario(lab, given);
   let at = 0;
   for (let times = draws.between(2, 8); times > 0 && scenario !== null; times--) {
-    const change = nextChange(scenario, at);
+    const change = nextRoleChange(scenario, at);
     if (change === null) break;
     const from = change.tick + draws.pick([draws.below(4), draws.below(12), draws.below(150)]);
     const until = from + draws.pick([1 + draws.below(8), draws.below(160), 150 + draws.below(400)]);
     const first = draws.below(3) > 0 ? change.node : draws.below(nodes);
-    const side = new Set([first, ...someOf(draws, nodes, draws.below(nodes >> 1))]);
+    const side = new Set([first, ...randomNodes(draws, nodes, draws.below(nodes >> 1))]);
     cuts.push({ from, until, side, only: draws.pick([undefined, "out", "in"] as const) });
-    scenario = legalScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
+    scenario = tryScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
     at = draws.pick([from + 1, draws.between(from, until), until]);
   }
   return scenario;
 }
 
 /** The first change of a node's role from a tick on; null if there is none. */
-function nextChange(scenario: Scenario, from: number): { tick: number; node: number } | null {
+function nextRoleChange(scenario: Scenario, from: number): { tick: number; node: number } | null {
   const run = scenario.start();
   try {
     while (run.step_index < Math.min(from, run.steps)) run.step();
@@ -135,13 +135,13 @@ function returningLeader(lab: Lab, draws: Draws): Scenario | null {
     ]);
     const cuts: Cut[] = [];
     const withCuts = (): Scenario | null =>
-      legalScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
+      tryScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
     let at = FIRST_LEADER + draws.below(150);
-    const first = leaderIn(legalScenario(lab, given), at);
+    const first = leaderIn(tryScenario(lab, given), at);
     if (first === null) continue;
     // The leader's side is a minority and can't commit, so the entries that it appends are lost.
     const max = Math.ceil(nodes / 2) - 1;
-    const side = new Set([first, ...someOf(draws, nodes, draws.below(max))]);
+    const side = new Set([first, ...randomNodes(draws, nodes, draws.below(max))]);
     cuts.push({ from: at, until: at + ELECTION + draws.below(120), side });
     at = (cuts[0] as Cut).until + draws.pick([draws.below(12), draws.below(160)]);
     const second = leaderIn(withCuts(), at);
@@ -154,7 +154,7 @@ function returningLeader(lab: Lab, draws: Draws): Scenario | null {
   return null;
 }
 
-function someOf(draws: Draws, nodes: number, count: number): number[] {
+function randomNodes(draws: Draws, nodes: number, count: number): number[] {
   return Array.from({ length: count }, () => draws.below(nodes));
 }
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioOfSuite } from "../../src/labs/define.ts";
-import { runOf, seal, simulate } from "../../src/labs/expected.ts";
+import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import {
   type Kills,
@@ -20,7 +20,7 @@ import {
   type SuiteData,
 } from "../../src/labs/parts/suite_data.ts";
 import { digestsSha256 } from "../../test/support/digests_hash.ts";
-import { bugVariantsOf, columnOf, killsOf } from "./mutation.ts";
+import { bugVariantsOf, killColumn, killsOf } from "./mutation.ts";
 import { titleOf } from "./suite_search.ts";
 
 /** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants.ts classify`. */
@@ -79,7 +79,7 @@ export function writeSuites(
   const before = read(file);
   const [catalogue, thorough] = [serialize(found.catalogue), serialize(found.thorough)];
   const isUnchanged = catalogue.version === before.catalogue.version;
-  const earlier = isUnchanged ? earlierOf(before.thorough, thorough) : {};
+  const earlier = isUnchanged ? earlierVersionSizes(before.thorough, thorough) : {};
   writeData(file, {
     listings: found.digestHashes,
     catalogue,
@@ -91,7 +91,7 @@ export function writeSuites(
 }
 
 /** The scenario count of each earlier version that is a prefix of the new version. */
-function earlierOf(before: FoundData, now: FoundData): NonNullable<FoundData["earlier"]> {
+function earlierVersionSizes(before: FoundData, now: FoundData): NonNullable<FoundData["earlier"]> {
   const sizes = { ...before.earlier, [before.version]: before.scenarios.length };
   const isUnchanged = (size: number) =>
     before.scenarios.slice(0, size).every((line, i) => line === now.scenarios[i]);
@@ -127,7 +127,7 @@ function queryOf(values: Readonly<Record<string, string | number>>): string {
 }
 
 /** The lab's current suites, as a search would return them. */
-export function foundBefore(lab: Lab): FoundSuites {
+export function currentSuites(lab: Lab): FoundSuites {
   const own = ownScenarios(lab.suites);
   const currentSuite = (id: "catalogue" | "thorough"): FoundSuite => {
     const suite = suiteById(lab.suites, id);
@@ -151,7 +151,7 @@ export async function suiteOf(
   let last = Math.max(0, ...before.scenarios.map(({ id }) => Number(id.slice(1))));
   const scenarios: SuiteScenario[] = [];
   for (const scenario of found) {
-    const { dump, sha256 } = await seal(scenario, simulate(scenario));
+    const { dump, sha256 } = await toExpected(scenario, simulate(scenario));
     scenarios.push({
       id: scenario.listed?.id ?? `${letter}${String(++last).padStart(2, "0")}`,
       title: titleOf(scenario),
@@ -181,7 +181,7 @@ export function killsOfScenarios(lab: Lab, scenarios: readonly SuiteScenario[]):
   const variants = bugVariantsOf(lab);
   const columns = scenarios.map((one) => {
     const scenario = scenarioOfSuite(lab, one);
-    return columnOf(runOf(scenario), scenario, variants);
+    return killColumn(runOf(scenario), scenario, variants);
   });
   return killsOf(variants, columns);
 }

@@ -1,11 +1,11 @@
 import { WorkLimitError } from "../../src/base/errors.ts";
-import { simplerThan } from "../../src/cli/exam/shrink.ts";
+import { simplifyScenario } from "../../src/cli/exam/shrink.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { SURVIVES } from "../../src/labs/parts/suite.ts";
 import { smallestCovers } from "./cover.ts";
-import { columnOf, type VariantOfBug } from "./mutation.ts";
+import { killColumn, type VariantOfBug } from "./mutation.ts";
 
 /**
  * Searches for a lab's suite `catalogue`: as few and small scenarios as possible, so that every variant of every bug fails one. The
@@ -94,8 +94,8 @@ class Search {
     try {
       const correct = runOf(scenario, limits);
       const required = must.map((index) => this.targets[index] as VariantOfBug);
-      if (columnOf(correct, scenario, required, limits).includes(SURVIVES)) return null;
-      const column = columnOf(correct, scenario, this.targets, limits);
+      if (killColumn(correct, scenario, required, limits).includes(SURVIVES)) return null;
+      const column = killColumn(correct, scenario, this.targets, limits);
       const work = correct.messages + scenario.steps + correct.dump().length;
       const cost = work + COST_OF_A_CHARACTER * scenario.flags.length;
       return { scenario, cost, column, mask: maskOf(column) };
@@ -108,9 +108,9 @@ class Search {
   /** Adds simple scenarios for bugs that few candidates reveal. */
   simplifyRare(): void {
     const pool = [...this.candidates];
-    const killers = this.targets.map((_, index) => pool.filter(({ mask }) => has(mask, index)));
+    const killers = this.targets.map((_, index) => pool.filter(({ mask }) => hasBit(mask, index)));
     const rare = killers.flatMap(({ length }, index) => (length <= RARE ? [index] : []));
-    const rareOf = ({ mask }: Candidate): number[] => rare.filter((index) => has(mask, index));
+    const rareOf = ({ mask }: Candidate): number[] => rare.filter((index) => hasBit(mask, index));
     for (const index of rare) {
       const { variant } = this.targets[index] as VariantOfBug;
       const cheapestFirst = (killers[index] ?? []).toSorted((a, b) => a.cost - b.cost);
@@ -135,7 +135,7 @@ class Search {
     let attempts = 0;
     for (let hasShrunk = true; hasShrunk; ) {
       hasShrunk = false;
-      for (const scenario of simplerThan(current.scenario)) {
+      for (const scenario of simplifyScenario(current.scenario)) {
         if (attempts++ === SHRINK_ATTEMPTS) return current;
         const simpler = this.add(scenario, must);
         if (simpler === null || simpler.cost >= current.cost || !isGood(simpler)) continue;
@@ -206,7 +206,7 @@ function maskOf(column: string): bigint {
   return mask;
 }
 
-function has(mask: bigint, index: number): boolean {
+function hasBit(mask: bigint, index: number): boolean {
   return ((mask >> BigInt(index)) & 1n) === 1n;
 }
 

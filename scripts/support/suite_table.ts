@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { isRuledOut, type Suite } from "../../src/labs/parts/suite.ts";
 import { code, table } from "./reference.ts";
 
-function killedWords(lab: Lab, suite: Suite): string {
+function formatBugScore(lab: Lab, suite: Suite): string {
   const known = lab.bugs.filter((bug) => bug.is_observable);
   const all = new Set(suite.scenarios.map(({ id }) => id));
   const killed = known.filter((bug) => isRuledOut(suite, bug, all)).length;
@@ -11,7 +11,7 @@ function killedWords(lab: Lab, suite: Suite): string {
 }
 
 /** The mutation scores of a suite, with the total. */
-function mutationWords({ mutation }: Suite): [string, string] {
+function formatMutationScores({ mutation }: Suite): [string, string] {
   if (mutation === null) return ["not tried", "not tried"];
   const { by_dump, by_listing, seen } = mutation;
   return [`${by_dump}/${seen}`, `${by_listing}/${seen}`];
@@ -26,8 +26,8 @@ export function suiteTable(): string {
         lab.id,
         code(suite.id),
         String(suite.scenarios.length),
-        killedWords(lab, suite),
-        ...mutationWords(suite),
+        formatBugScore(lab, suite),
+        ...formatMutationScores(suite),
       ]),
     ),
   );

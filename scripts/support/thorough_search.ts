@@ -68,7 +68,7 @@ export function searchThorough(
   options.base.forEach((scenario, i) => {
     options.progress(`${lab.id}: scenario ${i + 1} of ${options.base.length} of the other suites`);
     const shown = cache.getOrCompute(scenario.flags, () =>
-      shownIn(
+      detectionsIn(
         scenario,
         mutations,
         all.filter((number) => !byDump.has(number)),
@@ -87,7 +87,7 @@ export function searchThorough(
   for (let i = 0; i < options.candidates && performance.now() < end; i++) {
     const scenario = candidateOf(lab, draws, i, options.base);
     const shown = cache.getOrCompute(scenario.flags, () =>
-      shownIn(
+      detectionsIn(
         scenario,
         mutations,
         open.filter((number) => (times.get(number) ?? 0) < SHOWN_ENOUGH),
@@ -184,7 +184,7 @@ function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
   return retained.toSorted((a, b) => costOf(a.scenario) - costOf(b.scenario));
 }
 
-function shownIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {
+function detectionsIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {
   const runner = new Examined(scenario, mutations);
   const outcomes = numbers.map((number) => [number, runner.outcomeOf(number)] as const);
   const withOutcome = (what: string): number[] =>

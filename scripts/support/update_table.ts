@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { BugVariant } from "../../src/labs/parts/bug.ts";
 import {
-  isOtherDump,
+  isWrongDumpLetter,
   keyOf,
   type MutationClassRow,
   type MutationTable,
@@ -27,7 +27,7 @@ interface New {
  * Old scenarios only run the new mutations, and old ones that may be equivalent to a new one or to a known bug. The result equals
  * that of a complete classification.
  */
-export function updated(
+export function updateTable(
   lab: Lab,
   mutations: Mutations,
   before: MutationTable,
@@ -140,7 +140,9 @@ function signatureOf(results: readonly Made[]): string {
 
 /** Outcomes with the same letter for every wrong dump. */
 function shapeOf(outcomes: string): string {
-  return [...outcomes].map((letter) => (isOtherDump(letter) ? LETTERS.dump : letter)).join("");
+  return [...outcomes]
+    .map((letter) => (isWrongDumpLetter(letter) ? LETTERS.dump : letter))
+    .join("");
 }
 
 /** The results of the known bugs that a listed scenario shows. */

@@ -22,7 +22,7 @@ export interface Used {
 const TOOL_SECONDS = 10;
 
 /** Measures a program that starts Node. Throws unless it exits with `code`. */
-export function usedBy(program: string, words: readonly string[], code: number): Used {
+export function measureUsage(program: string, words: readonly string[], code: number): Used {
   const hookUrl = `data:text/javascript,${encodeURIComponent(MARKS)}`;
   // Linux counts a parent's memory towards its forked child, so start the program from a small shell.
   const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {

@@ -2,13 +2,13 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { failedBy } from "../../src/diagnose/classes.ts";
+import { detectingScenarios } from "../../src/diagnose/classes.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { runOf, simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Bug } from "../../src/labs/parts/bug.ts";
-import { sample, sized } from "./bench_size.ts";
+import { fullOrShort, sample } from "./bench_size.ts";
 
 /**
  * Measures the CPU seconds of `assay verify` for wrong dumps, including its start: until the first line, and until the end. The dumps
@@ -63,7 +63,7 @@ function row(what: string, { first, end }: Seconds): void {
 }
 
 /** The expected dump with one flipped bit in the middle. */
-function damaged(scenario: Scenario): Uint8Array {
+function damagedDump(scenario: Scenario): Uint8Array {
   const dump = Uint8Array.from(simulate(scenario));
   const at = dump.length >> 1;
   dump[at] = (dump[at] as number) ^ 1;
@@ -79,14 +79,14 @@ function dumpWith({ id, kind }: Bug, scenario: Scenario): Uint8Array {
 }
 
 /** The first scenario that reveals the bug, with the wrong dump; null if none does. */
-function shown(lab: Lab, bug: Bug): { scenario: Scenario; dump: Uint8Array } | null {
-  const listed = listedScenarios(lab).find(({ id }) => failedBy(lab, bug).includes(id));
+function firstFailingCase(lab: Lab, bug: Bug): { scenario: Scenario; dump: Uint8Array } | null {
+  const listed = listedScenarios(lab).find(({ id }) => detectingScenarios(lab, bug).includes(id));
   if (listed === undefined) return null;
   const scenario = scenarioOfSuite(lab, listed);
   return { scenario, dump: dumpWith(bug, scenario) };
 }
 
-export function verifyRows(): void {
+export function benchVerify(): void {
   // After a change of the source, the first start builds the command, and would be measured too.
   spawnSync(join(ROOT, "bin/assay"), ["--version"]);
   console.log(`${"CPU seconds of assay verify".padEnd(44)}first line       end`);
@@ -95,13 +95,13 @@ export function verifyRows(): void {
       const scenario = scenarioOfSuite(lab, listed);
       row(
         `${lab.id}/${listed.id}, one damaged byte`,
-        secondsOf(scenario, damaged(scenario), sized(3, 1)),
+        secondsOf(scenario, damagedDump(scenario), fullOrShort(3, 1)),
       );
     }
   }
   for (const lab of sample(LABS)) {
     const figures = sample(lab.bugs).flatMap((bug) => {
-      const found = shown(lab, bug);
+      const found = firstFailingCase(lab, bug);
       if (found === null) return [];
       const what = `${lab.id}/${found.scenario.listed?.id}, ${bug.id}`;
       return [{ what, seconds: secondsOf(found.scenario, found.dump, 1) }];

@@ -18,7 +18,7 @@ export interface WorkerSize {
 }
 
 /** The main module and everything that it imports, directly or not. */
-function loadedAtOnce(folder: string): string[] {
+function startupModules(folder: string): string[] {
   const found = ["worker.js"];
   for (const file of found) {
     const text = readFileSync(join(folder, file), "utf8");
@@ -34,7 +34,7 @@ function loadedAtOnce(folder: string): string[] {
 export function workerSize(folder: string): WorkerSize {
   const kib = (...files: string[]) =>
     gzipSync(Buffer.concat(files.map((file) => readFileSync(join(folder, file))))).length / 1024;
-  const main = loadedAtOnce(folder);
+  const main = startupModules(folder);
   const later = globSync("**/*.js", { cwd: folder }).filter((one) => !main.includes(one));
   return {
     main: main.reduce((sum, file) => sum + kib(file), 0),

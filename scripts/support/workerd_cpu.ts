@@ -13,7 +13,7 @@ import { freePlanBindings } from "./free_plan.ts";
 export const IS_COUNTED = existsSync("/proc/self/schedstat");
 
 /** The workerd processes that this process has started. */
-function workerds(): number[] {
+function workerdPids(): number[] {
   return readdirSync("/proc").flatMap((name) => {
     if (!/^\d+$/.test(name) || !existsSync(`/proc/${name}/stat`)) return [];
     const [, command, parent] =
@@ -31,7 +31,7 @@ function timesOf(pid: number, thread: number): { running: number; delayed: numbe
 }
 
 /** The CPU time of all threads of a process. */
-function cpuOfAll(pid: number): number {
+function processCpu(pid: number): number {
   const threads = readdirSync(`/proc/${pid}/task`).map(Number);
   return threads.reduce((sum, thread) => sum + timesOf(pid, thread).running, 0);
 }
@@ -54,24 +54,24 @@ export interface Counted {
   stop(): Promise<void>;
 }
 
-async function counted(start: () => Promise<Oracle>): Promise<Counted> {
-  const before = new Set(workerds());
+async function startMetered(start: () => Promise<Oracle>): Promise<Counted> {
+  const before = new Set(workerdPids());
   const { url, stop } = await start();
-  const [pid] = workerds().filter((one) => !before.has(one));
+  const [pid] = workerdPids().filter((one) => !before.has(one));
   if (pid === undefined) throw new Error("no workerd was started");
   // Wait until it has started: it answers this request without doing any work.
   await (await fetch(`${url}/nothing`)).arrayBuffer();
   return {
     url,
-    cpu: () => ({ own: timesOf(pid, pid).running, all: cpuOfAll(pid) }),
+    cpu: () => ({ own: timesOf(pid, pid).running, all: processCpu(pid) }),
     delayed: () => timesOf(pid, pid).delayed,
     stop,
   };
 }
 
 /** Starts the built Worker in a new isolate, with the static assets: they have the cause index. */
-export function startCounted(bindings: Readonly<Record<string, number>>): Promise<Counted> {
-  return counted(() => startOracle({ bindings }));
+export function startMeteredOracle(bindings: Readonly<Record<string, number>>): Promise<Counted> {
+  return startMetered(() => startOracle({ bindings }));
 }
 
 /** Starts a Worker that does nothing. */
@@ -80,7 +80,7 @@ function startEmpty(): Promise<Counted> {
   mkdirSync(folder, { recursive: true });
   const scriptPath = join(folder, "worker.js");
   writeFileSync(scriptPath, "export default { fetch: () => new Response(null) };\n");
-  return counted(() =>
+  return startMetered(() =>
     startWorker({
       scriptPath,
       compatibility: compatibility(),
@@ -99,7 +99,7 @@ const STARTS = 5;
  * The CPU time that starting the Worker takes beyond an empty one, in milliseconds of the thread that runs it. The platform limits
  * this time.
  */
-export async function cpuOfStart(): Promise<number> {
+export async function measureStartupCpu(): Promise<number> {
   const fastest = async (start: () => Promise<Counted>): Promise<number> => {
     const times: number[] = [];
     for (let i = 0; i < STARTS; i++) {
@@ -110,6 +110,7 @@ export async function cpuOfStart(): Promise<number> {
     return Math.min(...times);
   };
   // The free plan has the longest warm-up. The static assets don't count towards startup.
-  const start = () => counted(() => startOracle({ bindings: freePlanBindings(), hasPage: false }));
+  const start = () =>
+    startMetered(() => startOracle({ bindings: freePlanBindings(), hasPage: false }));
   return (await fastest(start)) - (await fastest(startEmpty));
 }

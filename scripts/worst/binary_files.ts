@@ -8,7 +8,7 @@ const LARGEST = LIMITS.diffed_dump_bytes;
 const ZIP_END_BYTES = 22;
 
 /** `make(0)` gives the expected file, and `make(1)` the actual file. */
-function both(make: (side: number) => ArrayLike<number>, as?: string): () => TwoFiles {
+function filePair(make: (side: number) => ArrayLike<number>, as?: string): () => TwoFiles {
   return () => ({
     expected: Uint8Array.from(make(0)),
     actual: Uint8Array.from(make(1)),
@@ -29,40 +29,40 @@ function archive(count: number, level: 0 | 6, content: (i: number) => string): U
 
 /** The most expensive files of binary formats that we know. */
 export const BINARY_FILES: Record<string, () => TwoFiles> = {
-  "binary: CBOR with too many values": both(
+  "binary: CBOR with too many values": filePair(
     (side) => [0x9f, ...repeated(LARGEST - 2, () => [side]), 0xff],
     "cbor",
   ),
-  "binary: CBOR with many keys in another order": both((side) => {
+  "binary: CBOR with many keys in another order": filePair((side) => {
     const pair = (i: number) => [0x43, ...threeBytes(side === 0 ? i : VALUES / 2 - i), side];
     return [0xbf, ...repeated(VALUES / 2, pair), 0xff];
   }, "cbor"),
-  "binary: CBOR with a text in a million pieces": both(
+  "binary: CBOR with a text in a million pieces": filePair(
     (side) => [0x7f, ...repeated(1e6, () => [0x61, 65 + side]), 0xff],
     "cbor",
   ),
-  "binary: protobuf with many messages that differ": both((side) =>
+  "binary: protobuf with many messages that differ": filePair((side) =>
     repeated(VALUES / 3, (i) => [10, 7, 8, side, 18, 3, ...threeBytes(i)]),
   ),
-  "binary: DER with many integers": both((side) => [
+  "binary: DER with many integers": filePair((side) => [
     0x30,
     0x80,
     ...repeated(VALUES, (i) => [2, 3, ...threeBytes(i + side)]),
     0,
     0,
   ]),
-  "binary: a gzip bomb": both((side) => gzipSync(Buffer.alloc(2 ** 30, side))),
-  "binary: gzip around JSON numbers that moved": both((side) => {
+  "binary: a gzip bomb": filePair((side) => gzipSync(Buffer.alloc(2 ** 30, side))),
+  "binary: gzip around JSON numbers that moved": filePair((side) => {
     const numbers = Array.from(
       { length: LIMITS.served_unpacked_bytes / 7 - 10 },
       (_, i) => i + side,
     );
     return gzipSync(JSON.stringify(numbers));
   }),
-  "binary: zip with many entries that differ": both((side) =>
+  "binary: zip with many entries that differ": filePair((side) =>
     archive(VALUES / 10, 0, (i) => `[${i + side}]`),
   ),
-  "binary: zip that is nothing but a directory": both((side) => {
+  "binary: zip that is nothing but a directory": filePair((side) => {
     const one = Buffer.from(archive(1, 0, () => `${side}`));
     const [start, end] = [one.indexOf("PK\x01\x02"), one.length - ZIP_END_BYTES];
     const count = Math.floor((LARGEST - one.length) / (end - start));
@@ -72,7 +72,7 @@ export const BINARY_FILES: Record<string, () => TwoFiles> = {
     const directory = Buffer.alloc(count * (end - start), one.subarray(start, end));
     return Buffer.concat([one.subarray(0, start), directory, last]);
   }, "zip"),
-  "binary: zip with large entries that differ": both((side) =>
+  "binary: zip with large entries that differ": filePair((side) =>
     archive(40, 6, () => `${side}\n`.repeat(LIMITS.served_unpacked_bytes / 2)),
   ),
 };

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { Inspector } from "./inspector.ts";
-import { type PreparedRequest, prepared } from "./prepared.ts";
+import { type PreparedRequest, prepareRequests } from "./prepared.ts";
 import type { Row } from "./row.ts";
-import { type Latency, smallSender } from "./small_requests.ts";
+import { type Latency, startSender } from "./small_requests.ts";
 import { withOracle } from "./started_oracle.ts";
 import { cpuOf, megabytesOf } from "./workerd_process.ts";
 
@@ -35,7 +35,7 @@ async function send(
 }
 
 /** Calls `sample` repeatedly until the returned function is called. */
-function watching(sample: () => void | Promise<void>, milliseconds: number): () => Promise<void> {
+function poll(sample: () => void | Promise<void>, milliseconds: number): () => Promise<void> {
   let isOver = false;
   const ended = (async () => {
     while (!isOver) {
@@ -50,15 +50,15 @@ function watching(sample: () => void | Promise<void>, milliseconds: number): () 
 }
 
 /** Sends requests at once, and measures their cost and how long small requests waited. */
-export async function costOf(rows: readonly Row[]): Promise<Cost> {
+export async function measureCost(rows: readonly Row[]): Promise<Cost> {
   return withOracle(false, rows, async ({ origin, pid }) => {
-    const requests = await prepared(origin, rows);
+    const requests = await prepareRequests(origin, rows);
     const small = requests.filter((_, i) => rows[i]?.isSmall === true);
-    const probe = await prepared(origin, [{ name: "", path: "/v1/labs" }]);
-    const others = await smallSender({ pid, requests: small.length === 0 ? probe : small });
+    const probe = await prepareRequests(origin, [{ name: "", path: "/v1/labs" }]);
+    const others = await startSender({ pid, requests: small.length === 0 ? probe : small });
     const idle = megabytesOf(pid);
     let max = idle;
-    const stopPolling = watching(() => {
+    const stopPolling = poll(() => {
       max = Math.max(max, megabytesOf(pid));
     }, 2);
     const [cpu, start] = [cpuOf(pid), performance.now()];
@@ -80,14 +80,14 @@ export async function costOf(rows: readonly Row[]): Promise<Cost> {
 }
 
 /** The isolate's peak memory above idle while it serves the requests concurrently, in megabytes. */
-export async function heldBy(rows: readonly Row[]): Promise<number> {
+export async function measurePeakMemory(rows: readonly Row[]): Promise<number> {
   return withOracle(true, rows, async ({ origin, inspector: address }) => {
-    const requests = await prepared(origin, rows);
+    const requests = await prepareRequests(origin, rows);
     const inspector = await Inspector.open(address as URL);
     await inspector.collectGarbage(async () => (await fetch(`${origin}/healthz`)).text());
     const idle = await inspector.held();
     let max = idle;
-    const stopPolling = watching(async () => {
+    const stopPolling = poll(async () => {
       max = Math.max(max, await inspector.held());
     }, 5);
     await Promise.all(requests.map((one, i) => send(one, rows[i]?.disconnect_ms)));

@@ -26,7 +26,7 @@ function filled(length: number, byte: (i: number) => number): Uint8Array<ArrayBu
 }
 
 /** A copy with one bit flipped in every `every`-th byte; by default only in the last. */
-function changed(
+function flipBits(
   bytes: Uint8Array<ArrayBuffer>,
   every: number = bytes.length,
 ): Uint8Array<ArrayBuffer> {
@@ -97,15 +97,15 @@ const ZEROS = new Uint8Array(LARGEST);
 const LAYOUTS: Readonly<Record<string, () => TwoFiles>> = {
   "a tree of two million structures": () => {
     const expected = tree(19);
-    return { expected, actual: changed(expected), layout: TREE };
+    return { expected, actual: flipBits(expected), layout: TREE };
   },
   "a small tree": () => {
     const expected = tree(13);
-    return { expected, actual: changed(expected), layout: TREE };
+    return { expected, actual: flipBits(expected), layout: TREE };
   },
   "texts of a size without an end": () => {
     const expected = filled(LARGEST, () => 0x78);
-    return { expected, actual: changed(expected), layout: listOf("type: strz, size: 8") };
+    return { expected, actual: flipBits(expected), layout: listOf("type: strz, size: 8") };
   },
   "instances that each seek the end of a text": () => ({
     expected: filled(1_000_000, () => 0x78),
@@ -130,13 +130,13 @@ types:
     layout: instances(60, (before) => `${before}.to_s + ${before}.to_s`),
   }),
   "billions of empty fields": () => ({
-    expected: changed(ZEROS.slice(0, 9), 1),
+    expected: flipBits(ZEROS.slice(0, 9), 1),
     actual: ZEROS.slice(0, 9),
     layout: `meta: {id: t, endian: le}
 seq: [{id: n, type: u1}, {id: a, size: 0, repeat: expr, repeat-expr: 4000000000 * n}]`,
   }),
   "nested lists of empty fields": () => ({
-    expected: changed(ZEROS, 7),
+    expected: flipBits(ZEROS, 7),
     actual: ZEROS,
     layout: `meta: {id: t}
 seq: [{id: a, type: one, repeat: eos}]
@@ -144,10 +144,10 @@ types:
   one: {seq: [{id: b, type: two, repeat: expr, repeat-expr: 5}, {id: c, type: u1}]}
   two: {seq: [{id: d, size: 0, repeat: expr, repeat-expr: 2}]}`,
   }),
-  bits: () => ({ expected: ZEROS, actual: changed(ZEROS, 1_000), layout: listOf("type: b1") }),
+  bits: () => ({ expected: ZEROS, actual: flipBits(ZEROS, 1_000), layout: listOf("type: b1") }),
   "bytes, every other one wrong": () => ({
     expected: ZEROS,
-    actual: changed(ZEROS, 2),
+    actual: flipBits(ZEROS, 2),
     layout: listOf("type: u1"),
   }),
   "numbers, one byte lost": () => {
@@ -173,10 +173,10 @@ seq: [{id: n, type: u4}, {id: a, type: u2, repeat: expr, repeat-expr: n}]`,
     const layout = `meta: {id: t, endian: le}
 seq: [{id: a, type: one, repeat: eos, -assay-key: id}]
 types: {one: {seq: [{id: id, type: u4}, {id: b, type: u4}]}}`;
-    return { expected, actual: changed(actual, 100), layout };
+    return { expected, actual: flipBits(actual, 100), layout };
   },
   "expressions of thousands of operators": () => ({
-    expected: changed(ZEROS.slice(0, 200_000), 3),
+    expected: flipBits(ZEROS.slice(0, 200_000), 3),
     actual: ZEROS.slice(0, 200_000),
     layout: listOf(
       `type: u1, if: '${Array.from({ length: 1_000 }, (_, i) => i % 10).join(" + ")} > 0'`,
@@ -184,13 +184,13 @@ types: {one: {seq: [{id: id, type: u4}, {id: b, type: u4}]}}`;
   }),
   "a rule that looks at the whole list": () => ({
     expected: filled(100_000, () => 1),
-    actual: changed(filled(100_000, () => 1)),
+    actual: flipBits(filled(100_000, () => 1)),
     layout: `meta: {id: t}
 seq: [{id: a, type: u1, repeat: until, repeat-until: 'a.max == 2 or _io.eof'}]`,
   }),
   "fields that may differ, many of them": () => ({
     expected: ZEROS.slice(0, 500_000),
-    actual: changed(ZEROS.slice(0, 500_000), 2),
+    actual: flipBits(ZEROS.slice(0, 500_000), 2),
     layout: `meta: {id: t}
 seq: [{id: a, type: one, repeat: eos}]
 types: {one: {seq: [${Array.from({ length: 100 }, (_, i) => `{id: f${i}, type: u1}`).join(", ")}]}}`,

@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { lastQuestion } from "../support/conversation.ts";
+import { lastExplainRequest } from "../support/conversation.ts";
 import { DUMP, GOALS, type Row, TEXT } from "./row.ts";
 
 const MILLION_KEYS = "seed=1&ops=1000000&keys=4294967295";
@@ -39,9 +39,9 @@ const FORM = { "Content-Type": "application/x-www-form-urlencoded" };
 /** The last request of a client that explains a program with a given change. */
 const CONVERSATIONS = new Map<string, Promise<string>>();
 
-function conversation(id: string, change: string): Promise<string> {
+function explainBody(id: string, change: string): Promise<string> {
   const lab = LABS.find((one) => one.id === id) as Lab;
-  const known = CONVERSATIONS.get(change) ?? lastQuestion(lab, change);
+  const known = CONVERSATIONS.get(change) ?? lastExplainRequest(lab, change);
   CONVERSATIONS.set(change, known);
   return known;
 }
@@ -55,7 +55,7 @@ const EXPLAINED: readonly Row[] = [
   }).map(([id, change]) => ({
     name: `${id} explain, the suites and fresh scenarios`,
     path: `/v1/labs/${id}/explain`,
-    body: () => conversation(id, change),
+    body: () => explainBody(id, change),
     headers: { "Content-Type": "application/json" },
   })),
   {
@@ -101,7 +101,7 @@ const others = (count: number, node: number): number[] =>
     .slice(0, count);
 
 /** Rows for a lab in which a leader replicates a log. Several need an election, or cut the leader off. */
-function rowsOfLogs(id: string): Row[] {
+function replicatedLogRows(id: string): Row[] {
   const lab = LABS.find((one) => one.id === id) as Lab;
   const base = `/v1/labs/${id}`;
   const crowded = "seed=1&nodes=64&rounds=100000&proposals=78000";
@@ -326,7 +326,7 @@ export const LAB_ROWS: readonly Row[] = [
     body: () => hashes(99_800),
     headers: TEXT,
   },
-  ...["raft", "paxos"].flatMap(rowsOfLogs),
+  ...["raft", "paxos"].flatMap(replicatedLogRows),
   ...EXPLAINED,
   {
     name: "verify of a gzip bomb",

@@ -9,7 +9,7 @@ export interface PreparedRequest {
 }
 
 /** Prepares requests. Equal rows share their bodies. */
-export async function prepared(
+export async function prepareRequests(
   origin: string,
   rows: readonly Row[],
 ): Promise<readonly PreparedRequest[]> {
@@ -18,7 +18,7 @@ export async function prepared(
     rows.map(async ({ path, body, headers }) => {
       const url = origin + path;
       if (body === undefined) return { url, method: "GET", headers: {}, body: null };
-      const known = bodies.get(body) ?? encoded(body);
+      const known = bodies.get(body) ?? encodeBody(body);
       bodies.set(body, known);
       const { headers: own, body: bytes } = await known;
       return { url, method: "POST", headers: { ...own, ...headers }, body: bytes };
@@ -26,7 +26,7 @@ export async function prepared(
   );
 }
 
-async function encoded(make: NonNullable<Row["body"]>) {
+async function encodeBody(make: NonNullable<Row["body"]>) {
   const message = new Response(await make());
   const type = message.headers.get("Content-Type");
   return {

@@ -26,7 +26,7 @@ interface Sender {
 const WARM = 30;
 
 /** Sends small requests from a thread of their own, so that large requests don't delay them. Resolves when the thread is ready. */
-export async function smallSender(options: Given): Promise<Sender> {
+export async function startSender(options: Given): Promise<Sender> {
   const thread = new Worker(new URL(import.meta.url), { workerData: options });
   await once(thread, "message");
   const latency = once(thread, "message");
@@ -59,7 +59,7 @@ async function latencyOf(
 }
 
 /** The quantile of the latencies: 0.5 is the median, 1 the maximum. */
-function atPlace(latencies: readonly Latency[], fraction: number): Latency {
+function quantile(latencies: readonly Latency[], fraction: number): Latency {
   const of = (values: readonly number[]): number =>
     values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1] ?? 0;
   return {
@@ -82,14 +82,14 @@ async function send({ pid, requests }: Given, parent: MessagePort): Promise<Late
   parent.postMessage("ready");
   await begun;
   if (others.length > 0) {
-    return atPlace(await Promise.all(requests.map((one) => latencyOf(one, pid))), 0.5);
+    return quantile(await Promise.all(requests.map((one) => latencyOf(one, pid))), 0.5);
   }
   const latencies: Latency[] = [];
   do {
     latencies.push(await latencyOf(only, pid));
     await pause(10);
   } while (!isOver);
-  return atPlace(latencies, 1);
+  return quantile(latencies, 1);
 }
 
 if (parentPort !== null) {

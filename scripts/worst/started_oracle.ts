@@ -14,7 +14,7 @@ interface StartedOracle {
 /** Oracles that can be used again, by whether they are inspected. */
 const cached = new Map<boolean, StartedOracle>();
 
-async function started(isInspected: boolean): Promise<StartedOracle> {
+async function startWarmOracle(isInspected: boolean): Promise<StartedOracle> {
   const before = new Set(workerdPids());
   const { url: origin, inspector, stop } = await startOracle({ hasPage: false, isInspected });
   const pid = workerdPids().find((one) => !before.has(one));
@@ -32,11 +32,11 @@ export async function withOracle<T>(
 ): Promise<T> {
   const isStateless = rows.every((row) => row.isStateless);
   if (!isStateless) await stopCachedOracles();
-  const oracle = cached.get(isInspected) ?? (await started(isInspected));
+  const oracle = cached.get(isInspected) ?? (await startWarmOracle(isInspected));
   cached.delete(isInspected);
   try {
     const found = await use(oracle);
-    if (isStateless && (await answers(oracle))) cached.set(isInspected, oracle);
+    if (isStateless && (await isResponsive(oracle))) cached.set(isInspected, oracle);
     return found;
   } finally {
     if (!cached.has(isInspected)) await oracle.stop();
@@ -44,7 +44,7 @@ export async function withOracle<T>(
 }
 
 /** Whether the oracle responds. It may still be busy with a request whose client has given up. */
-function answers({ origin }: StartedOracle): Promise<boolean> {
+function isResponsive({ origin }: StartedOracle): Promise<boolean> {
   return fetch(`${origin}/healthz`, { signal: AbortSignal.timeout(ANSWER_MS) }).then(
     async (response) => (await response.arrayBuffer()).byteLength > 0,
     () => false,

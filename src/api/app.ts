@@ -3,15 +3,15 @@ import type { Registry } from "../labs/lab_entry.ts";
 import { REGISTRY } from "../labs/registry.ts";
 import { SPECIFICATION } from "../report/diagnosis/specification_address.ts";
 import { DOCUMENT_CACHE } from "./http/conditional.ts";
-import { allowReaders, type PathAccess, preflight } from "./http/cors.ts";
+import { type PathAccess, preflight, recordAllowedOrigin } from "./http/cors.ts";
 import { FOREVER } from "./http/headers.ts";
-import { hotAnswersOf } from "./http/hot_answers.ts";
-import { complete, failed, logged, withHeaders } from "./http/middleware.ts";
+import { responseCacheOf } from "./http/hot_answers.ts";
+import { errorResponse, withHeaders, withLogging, withMiddleware } from "./http/middleware.ts";
 import { requireUrl } from "./http/origin.ts";
-import { otherRequests } from "./http/other_requests.ts";
-import { answerAsVersion02, setApi, VERSION_02 } from "./http/own_api.ts";
+import { createFallbackApp } from "./http/other_requests.ts";
+import { respondAsVersion02, setApi, VERSION_02 } from "./http/own_api.ts";
 import { PAGE_FILES, pageFile, specificationFile } from "./http/page.ts";
-import { admit } from "./http/rate_limit.ts";
+import { enforceRateLimit } from "./http/rate_limit.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 
@@ -19,17 +19,18 @@ import { ENDPOINTS } from "./routes/index.ts";
 export function createApp(registry: Registry = REGISTRY): Hono {
   const app = new Hono({ strict: true });
   const paths = new Map(ENDPOINTS.map(({ path }) => [path, accessOf(path)]));
-  const others = otherRequests(paths);
+  const others = createFallbackApp(paths);
 
   for (const endpoint of ENDPOINTS) {
     app.on(endpoint.method, endpoint.path, handlerOf(endpoint, registry));
   }
-  for (const [path, access] of paths) app.options(path, complete(preflight(access)));
-  app.get(`${PAGE_FILES}:file`, complete(webFile));
-  for (const path of ["", "/", "/:page"]) app.get(SPECIFICATION + path, complete(specification));
-  app.all(`${VERSION_02}/v1/*`, ({ req, env }) => answerAsVersion02(req.raw, env, app.fetch));
+  for (const [path, access] of paths) app.options(path, withMiddleware(preflight(access)));
+  app.get(`${PAGE_FILES}:file`, withMiddleware(webFile));
+  for (const path of ["", "/", "/:page"])
+    app.get(SPECIFICATION + path, withMiddleware(specification));
+  app.all(`${VERSION_02}/v1/*`, ({ req, env }) => respondAsVersion02(req.raw, env, app.fetch));
   app.notFound(async ({ req, env }) => others.fetch(req.raw, env));
-  app.onError(failed);
+  app.onError(errorResponse);
 
   setApi(registry, app.fetch);
   return app;
@@ -37,15 +38,15 @@ export function createApp(registry: Registry = REGISTRY): Hono {
 
 /** Wraps an endpoint in its middleware, in order: logging, response cache, URL check, CORS, rate limit, common headers. */
 function handlerOf(endpoint: Endpoint, registry: Registry) {
-  const cache = hotAnswersOf(registry);
+  const cache = responseCacheOf(registry);
   const access = accessOf(endpoint.path);
-  return logged(endpoint.operationId, registry, async (c) => {
+  return withLogging(endpoint.operationId, registry, async (c) => {
     const isPost = c.req.method === "POST";
     const cached = isPost ? await cache.getByBody(c) : c.req.method === "GET" ? cache.get(c) : null;
     if (cached !== null) return cached;
     requireUrl(c.req.url);
-    if (isPost) allowReaders(c, access);
-    if (isExpensive(endpoint)) await admit(c);
+    if (isPost) recordAllowedOrigin(c, access);
+    if (isExpensive(endpoint)) await enforceRateLimit(c);
     const response = await endpoint.respond(c, registry);
     return cache.store(c, withHeaders(c, response));
   });

@@ -2,7 +2,7 @@ import type { Hono } from "hono";
 import { YieldCounter } from "../base/work.ts";
 import { verify } from "../front_door/verify.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
-import { seal, simulate } from "../labs/expected.ts";
+import { simulate, toExpected } from "../labs/expected.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { renderText } from "../report/text.ts";
@@ -23,7 +23,7 @@ export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = fal
     await entry
       .load()
       .then(async (lab) => {
-        await checkTwice(lab, registry);
+        await verifySampleDumps(lab, registry);
         // With a full budget the first lookup has time for this, and `npm start` shouldn't wait for it.
         if (!hasSmallBudget) return;
         const { prepareLookUps } = await import("../diagnose/cause_index/look_up.ts");
@@ -34,11 +34,11 @@ export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = fal
 }
 
 /** Verifies a correct and a wrong dump, and renders both reports. */
-async function checkTwice(lab: Lab, registry: Registry): Promise<void> {
+async function verifySampleDumps(lab: Lab, registry: Registry): Promise<void> {
   const listed = lab.suites[0].scenarios.at(-1);
   if (listed === undefined) return;
   const scenario = scenarioOfSuite(lab, listed);
-  const expected = await seal(scenario, simulate(scenario));
+  const expected = await toExpected(scenario, simulate(scenario));
   const wrong = expected.dump.slice();
   wrong.fill(0x55, wrong.length >> 1, (wrong.length >> 1) + 1);
   const runContext = {

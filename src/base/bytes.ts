@@ -21,7 +21,7 @@ export function equalAfter(
   j: number,
   max: number,
 ): number {
-  let size = max < BLOCK ? 0 : inEqualBlocks(one, i, other, j, max);
+  let size = max < BLOCK ? 0 : equalBlockBytes(one, i, other, j, max);
   size += 4 * equalWords(one, i + size, other, j + size, 4, (max - size) >> 2);
   while (size < max && one.getUint8(i + size) === other.getUint8(j + size)) size++;
   return size;
@@ -41,7 +41,13 @@ export function equalBefore(
 }
 
 /** Like {@link equalAfter}, but counts only whole blocks. Returns 0 outside of Node. */
-function inEqualBlocks(one: DataView, i: number, other: DataView, j: number, max: number): number {
+function equalBlockBytes(
+  one: DataView,
+  i: number,
+  other: DataView,
+  j: number,
+  max: number,
+): number {
   if (nativeCompare === null) return 0;
   const block = ({ buffer, byteOffset }: DataView, at: number) =>
     new Uint8Array(buffer, byteOffset + at, BLOCK);
@@ -124,7 +130,7 @@ export function concatenated(parts: readonly Uint8Array[]): Uint8Array<ArrayBuff
 }
 
 /** Mixes bytes into a fast 32-bit hash (FNV-1a). It may collide. */
-export function mixed(hash: number, bytes: Uint8Array): number {
+export function mixHash(hash: number, bytes: Uint8Array): number {
   let result = hash;
   for (let i = 0; i < bytes.length; i++)
     result = Math.imul(result ^ (bytes[i] as number), 0x01000193);

@@ -4,7 +4,7 @@ export const CHUNK_BYTES = 1024;
 const DECODER = new TextDecoder();
 
 /** Looks up each byte in a table of ASCII strings, and joins the results. */
-export function spelled(bytes: Uint8Array, table: readonly string[]): string {
+export function encodeWithTable(bytes: Uint8Array, table: readonly string[]): string {
   if (bytes.length <= CHUNK_BYTES) {
     let text = "";
     for (const byte of bytes) text += table[byte];
@@ -24,7 +24,7 @@ const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(
 
 /** Bytes as lower-case hex digits without separators. */
 export function hex(bytes: Uint8Array): string {
-  return spelled(bytes, HEX);
+  return encodeWithTable(bytes, HEX);
 }
 
 /** Decodes hex digits without separators. */

@@ -1,5 +1,5 @@
 /** Binary search: the first of 0 .. `count` - 1 for which `holds` is true; `count` if there is none. */
-export function firstOf(count: number, holds: (index: number) => boolean): number {
+export function binarySearch(count: number, holds: (index: number) => boolean): number {
   let [low, high] = [0, count];
   while (low < high) {
     const middle = (low + high) >>> 1;

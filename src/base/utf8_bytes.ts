@@ -46,7 +46,7 @@ export function utf8Length(text: string): number {
 const REPLACEMENT = [0xef, 0xbf, 0xbd] as const;
 
 /** Replaces every byte outside valid sequences by U+FFFD, as Go does. */
-export function replacedByByte(bytes: Uint8Array): Uint8Array {
+export function replaceInvalidBytes(bytes: Uint8Array): Uint8Array {
   const result = new Uint8Array(REPLACEMENT.length * bytes.length);
   let length = 0;
   for (let i = 0; i < bytes.length; ) {
@@ -61,7 +61,7 @@ export function replacedByByte(bytes: Uint8Array): Uint8Array {
 }
 
 /** Replaces every incomplete sequence by a single U+FFFD, as Rust, Python and the WHATWG decoder do. */
-export function replacedBySequence(bytes: Uint8Array): Uint8Array {
+export function replaceInvalidSequences(bytes: Uint8Array): Uint8Array {
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(bytes);
   return utf8Bytes(text);
 }

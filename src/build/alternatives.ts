@@ -1,4 +1,4 @@
-import { bare, type Node, nameOf, ownField } from "./ast.ts";
+import { type Node, nameOf, ownField, unwrap } from "./ast.ts";
 import { asPublished } from "./published_names.ts";
 import { isShort, type Phrase, phrase, shareWord } from "./wording.ts";
 
@@ -64,32 +64,32 @@ const ASSIGNMENTS: Readonly<Record<string, readonly string[]>> = {
 export function alternatives(node: Node, site: MutationSite): Alternative[] {
   switch (node.type) {
     case "BinaryExpression":
-      return ofBinary(node, site);
+      return mutateBinary(node, site);
     case "LogicalExpression":
-      return ofLogical(node, site);
+      return mutateLogical(node, site);
     case "UnaryExpression":
-      return ofUnary(node, site);
+      return mutateUnary(node, site);
     case "UpdateExpression":
-      return ofUpdate(node, site);
+      return mutateUpdate(node, site);
     case "AssignmentExpression":
-      return ofAssignment(node, site);
+      return mutateAssignment(node, site);
     case "CallExpression":
     case "NewExpression":
-      return ofCall(node, site);
+      return mutateCall(node, site);
     case "Literal":
-      return ofLiteral(node, site);
+      return mutateLiteral(node, site);
     case "MemberExpression":
-      return isRead(node, site) ? ofField(node, site) : [];
+      return isRead(node, site) ? mutateField(node, site) : [];
     case "Identifier":
-      return isRead(node, site) ? ofParameter(node, site) : [];
+      return isRead(node, site) ? mutateParameter(node, site) : [];
     default:
       return [];
   }
 }
 
 /** Alternatives for the condition of an `if`, a `?:` or a loop: always true, always false, or negated. */
-export function ofCondition(node: Node, site: MutationSite, isLoop: boolean): Alternative[] {
-  if (isRule(node, site) || bare(node).type === "Literal") return [];
+export function mutateCondition(node: Node, site: MutationSite, isLoop: boolean): Alternative[] {
+  if (isRule(node, site) || unwrap(node).type === "Literal") return [];
   const test = code(node, site);
   const found: Alternative[] = [
     {
@@ -105,7 +105,7 @@ export function ofCondition(node: Node, site: MutationSite, isLoop: boolean): Al
     what: phrase`the condition ${test} is always true`,
   });
   // Comparisons and `!a` already have their negation among their own alternatives.
-  if (!["BinaryExpression", "UnaryExpression"].includes(bare(node).type)) {
+  if (!["BinaryExpression", "UnaryExpression"].includes(unwrap(node).type)) {
     found.push({
       mutator: "condition-negated",
       text: `!(${test})`,
@@ -120,7 +120,7 @@ function code({ start, end }: Node, { source }: MutationSite): string {
 }
 
 function isRule(node: Node, { rules }: MutationSite): boolean {
-  const expression = bare(node);
+  const expression = unwrap(node);
   if (expression.type === "UnaryExpression" && expression["operator"] === "!") {
     return isRuleName(expression["argument"], rules);
   }
@@ -136,7 +136,7 @@ function isRuleName(node: Node, rules: ReadonlySet<string>): boolean {
 const DECLARING = /^(VariableDeclarator|PropertyDefinition|Property|AssignmentPattern)$/;
 
 /** "`b` instead of `a`", with the surrounding expression if it is short. */
-function replaced(node: Node, text: string, site: MutationSite): Phrase {
+function describeReplacement(node: Node, text: string, site: MutationSite): Phrase {
   const parent = site.ancestors.at(-1);
   const named = parent && nameOf(parent["id"] ?? parent["key"] ?? parent["left"] ?? parent);
   if (parent !== undefined && DECLARING.test(parent.type) && named !== null) {
@@ -152,7 +152,7 @@ function replaced(node: Node, text: string, site: MutationSite): Phrase {
   return phrase`${text} instead of ${code(node, site)}`;
 }
 
-function instead(mutator: string, node: Node, text: string, site: MutationSite): Alternative {
+function replacement(mutator: string, node: Node, text: string, site: MutationSite): Alternative {
   const what = phrase`${text} instead of ${code(node, site)}`;
   return { mutator, text, what };
 }
@@ -176,27 +176,27 @@ function isCoercion({ operator, right }: Node): boolean {
   return ["|", ">>>"].includes(operator) && right.type === "Literal" && right.value === 0;
 }
 
-function ofBinary(node: Node, site: MutationSite): Alternative[] {
+function mutateBinary(node: Node, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const relations = RELATIONS[operator];
   if (relations !== undefined) {
     // Greater and less only make sense for numbers.
     const isOrdered = ![left, right].some((side) => {
-      const { type, value } = bare(side);
+      const { type, value } = unwrap(side);
       return type === "Literal" && typeof value !== "number";
     });
     const fitting = isOrdered ? relations : relations.slice(0, 1);
     return fitting.map((other) => ({
-      ...instead("comparison", node, withOperator(node, other, site), site),
+      ...replacement("comparison", node, withOperator(node, other, site), site),
       negatesEquality: TURNED.includes(operator) && TURNED.includes(other),
     }));
   }
   if (isCoercion(node)) {
     const signed = `${code(left, site)} >> 0`;
-    return operator === ">>>" ? [instead("signed-shift", node, signed, site)] : [];
+    return operator === ">>>" ? [replacement("signed-shift", node, signed, site)] : [];
   }
   const found = (ARITHMETIC[operator] ?? []).map((other) =>
-    instead(
+    replacement(
       operator === ">>>" && other === ">>" ? "signed-shift" : "arithmetic",
       node,
       withOperator(node, other, site),
@@ -208,13 +208,13 @@ function ofBinary(node: Node, site: MutationSite): Alternative[] {
   return found;
 }
 
-function ofLogical(node: Node, site: MutationSite): Alternative[] {
+function mutateLogical(node: Node, site: MutationSite): Alternative[] {
   const { operator, left, right } = node;
   const found: Alternative[] = [];
   const hasRule = [left, right].some((side) => isRule(side, site));
   if (operator !== "??" && !hasRule) {
     const other = operator === "&&" ? "||" : "&&";
-    found.push(instead("logic", node, withOperator(node, other, site), site));
+    found.push(replacement("logic", node, withOperator(node, other, site), site));
   }
   // Leaving out the left side of `??` ignores the given value. Leaving out the right side leaves no default.
   if (operator !== "??" && !isRule(right, site)) {
@@ -224,28 +224,28 @@ function ofLogical(node: Node, site: MutationSite): Alternative[] {
   return found;
 }
 
-function ofUnary(node: Node, site: MutationSite): Alternative[] {
+function mutateUnary(node: Node, site: MutationSite): Alternative[] {
   if (!["-", "!", "~"].includes(node["operator"]) || isRule(node, site)) return [];
-  return [instead("sign-left-out", node, code(node["argument"], site), site)];
+  return [replacement("sign-left-out", node, code(node["argument"], site), site)];
 }
 
-function ofUpdate(node: Node, site: MutationSite): Alternative[] {
+function mutateUpdate(node: Node, site: MutationSite): Alternative[] {
   const argument = code(node["argument"], site);
   const other = node["operator"] === "++" ? "--" : "++";
   const same = node["prefix"] ? `${other}${argument}` : `${argument}${other}`;
-  const found = [instead("update", node, same, site)];
+  const found = [replacement("update", node, same, site)];
   if (site.ancestors.at(-1)?.type !== "ExpressionStatement") {
     const moved = node["prefix"]
       ? `${argument}${node["operator"]}`
       : `${node["operator"]}${argument}`;
-    found.push(instead("update", node, moved, site));
+    found.push(replacement("update", node, moved, site));
   }
   return found;
 }
 
-function ofAssignment(node: Node, site: MutationSite): Alternative[] {
+function mutateAssignment(node: Node, site: MutationSite): Alternative[] {
   return (ASSIGNMENTS[node["operator"]] ?? []).map((other) =>
-    instead("assignment", node, withOperator(node, other, site), site),
+    replacement("assignment", node, withOperator(node, other, site), site),
   );
 }
 
@@ -258,14 +258,14 @@ const EXCHANGED: Readonly<Record<string, string>> = {
 /** Methods that change the order of a list. */
 const ORDERING = ["sort", "toSorted", "reverse", "toReversed"];
 
-function ofCall(node: Node, site: MutationSite): Alternative[] {
+function mutateCall(node: Node, site: MutationSite): Alternative[] {
   const { callee, arguments: args } = node as unknown as { callee: Node; arguments: Node[] };
   const name = code(callee, site);
   const list = args.map((argument) => code(argument, site));
   const found: Alternative[] = [];
   const other = EXCHANGED[name];
   if (other !== undefined) {
-    found.push(instead("min-max", node, `${other}(${list.join(", ")})`, site));
+    found.push(replacement("min-max", node, `${other}(${list.join(", ")})`, site));
   }
   if (/^Math\.(min|max)$/.test(name) && list.length > 1) {
     for (let i = 0; i < list.length; i++) {
@@ -276,17 +276,17 @@ function ofCall(node: Node, site: MutationSite): Alternative[] {
     }
   }
   if (callee.type === "MemberExpression" && ORDERING.includes(nameOf(callee) ?? "")) {
-    found.push(instead("order-left-out", node, code(callee["object"], site), site));
+    found.push(replacement("order-left-out", node, code(callee["object"], site), site));
   }
   if (name.startsWith("Math.") && name !== "Math.imul") return found;
   for (let i = 0; i + 1 < args.length; i++) {
     const [a, b] = [args[i] as Node, args[i + 1] as Node];
     if (!isSameType(callee, i, site) || list[i] === list[i + 1]) continue;
-    if ([a, b].some((one) => isNamedConstant(one) || bare(one).type === "Literal")) continue;
+    if ([a, b].some((one) => isNamedConstant(one) || unwrap(one).type === "Literal")) continue;
     const exchanged = list.with(i, list[i + 1] as string).with(i + 1, list[i] as string);
     const made = node.type === "NewExpression" ? "new " : "";
     found.push(
-      instead("arguments-exchanged", node, `${made}${name}(${exchanged.join(", ")})`, site),
+      replacement("arguments-exchanged", node, `${made}${name}(${exchanged.join(", ")})`, site),
     );
   }
   return found;
@@ -303,14 +303,14 @@ function isNamedConstant(node: Node): boolean {
   return /^[A-Z][A-Z0-9_]+$/.test(asPublished(nameOf(node) ?? ""));
 }
 
-function ofLiteral(node: Node, site: MutationSite): Alternative[] {
+function mutateLiteral(node: Node, site: MutationSite): Alternative[] {
   const { value, raw } = node;
   const parent = site.ancestors.at(-1);
   const isInitial = /^Property/.test(parent?.type ?? "") || isConstant(site);
   const off = (text: string, mutator: string): Alternative => ({
     mutator,
     text,
-    what: replaced(node, text, site),
+    what: describeReplacement(node, text, site),
     ...(isInitial && typeof value === "number" && { values: [text, raw] }),
   });
   if (typeof value === "boolean") return [off(String(!value), "boolean")];
@@ -355,26 +355,26 @@ function isRead(node: Node, { ancestors }: MutationSite): boolean {
   }
 }
 
-function ofField(node: Node, site: MutationSite): Alternative[] {
+function mutateField(node: Node, site: MutationSite): Alternative[] {
   const name = ownField(node);
   if (name === null) return [];
-  return alike(name, site.fields).map((other) => ({
+  return similarNames(name, site.fields).map((other) => ({
     mutator: "other-field",
     text: `this.${other}`,
-    what: replaced(node, `this.${other}`, site),
+    what: describeReplacement(node, `this.${other}`, site),
   }));
 }
 
-function ofParameter(node: Node, site: MutationSite): Alternative[] {
-  return alike(node["name"], site.parameters).map((other) => ({
+function mutateParameter(node: Node, site: MutationSite): Alternative[] {
+  return similarNames(node["name"], site.parameters).map((other) => ({
     mutator: "other-parameter",
     text: other,
-    what: replaced(node, other, site),
+    what: describeReplacement(node, other, site),
   }));
 }
 
 /** Names of the same type that share a word with this one, so that a programmer might confuse them. */
-function alike(name: string, types: ReadonlyMap<string, string>): string[] {
+function similarNames(name: string, types: ReadonlyMap<string, string>): string[] {
   const type = types.get(name);
   if (type === undefined) return [];
   return [...types]

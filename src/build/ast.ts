@@ -57,14 +57,14 @@ export function isFunction({ type }: Node): boolean {
 }
 
 /** The expression without surrounding parentheses and type assertions. */
-export function bare(node: Node): Node {
+export function unwrap(node: Node): Node {
   const isWrapper = node.type === "ParenthesizedExpression" || TYPED.includes(node.type);
-  return isWrapper ? bare(node["expression"]) : node;
+  return isWrapper ? unwrap(node["expression"]) : node;
 }
 
 /** `a` for `a`, `this.a` and `b.c.a`; null for other expressions. */
 export function nameOf(node: Node): string | null {
-  const expression = bare(node);
+  const expression = unwrap(node);
   if (expression.type === "Identifier") return expression["name"];
   if (expression.type === "MemberExpression" && !expression["computed"]) {
     return expression["property"].name;
@@ -79,7 +79,7 @@ export function ownField(node: Node): string | null {
 }
 
 /** Whether a return, break, continue or throw may end the statement early. */
-export function mayLeave(statement: Node): boolean {
+export function mayExitEarly(statement: Node): boolean {
   const leaves = /^(Return|Break|Continue|Throw)Statement$/;
   return some(statement, ({ type }) => leaves.test(type), true);
 }

@@ -19,11 +19,11 @@ import {
   type ServedLab,
 } from "../diagnose/recorded/lab_files.ts";
 import {
-  goldenDigestsOf,
-  goldenOf,
   needsRecording,
   openRecordedLab,
   type RecordedLab,
+  readGoldenDigests,
+  readGoldenDump,
 } from "../diagnose/recorded/recorded_lab.ts";
 import { LABS } from "../labs/index.ts";
 import { listFiles } from "./list_files.ts";
@@ -86,8 +86,8 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<S
     for (const { path } of filesOfCases(lab.cases)) await read(path);
     for (const one of lab.cases) {
       if (!needsRecording(one) || lab.manifest?.cases.has(one.name) !== true) continue;
-      await goldenOf(lab, one);
-      await goldenDigestsOf(lab, one);
+      await readGoldenDump(lab, one);
+      await readGoldenDigests(lab, one);
     }
     return { id, version: lab.sha256 };
   } catch (error) {

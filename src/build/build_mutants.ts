@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { basename, dirname, join, relative } from "node:path";
 import { transformSync } from "rolldown/utils";
 import { differencesOf } from "../labs/mutations/mutation_columns.ts";
-import { type MutationTable, tableOf } from "../labs/parts/mutation_table.ts";
+import { type MutationTable, parseMutationTable } from "../labs/parts/mutation_table.ts";
 import type { Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
@@ -76,7 +76,7 @@ classes: () => import("./${lab}/classes.js"),
   for (const [path, text] of columns) modules.set(path, text);
   modules.set("rules.js", await rulesModule(labs));
   modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
-  for (const [path, text] of modules) writeIfNew(join(GENERATED, path), text);
+  for (const [path, text] of modules) writeIfChanged(join(GENERATED, path), text);
   for (const path of filesIn("src/labs/mutations/generated")) {
     const file = join(ROOT, path);
     if (path.endsWith(".js") && !modules.has(relative(GENERATED, file))) rmSync(file);
@@ -87,11 +87,11 @@ classes: () => import("./${lab}/classes.js"),
 /** Reads the lab's mutation table, written by `node scripts/mutants.ts classify`; null if it doesn't exist. */
 export function readTable(lab: string): MutationTable | null {
   const file = join(ROOT, "data", lab, "changes.json");
-  return existsSync(file) ? tableOf(JSON.parse(readFileSync(file, "utf8"))) : null;
+  return existsSync(file) ? parseMutationTable(JSON.parse(readFileSync(file, "utf8"))) : null;
 }
 
 /** Leaves a file alone if its text is the same, because Vite and wrangler watch the folder. */
-function writeIfNew(file: string, text: string): void {
+function writeIfChanged(file: string, text: string): void {
   const before = existsSync(file) ? readFileSync(file, "utf8") : null;
   if (before !== text) replace(file, text);
 }
@@ -135,7 +135,12 @@ export async function instrumentLab(lab: string, read = readSource): Promise<Ins
     const source = sources.get(path);
     const file = { path, only: simulation.only[path] };
     const body = source === undefined ? read(path) : new Instrumenter(file, source, state).run();
-    const text = redirected(`import { $ } from "SWITCH";\n${asCurrent(body)}`, lab, path, copied);
+    const text = redirectImports(
+      `import { $ } from "SWITCH";\n${asCurrent(body)}`,
+      lab,
+      path,
+      copied,
+    );
     const { code } = transformSync(path, text, { lang: "ts", target: "esnext" });
     modules.set(outputOf(path), code);
   }
@@ -183,7 +188,7 @@ export async function publishNames(): Promise<void> {
     for (const [path, { program }] of sources) names[`src/${path}`] = namesOf(program);
   }
   const sorted = Object.entries(names).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  writeIfNew(
+  writeIfChanged(
     join(ROOT, PUBLISHED_NAMES),
     `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`,
   );
@@ -242,7 +247,12 @@ function outputOf(path: string): string {
 }
 
 /** Redirects a module's imports: to the instrumented modules if they are copied, and otherwise to the originals. */
-function redirected(code: string, lab: string, path: string, copied: ReadonlySet<string>): string {
+function redirectImports(
+  code: string,
+  lab: string,
+  path: string,
+  copied: ReadonlySet<string>,
+): string {
   const here = dirname(join(GENERATED, lab, path));
   return code.replace(/(from|import) "(SWITCH|\.[^"]+)"/g, (_, word: string, to: string) => {
     const wanted = join(dirname(path), to);
@@ -258,7 +268,7 @@ function redirected(code: string, lab: string, path: string, copied: ReadonlySet
 }
 
 /** Generates code for an array indexed by mutation number. It is delta-encoded, because the values mostly increase. */
-function growing(numbers: readonly number[]): string {
+function deltaEncoded(numbers: readonly number[]): string {
   return `sumsOf(${JSON.stringify(differencesOf([0, ...numbers]))})`;
 }
 
@@ -274,8 +284,8 @@ function switchModule({ mutations, regions, bodies }: Found): string {
   return `import { sumsOf } from "../../mutation_columns.ts";
 import { Switch } from "../../switch.ts";
 export const $ = new Switch({
-slots: ${growing(mutations.map(({ slot }) => slot))},
-bodies: ${growing(mutations.map(({ body }) => body))},
+slots: ${deltaEncoded(mutations.map(({ slot }) => slot))},
+bodies: ${deltaEncoded(mutations.map(({ body }) => body))},
 in_constants: ${numbersOf(mutations, "inConstant")},
 region_count: ${regions + 1},
 body_count: ${bodies + 1},
@@ -288,7 +298,7 @@ export { $ } from "./switch.js";
 export { ids } from "./ids.js";
 export { resolve } from "./labs/${lab}/parameters.js";
 export { start } from "./labs/${lab}/run.js";
-export const regions = ${growing(mutations.map(({ region }) => region))};
+export const regions = ${deltaEncoded(mutations.map(({ region }) => region))};
 export const ranks = ${JSON.stringify([0, ...mutations.map(({ rank }) => rank)])};
 export const own = { halves: ${numbersOf(mutations, "ofHalves")}, memory: ${numbersOf(mutations, "ofMemory")} };\n`;
 }

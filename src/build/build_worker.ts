@@ -19,7 +19,7 @@ const WITHOUT_DOCUMENTATION: Plugin = {
   transform(code) {
     if (!code.includes("defineEndpoint({")) return null;
     let text = code;
-    for (const { start, end } of saidIn(this.parse(code), false).toReversed()) {
+    for (const { start, end } of findDocProperties(this.parse(code), false).toReversed()) {
       text = text.slice(0, start) + text.slice(end).replace(/^\s*,/, "");
     }
     return { code: withoutUnusedImports(text), map: null };
@@ -39,8 +39,8 @@ interface Span {
 }
 
 /** The source ranges of DOC_PROPERTIES in calls of defineEndpoint, in order. Handlers are skipped. */
-function saidIn(node: unknown, isInEndpoint: boolean): Span[] {
-  if (Array.isArray(node)) return node.flatMap((one) => saidIn(one, isInEndpoint));
+function findDocProperties(node: unknown, isInEndpoint: boolean): Span[] {
+  if (Array.isArray(node)) return node.flatMap((one) => findDocProperties(one, isInEndpoint));
   if (typeof node !== "object" || node === null) return [];
   const { type, callee, key, start, end } = node as {
     type?: string;
@@ -54,7 +54,7 @@ function saidIn(node: unknown, isInEndpoint: boolean): Span[] {
     if (key?.name === "handle") return [];
   }
   const isCall = type === "CallExpression" && callee?.name === "defineEndpoint";
-  return Object.values(node).flatMap((child) => saidIn(child, isInEndpoint || isCall));
+  return Object.values(node).flatMap((child) => findDocProperties(child, isInEndpoint || isCall));
 }
 
 /**

@@ -5,23 +5,30 @@ import {
   type Alternative,
   alternatives,
   type MutationSite,
-  ofCondition,
+  mutateCondition,
   plausibilityRank,
 } from "./alternatives.ts";
 import {
-  bare,
   children,
   isFunction,
-  mayLeave,
+  mayExitEarly,
   type Node,
   nameOf,
   type Source,
   some,
+  unwrap,
 } from "./ast.ts";
 import { KERNEL_MODULES } from "./kernel_modules.ts";
 import { asPublished } from "./published_names.ts";
 import { commentsBefore, type Specification } from "./specification.ts";
-import { clean, isShort, isSpoken, type Phrase, phrase, shortHash } from "./wording.ts";
+import {
+  clean,
+  isShort,
+  type Phrase,
+  phrase,
+  shortHash,
+  usesSpecificationTerms,
+} from "./wording.ts";
 
 /** A mutation of a lab's simulation, and its place in the sources. */
 export interface InstrumentedMutation extends Mutation {
@@ -129,7 +136,7 @@ export function rulesOf({ program }: Source, name: string): string[] {
   some(program, (node) => {
     if (node.type !== "VariableDeclarator" || asPublished(node["id"].name ?? "") !== name)
       return false;
-    for (const property of bare(node["init"])["properties"] as Node[]) {
+    for (const property of unwrap(node["init"])["properties"] as Node[]) {
       if (typeof property["value"]?.value === "boolean")
         found.push(asPublished(property["key"].name));
     }
@@ -143,7 +150,7 @@ function typeOf(node: Node, text: string): string | null {
   const declared = node["typeAnnotation"] ?? node["left"]?.typeAnnotation ?? null;
   if (declared !== null) return text.slice(declared.start, declared.end).replace(/^:\s*/, "");
   const first: Node | undefined = node["value"] ?? node["right"];
-  const value = first && bare(first)["value"];
+  const value = first && unwrap(first)["value"];
   if (typeof value === "number" || typeof value === "boolean") return typeof value;
   return first !== undefined && /^-?[A-Z_]+$/.test(asPublished(text.slice(first.start, first.end)))
     ? "number"
@@ -477,7 +484,7 @@ export class Instrumenter {
       mark = lines.push("") - 1;
     };
     const end = (): void => {
-      lines[mark] = markOf(this.region);
+      lines[mark] = coverageMarker(this.region);
     };
     begin();
     if (emptied !== null) lines.push(this.emptied(emptied));
@@ -490,7 +497,7 @@ export class Instrumenter {
       const text = this.statement(statement);
       lines.push(guard === null ? text : `if ($.s[${guard}] === 0) { ${text} }`);
       guard = exchanged;
-      if (next !== undefined && mayLeave(statement)) {
+      if (next !== undefined && mayExitEarly(statement)) {
         end();
         begin();
       }
@@ -514,7 +521,7 @@ export class Instrumenter {
     const movable = (statement: Node): boolean =>
       /^(ExpressionStatement|IfStatement|ForOfStatement)$/.test(statement.type) &&
       !this.isBookkeeping(statement) &&
-      !mayLeave(statement) &&
+      !mayExitEarly(statement) &&
       // The moved copy isn't instrumented, so its loops would cost no fuel.
       !some(statement, ({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
     if (!movable(first) || !movable(second)) return null;
@@ -664,7 +671,7 @@ export class Instrumenter {
   // Expressions
 
   private condition(test: Node, isLoop: boolean): void {
-    this.extra.set(bare(test), (place) => ofCondition(bare(test), place, isLoop));
+    this.extra.set(unwrap(test), (place) => mutateCondition(unwrap(test), place, isLoop));
   }
 
   /** Writes an expression that isn't always evaluated. If something in it is changed, it gets a region of its own. */
@@ -778,7 +785,7 @@ export class Instrumenter {
     return {
       breaks: blamesCallee && Object.hasOwn(places, missing) ? missing : (place ?? where),
       place,
-      is_spoken: isSpoken(words, (name) => specification.has(name)),
+      is_spoken: usesSpecificationTerms(words, (name) => specification.has(name)),
       values: values ?? null,
     };
   }
@@ -822,6 +829,6 @@ function headOf(node: Node, source: string): string {
   return isShort(text) ? text : asPublished(text).slice(0, 200);
 }
 
-function markOf({ id }: Region): string {
+function coverageMarker({ id }: Region): string {
   return id === null || id === 0 ? "" : `$.c[${id}] = 1;`;
 }

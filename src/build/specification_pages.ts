@@ -9,7 +9,7 @@ import {
   SPECIFICATION,
   specificationOf,
 } from "../report/diagnosis/specification_address.ts";
-import { escaped } from "./markup.ts";
+import { escapeHtml } from "./markup.ts";
 import { writtenRules } from "./specification_steps.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -55,8 +55,8 @@ export function specificationPages(labs: Labs, page: string): ReadonlyMap<string
   texts.set(API, readFileSync(join(ROOT, "docs/api.md"), "utf8"));
   const style = readFileSync(join(ROOT, "src/web/style/specification.css"), "utf8");
   const files = new Map([
-    [hashed("specification", "css", style), style],
-    [hashed("theme", "js", THEME), THEME],
+    [hashedAssetPath("specification", "css", style), style],
+    [hashedAssetPath("theme", "js", THEME), THEME],
   ]);
   const [stylePath, themePath] = [...files.keys()];
   const head = [
@@ -77,7 +77,7 @@ export function specificationPages(labs: Labs, page: string): ReadonlyMap<string
   return files;
 }
 
-function hashed(name: string, type: string, text: string): string {
+function hashedAssetPath(name: string, type: string, text: string): string {
   const hash = createHash("sha256").update(text).digest("hex").slice(0, 8);
   return `/assets/${name}-${hash}.${type}`;
 }
@@ -93,7 +93,7 @@ function documentOf(
   labs: Labs,
   folder: string,
 ): string {
-  const { title, headings, markup } = rendered(text, labs, folder);
+  const { title, headings, markup } = renderMarkdown(text, labs, folder);
   const contents = headings
     .filter(({ depth }) => depth > 1)
     .map(
@@ -125,7 +125,7 @@ ${markup}</main>
 }
 
 /** The text of a page as markup, with its headings. */
-function rendered(
+function renderMarkdown(
   text: string,
   labs: Labs,
   folder: string,
@@ -150,7 +150,7 @@ function rendered(
       codespan({ text }) {
         const isLong = text.split(" ").some((word) => word.length > UNBROKEN);
         // Browsers break a line after each hyphen of a flag.
-        const markup = escaped(text).replace(/--[a-z]+/g, "<span>$&</span>");
+        const markup = escapeHtml(text).replace(/--[a-z]+/g, "<span>$&</span>");
         return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;
       },
       link({ href, tokens }) {
@@ -163,7 +163,7 @@ function rendered(
   if (folder === RULES) addAnchors(tokens);
   // A heading without text confuses screen readers.
   const markup = marked
-    .parser(tokens.filter((token) => !isContents(token)))
+    .parser(tokens.filter((token) => !isTableOfContents(token)))
     .replaceAll("<th></th>", "<td></td>");
   const [title] = headings;
   return { title: title?.markup.replace(/<[^>]*>/g, "") ?? "", headings, markup };
@@ -182,7 +182,7 @@ function addAnchors(tokens: readonly Token[]): void {
 }
 
 /** Whether the token is a table of contents. It is dropped, because every page has one in its sidebar. */
-function isContents(token: Token): boolean {
+function isTableOfContents(token: Token): boolean {
   if (token.type !== "list") return false;
   return (token as Tokens.List).items.every(({ text }) => /^\[[^\]]*\]\(#[^)]*\)$/.test(text));
 }
@@ -194,12 +194,12 @@ function linkOf(href: string, markup: string, labs: Labs, folder: string): strin
   const bug = labs
     .flatMap((lab) => lab.bugs.map((bug) => ({ ...bug, anchor: `${lab.id}-${bug.id}` })))
     .find((one) => one.anchor === anchor);
-  const mark = bug === undefined ? "" : ` class="bug" title="Known bug: ${escaped(bug.title)}"`;
+  const mark = bug === undefined ? "" : ` class="bug" title="Known bug: ${escapeHtml(bug.title)}"`;
   if (path === "") return `<a href="${fragment}"${mark}>${markup}</a>`;
   const file = join(folder, path);
   const name = /^docs\/specification\/(\w+)\.md$/.exec(file)?.[1];
   if (name !== undefined) return `<a href="${addressOf(name)}${fragment}"${mark}>${markup}</a>`;
-  if (/^https?:/.test(path)) return `<a href="${escaped(href)}">${markup}</a>`;
+  if (/^https?:/.test(path)) return `<a href="${escapeHtml(href)}">${markup}</a>`;
   // Other documents are not served, but they are in the package.
   return file.endsWith(markup) ? `<code>${file}</code>` : `${markup} (<code>${file}</code>)`;
 }

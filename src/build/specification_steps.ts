@@ -1,6 +1,6 @@
 import type { Token, Tokens } from "marked";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
-import { escaped } from "./markup.ts";
+import { escapeHtml } from "./markup.ts";
 
 /** A step of a rule, as written in the specification. */
 export interface WrittenStep {
@@ -74,10 +74,10 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
   for (const block of blocks) {
     if (block.type === "paragraph" || block.type === "text") {
       parent = item;
-      const id = add(labelOf(block.text), block.text, before(block.tokens));
+      const id = add(labelOf(block.text), block.text, prependTo(block.tokens));
       if (LEADS_ON.test(block.text.trimEnd())) parent = id;
     } else if (block.type === "code") {
-      let markup = `<pre><code>${escaped(block.text)}\n</code></pre>\n`;
+      let markup = `<pre><code>${escapeHtml(block.text)}\n</code></pre>\n`;
       add(undefined, block.text.replace(/^(?=.)/gm, "    "), (text) => {
         markup = text + markup;
         Object.assign(block, { type: "html", text: markup });
@@ -88,7 +88,11 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
       const named = header.findIndex(({ text }) => text === "field" || text === "name");
       for (const cells of rows) {
         const text = cells.map((cell) => cell.text).join("  ");
-        add(/^\w+\b(?! [a-z])/.exec(cells[named]?.text ?? "")?.[0], text, before(cells[0]?.tokens));
+        add(
+          /^\w+\b(?! [a-z])/.exec(cells[named]?.text ?? "")?.[0],
+          text,
+          prependTo(cells[0]?.tokens),
+        );
       }
     } else if (block.type === "list") {
       const { items, ordered, start } = block as Tokens.List;
@@ -98,7 +102,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
         const marker = number === undefined ? "- " : `${number}. `;
         const inner = " ".repeat(marker.length);
         const text = marker + first.text.trimEnd().replaceAll("\n", `\n${inner}`);
-        const id = add(labelOf(first.text) ?? number, text, before(first.tokens));
+        const id = add(labelOf(first.text) ?? number, text, prependTo(first.tokens));
         addSteps(steps, id, rest, indent + inner);
       }
     }
@@ -110,6 +114,6 @@ function labelOf(text: string): string | undefined {
   return /^\*\*([A-Z]\w+)(,? \w+){0,2}\.?\*\*/.exec(text)?.[1];
 }
 
-function before(inline: Token[] | undefined): WrittenStep["prepend"] {
+function prependTo(inline: Token[] | undefined): WrittenStep["prepend"] {
   return (text) => inline?.unshift({ type: "html", raw: "", text, block: false, pre: false });
 }

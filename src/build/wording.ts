@@ -68,7 +68,10 @@ const PLAIN =
 const OF_CODE = /\b[a-z]+\.[A-Z]|<<|>>|[^&|][&|][^&|]| \? |, (true|false)\b/;
 
 /** Whether a phrase can be shown to users: its code has only names and syntax that readers of the specification know. */
-export function isSpoken({ code }: Phrase, isKnown: (name: string) => boolean): boolean {
+export function usesSpecificationTerms(
+  { code }: Phrase,
+  isKnown: (name: string) => boolean,
+): boolean {
   const names = code.flatMap((one) => one.match(/\w+/g) ?? []);
   return (
     !code.some((one) => OF_CODE.test(one)) &&

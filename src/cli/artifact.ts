@@ -12,17 +12,17 @@ export function artifactOf(
   others: readonly (string | undefined)[] = [],
 ): string | null {
   const words = program.split(/\s+/).map((word) => word.replaceAll(/["']/g, ""));
-  const files = [...words, ...others.map((other) => other ?? ""), workflow()]
+  const files = [...words, ...others.map((other) => other ?? ""), workflowFile()]
     .filter(isFile)
-    .filter((file) => insidePath(file) !== null);
+    .filter((file) => workspacePath(file) !== null);
   const file = files.find(isText) ?? files[0];
-  return file === undefined ? null : insidePath(file);
+  return file === undefined ? null : workspacePath(file);
 }
 
 /** The file of the running workflow; "" outside GitHub. Its runner gives it as OWNER/REPOSITORY/PATH@REF. */
-function workflow(): string {
+function workflowFile(): string {
   const path = /^[^/]+\/[^/]+\/([^@]+)@/.exec(process.env["GITHUB_WORKFLOW_REF"] ?? "")?.[1];
-  return path === undefined ? "" : join(base(), path);
+  return path === undefined ? "" : join(workspaceRoot(), path);
 }
 
 function isText(file: string): boolean {
@@ -33,14 +33,14 @@ function isText(file: string): boolean {
   }
 }
 
-function insidePath(file: string): string | null {
-  const path = relative(base(), realpathSync(file));
+function workspacePath(file: string): string | null {
+  const path = relative(workspaceRoot(), realpathSync(file));
   return path === ".." || path.startsWith(`..${sep}`) || isAbsolute(path)
     ? null
     : path.replaceAll(sep, "/");
 }
 
-function base(): string {
+function workspaceRoot(): string {
   const here = realpathSync(process.cwd());
   const { GITHUB_WORKSPACE } = process.env;
   if (GITHUB_WORKSPACE === undefined || GITHUB_WORKSPACE === "") return here;

@@ -1,9 +1,9 @@
-import { writeAtOnce } from "./file_stream.ts";
-import { takeHeaders } from "./oracles/sent_headers.ts";
+import { installSyncStdout } from "./file_stream.ts";
+import { extractUserHeaders } from "./oracles/sent_headers.ts";
 import { typedCommand } from "./typed_command.ts";
 import { EXIT } from "./usage.ts";
 
-writeAtOnce();
+installSyncStdout();
 for (const stream of [process.stdout, process.stderr]) {
   stream.on("error", (error: NodeJS.ErrnoException) => {
     // A reader may stop early: `assay … | head`.
@@ -15,6 +15,6 @@ for (const stream of [process.stdout, process.stderr]) {
 const assay = typedCommand(process.env, process.argv[1]);
 // The program under test may be another assay process, started by a different command.
 delete process.env["ASSAY_COMMAND"];
-takeHeaders(process.env);
+extractUserHeaders(process.env);
 const { main } = await import("./main.ts");
 process.exitCode = await main(process.argv.slice(2), assay);

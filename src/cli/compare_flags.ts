@@ -23,7 +23,7 @@ export function compareOptionsIn(line: CommandLine): CompareOptions {
 /** Reads the file of an option. Its imports are read from the disk when they are needed. */
 export function optionFile(option: string, name: string, expected: string): OptionFile {
   const open = (path: string, from: string): OptionFile | null => {
-    const folders = path.startsWith("/") ? foldersAround(name) : [dirname(from)];
+    const folders = path.startsWith("/") ? ancestorFolders(name) : [dirname(from)];
     const found = folders.map((one) => join(one, path)).find((one) => existsSync(one));
     if (found === undefined) return null;
     return { name: found, text: readText("the import", found, `expected ${expected}`) };
@@ -32,7 +32,7 @@ export function optionFile(option: string, name: string, expected: string): Opti
 }
 
 /** The folder of a file, and those above it. An import such as `/common/date` begins at the root of a collection. */
-function foldersAround(file: string): string[] {
+function ancestorFolders(file: string): string[] {
   const folders = [dirname(file)];
   for (let at = resolve(dirname(file)); at !== dirname(at); at = dirname(at)) {
     folders.push(dirname(at));

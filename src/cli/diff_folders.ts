@@ -6,7 +6,7 @@ import type { Case } from "../report/exam/exam.ts";
 import { examOf, examOfReport } from "../report/exam/exam_of.ts";
 import { describeAlikeNames } from "../report/files/disambiguate.ts";
 import {
-  describePartialFit,
+  describePartlyEqual,
   findingOf,
   type PartlyEqual,
   type WrongFile,
@@ -18,7 +18,7 @@ import type { Paint } from "../report/words/labelled.ts";
 import { visible } from "../report/words/visible.ts";
 import { artifactOf } from "./artifact.ts";
 import { writeOutputs } from "./exam_output.ts";
-import { pairsOf } from "./files.ts";
+import { pairFiles } from "./files.ts";
 import type { CommandLine } from "./options.ts";
 import { EXIT, messagesOf, UsageError } from "./usage.ts";
 
@@ -30,7 +30,7 @@ export async function diffFolders(
   reportOn: (a: string, b: string) => Promise<Report>,
   comparer: Comparer,
 ): Promise<number> {
-  const { pairs, only, notes } = pairsOf(a, b);
+  const { pairs, only, notes } = pairFiles(a, b);
   const cases: Case[] = [];
   const wrong: WrongFile[] = [];
   const partly: PartlyEqual[] = [];
@@ -89,7 +89,7 @@ export async function diffFolders(
     ...(isMatch ? [] : [agree + total]),
     ...notes,
     ...(alike === null ? [] : [alike]),
-    ...describePartialFit(partly),
+    ...describePartlyEqual(partly),
   ].map((text) => `  ${visible(text)}\n`);
   const describe = (paint: Paint) => [
     isMatch

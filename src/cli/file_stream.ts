@@ -39,7 +39,7 @@ class FileStream extends Writable {
 }
 
 /** From here on, output to a file or a pipe is written in full or ends in an error. */
-export function writeAtOnce(): void {
+export function installSyncStdout(): void {
   const output = fstatSync(1);
   if (!output.isFile() && !output.isFIFO()) return;
   Object.defineProperty(process, "stdout", { value: new FileStream(1), configurable: true });

@@ -35,17 +35,17 @@ function startGuard(): void {
  * Makes sure that a process ends with this one, even after kill -9. `-ID` stands for a process group. Call the result when the
  * process has ended.
  */
-function guarded(id: number): () => void {
+function guardProcess(id: number): () => void {
   startGuard();
   input?.write(`+ ${id}\n`);
   return () => void input?.write(`- ${id}\n`);
 }
 
 /** Runs `work`, and guards the processes that it starts until they end. */
-export async function guardingChildren<T>(work: () => Promise<T>): Promise<T> {
+export async function withGuardedChildren<T>(work: () => Promise<T>): Promise<T> {
   const onChild = (message: unknown): void => {
     const { process: child } = message as { readonly process: ChildProcess };
-    child.once("spawn", () => child.once("exit", guarded(child.pid as number)));
+    child.once("spawn", () => child.once("exit", guardProcess(child.pid as number)));
   };
   startGuard();
   subscribe("child_process", onChild);

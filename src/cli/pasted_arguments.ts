@@ -2,8 +2,8 @@ import { LIMITS } from "../base/limits.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { BASE64, BASE64_PREFIX } from "../formats/pasted/base64.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import { hasShare } from "../formats/pasted/form.ts";
-import { formOf, readPasted } from "../formats/pasted/read_pasted.ts";
+import { matchesFraction } from "../formats/pasted/form.ts";
+import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { isDecoding, type NamedFile } from "../front_door/decoded_files.ts";
 import { shorten } from "../report/words/visible.ts";
 import { UsageError } from "./usage.ts";
@@ -20,13 +20,13 @@ export function pastedArguments(
   words: readonly (string | null)[],
   as: string | undefined,
 ): (NamedFile | null)[] {
-  const kinds = words.map((word) => (word === null ? null : lookOf(word, as)));
+  const kinds = words.map((word) => (word === null ? null : classifyArgument(word, as)));
   // If another argument is a file, an ambiguous word is treated as a file name too.
   const expectsBytes = kinds.includes("bytes") || (isDecoding(as) && !kinds.includes(null));
   const isRefused = (kind: Look | null) => kind === "name" || (kind === "either" && !expectsBytes);
   const refused = words[kinds.findIndex(isRefused)];
   if (refused != null)
-    throw new UsageError(`${shorten(refused, 200)}: no such file${adviceOn(refused)}`);
+    throw new UsageError(`${shorten(refused, 200)}: no such file${prefixHint(refused)}`);
   const names = words.map((word) =>
     shorten(word?.trim().replace(/\s+/g, " ") ?? "", NAME_CHARACTERS),
   );
@@ -37,15 +37,15 @@ export function pastedArguments(
   });
 }
 
-function lookOf(word: string, as: string | undefined): Look {
+function classifyArgument(word: string, as: string | undefined): Look {
   const { encoding } = splitAs(as);
-  const form = formOf(word, encoding);
+  const form = detectNotation(word, encoding);
   if (form === null) return "name";
   if (BASE64_PREFIX.test(word) || /^(0x|\\x|b?["'])/i.test(word)) return "bytes";
   if (form === BASE64) {
     if (word.endsWith("=") || word.includes("\n")) return "bytes";
     // Base64 changes its case at every other letter, and the words of a name don't.
-    const hasWords = hasShare(word, /[A-Za-z][a-z]{2,}/g, 3, 5);
+    const hasWords = matchesFraction(word, /[A-Za-z][a-z]{2,}/g, 3, 5);
     const hasCases = /[A-Z]/.test(word) && (/[a-z]/.test(word) || encoding === "base64");
     return hasCases && !hasWords && !/\.\w/.test(word) ? "either" : "name";
   }
@@ -58,7 +58,7 @@ function lookOf(word: string, as: string | undefined): Look {
 }
 
 /** Suggests the prefix that marks a decodable word as bytes; empty if the word doesn't decode. */
-function adviceOn(word: string): string {
+function prefixHint(word: string): string {
   if (/^([0-9a-f]{2})+$/i.test(word)) return `; for bytes in hex, write 0x${shorten(word, 40)}`;
   const isBase64 =
     /^[\w+-]+$/.test(word) &&

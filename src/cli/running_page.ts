@@ -6,7 +6,7 @@ import { join } from "node:path";
 const FILE = join(tmpdir(), `assay-serve-${process.getuid?.() ?? "user"}`);
 
 /** Stores the URL of the local web UI until this process ends. */
-export function notePage(url: string): void {
+export function registerWebUi(url: string): void {
   const text = `${process.pid} ${url}`;
   try {
     rmSync(FILE, { force: true });
@@ -15,13 +15,13 @@ export function notePage(url: string): void {
     // Without the file, exams just print no link.
   }
   process.once("exit", () => {
-    if (noted() === text) rmSync(FILE, { force: true });
+    if (readAddressFile() === text) rmSync(FILE, { force: true });
   });
 }
 
 /** The URL of the web UI that runs on this machine; null if none is running. */
-export function runningPage(): string | null {
-  const [, pid, url = ""] = /^(\d+) (http:\/\/127\.0\.0\.1:\d+)$/.exec(noted()) ?? [];
+export function localWebUiUrl(): string | null {
+  const [, pid, url = ""] = /^(\d+) (http:\/\/127\.0\.0\.1:\d+)$/.exec(readAddressFile()) ?? [];
   try {
     process.kill(Number(pid), 0);
     return url;
@@ -31,7 +31,7 @@ export function runningPage(): string | null {
 }
 
 /** Empty if the file is missing, or if another user wrote it. */
-function noted(): string {
+function readAddressFile(): string {
   try {
     const user = process.getuid?.();
     const isOwn = user === undefined || statSync(FILE).uid === user;

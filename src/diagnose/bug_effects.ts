@@ -3,9 +3,9 @@ import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { runScenario } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { isEnded } from "../labs/mutations/run.ts";
+import { isRunAborted } from "../labs/mutations/run.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
-import { type Departure, findDeparture } from "./events/departure.ts";
+import { type Departure, findRunDivergence } from "./events/departure.ts";
 import { type Diagnosis, type Finding, isReproducing } from "./findings.ts";
 import { type Harm, harmOfBug } from "./harm.ts";
 
@@ -34,11 +34,11 @@ export async function effectsOfBug(
 ): Promise<BugEffects> {
   const variants = await changedScenarios(scenario, name);
   const matchingVariant =
-    variants.length > 1 && sha256 ? await givingDump(variants, sha256, runContext) : null;
+    variants.length > 1 && sha256 ? await findVariantByHash(variants, sha256, runContext) : null;
   for (const changed of matchingVariant === null ? variants : [matchingVariant]) {
     if (changed.kind === "written") continue;
     const departure = await runInSlices(
-      findDeparture(scenario, changed.simulated, max),
+      findRunDivergence(scenario, changed.simulated, max),
       runContext,
     );
     if (departure === null) continue;
@@ -56,7 +56,7 @@ export async function withEffects<D extends Diagnosis>(
   options: EffectOptions = {},
 ): Promise<D> {
   const [first, ...others] = diagnosis.findings;
-  const name = first && isReproducing(first) ? nameOfRun(first) : null;
+  const name = first && isReproducing(first) ? changeNameOf(first) : null;
   const isSmall =
     (options.runContext?.diagnosis_work ?? Number.POSITIVE_INFINITY) < LIMITS.diagnosis_work;
   if (name === null) return diagnosis;
@@ -73,13 +73,13 @@ export async function withEffects<D extends Diagnosis>(
     return { ...diagnosis, findings: [{ ...first, effects }, ...others] };
   } catch (error) {
     // A mutation may give a dump, and still fail when its events are read.
-    if (isEnded(error) || isEnded((error as Error).cause)) return diagnosis;
+    if (isRunAborted(error) || isRunAborted((error as Error).cause)) return diagnosis;
     throw error;
   }
 }
 
 /** The name of a finding for {@link changedScenarios}; null if it changes nothing in the run. */
-function nameOfRun({ bugs, changes: [change] }: Finding): string | null {
+function changeNameOf({ bugs, changes: [change] }: Finding): string | null {
   if (bugs.length === 0) {
     if (change === undefined || change.of === "layout") return null;
     return change.of === "simulation" ? change.id : `${change.of}:${change.id}`;
@@ -88,7 +88,7 @@ function nameOfRun({ bugs, changes: [change] }: Finding): string | null {
   return protocolBugs.map(({ id }) => id).join("+") || null;
 }
 
-async function givingDump(
+async function findVariantByHash(
   variants: readonly ChangedScenario[],
   sha256: string,
   runContext: RunContext | undefined,
@@ -100,7 +100,7 @@ async function givingDump(
       run.release?.();
       if ((await sha256Hex(dump)) === sha256) return variant;
     } catch (error) {
-      if (!isEnded(error)) throw error;
+      if (!isRunAborted(error)) throw error;
     }
   }
   return null;

@@ -4,7 +4,7 @@ import { sha256Hex } from "../base/sha256.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { simulate } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../labs/mutations/run.ts";
+import { isRunAborted } from "../labs/mutations/run.ts";
 import { letterOf } from "../labs/parts/mutation_table.ts";
 import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite.ts";
 import type { Hypothesis } from "./hypotheses.ts";
@@ -19,7 +19,7 @@ const SHARE = 1 / 100;
  * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
  * the likeliest cause first, and `seen` has the scenarios that were already run.
  */
-export async function bestScenario(
+export async function bestDistinguishingScenario(
   lab: Lab,
   all: readonly Rival[],
   seen: ReadonlySet<string>,
@@ -34,8 +34,8 @@ export async function bestScenario(
   const ranked = listedScenarios(lab)
     .filter(({ id }) => !seen.has(id))
     .map((listed) => {
-      const letters = lettersOf(rivals, (one) => recorded(lab, one, listed) ?? one.id);
-      return { listed, max: pairsApart(letters, known.length) };
+      const letters = lettersOf(rivals, (one) => precomputedLetter(lab, one, listed) ?? one.id);
+      return { listed, max: scoreDistinctPairs(letters, known.length) };
     })
     .toSorted((a, b) => b.max - a.max);
   let steps = SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
@@ -46,16 +46,16 @@ export async function bestScenario(
     const ran = new Map<Hypothesis, string>();
     for (const one of rivals.flat()) {
       const isTooLong = scenario.steps > Math.min(steps, LIMITS.naming_steps);
-      if (isTooLong || recorded(lab, one, listed) !== null) continue;
+      if (isTooLong || precomputedLetter(lab, one, listed) !== null) continue;
       steps -= scenario.steps;
       ran.set(one, await letterOfRun(one, scenario, listed));
       await runContext?.pause();
     }
     const letters = lettersOf(
       rivals,
-      (one) => recorded(lab, one, listed) ?? ran.get(one) ?? UNKNOWN,
+      (one) => precomputedLetter(lab, one, listed) ?? ran.get(one) ?? UNKNOWN,
     );
-    const pairs = pairsApart(letters, known.length);
+    const pairs = scoreDistinctPairs(letters, known.length);
     if (pairs > best.pairs) best = { id: listed.id, pairs };
   }
   return best.id;
@@ -74,7 +74,7 @@ function lettersOf(rivals: readonly Rival[], letter: (one: Hypothesis) => string
  * Scores the pairs of causes that can't give the same dump. The first `known` causes are known bugs, and one pair with a known bug
  * outweighs all other pairs.
  */
-function pairsApart(letters: readonly (readonly string[])[], known: number): number {
+function scoreDistinctPairs(letters: readonly (readonly string[])[], known: number): number {
   let pairs = 0;
   for (const [i, own] of letters.entries()) {
     for (const other of letters.slice(i + 1)) {
@@ -88,7 +88,7 @@ function pairsApart(letters: readonly (readonly string[])[], known: number): num
 }
 
 /** The letter that the precomputed tables (mutation_table.ts) have for the hypothesis's dump; null if they have none. */
-function recorded({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
+function precomputedLetter({ suites }: Lab, one: Hypothesis, { id }: SuiteScenario): string | null {
   if ("bugVariant" in one.part && isKnownToPass(suites, id, one.part.bugVariant)) return SURVIVES;
   return one.dumpLetterIn?.(id) ?? null;
 }
@@ -110,7 +110,7 @@ function finalDump(scenario: Scenario): Uint8Array | null {
   try {
     return simulate(scenario);
   } catch (error) {
-    if (isEnded(error)) return null;
+    if (isRunAborted(error)) return null;
     throw error;
   }
 }

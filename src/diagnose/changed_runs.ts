@@ -49,7 +49,7 @@ export interface ChangedRunOptions extends RunOptions {
 }
 
 /** The limits of a changed run, scaled from the `work` of the correct run. */
-export function limitedBy(work: number, patience: number): ChangedRunOptions {
+export function scaledLimits(work: number, patience: number): ChangedRunOptions {
   const messages = patience * (MESSAGES.factor * work + MESSAGES.extra);
   return { patience, message_limit: Math.min(LIMITS.messages, messages) };
 }
@@ -82,18 +82,18 @@ export class ChangedRuns {
 
   /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
   canCombine(parts: readonly ChangedPart[]): boolean {
-    const numbers = numbersOf(parts);
+    const numbers = mutationNumbers(parts);
     if (numbers.length > 1 && this.mutations?.areCompatible(numbers) === false) return false;
-    const names = parts.flatMap(placeOf);
+    const names = parts.flatMap(conflictKeys);
     if (new Set(names).size < names.length) return false;
-    return !parts.some(isWriting) || this.encodingOf(parts) !== null;
+    return !parts.some(isEncodingChange) || this.encodingOf(parts) !== null;
   }
 
   /** Starts a run with all the changes applied. The run throws a MutantEnded if it can't continue. */
   start(parts: readonly ChangedPart[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
     const { patience = PATIENT, fuel, ...others } = options;
     const effective = this.scenarioOf(parts, scenario);
-    const numbers = numbersOf(parts);
+    const numbers = mutationNumbers(parts);
     const changed = { ...others, ...changedRules(parts) };
     const isLimited = fuel === undefined && Number.isFinite(patience);
     const run =
@@ -140,7 +140,7 @@ export class ChangedRuns {
     const range = { from: 0, until: Math.min(until, effective.steps), includesStart: true };
     const fuel = this.fuelOf(scenario, PATIENT);
     const changed = { ...options, ...changedRules(parts), fuel };
-    return this.mutations.coveredInSteps(effective, numbersOf(parts), range, changed);
+    return this.mutations.coveredInSteps(effective, mutationNumbers(parts), range, changed);
   }
 
   private scenarioOf(parts: readonly ChangedPart[], scenario: Scenario): Scenario {
@@ -179,7 +179,7 @@ export class ChangedRuns {
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
   encodingOf(parts: readonly ChangedPart[]): Encoding | null {
-    const encodingChanges = parts.filter(isWriting);
+    const encodingChanges = parts.filter(isEncodingChange);
     const [only, second] = encodingChanges;
     if (only === undefined) return null;
     if (second === undefined) return ownEncoding(only);
@@ -236,7 +236,7 @@ export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly 
   return [...byteChangesOf(layout), ...layout_changes];
 }
 
-function numbersOf(parts: readonly ChangedPart[]): number[] {
+function mutationNumbers(parts: readonly ChangedPart[]): number[] {
   return parts.flatMap((part) => (part.of === "simulation" ? [part.number] : []));
 }
 
@@ -251,7 +251,7 @@ function changedRules(parts: readonly ChangedPart[]): Pick<RunOptions, "bugs" | 
 }
 
 /** Whether a change only affects how a state is encoded. */
-export function isWriting(part: ChangedPart): boolean {
+export function isEncodingChange(part: ChangedPart): boolean {
   return part.of === "encoding" || part.of === "layout";
 }
 
@@ -261,7 +261,7 @@ function ownEncoding(part: ChangedPart): Encoding | null {
 }
 
 /** Names what a part changes. Parts with a name in common can't be combined. */
-function placeOf(part: ChangedPart): string[] {
+function conflictKeys(part: ChangedPart): string[] {
   switch (part.of) {
     case "rules":
     case "encoding":

@@ -1,11 +1,16 @@
 import { Problem } from "../base/errors.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, variantsOf } from "../labs/parts/bug.ts";
-import { withoutStop } from "../labs/parts/narration.ts";
+import { withoutFullStop } from "../labs/parts/narration.ts";
 import { parameterChangesOf } from "../labs/parts/parameter_changes.ts";
-import { type ChangedPart, ChangedRuns, isWriting, layoutChangesOf } from "./changed_runs.ts";
+import {
+  type ChangedPart,
+  ChangedRuns,
+  isEncodingChange,
+  layoutChangesOf,
+} from "./changed_runs.ts";
 import { scenarioOfName } from "./other_scenario.ts";
-import { shownRun } from "./shown_run.ts";
+import { displayableRun } from "./shown_run.ts";
 
 /** A scenario that simulates a wrong program, with one change or two. */
 export interface ChangedScenario {
@@ -40,20 +45,23 @@ export async function changedScenarios(
   scenario: Scenario,
   name: string,
 ): Promise<readonly [ChangedScenario, ...ChangedScenario[]]> {
-  const other = withOther(scenario, name);
+  const other = resolveOtherScenario(scenario, name);
   if (other !== null) return [other];
   const runs = await ChangedRuns.of(scenario.lab);
-  const found = withBugs(scenario, name);
-  const change = found.length > 0 ? null : await withChange(runs, name);
+  const found = resolveBugs(scenario, name);
+  const change = found.length > 0 ? null : await resolveMutation(runs, name);
   const [first, ...rest] = change === null ? found : [change];
   if (first !== undefined) {
-    return [changed(runs, scenario, first), ...rest.map((one) => changed(runs, scenario, one))];
+    return [
+      applyChange(runs, scenario, first),
+      ...rest.map((one) => applyChange(runs, scenario, one)),
+    ];
   }
   const detail = `bug is ${JSON.stringify(name)}; expected a known bug of ${scenario.lab.id} or a mutation of its simulation`;
   throw new Problem("invalid-parameters", [{ parameter: "bug", detail }]);
 }
 
-function changed(
+function applyChange(
   runs: ChangedRuns,
   scenario: Scenario,
   { parts, ...words }: NamedChange,
@@ -64,7 +72,7 @@ function changed(
     const [misreadScenario] = some.flatMap((part) =>
       part.of === "parameters" ? (part.change.of(scenario) ?? []) : [],
     );
-    if (misreadScenario !== undefined) return asked(misreadScenario, scenario);
+    if (misreadScenario !== undefined) return withSameStop(misreadScenario, scenario);
     if (some.length === 0) return scenario;
     // This is a single run, not a search, so only the usual limits apply.
     const patience = Number.POSITIVE_INFINITY;
@@ -74,17 +82,17 @@ function changed(
       bugs: some.some(({ of }) => of === "simulation") ? null : bugs,
     };
   };
-  const behaviourChanges = parts.filter((part) => !isWriting(part));
+  const behaviourChanges = parts.filter((part) => !isEncodingChange(part));
   const kind = behaviourChanges.length === 0 ? "written" : "run";
   const run = of(behaviourChanges);
   const isMutant = behaviourChanges.some((part) => part.of === "simulation");
   const simulated: Scenario = isMutant
-    ? { ...run, start: (options) => shownRun(run.start(options)) }
+    ? { ...run, start: (options) => displayableRun(run.start(options)) }
     : run;
   return { ...words, kind, scenario: of(parts), simulated };
 }
 
-function withBugs(scenario: Scenario, name: string): NamedChange[] {
+function resolveBugs(scenario: Scenario, name: string): NamedChange[] {
   const parts = name.split("+").map((part) => bugVariantsOf(scenario, part));
   const [first = [], second] = parts;
   if (parts.length > 2) return [];
@@ -123,13 +131,13 @@ function combineVariants(variants: readonly VariantWithBug[]): NamedChange[] {
 }
 
 /** A mutation of the layout, of the parameters or of the simulation, or a misreading. */
-async function withChange(
+async function resolveMutation(
   { lab, mutations }: ChangedRuns,
   name: string,
 ): Promise<NamedChange | null> {
   const layout = layoutChangesOf(lab).find(({ id }) => name === `layout:${id}`);
   if (layout !== undefined) {
-    const { title, sentence } = { title: withoutStop(layout.sentence), ...layout };
+    const { title, sentence } = { title: withoutFullStop(layout.sentence), ...layout };
     return { name, title, explanation: sentence, parts: [{ of: "layout", change: layout }] };
   }
   const change = parameterChangesOf(lab.parameters).find(({ id }) => name === `parameters:${id}`);
@@ -152,21 +160,21 @@ async function withChange(
   return { name, title, explanation: text?.sentence ?? "", parts: [{ of: "simulation", number }] };
 }
 
-function withOther(scenario: Scenario, name: string): ChangedScenario | null {
+function resolveOtherScenario(scenario: Scenario, name: string): ChangedScenario | null {
   const other = scenarioOfName(scenario.lab, name);
   if (other === null) return null;
-  const changed = asked(other, scenario);
+  const stopped = withSameStop(other, scenario);
   return {
     name,
     title: other.listed === null ? "Another scenario" : `Scenario ${other.listed.id}`,
     explanation: `${other.command} is run instead of ${scenario.command}.`,
     kind: "scenario",
-    scenario: changed,
-    simulated: changed,
+    scenario: stopped,
+    simulated: stopped,
   };
 }
 
 /** Makes `other` stop after the same step as the requested scenario, or at its end if it is shorter. */
-function asked(other: Scenario, { after }: Scenario): Scenario {
+function withSameStop(other: Scenario, { after }: Scenario): Scenario {
   return { ...other, after: after === null || after >= other.steps ? null : after };
 }

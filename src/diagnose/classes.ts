@@ -1,7 +1,7 @@
 import { LIMITS } from "../base/limits.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { bySmallSuites, failingOf } from "../labs/parts/suite.ts";
+import { failingScenariosOf, idsPreferringSmallSuites } from "../labs/parts/suite.ts";
 import type { Certainty, Finding, Shared, Support } from "./findings.ts";
 import type { Hypothesis, MutationDescription } from "./hypotheses.ts";
 
@@ -15,7 +15,7 @@ export interface ChangeClass {
  * Groups hypotheses that all explain the same evidence into classes: first those of known bugs, in order, then unnamed changes. Two bugs
  * share a class if a change is equivalent to both. If a change's bug isn't in `bugs`, the change is treated as unnamed.
  */
-export function classesOf(
+export function groupIntoClasses(
   bugs: readonly Bug[],
   hypotheses: readonly Hypothesis[],
 ): readonly ChangeClass[] {
@@ -41,13 +41,13 @@ export function classesOf(
 }
 
 /** Like {@link groupIntoClasses}, for a list that mixes bug variants and mutations. */
-export function classesAmong(found: readonly Hypothesis[]): readonly ChangeClass[] {
+export function groupHypotheses(found: readonly Hypothesis[]): readonly ChangeClass[] {
   const bugs = new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
   const changes = found.filter((one) => one.changes > 0);
-  return classesOf([...bugs], changes);
+  return groupIntoClasses([...bugs], changes);
 }
 
-export function sharedOf(classes: readonly ChangeClass[]): Shared {
+export function countCauses(classes: readonly ChangeClass[]): Shared {
   const hypotheses = classes.flatMap((one) => one.hypotheses);
   return {
     bugs: new Set(classes.flatMap(({ bugs }) => bugs)).size,
@@ -72,7 +72,7 @@ export async function findingsOfClasses(
       findings.push({ certainty, bugs: [], ...changes, support, confirm: [] });
     }
     for (const bug of one.bugs) {
-      const confirm = failedBy(lab, bug).filter((id) => !seen.has(id));
+      const confirm = detectingScenarios(lab, bug).filter((id) => !seen.has(id));
       findings.push({ certainty, bugs: [bug], ...changes, support, confirm });
     }
   }
@@ -94,6 +94,6 @@ export async function describeClass({
 }
 
 /** The scenarios of the suites that detect all variants of a bug. */
-export function failedBy({ suites }: Lab, { id }: Bug): readonly string[] {
-  return bySmallSuites(suites, (suite) => failingOf(suite, id).always);
+export function detectingScenarios({ suites }: Lab, { id }: Bug): readonly string[] {
+  return idsPreferringSmallSuites(suites, (suite) => failingScenariosOf(suite, id).always);
 }

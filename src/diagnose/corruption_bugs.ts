@@ -1,14 +1,14 @@
-import { type Bug, type BugText, catalogued } from "../labs/parts/bug.ts";
-import { dumpFileLine } from "../labs/parts/dumping_line.ts";
+import { type Bug, type BugText, toCatalogueEntry } from "../labs/parts/bug.ts";
+import { dumpToFileCommand } from "../labs/parts/dumping_line.ts";
 
 /** Transport bugs that are recognised by the received bytes alone (transport_corruption.ts). */
 
 /** Declares a transport bug that has its own detection code, instead of a function that corrupts the expected dump. */
-export function recognised(text: BugText): Bug {
-  return catalogued("transport", { ...text, variants: [null] });
+export function defineDetectedBug(text: BugText): Bug {
+  return toCatalogueEntry("transport", { ...text, variants: [null] });
 }
 
-const ANY_PROGRAM = dumpFileLine("PROGRAM");
+const ANY_PROGRAM = dumpToFileCommand("PROGRAM");
 
 const cmdAdvice = (program: string) => `Write it with cmd: cmd /c "${program}".`;
 
@@ -17,7 +17,7 @@ export function fixOf(bug: Bug, program = ANY_PROGRAM): string {
   return bug.id === POWERSHELL.id ? cmdAdvice(program) : bug.fix;
 }
 
-export const POWERSHELL = recognised({
+export const POWERSHELL = defineDetectedBug({
   id: "powershell-text",
   title: "The dump was written by PowerShell's >, which writes text",
   description:
@@ -29,7 +29,7 @@ export const POWERSHELL = recognised({
   fix: cmdAdvice(ANY_PROGRAM),
 });
 
-export const REENCODED = recognised({
+export const REENCODED = defineDetectedBug({
   id: "utf8-encoded",
   title: "The dump was read as text and written as UTF-8",
   description: "Every byte from 0x80 on became two or three.",
@@ -39,7 +39,7 @@ export const REENCODED = recognised({
   fix: "Keep the dump in a byte array from the writer to the output.",
 });
 
-export const BASE64 = recognised({
+export const BASE64 = defineDetectedBug({
   id: "base64-text",
   title: "The dump is base64 text",
   description: "The dump was written as base64.",
@@ -49,7 +49,7 @@ export const BASE64 = recognised({
   fix: "Decode it first: base64 -d FILE > dump.bin.",
 });
 
-export const HEX_DUMP = recognised({
+export const HEX_DUMP = defineDetectedBug({
   id: "hex-listing",
   title: "The dump was sent as hex text",
   description: "The dump was written as hex digits for a person, as xxd and hexdump -C do.",
@@ -59,7 +59,7 @@ export const HEX_DUMP = recognised({
   fix: "Send the file itself, or turn the text back: xxd -r -p FILE > dump.bin, without -p if it has offsets.",
 });
 
-export const GZIP = recognised({
+export const GZIP = defineDetectedBug({
   id: "gzip",
   title: "The dump is compressed by gzip",
   description: "The dump was compressed, and nothing says so.",
@@ -69,7 +69,7 @@ export const GZIP = recognised({
   fix: "Unpack it first: gunzip. Over HTTP the header Content-Encoding: gzip will do.",
 });
 
-export const FORM = recognised({
+export const FORM = defineDetectedBug({
   id: "form-data",
   title: "The dump was sent with curl -d, which strips bytes",
   description: "Every 00, 0A and 0D is gone; before version 8 of curl also what follows them.",
@@ -79,7 +79,7 @@ export const FORM = recognised({
   fix: "Send it with --data-binary, not -d.",
 });
 
-export const TEXT_MODE = recognised({
+export const TEXT_MODE = defineDetectedBug({
   id: "text-mode",
   title: "The dump was copied in text mode",
   description:
@@ -90,7 +90,7 @@ export const TEXT_MODE = recognised({
   fix: "Copy it as binary. For git: mark dumps as -text in .gitattributes.",
 });
 
-export const NUMBER_LIST = recognised({
+export const NUMBER_LIST = defineDetectedBug({
   id: "number-list",
   title: "The dump is printed as a list of numbers",
   description: "Each byte was printed as a number, as in [68 83 69] or [0x44, 0x53, 0x45].",
@@ -100,7 +100,7 @@ export const NUMBER_LIST = recognised({
   fix: "Write the raw bytes: os.Stdout.Write in Go, write_all in Rust, sys.stdout.buffer.write in Python.",
 });
 
-export const BYTES_LITERAL = recognised({
+export const BYTES_LITERAL = defineDetectedBug({
   id: "string-literal",
   title: "The dump is printed as a string literal",
   description: "The dump was printed with escapes, as in b'DSE\\x00'.",
@@ -110,7 +110,7 @@ export const BYTES_LITERAL = recognised({
   fix: NUMBER_LIST.fix,
 });
 
-export const STRAY_TEXT = recognised({
+export const STRAY_TEXT = defineDetectedBug({
   id: "debug-text",
   title: "Debug text is printed before or after the dump",
   description: "The output has the whole dump, with text before it or after it.",

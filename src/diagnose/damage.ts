@@ -1,16 +1,20 @@
 import { areEqual } from "../base/bytes.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { FORM, STRAY_TEXT } from "./corruption_bugs.ts";
-import { waysOf } from "./transport_corruption.ts";
+import { possibleCorruptions } from "./transport_corruption.ts";
 import { carriedDumps } from "./transports.ts";
 
 /** The transport bug that turns `expected` into exactly `actual`; null if there is none. */
-export async function damageBetween(expected: Uint8Array, actual: Uint8Array): Promise<Bug | null> {
+export async function findTransportBug(
+  expected: Uint8Array,
+  actual: Uint8Array,
+): Promise<Bug | null> {
   for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;
   // Files aren't sent with curl -d. In an unknown format, more text may be more data.
   const excluded = [FORM, STRAY_TEXT];
   return (
-    (await waysOf(actual)).find(({ bug, matches }) => !excluded.includes(bug) && matches(expected))
-      ?.bug ?? null
+    (await possibleCorruptions(actual)).find(
+      ({ bug, matches }) => !excluded.includes(bug) && matches(expected),
+    )?.bug ?? null
   );
 }

@@ -7,22 +7,32 @@ import type { Comparison } from "../diff/stream/comparator.ts";
 import { dumpParseError } from "../formats/dump/fields.ts";
 import type { Expected } from "../labs/expected.ts";
 import type { Lab, RunbookRow } from "../labs/lab.ts";
-import { labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
+import { findLabByMagic, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { bySmallSuites, tellingApart } from "../labs/parts/suite.ts";
+import { idsPreferringSmallSuites, tellingApart } from "../labs/parts/suite.ts";
 import { Budget, type LeftOut, type Matches } from "./budget.ts";
 import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
-import { bestScenario } from "./causes_apart.ts";
-import { type ChangeClass, classesOf, describeClass, failedBy, sharedOf } from "./classes.ts";
+import { bestDistinguishingScenario } from "./causes_apart.ts";
+import {
+  type ChangeClass,
+  countCauses,
+  describeClass,
+  detectingScenarios,
+  groupIntoClasses,
+} from "./classes.ts";
 import { LOSSLESS_BUGS, POWERSHELL } from "./corruption_bugs.ts";
-import { type DifferenceShape, impossibleNumber } from "./difference_shape.ts";
+import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
-import { type SingleCauses, searchedCauses } from "./single_causes.ts";
-import { giveBackSuspects, type Lineup, type Suspect, Suspects, takeSuspects } from "./suspects.ts";
-import { printedByPowerShell, type TransportCorruption, waysOf } from "./transport_corruption.ts";
+import { type SingleCauses, searchCauses } from "./single_causes.ts";
+import { cacheSuspects, type Lineup, type Suspect, Suspects, takeSuspects } from "./suspects.ts";
+import {
+  possibleCorruptions,
+  printedByPowerShell,
+  type TransportCorruption,
+} from "./transport_corruption.ts";
 import {
   carriedDumps,
   EMPTY,
@@ -89,7 +99,7 @@ export async function diagnose(
   const suspects = takeSuspects(expected, runContext?.diagnosis_work);
   const diagnosis = await run(suspects, null, runContext);
   // An aborted diagnosis doesn't get here, so its incomplete suspects aren't cached.
-  giveBackSuspects(expected, suspects);
+  cacheSuspects(expected, suspects);
   return diagnosis;
 }
 
@@ -132,7 +142,7 @@ class Diagnosing {
     const isLarge = (mismatch.bytes?.length ?? 0) > LIMITS.diagnosed_dump_bytes;
     const bytes = isLarge ? null : mismatch.bytes;
     const impossible =
-      bytes && comparison && impossibleNumber(this.lab.field_map, comparison, bytes);
+      bytes && comparison && detectImpossibleNumber(this.lab.field_map, comparison, bytes);
     this.mismatch = { ...mismatch, bytes, shape: impossible ?? mismatch.shape };
     this.registry = registry;
     this.suspects = suspects;
@@ -141,7 +151,8 @@ class Diagnosing {
   async run(indexed: SingleCauses | null): Promise<Diagnosis> {
     const foreign = await this.detectOtherLab(indexed !== null);
     if (foreign !== null) return this.buildDiagnosis([foreign], []);
-    this.corruptions = this.arrived === null ? [] : await waysOf(this.arrived, this.registry);
+    this.corruptions =
+      this.arrived === null ? [] : await possibleCorruptions(this.arrived, this.registry);
     const matcher = this.createMatcher();
     if (matcher === null) this.detectCorruption();
     else {
@@ -150,11 +161,11 @@ class Diagnosing {
       await this.tryTransportBugs(matcher);
       await this.trySingleCauses(
         matcher,
-        indexed ?? searchedCauses(suspects, mismatch.sha256, isSubmitted, runContext),
+        indexed ?? searchCauses(suspects, mismatch.sha256, isSubmitted, runContext),
       );
       if (this.isUnexplained) await this.pairs(matcher);
     }
-    const classes = classesOf(
+    const classes = groupIntoClasses(
       this.bugMatches.flatMap(({ bugs }) => (bugs.length === 1 ? bugs : [])),
       this.changes,
     );
@@ -178,7 +189,7 @@ class Diagnosing {
     const best = await this.findDecidingScenario(classes);
     return {
       findings,
-      shared: sharedOf(classes),
+      shared: countCauses(classes),
       told_apart_by: this.distinguishingScenarios(),
       decided_by: best ?? undefined,
       foretold: null,
@@ -197,7 +208,7 @@ class Diagnosing {
     const rivals = classes.map(({ bugs, hypotheses }) =>
       hypotheses.length > 0 ? hypotheses : variants.filter((one) => one.bugs[0] === bugs[0]),
     );
-    return bestScenario(
+    return bestDistinguishingScenario(
       this.lab,
       rivals,
       new Set(listed === null ? [] : [listed.id]),
@@ -208,7 +219,7 @@ class Diagnosing {
   /** Detects a dump of another lab, which no bug of this lab can explain. */
   private async detectOtherLab(isIndexed: boolean): Promise<Finding | null> {
     if (this.arrived === null) return null;
-    const magicLab = labBegunIn(this.registry, this.arrived);
+    const magicLab = findLabByMagic(this.registry, this.arrived);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
     if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
     const found = await recognise(this.arrived, this.registry, this.runContext);
@@ -451,7 +462,7 @@ class Diagnosing {
     return scored
       .filter((one) => best.get(one.suspect.bugs[0]) === one)
       .slice(0, LIMITS.consistent_findings)
-      .map(({ suspect, found }) => partial(suspect.bugs, found));
+      .map(({ suspect, found }) => partialFinding(suspect.bugs, found));
   }
 
   /** Findings from the pattern of the differences and from the runbook. */
@@ -481,13 +492,13 @@ class Diagnosing {
   private distinguishingScenarios(): string[] {
     const bugs = this.bugMatches.map(({ bugs: [first] }) => (first as Bug).id);
     if (bugs.length < 2) return [];
-    return bySmallSuites(this.lab.suites, (suite) => tellingApart(suite, bugs));
+    return idsPreferringSmallSuites(this.lab.suites, (suite) => tellingApart(suite, bugs));
   }
 
   /** The other scenarios that detect this bug. */
   private confirmingScenarios(bug: Bug): string[] {
     const { listed } = this.expected.scenario;
-    return failedBy(this.lab, bug).filter((other) => other !== listed?.id);
+    return detectingScenarios(this.lab, bug).filter((other) => other !== listed?.id);
   }
 
   /** Records a transport bug that turns the expected dump into the submission. */
@@ -521,7 +532,7 @@ interface Named {
   readonly support: Support;
 }
 
-function partial(bugs: readonly Bug[], explanation: Explanation): Finding {
+function partialFinding(bugs: readonly Bug[], explanation: Explanation): Finding {
   const support = { kind: "partial", explanation } as const;
   return { certainty: "consistent", bugs, changes: [], changes_total: 0, support, confirm: [] };
 }

@@ -3,9 +3,9 @@ import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { isWriting, limitedBy, PATIENT } from "./changed_runs.ts";
-import { classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
-import { firstOtherStep, type SeenEvents, unlessEnded } from "./events/first_other_step.ts";
+import { isEncodingChange, PATIENT, scaledLimits } from "./changed_runs.ts";
+import { countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
+import { findDivergentStep, type SeenEvents, tryChangedRun } from "./events/first_other_step.ts";
 import type { FittedTimers } from "./events/fit_timers.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
@@ -24,44 +24,44 @@ export async function diagnoseEvents(
   await runContext?.queue?.();
   const { bugs, changes } = await hypothesesOf(scenario.lab);
   const correctWork = await workOfRight(scenario, runContext);
-  const lowLimits = limitedBy(correctWork, 1);
+  const lowLimits = scaledLimits(correctWork, 1);
   // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
   // whole log.
-  const highLimits = limitedBy(correctWork + seen.events.count, PATIENT);
+  const highLimits = scaledLimits(correctWork + seen.events.count, PATIENT);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
   const counter = runContext?.counter ?? new YieldCounter();
-  function* comparedFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
+  function* compareFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
     // Yield between runs: there are thousands, and most are too short to reach a yield point.
     if (counter.shouldYieldAfter(UNITS_OF_A_RUN)) yield;
-    const run = unlessEnded(() => hypothesis.start(scenario, options));
+    const run = tryChangedRun(() => hypothesis.start(scenario, options));
     if (run === null) return seen.wrong;
     try {
-      return yield* firstOtherStep(scenario, run, seen, from, counter);
+      return yield* findDivergentStep(scenario, run, seen, from, counter);
     } finally {
       work -= workOf(run);
       run.release?.();
     }
   }
   /** For each hypothesis, the first step in which its run differs from the event log. */
-  function* reachesOf(hypotheses: readonly Hypothesis[]): Work<number[]> {
+  function* findDivergentSteps(hypotheses: readonly Hypothesis[]): Work<number[]> {
     const divergentSteps: number[] = [];
     for (const one of hypotheses) {
       // Nearly all runs fail in the wrong step, and observing the steps before it would take the most time.
-      const isBeyond = (yield* comparedFrom(one, seen.wrong)) > seen.wrong;
-      divergentSteps.push(isBeyond ? yield* comparedFrom(one, seen.from, highLimits) : seen.wrong);
+      const isBeyond = (yield* compareFrom(one, seen.wrong)) > seen.wrong;
+      divergentSteps.push(isBeyond ? yield* compareFrom(one, seen.from, highLimits) : seen.wrong);
     }
     return divergentSteps;
   }
   let [found, best]: [Hypothesis[], number] = [[], seen.wrong + 1];
   for (const hypothesis of [...bugs, ...changes]) {
     if (work < 0) break;
-    if (isWriting(hypothesis.part) || hypothesis.isMemoryOnly) continue;
+    if (isEncodingChange(hypothesis.part) || hypothesis.isMemoryOnly) continue;
     // Changes with the same states in all suites may still send other messages.
     const { each, only } = hypothesis.members ?? { each: [hypothesis], only: () => hypothesis };
     for (const one of each) await one.prepare?.(scenario, runContext);
-    const divergentSteps = await runInSlices(reachesOf(each), runContext);
+    const divergentSteps = await runInSlices(findDivergentSteps(each), runContext);
     const max = Math.max(...divergentSteps);
     if (max > best) [found, best] = [[], max];
     if (max === best) found.push(only(each.filter((_, i) => divergentSteps[i] === max)));
@@ -78,12 +78,12 @@ export async function diagnoseEvents(
       found = timers.fits[0]?.isConfirmed ? [...fitted, ...found] : [...found, ...fitted];
     }
   }
-  const classes = classesAmong(found);
+  const classes = groupHypotheses(found);
   const until = Number.isFinite(best) ? best : null;
   const certainty = until === null ? "reproduces" : "consistent";
   return {
     findings: await findingsOfClasses(scenario.lab, classes, certainty, { kind: "listing", until }),
-    shared: sharedOf(until === null ? classes : []),
+    shared: countCauses(until === null ? classes : []),
     told_apart_by: [],
     foretold: null,
     next: null,

@@ -1,15 +1,22 @@
 import type { Bug } from "../labs/parts/bug.ts";
 import { tellingApart } from "../labs/parts/suite.ts";
-import { bestScenario } from "./causes_apart.ts";
-import { type ChangeClass, classesAmong, findingsOfClasses, sharedOf } from "./classes.ts";
-import { type Evidence, extentOf, isDecisive, isSuiteSeen, isWhole, isWrong } from "./evidence.ts";
+import { bestDistinguishingScenario } from "./causes_apart.ts";
+import { type ChangeClass, countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
+import {
+  coversAllSuites,
+  type Evidence,
+  extentOf,
+  hasAllStates,
+  isDecisive,
+  isWrong,
+} from "./evidence.ts";
 import type { Certainty, Diagnosis, Finding, NextObservation, Predictions } from "./findings.ts";
-import { predictionsOf } from "./fresh.ts";
+import { countPredictions } from "./fresh.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 import type { Candidate } from "./outcome.ts";
-import { type Reproduction, type ReproductionOptions, reproducing } from "./reproduction.ts";
+import { type Reproduction, type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
 import type { Messages } from "./surety.ts";
-import { suretyOf } from "./surety.ts";
+import { certaintyOf } from "./surety.ts";
 
 /** A diagnosis with the remaining candidates, one for each class. Their predictions are tested in fresh scenarios. */
 export interface EvidenceDiagnosis extends Diagnosis {
@@ -26,20 +33,22 @@ export async function diagnoseEvidence(
   all: Evidence,
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis> {
-  const { found, on: evidence, tried, left_out, messages } = await reproducing(all, options);
-  const classes = classesAmong(found);
+  const { found, on: evidence, tried, left_out, messages } = await reproduceEvidence(all, options);
+  const classes = groupHypotheses(found);
   if (messages === "other")
-    return similar(evidence, classes, { tried, left_out, seen: all.cases.length });
+    return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen: all.cases.length });
   const candidates = classes.map((one): Candidate => {
     const variant = found.find(({ changes, bugs }) => changes === 0 && bugs[0] === one.bugs[0]);
     return [variant ?? (one.hypotheses[0] as Hypothesis)];
   });
   const [candidate] = candidates;
   const foretold =
-    candidate === undefined ? null : await predictionsOf(evidence, candidate, options?.runContext);
+    candidate === undefined
+      ? null
+      : await countPredictions(evidence, candidate, options?.runContext);
   const is_alone = classes.length === 1;
-  const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
-  const best = await bestScenario(
+  const certainty = certaintyOf({ evidence, messages, is_alone, left_out, foretold });
+  const best = await bestDistinguishingScenario(
     evidence.lab,
     candidates,
     seenScenarios(evidence),
@@ -47,11 +56,11 @@ export async function diagnoseEvidence(
   );
   return {
     findings: await findingsOf(evidence, classes, certainty, all.cases.length),
-    shared: sharedOf(classes),
+    shared: countCauses(classes),
     told_apart_by: distinguishedBy(evidence, classes),
     decided_by: best ?? undefined,
     foretold,
-    next: certainty === "proven" ? null : nextOf(evidence, classes, best, foretold),
+    next: certainty === "proven" ? null : chooseNextObservation(evidence, classes, best, foretold),
     tried: { ...tried, pairs: 0, scenarios: 0, steps: 0 },
     left_out,
     candidates,
@@ -60,7 +69,7 @@ export async function diagnoseEvidence(
 }
 
 /** The diagnosis when causes reproduce every state of the program, but not its messages. Only known bugs are reported then. */
-async function similar(
+async function stateOnlyDiagnosis(
   evidence: Evidence,
   classes: readonly ChangeClass[],
   { tried, left_out, seen }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: number },
@@ -68,7 +77,7 @@ async function similar(
   const named = classes.filter(({ bugs }) => bugs.length > 0);
   return {
     findings: await findingsOf(evidence, named, "consistent", seen),
-    shared: sharedOf([]),
+    shared: countCauses([]),
     told_apart_by: [],
     foretold: null,
     next: null,
@@ -104,19 +113,19 @@ function distinguishedBy(evidence: Evidence, classes: readonly ChangeClass[]): s
 }
 
 /** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
-function nextOf(
+function chooseNextObservation(
   evidence: Evidence,
   classes: readonly ChangeClass[],
   best: string | null,
   predicted: Predictions | null,
 ): NextObservation | null {
   if (classes.length === 0) return null;
-  if (!evidence.cases.some((one) => isWrong(one) && isWhole(one))) return { kind: "listing" };
+  if (!evidence.cases.some((one) => isWrong(one) && hasAllStates(one))) return { kind: "listing" };
   if (best !== null) return { kind: "scenario", id: best };
   const all = evidence.lab.suites.at(-1);
   if (all === undefined) return null;
   if (isDecisive(evidence)) return { kind: "fresh", runs: 0, wrong: 0, ...predicted };
   const isWithoutEvents = evidence.cases.every(({ events = null }) => events === null);
-  const areStatesSeen = isSuiteSeen(evidence) && evidence.cases.every(isWhole);
+  const areStatesSeen = coversAllSuites(evidence) && evidence.cases.every(hasAllStates);
   return isWithoutEvents && areStatesSeen ? { kind: "events" } : { kind: "suite", id: all.id };
 }

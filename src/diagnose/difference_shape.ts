@@ -47,7 +47,7 @@ export type DifferenceShape =
 const FAR = 256;
 
 /** Returns null unless the first wrong field repeats a parameter and has a valid value. */
-export function otherParameter(
+export function detectWrongParameter(
   { lab, listed }: Pick<Scenario, "lab" | "listed">,
   { first }: Comparison,
   row: RunbookRow | null,
@@ -67,7 +67,7 @@ export function otherParameter(
 }
 
 /** Returns null unless the first wrong number alone makes the dump unreadable. */
-export function impossibleNumber(
+export function detectImpossibleNumber(
   map: FieldMap,
   { first }: Comparison,
   dump: Uint8Array,
@@ -84,24 +84,24 @@ export function impossibleNumber(
 }
 
 /** Returns null unless a list is in another order. */
-export function otherOrder({ reordered, swapped, edits }: Alignment): DifferenceShape | null {
+export function detectReordering({ reordered, swapped, edits }: Alignment): DifferenceShape | null {
   const [first] = reordered;
   if (first === undefined) return null;
   const { path, order, names } = first;
-  const key = names && keyOf(names.leaf);
+  const key = names && sortKeyOf(names.leaf);
   const isAll = reordered.length + swapped.length + edits.length === 1;
   return { kind: "other-order", list: path, count: order.length, key, isAll };
 }
 
 /** Describes a field that is the sort key of its list; null for other fields. Nodes are sorted by their id. */
-function keyOf({ kind, keyKind, inNode, repeats, type }: Leaf) {
+function sortKeyOf({ kind, keyKind, inNode, repeats, type }: Leaf) {
   const name = kind.slice(`${repeats.at(-1)}[].`.length);
   const isKey = kind === keyKind || (inNode && repeats.length === 1 && name === "id");
   return isKey ? { name, isText: isTextType(type) } : null;
 }
 
 /** Finds a list whose keys are in another order, whatever else differs. Both dumps must be readable. */
-export function otherKeyOrder(
+export function detectKeyReordering(
   map: FieldMap,
   expected: Uint8Array,
   actual: Uint8Array,
@@ -119,8 +119,8 @@ export function otherKeyOrder(
 }
 
 function keysByList(map: FieldMap, dump: Uint8Array) {
-  const keys = map.leaves.map(keyOf);
-  const lists = new Map<string, { key: ReturnType<typeof keyOf>; values: string[] }>();
+  const keys = map.leaves.map(sortKeyOf);
+  const lists = new Map<string, { key: ReturnType<typeof sortKeyOf>; values: string[] }>();
   const cursor = map.cursor(dump);
   while (cursor.next()) {
     const { index, repeats } = cursor.leaf as Leaf;

@@ -39,17 +39,17 @@ export interface SeenState extends SeenHash {
 }
 
 /** All hashes of one scenario. */
-function seenIn({ final, digestsHash, states }: CaseEvidence): readonly SeenHash[] {
+function hashesOf({ final, digestsHash, states }: CaseEvidence): readonly SeenHash[] {
   return [...states, ...[final, digestsHash].filter((one) => one !== null)];
 }
 
 /** Whether any hash of the case is wrong. */
 export function isWrong(one: CaseEvidence): boolean {
-  return seenIn(one).some(({ agrees }) => !agrees);
+  return hashesOf(one).some(({ agrees }) => !agrees);
 }
 
 /** Whether the state after every step is known. */
-export function isWhole({ scenario, digestsHash, states }: CaseEvidence): boolean {
+export function hasAllStates({ scenario, digestsHash, states }: CaseEvidence): boolean {
   if (digestsHash !== null) return true;
   const steps = new Set(states.flatMap(({ step, of }) => (of === "digest" ? [step] : [])));
   return scenario.steps > 0 && steps.size === scenario.steps;
@@ -71,14 +71,14 @@ export function extentOf({ cases }: Evidence): EvidenceExtent {
   return {
     scenarios: cases.length,
     wrong_scenarios: cases.filter(isWrong).length,
-    whole: cases.filter(isWhole).length,
+    whole: cases.filter(hasAllStates).length,
     states: states.length,
     wrong_states: states.filter(({ agrees }) => !agrees).length,
   };
 }
 
 /** Whether the program was run in all scenarios of the lab's suites. */
-export function isSuiteSeen({ lab, cases }: Evidence): boolean {
+export function coversAllSuites({ lab, cases }: Evidence): boolean {
   const seen = new Set(
     cases.flatMap(({ scenario: { listed, after }, final, digestsHash }) =>
       listed !== null && after === null && (final ?? digestsHash) !== null ? [listed.id] : [],
@@ -88,9 +88,9 @@ export function isSuiteSeen({ lab, cases }: Evidence): boolean {
 }
 
 /** Whether the final dump, all states and all events are known. */
-export function isSeenWhole(one: CaseEvidence): boolean {
+export function isFullyObserved(one: CaseEvidence): boolean {
   if (one.final === null) return false;
-  return one.scenario.steps === 0 || (isWhole(one) && (one.events ?? null) !== null);
+  return one.scenario.steps === 0 || (hasAllStates(one) && (one.events ?? null) !== null);
 }
 
 /**
@@ -99,5 +99,5 @@ export function isSeenWhole(one: CaseEvidence): boolean {
  * nothing either, because two bugs may give the same states and other messages.
  */
 export function isDecisive(evidence: Evidence): boolean {
-  return isSuiteSeen(evidence) && evidence.cases.every(isSeenWhole);
+  return coversAllSuites(evidence) && evidence.cases.every(isFullyObserved);
 }

@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
-import { legalScenario, listedScenarios } from "../labs/define.ts";
+import { listedScenarios, tryScenario } from "../labs/define.ts";
 import { Draws } from "../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
 import type { Parameter } from "../labs/parts/parameter_types.ts";
@@ -8,7 +8,7 @@ import type { ChangedRuns } from "./changed_runs.ts";
 import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
 import { type Predictions, TO_PREDICT } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
-import { type Candidate, keyOf, outcomeOf } from "./outcome.ts";
+import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 
 /** The maximum number of scenarios to draw for a candidate. */
 const DRAWN = 12_000;
@@ -31,9 +31,12 @@ const MESSAGES = 30_000;
  * Draws scenarios for a candidate. They only depend on the candidate, so nobody can choose them, and they needn't be stored. Half of them
  * are failed scenarios with another seed and perhaps other sizes or faults; the others are random. Yields null when it is time to pause.
  */
-function* drawnFor({ lab, cases }: Evidence, candidate: Candidate): Generator<Scenario | null> {
+function* drawScenarios(
+  { lab, cases }: Evidence,
+  candidate: Candidate,
+): Generator<Scenario | null> {
   const failing = cases.filter((one) => one.scenario.listed !== null && isWrong(one));
-  const draws = new Draws({ hi: 0, lo: hashOf(keyOf(candidate)) });
+  const draws = new Draws({ hi: 0, lo: hashOf(candidateKey(candidate)) });
   const known = new Set<string>();
   for (let i = 0; i < DRAWN; i++) {
     if (i % DRAWS_PER_SLICE === DRAWS_PER_SLICE - 1) yield null;
@@ -41,8 +44,8 @@ function* drawnFor({ lab, cases }: Evidence, candidate: Candidate): Generator<Sc
     const parameters =
       failing.length === 0 || i % 4 === 0
         ? random
-        : varied(lab, draws.pick(failing).scenario, random, draws);
-    const scenario = legalScenario(lab, parameters);
+        : varyScenario(lab, draws.pick(failing).scenario, random, draws);
+    const scenario = tryScenario(lab, parameters);
     if (scenario === null || scenario.listed !== null || known.has(scenario.flags)) continue;
     if (scenario.steps === 0 || scenario.steps > STEPS) continue;
     known.add(scenario.flags);
@@ -51,7 +54,7 @@ function* drawnFor({ lab, cases }: Evidence, candidate: Candidate): Generator<Sc
 }
 
 /** Varies a scenario: another seed, and usually another change. */
-function varied(
+function varyScenario(
   lab: Lab,
   { query }: Scenario,
   other: ReadonlyMap<string, string>,
@@ -64,7 +67,8 @@ function varied(
     const text = parameters.get(name);
     if (parameter.type.name === "u64") parameters.set(name, draws.u64());
     else if (isOnlySeed || draws.below(3) > 0) continue;
-    else if (text !== undefined && isNumber(parameter)) parameters.set(name, near(text, draws));
+    else if (text !== undefined && isNumber(parameter))
+      parameters.set(name, drawNearbyNumber(text, draws));
     else if (other.has(name)) parameters.set(name, other.get(name) as string);
   }
   return parameters;
@@ -75,7 +79,7 @@ function isNumber({ type }: Parameter<unknown>): boolean {
 }
 
 /** A similar number: one more or less, or a difference of up to one half. */
-function near(text: string, draws: Draws): string {
+function drawNearbyNumber(text: string, draws: Draws): string {
   const value = Number(text);
   const half = Math.floor(value / 2);
   return String(draws.pick([value + 1, Math.max(0, value - 1), draws.between(half, value + half)]));
@@ -90,7 +94,7 @@ function hashOf(text: string): number {
 }
 
 /** Counts the observations that a candidate has predicted. */
-export async function predictionsOf(
+export async function countPredictions(
   evidence: Evidence,
   candidate: Candidate,
   runContext?: RunContext,
@@ -104,7 +108,7 @@ export async function predictionsOf(
   );
   let [runs, wrong] = [0, 0];
   if (fresh.size === 0) return { runs, wrong };
-  for (const scenario of drawnFor(evidence, candidate)) {
+  for (const scenario of drawScenarios(evidence, candidate)) {
     if (scenario === null) await runContext?.pause();
     const seen = scenario === null ? undefined : fresh.get(scenario.flags);
     if (seen === undefined) continue;
@@ -138,7 +142,7 @@ export async function freshScenarios(
   // If the bug only shows in long runs, these short scenarios wouldn't show it.
   const failing = evidence.cases.filter(isWrong);
   if (failing.every(({ scenario }) => scenario.steps > STEPS)) return [];
-  const predicted = await predictionsOf(evidence, first, runContext);
+  const predicted = await countPredictions(evidence, first, runContext);
   const missing = (what: keyof Predictions): number =>
     Math.max(0, TO_PREDICT[what] - predicted[what]);
   if (missing("runs") + missing("wrong") === 0) return [];
@@ -147,7 +151,7 @@ export async function freshScenarios(
   const drawn: Drawn[] = [];
   let remainingWork = work;
   let wrongs = 0;
-  for (const scenario of drawnFor(evidence, first)) {
+  for (const scenario of drawScenarios(evidence, first)) {
     const enough = wrongs >= missing("wrong") ? WEIGHED : MAX_WEIGHED;
     if (drawn.length >= enough || remainingWork <= 0) break;
     if (scenario === null) {
@@ -156,13 +160,13 @@ export async function freshScenarios(
     }
     if (seen.has(scenario.flags) || asked.has(scenario.flags)) continue;
     const startRight = () => scenario.start({ message_limit: MESSAGES });
-    const right = await runInSlices(outcomeOf(startRight, LOOKING), runContext);
+    const right = await runInSlices(hashRun(startRight, LOOKING), runContext);
     const outcome = (one: Candidate): Promise<number | null> => {
       remainingWork -= scenario.steps;
       const parts = one.map(({ part }) => part);
       const start = () =>
         runs.start(parts, scenario, { message_limit: MESSAGES, fuel: LIMITS.fresh_fuel });
-      return runInSlices(outcomeOf(start, LOOKING), runContext);
+      return runInSlices(hashRun(start, LOOKING), runContext);
     };
     const own = await outcome(first);
     await runContext?.pause();

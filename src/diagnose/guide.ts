@@ -1,4 +1,4 @@
-import { mixed } from "../base/bytes.ts";
+import { mixHash } from "../base/bytes.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex, textSha256 } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
@@ -6,13 +6,13 @@ import type { StateKind } from "../labs/digests/search.ts";
 import { StateHashes, stateSha256 } from "../labs/digests/state_hashes.ts";
 import { advance, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../labs/mutations/run.ts";
+import { isRunAborted } from "../labs/mutations/run.ts";
 import {
   type ChangedPart,
   type ChangedRuns,
-  isWriting,
-  limitedBy,
+  isEncodingChange,
   PATIENT,
+  scaledLimits,
 } from "./changed_runs.ts";
 import { type CaseEvidence, isWrong } from "./evidence.ts";
 
@@ -96,7 +96,7 @@ export class Guide {
 
   /** Uses high limits, because a wrong program may send many more messages. Runs that differ are abandoned long before the limit. */
   private start(parts: readonly ChangedPart[]): Run {
-    return this.runs.start(parts, this.scenario, limitedBy(this.work, PATIENT));
+    return this.runs.start(parts, this.scenario, scaledLimits(this.work, PATIENT));
   }
 
   /** Compares a run with these changes up to the first state that differs. */
@@ -132,7 +132,7 @@ export class Guide {
     const found: ChangedPart[] = [];
     let [run, units]: [Run | null, number] = [null, 0];
     try {
-      const behaviourChanges = parts.filter((part) => !isWriting(part));
+      const behaviourChanges = parts.filter((part) => !isEncodingChange(part));
       run = this.start(behaviourChanges);
       if (!(await this.advanceTo(run, checkpoint))) return [];
       const encode = (encodingChange: ChangedPart | null): Uint8Array => {
@@ -150,7 +150,7 @@ export class Guide {
         if ((await sha256Hex(state)) === checkpoint.sha256) found.push(encodingChange);
       }
     } catch (error) {
-      if (!isEnded(error)) throw error;
+      if (!isRunAborted(error)) throw error;
     } finally {
       await this.end(run, units);
     }
@@ -199,7 +199,7 @@ export class Guide {
       return { agreeing, total, step: null };
     } catch (error) {
       // The simulated run crashed or hung, but the program did neither.
-      if (isEnded(error)) {
+      if (isRunAborted(error)) {
         return divergedAt(run?.step_index ?? 0);
       }
       throw error;
@@ -259,7 +259,7 @@ const fingerprints = new WeakMap<Uint8Array, number>();
 function fingerprint(state: Uint8Array): number {
   const known = fingerprints.get(state);
   if (known !== undefined) return known;
-  const hash = mixed(0x811c9dc5 ^ state.length, state);
+  const hash = mixHash(0x811c9dc5 ^ state.length, state);
   fingerprints.set(state, hash);
   return hash;
 }

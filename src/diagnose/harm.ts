@@ -38,7 +38,7 @@ export async function harmOfBug(
   for (const scenario of [own, ...harmfulScenarios(own.lab, bug)]) {
     if (budget.work < 0) break;
     const [{ simulated }] = await changedScenarios(scenario, bug);
-    const violation = await runInSlices(firstViolation(simulated, budget), runContext);
+    const violation = await runInSlices(findFirstViolation(simulated, budget), runContext);
     if (violation === null) continue;
     const { listed, query } = scenario;
     return { scenario: listed?.id ?? null, query, isHere: scenario === own, ...violation };
@@ -46,7 +46,7 @@ export async function harmOfBug(
   return null;
 }
 
-function* firstViolation(
+function* findFirstViolation(
   scenario: Scenario,
   budget: { work: number },
 ): Work<InvariantViolation | null> {

@@ -4,7 +4,7 @@ import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import type { MutationClass, Mutations } from "../labs/mutations/index.ts";
 import type { Misreading } from "../labs/parts/bug.ts";
 import { type Bug, variantsOf } from "../labs/parts/bug.ts";
-import { isOtherDump, letterOf } from "../labs/parts/mutation_table.ts";
+import { isWrongDumpLetter, letterOf } from "../labs/parts/mutation_table.ts";
 import { type ParameterChange, parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
 import {
@@ -82,7 +82,7 @@ const hypothesesByLab = new WeakMap<Lab, Hypotheses>();
 export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
   const runs = await ChangedRuns.of(lab);
   const classes = (await runs.mutations?.classes()) ?? [];
-  const hypotheses = hypothesesByLab.get(lab) ?? make(runs, classes);
+  const hypotheses = hypothesesByLab.get(lab) ?? buildHypotheses(runs, classes);
   hypothesesByLab.set(lab, hypotheses);
   return hypotheses;
 }
@@ -91,14 +91,14 @@ export async function hypothesesOf(lab: Lab): Promise<Hypotheses> {
  * The hypotheses to combine when no single one explains a program. Includes transport bugs that may occur inside a program, before
  * it hashes. Omits mutations that duplicate a known bug.
  */
-export async function layoutMutationsOf(
+export async function combinableHypotheses(
   lab: Lab,
   timer_fits: readonly string[] = [],
 ): Promise<readonly Hypothesis[]> {
   const runs = await ChangedRuns.of(lab);
   const { bugs, changes } = await hypothesesOf(lab);
   const carrying = PROGRAM_TRANSPORT_BUGS.map((transportBug) =>
-    hypothesis(
+    createHypothesis(
       runs,
       `bug:${transportBug.id}`,
       { of: "carrying", transportBug },
@@ -114,10 +114,10 @@ export async function timerHypotheses(lab: Lab, ids: readonly string[]): Promise
   const runs = await ChangedRuns.of(lab);
   return [...new Set(ids)]
     .flatMap((id) => lab.timer_constants?.misreading(id) ?? [])
-    .map((one) => misread(runs, one));
+    .map((one) => misreadingHypothesis(runs, one));
 }
 
-function make(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
+function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses {
   const { lab, mutations } = runs;
   const simulation = classes
     // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
@@ -127,16 +127,16 @@ function make(runs: ChangedRuns, classes: readonly MutationClass[]): Hypotheses 
   return {
     bugs: lab.bugs.filter((bug) => bug.is_observable).flatMap((bug) => bugVariantsOf(runs, bug)),
     changes: [
-      ...parameterChangesOf(lab.parameters).map((one) => parameterChange(runs, one)),
-      ...layoutChangesOf(lab).map((one) => layoutChange(runs, one)),
-      ...(lab.misreadings ?? []).map((one) => misread(runs, one)),
+      ...parameterChangesOf(lab.parameters).map((one) => parameterHypothesis(runs, one)),
+      ...layoutChangesOf(lab).map((one) => layoutHypothesis(runs, one)),
+      ...(lab.misreadings ?? []).map((one) => misreadingHypothesis(runs, one)),
       ...simulation,
     ],
   };
 }
 
 /** A known bug, or one mutation. */
-function hypothesis(
+function createHypothesis(
   runs: ChangedRuns,
   id: string,
   part: ChangedPart,
@@ -166,13 +166,18 @@ function startAlone(
 function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
   const of = bug.kind === "protocol" ? "rules" : "encoding";
   return variantsOf(bug).map((bugVariant) =>
-    hypothesis(runs, `bug:${bug.id}/${bugVariant.variant}`, { of, bugVariant }, { bugs: [bug] }),
+    createHypothesis(
+      runs,
+      `bug:${bug.id}/${bugVariant.variant}`,
+      { of, bugVariant },
+      { bugs: [bug] },
+    ),
   );
 }
 
-function layoutChange(runs: ChangedRuns, change: ByteChange): Hypothesis {
+function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
   const { id, kind, sentence } = change;
-  const made = hypothesis(
+  const made = createHypothesis(
     runs,
     `layout:${id}`,
     { of: "layout", change },
@@ -200,7 +205,7 @@ function layoutChange(runs: ChangedRuns, change: ByteChange): Hypothesis {
   };
 }
 
-function parameterChange(runs: ChangedRuns, change: ParameterChange): Hypothesis {
+function parameterHypothesis(runs: ChangedRuns, change: ParameterChange): Hypothesis {
   const { id, parameter, sentence } = change;
   const { lab } = runs;
   const reported: MutationDescription = {
@@ -213,13 +218,21 @@ function parameterChange(runs: ChangedRuns, change: ParameterChange): Hypothesis
     source: null,
     rule: null,
   };
-  return hypothesis(runs, `parameters:${id}`, { of: "parameters", change }, { change: reported });
+  return createHypothesis(
+    runs,
+    `parameters:${id}`,
+    { of: "parameters", change },
+    { change: reported },
+  );
 }
 
-function misread(runs: ChangedRuns, { id, sentence, where, section }: Misreading): Hypothesis {
+function misreadingHypothesis(
+  runs: ChangedRuns,
+  { id, sentence, where, section }: Misreading,
+): Hypothesis {
   const reported = { id, of: "misreading", sentence, where, section, word: where } as const;
   const change = { ...reported, source: null, rule: null };
-  return hypothesis(runs, `misreading:${id}`, { of: "misreading", id }, { change });
+  return createHypothesis(runs, `misreading:${id}`, { of: "misreading", id }, { change });
 }
 
 /** A class of equivalent mutations of the simulation. The first runs on behalf of the rest. */
@@ -265,7 +278,7 @@ class SimulationChange implements Hypothesis {
 
   precomputedOutcome(scenario: string): string | null {
     const letter = this.of.outcomeIn(scenario);
-    return letter !== null && isOtherDump(letter) ? "d" : letter;
+    return letter !== null && isWrongDumpLetter(letter) ? "d" : letter;
   }
 
   dumpLetterIn(scenario: string): string | null {

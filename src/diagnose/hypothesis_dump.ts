@@ -1,8 +1,8 @@
 import type { RunContext } from "../base/run_context.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { DEARER, isEnded } from "../labs/mutations/run.ts";
-import { type ChangedRunOptions, limitedBy } from "./changed_runs.ts";
+import { DEARER, isRunAborted } from "../labs/mutations/run.ts";
+import { type ChangedRunOptions, scaledLimits } from "./changed_runs.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** The assumed work of a run that fails within a step, for example in an endless loop. */
@@ -17,7 +17,7 @@ export async function dumpOfHypothesis(
   scenario: Scenario,
   right: Run,
   runContext: RunContext | undefined,
-  limits: ChangedRunOptions = limitedBy(workOf(right), 1),
+  limits: ChangedRunOptions = scaledLimits(workOf(right), 1),
 ): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
   const { part } = hypothesis;
   if (part.of === "layout") return { dump: right.dump(part.change), work: 0 };
@@ -40,7 +40,7 @@ export async function dumpOfHypothesis(
     }
     return { dump: run.dump(), work };
   } catch (error) {
-    if (!isEnded(error)) throw error;
+    if (!isRunAborted(error)) throw error;
     // Several failing runs may follow each other.
     if (shouldYield(UNITS_OF_A_FAILURE)) await runContext?.pause();
     return { dump: null, work };

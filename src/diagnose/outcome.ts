@@ -1,4 +1,4 @@
-import { mixed } from "../base/bytes.ts";
+import { mixHash } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
 import { unitsOfDump, type Work, YieldCounter } from "../base/work.ts";
 import type { Run } from "../labs/lab.ts";
@@ -9,7 +9,7 @@ import type { Hypothesis } from "./hypotheses.ts";
 export type Candidate = readonly Hypothesis[];
 
 /** Names a candidate, whatever the order of its changes. */
-export function keyOf(candidate: Candidate): string {
+export function candidateKey(candidate: Candidate): string {
   return candidate
     .map(({ id }) => id)
     .toSorted()
@@ -26,7 +26,7 @@ interface Looking {
 /**
  * A hash of a run's states. Different hashes mean different runs. Null if the run exceeds a limit or never ends.
  */
-export function* outcomeOf(
+export function* hashRun(
   start: () => Run,
   { every, max_bytes = Number.POSITIVE_INFINITY }: Looking,
 ): Work<number | null> {
@@ -44,10 +44,10 @@ export function* outcomeOf(
       const state = run.digestInput();
       if (state.length * run.steps > max_bytes) return null;
       if (state !== before && counter.shouldYieldAfter(unitsOfDump(state.length))) yield;
-      if (state !== before) hash = mixed(hash ^ run.step_index, state);
+      if (state !== before) hash = mixHash(hash ^ run.step_index, state);
       before = state;
     }
-    return mixed(hash, run.dump());
+    return mixHash(hash, run.dump());
   } catch (error) {
     if (error instanceof WorkLimitError) return null;
     if (error instanceof MutantEnded) return error.ending === "crash" ? -1 : null;

@@ -36,10 +36,10 @@ export async function withPartialCause(
     if (bug.kind === "transport") continue;
     for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
       // One state is much quicker to compare than all.
-      const first = await agreementOf(changed, [wrong], budget, runContext);
+      const first = await matchPrefix(changed, [wrong], budget, runContext);
       if (!first.isCutShort) tried.add(bug);
       if (first.until <= wrong.step) continue;
-      const all = await agreementOf(changed, states, budget, runContext);
+      const all = await matchPrefix(changed, states, budget, runContext);
       if (all.until > (best?.until ?? wrong.step)) best = { ...all, bug };
     }
   }
@@ -68,7 +68,7 @@ export async function withPartialCause(
   };
 }
 
-async function agreementOf(
+async function matchPrefix(
   scenario: Scenario,
   states: readonly SeenState[],
   budget: Budget,

@@ -1,7 +1,7 @@
 import { LIMITS } from "../base/limits.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
 import type { Form } from "../formats/pasted/form.ts";
-import { formOf, readPasted } from "../formats/pasted/read_pasted.ts";
+import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../formats/pasted/string_literal.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./corruption_bugs.ts";
@@ -16,9 +16,11 @@ const LABEL = /^[a-z][\w ]{0,40}[:=]? (?=\[)/i;
 const MIN_PRINTED_BYTES = 8;
 
 /** Decodes a dump that was printed as text. Yields each possible decoding, with the bug that prints that form. */
-export function* printedDumps(printed: string): Generator<Carried> {
+export function* decodePrintedDump(printed: string): Generator<Carried> {
   const text = printed.replace(PEM_MARKS, "").replace(LABEL, "");
-  for (const form of new Set(ENCODINGS.flatMap((encoding) => formOf(text, encoding) ?? []))) {
+  for (const form of new Set(
+    ENCODINGS.flatMap((encoding) => detectNotation(text, encoding) ?? []),
+  )) {
     const bytes = readPasted(text, form, LIMITS.diagnosed_dump_bytes);
     if (bytes instanceof Uint8Array && bytes.length >= MIN_PRINTED_BYTES) {
       yield { bug: bugOfForm(form, text), bytes };

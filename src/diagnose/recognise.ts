@@ -8,12 +8,17 @@ import { dumpParseError, endsEarly } from "../formats/dump/fields.ts";
 import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { runScenario, simulateInSlices } from "../labs/expected.ts";
 import type { Lab, Run } from "../labs/lab.ts";
-import { type LabEntry, labBegunIn, loadLabs, type Registry } from "../labs/lab_entry.ts";
+import { findLabByMagic, type LabEntry, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
-import { isPossible, lacksMost, type ShownValue, shownIn } from "./shown_parameters.ts";
+import {
+  fitsParameters,
+  inferParameters,
+  lacksOverHalf,
+  type ShownValue,
+} from "./shown_parameters.ts";
 import { scenarioBeforeText } from "./stray_text.ts";
-import { waysOf } from "./transport_corruption.ts";
+import { possibleCorruptions } from "./transport_corruption.ts";
 
 const CHUNK_BYTES = 4;
 /** Only this many bytes of a longer dump are compared. */
@@ -42,14 +47,14 @@ function chunkCount(bytes: number): number {
 }
 
 /** The share of chunks that two dumps have in common, at any offset: from 0 (none) to 1000 (all). */
-function likeness(a: DumpChunks, b: DumpChunks): number {
+function similarity(a: DumpChunks, b: DumpChunks): number {
   let common = 0;
   for (const [chunk, count] of a.counts) common += Math.min(count, b.counts.get(chunk) ?? 0);
   return inThousandths(common, a.total, b.total);
 }
 
 /** An upper bound on the similarity of dumps with `a` and `b` chunks. */
-function maxLikeness(a: number, b: number): number {
+function maxSimilarity(a: number, b: number): number {
   return inThousandths(Math.min(a, b), a, b);
 }
 
@@ -85,7 +90,7 @@ export interface Recognised {
 const MAGIC_BYTES_PER_MISMATCH = 4;
 
 /** The lab whose magic is most similar to a damaged one: reversed, or with a few wrong bytes. Null if that isn't clear. */
-function labMeantIn(registry: Registry, dump: Uint8Array): LabEntry | null {
+function labByClosestMagic(registry: Registry, dump: Uint8Array): LabEntry | null {
   const found = registry
     .flatMap((entry) => {
       const { magic } = entry;
@@ -107,7 +112,7 @@ function countMismatches(magic: string, dump: Uint8Array): number {
  * Finds the lab whose layout parses the dump once the magic is replaced. If several do, prefers the lab that expects the repaired
  * dump, then the closest magic. Null on a tie, or if none does.
  */
-async function labReadIn(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
+async function labByLayout(registry: Registry, dump: Uint8Array): Promise<Lab | null> {
   // The dump is copied for each lab, so skip large dumps.
   if (dump.length > LIMITS.diagnosed_dump_bytes) return null;
   const found: { readonly lab: Lab; readonly mismatches: number }[] = [];
@@ -133,15 +138,15 @@ export async function recognise(
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Recognised | null> {
-  const exact = labBegunIn(registry, dump);
-  if (exact !== null) return inLab(await exact.load(), dump, true, runContext);
-  for (const sent of await sentAs(dump, registry)) {
-    const entry = labBegunIn(registry, sent);
-    if (entry !== null) return inLab(await entry.load(), sent, true, runContext);
+  const exact = findLabByMagic(registry, dump);
+  if (exact !== null) return recogniseInLab(await exact.load(), dump, true, runContext);
+  for (const sent of await possibleOriginals(dump, registry)) {
+    const entry = findLabByMagic(registry, sent);
+    if (entry !== null) return recogniseInLab(await entry.load(), sent, true, runContext);
   }
-  const closest = labMeantIn(registry, dump);
-  const lab = closest === null ? await labReadIn(registry, dump) : await closest.load();
-  return lab && inLab(lab, dump, false, runContext);
+  const closest = labByClosestMagic(registry, dump);
+  const lab = closest === null ? await labByLayout(registry, dump) : await closest.load();
+  return lab && recogniseInLab(lab, dump, false, runContext);
 }
 
 /** Finds the scenario, in any lab, whose expected dump has this hash. */
@@ -150,14 +155,14 @@ export async function recogniseHash(
   registry: Registry,
 ): Promise<Recognised | null> {
   for (const lab of await loadLabs(registry)) {
-    const found = byExpectedHash(lab, sha256);
+    const found = recogniseByExpectedHash(lab, sha256);
     if (found !== null) return found;
   }
   return null;
 }
 
 /** Null if no listed scenario of the lab expects this hash. */
-function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
+function recogniseByExpectedHash(lab: Lab, sha256: string): Recognised | null {
   const scenario = listedScenarios(lab).find((one) => one.sha256 === sha256);
   if (scenario === undefined) return null;
   const found = { lab, is_certain: true, is_guess: false, shown: [] };
@@ -167,12 +172,14 @@ function byExpectedHash(lab: Lab, sha256: string): Recognised | null {
 }
 
 /** The possible originals of a dump that arrived as text or compressed. */
-async function sentAs(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
+async function possibleOriginals(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
   if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
-  return (await waysOf(arrived, registry)).flatMap((corruption) => corruption.restored ?? []);
+  return (await possibleCorruptions(arrived, registry)).flatMap(
+    (corruption) => corruption.restored ?? [],
+  );
 }
 
-async function inLab(
+async function recogniseInLab(
   lab: Lab,
   dump: Uint8Array,
   is_certain: boolean,
@@ -180,21 +187,21 @@ async function inLab(
 ): Promise<Recognised> {
   const sha256 = await sha256Hex(dump);
   const listed = listedScenarios(lab);
-  const shown = shownIn(lab, dump);
+  const shown = inferParameters(lab, dump);
   const found = { lab, is_certain, shown };
-  const byHash = byExpectedHash(lab, sha256);
+  const byHash = recogniseByExpectedHash(lab, sha256);
   if (byHash !== null) return { ...byHash, shown };
-  const possible = listed.filter((one) => isPossible(one, shown));
+  const possible = listed.filter((one) => fitsParameters(one, shown));
   const isTruncated = runContext?.diagnosis_work === undefined && endsEarly(lab.field_map, dump);
   const whole = isTruncated
-    ? await cutOffFrom(lab, possible, dump, runContext)
+    ? await scenarioByPrefix(lab, possible, dump, runContext)
     : await scenarioBeforeText(dump, listed);
   if (whole !== null) return { ...found, scenario: whole, is_right: false, is_guess: false };
   // A small budget allows none of the runs below.
   const indexed =
     runContext?.diagnosis_work === undefined
       ? null
-      : await byIndex(lab, possible, sha256, runContext);
+      : await recogniseByIndex(lab, possible, sha256, runContext);
   if (indexed !== null) return { ...found, ...indexed, is_right: false };
   const similar = await mostSimilar(lab, possible, dump, isTruncated ? null : shown, runContext);
   const fitting: SuiteScenario[] = [];
@@ -211,7 +218,7 @@ async function inLab(
       own.length <= 2 * dump.length && matchesExactly(own.subarray(0, dump.length));
     for (const fits of isTruncated ? [matchesExactly, matchesPrefix] : [matchesExactly]) {
       for (const one of tried)
-        if (await isGivenByBug(lab, one, fits, runContext)) fitting.push(one);
+        if (await isReproducedByBug(lab, one, fits, runContext)) fitting.push(one);
       if (fitting.length > 0) break;
     }
     if (fitting.length === 0 && possible.length > 0) {
@@ -231,7 +238,7 @@ async function inLab(
 }
 
 /** The scenarios for which the cause index has this hash; null if there are none. */
-async function byIndex(
+async function recogniseByIndex(
   lab: Lab,
   possible: readonly SuiteScenario[],
   sha256: string,
@@ -247,7 +254,7 @@ async function byIndex(
 }
 
 /** Whether any known bug gives a dump in this scenario that `fits` accepts. */
-async function isGivenByBug(
+async function isReproducedByBug(
   lab: Lab,
   listed: SuiteScenario,
   fits: (dump: Uint8Array) => boolean,
@@ -275,7 +282,7 @@ async function isGivenByBug(
 }
 
 /** The scenario whose expected dump begins with these bytes; null if there is none. */
-async function cutOffFrom(
+async function scenarioByPrefix(
   lab: Lab,
   scenarios: readonly SuiteScenario[],
   dump: Uint8Array,
@@ -313,7 +320,7 @@ async function mostSimilar(
   const candidates = scenarios
     .map((scenario) => {
       const total = chunkCount(Math.min(scenario.size_bytes, comparedBytes));
-      return { scenario, max: maxLikeness(given.total, total) + bonusOf(scenario) };
+      return { scenario, max: maxSimilarity(given.total, total) + bonusOf(scenario) };
     })
     .toSorted((a, b) => b.max - a.max);
   if (runContext?.diagnosis_work !== undefined)
@@ -322,10 +329,10 @@ async function mostSimilar(
   for (const { scenario, max } of candidates) {
     if (max <= (best[SIMILAR - 1]?.score ?? -1)) break;
     const right = await runInSlices(simulateInSlices(scenarioOfSuite(lab, scenario)), runContext);
-    if (shown !== null && lacksMost(shown, shownIn(lab, right))) continue;
+    if (shown !== null && lacksOverHalf(shown, inferParameters(lab, right))) continue;
     best.push({
       scenario,
-      score: likeness(given, chunksOf(right.subarray(0, comparedBytes))) + bonusOf(scenario),
+      score: similarity(given, chunksOf(right.subarray(0, comparedBytes))) + bonusOf(scenario),
     });
     best.sort((a, b) => b.score - a.score);
   }

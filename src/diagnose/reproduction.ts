@@ -5,12 +5,12 @@ import type { StateKind } from "../labs/digests/search.ts";
 import { StateHashes } from "../labs/digests/state_hashes.ts";
 import { runScenario, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../labs/mutations/run.ts";
+import { isRunAborted } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
-import { type ChangedRunOptions, limitedBy, MIN_RUNS, PATIENT } from "./changed_runs.ts";
-import { type CaseEvidence, type Evidence, isSuiteSeen, isWrong } from "./evidence.ts";
+import { type ChangedRunOptions, MIN_RUNS, PATIENT, scaledLimits } from "./changed_runs.ts";
+import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
-import { givesEvents, type Messages, type StartChanged } from "./surety.ts";
+import { type Messages, reproducesEvents, type StartChanged } from "./surety.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {
@@ -71,7 +71,7 @@ interface Weighed {
 }
 
 /** Tries every hypothesis of the lab on all evidence, at least one case of which must be wrong. */
-export async function reproducing(
+export async function reproduceEvidence(
   evidence: Evidence,
   options: ReproductionOptions = {},
 ): Promise<Reproduction> {
@@ -145,7 +145,7 @@ class Reproducer {
     const listed = byEvents.found.filter((one) => !timers.includes(one));
     return {
       ...byEvents,
-      ...(listed.length > 0 && isSuiteSeen(on) && { found: listed }),
+      ...(listed.length > 0 && coversAllSuites(on) && { found: listed }),
       on,
       tried: { bugs: tried.bugs.size, changes: tried.changes },
       left_out: this.leftOut,
@@ -189,13 +189,13 @@ class Reproducer {
   ): Promise<boolean | null> {
     for (const { seen, work } of cases) {
       const start: StartChanged = (scenario) =>
-        hypothesis.start(scenario, limitedBy(work, PATIENT));
+        hypothesis.start(scenario, scaledLimits(work, PATIENT));
       const key = `${hypothesis.id} events`;
       const isKnown = this.memory.get(seen)?.has(key) === true;
       if (!isKnown && this.work < OBSERVED * work) return null;
       const isReproduced = await this.memoise(seen, key, async () => {
         this.work -= OBSERVED * work;
-        return givesEvents(start, seen, this.runContext);
+        return reproducesEvents(start, seen, this.runContext);
       });
       if (!isReproduced) return false;
     }
@@ -269,7 +269,7 @@ class Reproducer {
     patience: number,
   ): Promise<boolean> {
     const first = firstWrong(seen);
-    const options = limitedBy(work, patience);
+    const options = scaledLimits(work, patience);
     for (const part of first === null ? [seen] : [first, seen]) {
       if (!(await this.matchesPart(hypothesis, part, options))) return false;
     }
@@ -288,7 +288,7 @@ class Reproducer {
       return run === null ? !isWrong(part) : await this.matchesHashes(run, part);
     } catch (error) {
       // The simulated run crashed or hung, but the program did neither.
-      if (isEnded(error)) return false;
+      if (isRunAborted(error)) return false;
       throw error;
     } finally {
       this.work -= run === null ? 0 : workOf(run);

@@ -2,15 +2,15 @@ import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { LeftOut } from "./budget.ts";
-import { type ChangedPart, ChangedRuns, isWriting } from "./changed_runs.ts";
+import { type ChangedPart, ChangedRuns, isEncodingChange } from "./changed_runs.ts";
 import type { CaseEvidence, Evidence } from "./evidence.ts";
 import type { Certainty, Predictions } from "./findings.ts";
-import { predictionsOf } from "./fresh.ts";
+import { countPredictions } from "./fresh.ts";
 import { type Agreement, Guide, type Profile, WorkLeft } from "./guide.ts";
-import { type Hypothesis, layoutMutationsOf } from "./hypotheses.ts";
-import { type Candidate, keyOf } from "./outcome.ts";
+import { combinableHypotheses, type Hypothesis } from "./hypotheses.ts";
+import { type Candidate, candidateKey } from "./outcome.ts";
 import { workOfRight } from "./reproduction.ts";
-import { givesEvents, type Messages, suretyOf } from "./surety.ts";
+import { certaintyOf, type Messages, reproducesEvents } from "./surety.ts";
 
 /** Changes that together reproduce every state that was seen. Each of them is needed. */
 export interface FoundSet {
@@ -68,7 +68,7 @@ const TRIED_IN = 2;
 const TELLING_STEPS = 8;
 
 /** Whether a scenario is long enough to tell sets apart. */
-export function isTelling({ steps }: Scenario): boolean {
+export function isInformative({ steps }: Scenario): boolean {
   return steps >= TELLING_STEPS;
 }
 
@@ -79,11 +79,11 @@ export function isTelling({ steps }: Scenario): boolean {
  * It misses two changes that only help together, unless one of them is in the encoding; three changes that all show in the first
  * state; and two changes of the same place in the source.
  */
-export async function severalGiving(
+export async function searchChangeSets(
   evidence: Evidence,
   options: SeveralOptions = {},
 ): Promise<Several> {
-  const singles = await layoutMutationsOf(evidence.lab, evidence.timer_fits);
+  const singles = await combinableHypotheses(evidence.lab, evidence.timer_fits);
   const runs = await ChangedRuns.of(evidence.lab);
   return new SetSearch(evidence, singles, runs, options).run();
 }
@@ -177,10 +177,10 @@ class SetSearch {
 
   private async foundSet(members: Candidate, is_alone: boolean): Promise<FoundSet> {
     const { evidence } = this;
-    const foretold = await predictionsOf(evidence, members, this.runContext);
+    const foretold = await countPredictions(evidence, members, this.runContext);
     const messages = await this.compareEvents(members);
     const left_out = [...this.untried, ...this.leftOut];
-    const certainty = suretyOf({ evidence, messages, is_alone, left_out, foretold });
+    const certainty = certaintyOf({ evidence, messages, is_alone, left_out, foretold });
     return { certainty, foretold, members };
   }
 
@@ -189,7 +189,7 @@ class SetSearch {
     const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
     for (const seen of listed) {
       const start = (scenario: Scenario) => this.runs.start(parts, scenario);
-      if (!(await givesEvents(start, seen, this.runContext))) return "other";
+      if (!(await reproducesEvents(start, seen, this.runContext))) return "other";
     }
     return listed.length === 0 ? "unseen" : "same";
   }
@@ -256,7 +256,7 @@ class SetSearch {
 
   /** Adds every mutation to a set in turn, and accepts the new sets that agree longer. */
   private async expand(node: Node): Promise<void> {
-    this.expanded.add(keyOf(node.members));
+    this.expanded.add(candidateKey(node.members));
     const accepted = new Set<Hypothesis>();
     for (const matcher of await this.unexplainedCases(node)) {
       const base = await matcher.profile(node.parts);
@@ -283,7 +283,7 @@ class SetSearch {
     if (matcher === undefined) return;
     const base = await matcher.profile(node.parts);
     const reached = this.reachedMutations(node, matcher, base);
-    const encodings = this.singles.filter(({ part }) => isWriting(part));
+    const encodings = this.singles.filter(({ part }) => isEncodingChange(part));
     for (const one of this.singles) {
       if (!this.isWorthTrying(node, one, matcher, reached)) continue;
       if (this.isSpent()) return;
@@ -347,7 +347,7 @@ class SetSearch {
 
   /** Scores a new set, and either queues it or notes that it reproduces everything. */
   private async accept(members: Candidate): Promise<void> {
-    const key = keyOf(members);
+    const key = candidateKey(members);
     if (this.seen.has(key)) return;
     this.seen.add(key);
     this.accepted++;
@@ -408,7 +408,7 @@ class SetSearch {
   private async findAlternatives({ members }: Node): Promise<void> {
     for (const member of members) {
       const rest = members.filter((one) => one !== member);
-      if (this.expanded.has(keyOf(rest))) continue;
+      if (this.expanded.has(candidateKey(rest))) continue;
       const node = nodeOf(rest);
       node.unexplainedCase = await this.firstUnexplainedCase(node.parts);
       if (node.unexplainedCase === null || this.isSpent()) return;
@@ -447,7 +447,7 @@ function costOf(matcher: Guide, { step }: Agreement): number {
   // Prefer cases with intermediate states, because they show where a run diverges.
   return (
     until * (hasIntermediateStates ? 1 : 8) +
-    (isTelling(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4)
+    (isInformative(scenario) ? 0 : Number.MAX_SAFE_INTEGER / 4)
   );
 }
 

@@ -14,7 +14,7 @@ export interface ShownValue {
 }
 
 /** Reads parameters of the run from its dump, even if the dump is cut off or malformed. */
-export function shownIn(
+export function inferParameters(
   { shown_parameters = [], parameters, field_map }: Lab,
   dump: Uint8Array,
 ): ShownValue[] {
@@ -24,7 +24,7 @@ export function shownIn(
     const { name, is_least } = one;
     const value =
       "prefix" in one
-        ? countIn(view, one.prefix)
+        ? countNumberedStrings(view, one.prefix)
         : isReadable
           ? view.getUint32(one.offset, true)
           : null;
@@ -34,7 +34,7 @@ export function shownIn(
 }
 
 /** One more than the highest number after `prefix` in any length-prefixed string; null if there is none. */
-function countIn(view: DataView, prefix: string): number | null {
+function countNumberedStrings(view: DataView, prefix: string): number | null {
   const isDigit = (at: number): boolean => {
     const digit = view.getUint8(at);
     return digit >= 0x30 && digit <= 0x39;
@@ -56,7 +56,10 @@ function countIn(view: DataView, prefix: string): number | null {
 }
 
 /** Whether a scenario fits the inferred parameters. A lower bound may be one too high, because a program may count from 1. */
-export function isPossible({ parameters }: SuiteScenario, shown: readonly ShownValue[]): boolean {
+export function fitsParameters(
+  { parameters }: SuiteScenario,
+  shown: readonly ShownValue[],
+): boolean {
   return shown.every(({ name, value, is_least }) => {
     const own = Number(parameters[name]);
     return is_least ? value <= own + 1 : value === own;
@@ -64,7 +67,7 @@ export function isPossible({ parameters }: SuiteScenario, shown: readonly ShownV
 }
 
 /** Whether a dump has less than half of the expected commands or keys. Programs seldom lose that many. */
-export function lacksMost(shown: readonly ShownValue[], right: readonly ShownValue[]): boolean {
+export function lacksOverHalf(shown: readonly ShownValue[], right: readonly ShownValue[]): boolean {
   return right.some(({ name, value, is_counted }) => {
     const own = shown.find((one) => one.name === name);
     return is_counted && own !== undefined && 2 * own.value < value;
@@ -72,7 +75,11 @@ export function lacksMost(shown: readonly ShownValue[], right: readonly ShownVal
 }
 
 /** Infers parameters from digests that cover `steps` steps and begin like those of `scenario`. */
-export function shownByDigests(lab: Lab, scenario: SuiteScenario, steps: number): ShownValue[] {
+export function inferParametersFromDigests(
+  lab: Lab,
+  scenario: SuiteScenario,
+  steps: number,
+): ShownValue[] {
   const isStepCount = (name: string): boolean =>
     lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);
   const same = (lab.shown_parameters ?? []).filter(({ is_least }) => !is_least);

@@ -9,26 +9,26 @@ const MEANINGLESS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
 const REPEATS = 10_000;
 
 /** Replaces values such as `undefined` and `NaN` with `?`: a program with integers and arrays can't have them. */
-function shown<T>(value: T): T;
-function shown(value: unknown): unknown {
+function sanitise<T>(value: T): T;
+function sanitise(value: unknown): unknown {
   if (value === undefined) return "?";
   if (typeof value === "number") return Number.isInteger(value) ? value : "?";
   if (typeof value === "string") return value.replace(MEANINGLESS, "?");
   if (value === null || typeof value !== "object") return value;
-  if (Array.isArray(value)) return value.map(shown);
+  if (Array.isArray(value)) return value.map(sanitise);
   const copy: Record<string, unknown> = { ...value };
-  for (const name in copy) copy[name] = shown(copy[name]);
+  for (const name in copy) copy[name] = sanitise(copy[name]);
   return copy;
 }
 
 /** A mutant may give a dump, and still crash or never end when its messages or logs are read. */
-function unreadable(error: unknown): unknown {
+function wrapMutantError(error: unknown): unknown {
   const message = "with this change, Assay's simulation crashes or takes too long";
   return error instanceof MutantEnded ? new Error(message, { cause: error }) : error;
 }
 
 /** Wraps a mutant's run so that its events and state are safe to display. Dumps are unchanged. */
-export function shownRun(run: Run): Run {
+export function displayableRun(run: Run): Run {
   return {
     steps: run.steps,
     get step_index() {
@@ -37,30 +37,31 @@ export function shownRun(run: Run): Run {
     get messages() {
       return run.messages;
     },
-    observe: (observer) => run.observe(observer && ((event) => observer(shown(event)))),
-    observeSends: (observer) => run.observeSends?.(observer && ((sent) => observer(shown(sent)))),
+    observe: (observer) => run.observe(observer && ((event) => observer(sanitise(event)))),
+    observeSends: (observer) =>
+      run.observeSends?.(observer && ((sent) => observer(sanitise(sent)))),
     step() {
       try {
         run.step();
       } catch (error) {
-        throw unreadable(error);
+        throw wrapMutantError(error);
       }
     },
     dump: (encoding) => run.dump(encoding),
     digestInput: (encoding) => run.digestInput(encoding),
     digestParts: (encoding) => run.digestParts(encoding),
-    scope: () => shown(run.scope()),
-    hidden: () => shown(run.hidden?.() ?? []),
+    scope: () => sanitise(run.scope()),
+    hidden: () => sanitise(run.hidden?.() ?? []),
     *log(node, last) {
       let [repeats, place] = [0, Infinity];
       try {
         for (const entry of run.log?.(node, last) ?? []) {
           if (!(entry.place < place) && ++repeats > REPEATS) throw new MutantEnded(new OutOfFuel());
           place = entry.place;
-          yield shown(entry);
+          yield sanitise(entry);
         }
       } catch (error) {
-        throw unreadable(error);
+        throw wrapMutantError(error);
       }
     },
     violations: () => run.violations(),

@@ -18,7 +18,7 @@ export interface SingleCauses {
 }
 
 /** Finds single causes by simulation. `isSubmitted` compares a dump with the submission, whose hash is `sha256`. */
-export function searchedCauses(
+export function searchCauses(
   suspects: Suspects,
   sha256: string,
   isSubmitted: (dump: Uint8Array) => Promise<boolean>,

@@ -1,6 +1,6 @@
 import type { RunContext } from "../base/run_context.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { isEnded } from "../labs/mutations/run.ts";
+import { isRunAborted } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
 import { eventsSha256 } from "./events/events_of_run.ts";
 import type { CaseEvidence } from "./evidence.ts";
@@ -15,7 +15,7 @@ export type Messages = "same" | "other" | "unseen";
 export type StartChanged = (scenario: Scenario) => Run | null;
 
 /** Whether a run with the cause gives the events of a case. True if none are known. */
-export async function givesEvents(
+export async function reproducesEvents(
   start: StartChanged,
   { scenario, events = null }: CaseEvidence,
   runContext: RunContext | undefined,
@@ -27,7 +27,7 @@ export async function givesEvents(
     return (await eventsSha256(scenario.lab, run, runContext)) === events;
   } catch (error) {
     // The simulated run crashed or hung, but the program did neither.
-    if (isEnded(error)) return false;
+    if (isRunAborted(error)) return false;
     throw error;
   } finally {
     run?.release?.();
@@ -45,7 +45,7 @@ export interface CertaintyInput {
 }
 
 /** Decides how certain a cause is. Exams and explanations share this function, so they agree. */
-export function suretyOf({
+export function certaintyOf({
   evidence,
   messages,
   is_alone,

@@ -60,7 +60,7 @@ export function takeSuspects(expected: Expected, work?: number): Suspects {
 }
 
 /** Caches the suspects for the next submission, for the lifetime of the expected dump. */
-export function giveBackSuspects(expected: Expected, suspects: Suspects): void {
+export function cacheSuspects(expected: Expected, suspects: Suspects): void {
   suspectsCache.set(expected, suspects);
 }
 

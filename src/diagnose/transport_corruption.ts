@@ -4,7 +4,7 @@ import { encodingOf, GivenText } from "../base/text/given_text.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { FORM, GZIP, POWERSHELL, REENCODED, STRAY_TEXT, TEXT_MODE } from "./corruption_bugs.ts";
-import { printedDumps } from "./printed_dump.ts";
+import { decodePrintedDump } from "./printed_dump.ts";
 import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 
 /** Recognises damage in transport by the received bytes, without knowing the expected dump. */
@@ -24,7 +24,7 @@ const REPLACEMENT = "\ufffd";
 const BYTE_ORDER_MARK = "\ufeff";
 
 /** The kinds of damage that are possible for these bytes. The magics of the `registry` show where a dump begins. */
-export async function waysOf(
+export async function possibleCorruptions(
   arrived: Uint8Array,
   registry?: Registry,
 ): Promise<TransportCorruption[]> {
@@ -47,21 +47,25 @@ export async function waysOf(
       corruptions.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
     }
   };
-  addRestored(GZIP, await inflated(arrived));
+  addRestored(GZIP, await gunzip(arrived));
   const isWide = encodingOf(arrived) !== "utf-8";
   if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return corruptions;
   const { text, isUnicode } = new GivenText(arrived);
   if (!isUnicode) return corruptions;
-  for (const { bug, bytes } of printedDumps(text)) addRestored(bug, bytes);
+  for (const { bug, bytes } of decodePrintedDump(text)) addRestored(bug, bytes);
   const given = { text, isWide };
-  const printed = isWide ? asPrinted(text) : null;
+  const printed = isWide ? toAsciiBytes(text) : null;
   corruptions.push({
     bug: POWERSHELL,
-    matches: (dump) => isPrinted(given, dump),
+    matches: (dump) => isPowerShellOutput(given, dump),
     restored: printed,
   });
   if (!isWide)
-    corruptions.push({ bug: REENCODED, matches: (dump) => isEncoded(given, dump), restored: null });
+    corruptions.push({
+      bug: REENCODED,
+      matches: (dump) => isReencoded(given, dump),
+      restored: null,
+    });
   return corruptions;
 }
 
@@ -124,7 +128,7 @@ interface ArrivedText {
 }
 
 /** Whether a text is the dump decoded with some code page: each byte from 0x80 on has its own character. */
-function isEncoded({ text }: ArrivedText, dump: Uint8Array): boolean {
+function isReencoded({ text }: ArrivedText, dump: Uint8Array): boolean {
   if (text.includes(REPLACEMENT)) return false;
   const characters = new CodePage();
   const isSame = dump.every((byte, i) => characters.has(byte, text.charCodeAt(i)));
@@ -132,7 +136,7 @@ function isEncoded({ text }: ArrivedText, dump: Uint8Array): boolean {
 }
 
 /** Whether a text is the dump as PowerShell prints it. Each line ends with CR LF, including the last one. */
-function isPrinted({ text, isWide }: ArrivedText, dump: Uint8Array): boolean {
+function isPowerShellOutput({ text, isWide }: ArrivedText, dump: Uint8Array): boolean {
   const characters = new CodePage();
   let at = 0;
   for (let i = 0; i < dump.length; i++) {
@@ -180,7 +184,7 @@ class CodePage {
 }
 
 /** Converts text to ASCII, with `?` for other characters. That is enough to recognise a dump. */
-function asPrinted(text: string): Uint8Array {
+function toAsciiBytes(text: string): Uint8Array {
   const characters = text.replaceAll("\r\n", "\n").replace(/[^\0-\x7f]/g, "?");
   return Uint8Array.from(characters, (character) => character.charCodeAt(0));
 }
@@ -190,7 +194,7 @@ function hasCharactersBeyondAscii(bytes: Uint8Array): boolean {
 }
 
 /** Decompresses a gzip file; null if it isn't one, or if the contents are too large for a diagnosis. */
-async function inflated(bytes: Uint8Array): Promise<Uint8Array | null> {
+async function gunzip(bytes: Uint8Array): Promise<Uint8Array | null> {
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return null;
   // Empty blocks take time and give nothing, so the input has a limit too. No compressor doubles a dump.
   if (bytes.length > 2 * LIMITS.diagnosed_dump_bytes) return null;

@@ -1,9 +1,9 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { releaseLarge } from "../base/memory.ts";
-import { replacedByByte, replacedBySequence, utf8Bytes } from "../base/utf8_bytes.ts";
+import { replaceInvalidBytes, replaceInvalidSequences, utf8Bytes } from "../base/utf8_bytes.ts";
 import type { Lab } from "../labs/lab.ts";
-import { type Bug, type BugWith, catalogued } from "../labs/parts/bug.ts";
-import { CORRUPTION_BUGS, POWERSHELL, recognised } from "./corruption_bugs.ts";
+import { type Bug, type BugWith, toCatalogueEntry } from "../labs/parts/bug.ts";
+import { CORRUPTION_BUGS, defineDetectedBug, POWERSHELL } from "./corruption_bugs.ts";
 
 /** Changes a correct dump as a transport bug does. Every lab has these bugs. */
 type Carry = (dump: Uint8Array) => Uint8Array;
@@ -95,7 +95,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
       "A dump decoded as text: String.from_utf8_lossy, Buffer.toString(), decode(errors='replace').",
     runbook: null,
     fix: "Keep the dump in a byte array from the writer to the output.",
-    variants: [replacedByByte, replacedBySequence],
+    variants: [replaceInvalidBytes, replaceInvalidSequences],
   },
   {
     id: "newline-translated",
@@ -149,7 +149,7 @@ const HASHED: readonly BugWith<HashInput>[] = [
   },
 ];
 
-export const TRUNCATED = recognised({
+export const TRUNCATED = defineDetectedBug({
   id: "truncated",
   title: "The dump was cut off",
   description: "The dump is right as far as it goes, but its end is missing.",
@@ -160,7 +160,7 @@ export const TRUNCATED = recognised({
   fix: "Flush and close the output, and check its errors. Check that the whole file was copied.",
 });
 
-export const EMPTY = recognised({
+export const EMPTY = defineDetectedBug({
   id: "empty",
   title: "Nothing was submitted",
   description: "The submission has no bytes.",
@@ -170,7 +170,7 @@ export const EMPTY = recognised({
   fix: "Look at the program's exit code and at the path of the file.",
 });
 
-export const WRONG_SCENARIO = recognised({
+export const WRONG_SCENARIO = defineDetectedBug({
   id: "wrong-scenario",
   title: "The dump of another scenario",
   description: "The submission is the right dump of another scenario of this lab.",
@@ -181,7 +181,7 @@ export const WRONG_SCENARIO = recognised({
   fix: "Run the program with the flags of this scenario, and see that it reads every one of them.",
 });
 
-export const WRONG_STEP = recognised({
+export const WRONG_STEP = defineDetectedBug({
   id: "wrong-step",
   title: "The state after another step",
   description: "The submission is the right dump of this scenario after another step.",
@@ -191,7 +191,7 @@ export const WRONG_STEP = recognised({
   fix: "Steps count from 0; the state after a step is the one when it has ended.",
 });
 
-export const WRONG_LAB = recognised({
+export const WRONG_LAB = defineDetectedBug({
   id: "wrong-lab",
   title: "The dump of another lab",
   description: "The submission is the right dump of another lab.",
@@ -201,8 +201,8 @@ export const WRONG_LAB = recognised({
   fix: "Name the lab whose magic it bears, with --lab or in the address.",
 });
 
-const carried = CARRIED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
-const hashingBugs = HASHED.map((bug) => ({ bug: catalogued("transport", bug), ...bug }));
+const carried = CARRIED.map((bug) => ({ bug: toCatalogueEntry("transport", bug), ...bug }));
+const hashingBugs = HASHED.map((bug) => ({ bug: toCatalogueEntry("transport", bug), ...bug }));
 
 export const HEX_TEXT = carried.find(({ id }) => id === "hex-text")?.bug as Bug;
 
@@ -250,7 +250,7 @@ export interface Carried {
  * Yields the dump as PowerShell 7 writes it on a UTF-8 console, on Windows and elsewhere: line ends are converted, and one is
  * appended. Skips results that differ only by the appended line end, because another bug covers them.
  */
-function* printedByPowerShell7(dump: Uint8Array): Generator<Uint8Array> {
+function* printLikePowerShell7(dump: Uint8Array): Generator<Uint8Array> {
   const text = new TextDecoder("utf-8", { fatal: false, ignoreBOM: true }).decode(dump);
   for (const end of ["\r\n", "\n"]) {
     const lines = text.replace(/\r\n|\n|\r/g, end);
@@ -260,7 +260,7 @@ function* printedByPowerShell7(dump: Uint8Array): Generator<Uint8Array> {
 
 /** Applies each transport bug to the dump, and yields the results that differ from it. `bytes` are valid only until the next iteration. */
 export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
-  for (const bytes of printedByPowerShell7(dump)) yield { bug: POWERSHELL, bytes };
+  for (const bytes of printLikePowerShell7(dump)) yield { bug: POWERSHELL, bytes };
   for (const { bug, variants } of carried) {
     for (const variant of variants) {
       const bytes = variant(dump);
@@ -272,7 +272,7 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
 }
 
 /** Yields the bytes that each hashing bug would hash instead of the dump. */
-export function* hashedInstead(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
+export function* applyHashingBugs(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
   for (const { bug, variants } of hashingBugs) {
     for (const variant of variants) yield { bug, bytes: variant(dump, sha256) };
   }

@@ -5,7 +5,7 @@ import type { Bug } from "../labs/parts/bug.ts";
 import type { Budget } from "./budget.ts";
 import type { Support } from "./findings.ts";
 import type { TransportCorruption } from "./transport_corruption.ts";
-import { carriedDumps, hashedInstead } from "./transports.ts";
+import { applyHashingBugs, carriedDumps } from "./transports.ts";
 
 /** Compares candidate dumps with a submitted dump or hash. */
 export interface Trial {
@@ -73,7 +73,7 @@ export class HashTrial implements Trial {
 
   async transportBugs(dump: Uint8Array): Promise<Bug[]> {
     const found: Bug[] = [];
-    for (const { bug, bytes } of hashedInstead(dump, await sha256(dump))) {
+    for (const { bug, bytes } of applyHashingBugs(dump, await sha256(dump))) {
       if (await this.matches(bytes)) found.push(bug);
     }
     for (const { bug, bytes } of carriedDumps(dump)) {

@@ -24,13 +24,13 @@ import {
 import { EqualBytes } from "./walk/equal_bytes.ts";
 import { type Finding, Findings } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
-import { NodeHashes, reasonToDiffer } from "./walk/node_hashes.ts";
-import { areKeysAbsent, ListPairer, type ListPairing, pairedByIndex } from "./walk/pair_lists.ts";
+import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
+import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
-import { isRising } from "./walk/pairing.ts";
-import { Kind, memberPlace, pathOf, type TreePosition } from "./walk/place.ts";
+import { isIncreasing } from "./walk/pairing.ts";
+import { Kind, memberPosition, pathOf, type TreePosition } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
-import { endOfParts, gapBefore, isCutShort, isOfBytes, leadOf, spanOf } from "./walk/spans.ts";
+import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
 import { Values } from "./walk/values.ts";
 
 /** Deeper nodes are reported as one changed value, to avoid a stack overflow. */
@@ -129,8 +129,8 @@ class Differ {
   private compare(given: Pair): Work<void> | null {
     const { expected, actual } = this;
     const { one, other, place, scope } = given;
-    const reason = reasonToDiffer(actual, other, scope);
-    if (reason !== null && reasonToDiffer(expected, one, scope) !== null) {
+    const reason = ignoreReason(actual, other, scope);
+    if (reason !== null && ignoreReason(expected, one, scope) !== null) {
       // Bit fields share their bytes with others.
       const isSame = this.areWholeBytes(given)
         ? this.haveSameScatteredBytes(one, other)
@@ -250,14 +250,14 @@ class Differ {
   private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
     for (let i = from; i < changed.length; i += 2) {
       if (this.counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) {
-        return inTurn(pause(), () => this.compareChanged(whole, changed, i));
+        return chainWork(pause(), () => this.compareChanged(whole, changed, i));
       }
       const one = changed[i] as number;
       const other = changed[i + 1] as number;
       const name = this.expected.name(one);
-      const place = memberPlace(whole.place, name, noRepeat, one, other);
+      const place = memberPosition(whole.place, name, noRepeat, one, other);
       const rest = this.compare({ one, other, place, scope: whole.scope.member(name) });
-      if (rest !== null) return inTurn(rest, () => this.compareChanged(whole, changed, i + 2));
+      if (rest !== null) return chainWork(rest, () => this.compareChanged(whole, changed, i + 2));
     }
     return null;
   }
@@ -265,10 +265,10 @@ class Differ {
   private *compareOtherMembers(pair: Pair, expected: Members, actual: Members): Work<void> {
     const { scope } = pair;
     const partners = yield* expected.partnersIn(actual, this.counter);
-    const paired = pairedMembers(pair, expected, actual, partners, !isRising(partners));
+    const paired = pairedMembers(pair, expected, actual, partners, !isIncreasing(partners));
     const counted =
       paired.isMoved && (yield* expected.withoutIgnored(partners, scope, this.counter));
-    const isReported = counted && !scope.isOnly && !isRising(counted);
+    const isReported = counted && !scope.isOnly && !isIncreasing(counted);
     const order = isReported
       ? this.addOrder(pair, { ...paired, partners: counted }, "members", null)
       : null;
@@ -301,7 +301,7 @@ class Differ {
       yield;
     const isTooLong = !isByIndex && lists.some(({ size }) => size > this.maxPaired);
     const pairing =
-      isByIndex || isTooLong ? pairedByIndex(lists) : yield* this.pairLists(lists, pair);
+      isByIndex || isTooLong ? pairByIndex(lists) : yield* this.pairLists(lists, pair);
     const { partners, isMoved, isGivenUp, ordered = partners } = pairing;
     const isKeyed =
       pairing.key !== null && (yield* areKeysAbsent(lists, partners, pairing.key, this.counter));
@@ -327,7 +327,7 @@ class Differ {
     const paired = { expected: inExpected, actual: inActual, partners, isMoved, locate };
     const of = this.expected.about?.(pair.one).hasEntries ? "entries" : "elements";
     const order =
-      isMoved && !isRising(ordered)
+      isMoved && !isIncreasing(ordered)
         ? this.addOrder(pair, { ...paired, partners: ordered }, of, key)
         : null;
     yield* this.compareParts(pair, paired, order);
@@ -352,8 +352,7 @@ class Differ {
   private *pairElements(lists: TwoLists, whole: Pair): Work<ListPairing> {
     const { scope } = whole;
     // The search would mistake the point where a limit cut a list for its real end.
-    if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key)
-      return pairedByIndex(lists);
+    if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key) return pairByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
     if (partnersOf !== undefined) {
       const nodesOf = (list: Elements) =>
@@ -363,7 +362,7 @@ class Differ {
     }
     const hasTolerance = this.selection.tolerance !== null;
     const found = yield* new ListPairer(lists, scope, hasTolerance, this.counter).pair();
-    return found.isMoved && isInOrder ? pairedByIndex(lists) : found;
+    return found.isMoved && isInOrder ? pairByIndex(lists) : found;
   }
 
   /** Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added. */
@@ -453,7 +452,7 @@ class Differ {
     };
     const about = tree.about?.(node);
     if (mayBeAbsent(tree, node, scope)) {
-      this.ignore(finding, reasonToDiffer(tree, node, scope) as string, scope);
+      this.ignore(finding, ignoreReason(tree, node, scope) as string, scope);
     } else if (about?.isDefault) this.addForm({ ...finding, form: VALUE_SPELLING });
     else if (!about?.isImplicit) this.findings.add(finding);
     else if (tree.shape(node) === "list") this.compareWithEmpty(finding, tree, node, scope);
@@ -465,7 +464,7 @@ class Differ {
     const scopeOf = (i: number) => scope.element(tree, list, i, parts[i] as number);
     if (!parts.every((part, i) => mayBeAbsent(tree, part, scopeOf(i)))) this.findings.add(finding);
     else if (parts[0] !== undefined) {
-      this.ignore(finding, reasonToDiffer(tree, parts[0], scopeOf(0)) as string, scopeOf(0));
+      this.ignore(finding, ignoreReason(tree, parts[0], scopeOf(0)) as string, scopeOf(0));
     }
   }
 
@@ -533,7 +532,7 @@ class Differ {
 
   private compareLead(pair: Pair): void {
     const { expected, actual } = this;
-    if (reasonToDiffer(actual, pair.other, pair.scope) !== null) return;
+    if (ignoreReason(actual, pair.other, pair.scope) !== null) return;
     const spanBefore = (tree: Tree, node: number) => ({
       start: leadOf(tree, node),
       end: tree.start(node),
@@ -624,11 +623,11 @@ class Differ {
 
   private areWholeBytes({ one, other }: Pair): boolean {
     const { expected, actual } = this;
-    return isOfBytes(expected, one) && isOfBytes(actual, other);
+    return isByteAligned(expected, one) && isByteAligned(actual, other);
   }
 }
 
-function* inTurn(first: Work<void>, then: () => Work<void> | null): Work<void> {
+function* chainWork(first: Work<void>, then: () => Work<void> | null): Work<void> {
   yield* first;
   yield* then() ?? [];
 }
@@ -651,7 +650,7 @@ function pairedMembers(
     const at = j < 0 ? i : j;
     const one = i < 0 ? NONE : (expected.parts[i] as number);
     const other = j < 0 ? NONE : (actual.parts[j] as number);
-    const place = memberPlace(above, members.name(at), () => members.repeat(at), one, other);
+    const place = memberPosition(above, members.name(at), () => members.repeat(at), one, other);
     return { place, scope: members.scope(at, scope) };
   };
   const all = ({ parts }: Members) => ({ parts, from: 0, size: parts.length });

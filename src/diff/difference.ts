@@ -127,7 +127,7 @@ export const NO_DIFF: Diff = {
 };
 
 /** The same diff with each path changed. */
-export function withPaths(diff: Diff, change: (path: Path) => Path): Diff {
+export function mapPaths(diff: Diff, change: (path: Path) => Path): Diff {
   const { differences, floats, tolerated } = diff;
   return {
     ...diff,

@@ -1,5 +1,5 @@
 import { areEqual, viewOf } from "../base/bytes.ts";
-import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "../base/text/given_text.ts";
+import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "../base/text/given_text.ts";
 
 /** The `--ignore` name that lets two texts differ in encoding or byte order mark. */
 export const TEXT_ENCODING = "text encoding";
@@ -31,17 +31,17 @@ export function contentsOf(files: Files, areTexts?: boolean): Contents {
     head: headOf(bytes),
     fileOffset: (at) => at,
   });
-  const read = areTexts === false ? null : textsOf(files, areTexts === true);
+  const read = areTexts === false ? null : decodeTexts(files, areTexts === true);
   return read ?? [binary(files[0]), binary(files[1])];
 }
 
-export function areSavedAlike([one, other]: Contents): boolean {
+export function haveSameEncoding([one, other]: Contents): boolean {
   return one.encoding === other.encoding && one.hasMark === other.hasMark;
 }
 
-function textsOf(files: Files, forceText: boolean): Contents | null {
+function decodeTexts(files: Files, forceText: boolean): Contents | null {
   const [one, other] = files.map(
-    (bytes) => wideText(bytes) ?? (forceText || isText(bytes) ? narrowText(bytes) : null),
+    (bytes) => decodeUtf16(bytes) ?? (forceText || isText(bytes) ? utf8Content(bytes) : null),
   );
   if (!one || !other) return null;
   if (forceText || one.encoding === "UTF-8" || other.encoding === "UTF-8") return [one, other];
@@ -55,8 +55,8 @@ function headOf(bytes: Uint8Array): Uint8Array {
   return bytes.subarray(0, ENCODING_BYTES);
 }
 
-function narrowText(bytes: Uint8Array): Content {
-  const hasMark = hasUtf8Mark(bytes);
+function utf8Content(bytes: Uint8Array): Content {
+  const hasMark = hasUtf8Bom(bytes);
   const mark = hasMark ? 3 : 0;
   return {
     bytes: bytes.subarray(mark),
@@ -68,7 +68,7 @@ function narrowText(bytes: Uint8Array): Content {
 }
 
 /** Only valid UTF-16 is read, so different files never give the same text. */
-function wideText(bytes: Uint8Array): Content | null {
+function decodeUtf16(bytes: Uint8Array): Content | null {
   const name = encodingOf(bytes);
   if (name === "utf-8") return null;
   let utf8: Uint8Array;
@@ -80,11 +80,11 @@ function wideText(bytes: Uint8Array): Content | null {
     return null;
   }
   if (!isText(utf8)) return null;
-  const { bytes: text, hasMark } = narrowText(utf8);
+  const { bytes: text, hasMark } = utf8Content(utf8);
   // Offsets are mostly requested in order, so resume counting from the previous one.
   let [counted, units] = [0, 0];
   const fileOffset = (at: number) => {
-    units += charactersOf(text.subarray(counted, at)) - charactersOf(text.subarray(at, counted));
+    units += utf16Length(text.subarray(counted, at)) - utf16Length(text.subarray(at, counted));
     counted = at;
     return 2 * (units + Number(hasMark));
   };
@@ -122,13 +122,13 @@ export function isText(bytes: Uint8Array): boolean {
 
 function nextControl(view: DataView, from: number): number {
   const end = view.byteLength;
-  let at = afterPlainWords(view, from, end);
+  let at = skipPrintableWords(view, from, end);
   while (at < end && view.getUint8(at) >= 0x20) at++;
   return at;
 }
 
 /** Skips 4-byte words without control characters. Subtracting 0x20 sets a clear high bit only if a byte is below 0x20. */
-function afterPlainWords(view: DataView, from: number, end: number): number {
+function skipPrintableWords(view: DataView, from: number, end: number): number {
   let at = from;
   for (; at + 4 <= end; at += 4) {
     const word = view.getInt32(at, true);

@@ -291,7 +291,7 @@ class CsvTree implements Tree {
     );
     if (this.quotingOf(expected.node) !== actualTree.quotingOf(actual.node))
       forms.push(VALUE_SPELLING);
-    if (endsOf(one) !== endsOf(other)) forms.push(LINE_ENDS);
+    if (lineEndSignature(one) !== lineEndSignature(other)) forms.push(LINE_ENDS);
     return [...new Set(forms)];
   }
 
@@ -379,7 +379,7 @@ function unquoted(cell: Uint8Array): Uint8Array {
 }
 
 /** Encodes the line ends as digits: 1 for LF, 2 for CRLF, 0 for a final CR. */
-function endsOf(bytes: Uint8Array): string {
+function lineEndSignature(bytes: Uint8Array): string {
   let ends = "";
   for (let at = bytes.indexOf(LINE_FEED); at >= 0; at = bytes.indexOf(LINE_FEED, at + 1)) {
     ends += bytes[at - 1] === RETURN ? 2 : 1;

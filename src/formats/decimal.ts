@@ -1,4 +1,4 @@
-import { charactersOf } from "../base/text/byte_characters.ts";
+import { byteString } from "../base/text/byte_characters.ts";
 import type { ValueSink } from "./tree.ts";
 
 const [PLUS, MINUS, POINT, ZERO, E] = [0x2b, 0x2d, 0x2e, 0x30, 0x65] as const;
@@ -28,12 +28,12 @@ export function writeDecimal(
   if (end === point + 1 || Number.isNaN(power)) return false;
   const isInteger = point === until;
   if (into.wantsNumbers && power === 0 && end - first <= EXACT_DIGITS) {
-    const value = shortValue(bytes, first, point, end);
+    const value = parseShortDecimal(bytes, first, point, end);
     into.number(first > start ? -value : value, isInteger ? "integer" : "f8");
     return true;
   }
   if (into.wantsNumbers) {
-    const text = charactersOf(bytes, start, until);
+    const text = byteString(bytes, start, until);
     const value = Number(text);
     if (Number.isFinite(value)) {
       if (!isInteger) into.number(value, "f8");
@@ -55,7 +55,7 @@ export function writeDecimal(
 }
 
 /** Parses without creating a string. The digits and the power of ten are both exact, so the division rounds as `Number` does. */
-function shortValue(bytes: Uint8Array, first: number, point: number, end: number): number {
+function parseShortDecimal(bytes: Uint8Array, first: number, point: number, end: number): number {
   let digits = 0;
   let scale = 1;
   for (let at = first; at < end; at++) {

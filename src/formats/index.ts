@@ -146,7 +146,7 @@ export interface Kind {
 }
 
 /** Detects formats by `as` first, then by magic bytes, then by file names, and finally by content. */
-export function kindOfFiles(
+export function detectFormats(
   files: readonly [Uint8Array, Uint8Array],
   { as, fileNames }: { readonly as?: string | undefined; readonly fileNames?: readonly string[] },
 ): Kind {
@@ -160,7 +160,7 @@ export function kindOfFiles(
   function* rows() {
     if (!areTexts) return;
     const byExtension = FORMATS.filter(
-      (row) => as === undefined && isPromised(row, fileNames ?? []),
+      (row) => as === undefined && matchesExtension(row, fileNames ?? []),
     );
     yield* byExtension;
     for (const row of FORMATS) if (!byExtension.includes(row) && fits(row)) yield row;
@@ -169,7 +169,7 @@ export function kindOfFiles(
 }
 
 /** Whether any of the file names has an extension of this format. */
-export function isPromised(
+export function matchesExtension(
   { extensions }: FormatRow | BinaryRow,
   fileNames: readonly string[],
 ): boolean {
@@ -199,7 +199,7 @@ function candidatesFor(
     BINARY_FORMATS.filter(fits).map((row) => ({ row, sign }));
   return [
     ...by("magic", ({ magic, hasWeakMagic }) => !(hasWeakMagic && areTexts) && allFit(magic)),
-    ...by("name", (row) => isPromised(row, fileNames)),
+    ...by("name", (row) => matchesExtension(row, fileNames)),
     ...by("parsing", ({ trial }) => !areTexts && allFit(trial)),
   ];
 }

@@ -1,4 +1,4 @@
-import { ANY, isCertainElement, type Path, pathText } from "./path.ts";
+import { ANY, isSpecificElement, type Path, pathText } from "./path.ts";
 import type { Rule } from "./selection.ts";
 import type { Tree } from "./tree.ts";
 
@@ -10,14 +10,14 @@ const MAX_ELEMENTS = 8;
  * For a rule that matches nothing, suggests the shortest path that ends in the same names: `line[].t` for `t`, `["a.b"]` for `a.b`.
  * Returns null if there is none.
  */
-export function nearPath(trees: readonly Tree[], { text, path }: Rule): string | null {
+export function suggestPath(trees: readonly Tree[], { text, path }: Rule): string | null {
   const wanted = namesIn(path ?? []);
   for (const tree of trees) {
     const queue: [node: number, path: Path][] = [[tree.root, []]];
     for (const [node, at] of queue) {
       const isNear = wanted !== "" && `.${namesIn(at)}`.endsWith(`.${wanted}`);
       // A suggestion covers all elements, so it would be too broad for a rule that names a specific one.
-      if (isNear && pathText(at) !== text && !(path ?? []).some(isCertainElement))
+      if (isNear && pathText(at) !== text && !(path ?? []).some(isSpecificElement))
         return pathText(at);
       const shape = tree.shape(node);
       const parts = shape === "value" ? [] : tree.parts(node);

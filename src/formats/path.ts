@@ -20,7 +20,7 @@ export interface KeyStep {
 export const ALL_LINES: Step = { name: "line" };
 
 /** Marks the first step of a path in a file that is read line by line. */
-export function inLines(path: Path): Path {
+export function asLinePath(path: Path): Path {
   return path.length === 0 ? path : [ALL_LINES, ...path.slice(1)];
 }
 
@@ -35,12 +35,12 @@ export function pathText(path: Path): string {
 }
 
 /** Replaces each index or key in the path with the wildcard `[]`. */
-export function kindOf(path: Path): Path {
+export function wildcardPath(path: Path): Path {
   return path.map((step) => ("name" in step ? step : ANY));
 }
 
 /** Whether a step names one element, by its index or its key. */
-export function isCertainElement(step: Step): boolean {
+export function isSpecificElement(step: Step): boolean {
   return "index" in step || "key" in step;
 }
 

@@ -1,8 +1,8 @@
 import { type Work, YieldCounter } from "../base/work.ts";
 import {
   ANY,
-  isCertainElement,
   isSameStep,
+  isSpecificElement,
   type KeyStep,
   type Path,
   readPath,
@@ -90,7 +90,8 @@ export class Selection {
   ): Work<Rule[]> {
     const unmatched: Rule[] = [];
     for (const rule of this.only) {
-      if (!(yield* isInAny(trees, rule, this.root, counter, isInPacked))) unmatched.push(rule);
+      if (!(yield* matchesAnyTree(trees, rule, this.root, counter, isInPacked)))
+        unmatched.push(rule);
     }
     return unmatched;
   }
@@ -99,7 +100,7 @@ export class Selection {
   *absent(trees: readonly Tree[], counter = new YieldCounter()): Work<Rule[]> {
     const unmatched: Rule[] = [];
     for (const rule of this.ignored) {
-      if (!(yield* isInAny(trees, rule, null, counter))) unmatched.push(rule);
+      if (!(yield* matchesAnyTree(trees, rule, null, counter))) unmatched.push(rule);
     }
     return unmatched;
   }
@@ -154,7 +155,7 @@ export class Scope {
     this.steps = [...ignored, ...only].map(({ rest }) => rest[0] as Step);
     this.choosesIndexes = only.some(({ rest }) => "index" in (rest[0] as Step));
     this.namesRepeats = this.steps.some((step) => "repeat" in step);
-    this.namesElements = [...ignored, ...only].some(({ rest }) => rest.some(isCertainElement));
+    this.namesElements = [...ignored, ...only].some(({ rest }) => rest.some(isSpecificElement));
   }
 
   /** The scope of a member. A rule without a suffix such as `(2nd)` matches every member of that name. */
@@ -249,7 +250,7 @@ export function memberOf(tree: Tree, node: number, name: string): number {
 }
 
 /** Whether any tree has the rule's path. With a scope, excluded nodes don't count. */
-function* isInAny(
+function* matchesAnyTree(
   trees: readonly Tree[],
   rule: Rule,
   scope: Scope | null,

@@ -3,7 +3,7 @@ import { checkBisection } from "../diagnose/check/check_bisection.ts";
 import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
-import { type BisectAnswer, bisectAnswer } from "../report/runs/bisect_answer.ts";
+import { type BisectAnswer, bisectResponse } from "../report/runs/bisect_answer.ts";
 
 interface BisectContext {
   /** Maximum number of bytes to hash. */
@@ -21,5 +21,5 @@ export async function bisect(
   { byteLimit, runContext, origin = null }: BisectContext,
 ): Promise<BisectAnswer> {
   const findings = await checkBisection(scenario, known, of, byteLimit, runContext);
-  return bisectAnswer(findings, await versionsOf(scenario.lab), origin);
+  return bisectResponse(findings, await versionsOf(scenario.lab), origin);
 }

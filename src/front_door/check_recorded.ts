@@ -39,7 +39,7 @@ export async function checkRecorded(
     runContext,
   );
   const names = {
-    expected: expected.name ?? nameOfRight(testCase, expected),
+    expected: expected.name ?? expectedDumpName(testCase, expected),
     actual: name,
     layout: layout && { name: lab.id, sha256: layout_sha256 ?? "" },
   };
@@ -80,7 +80,7 @@ export function checkRecordedHash(
 ): Report {
   const isMatch = sha256 === expected.sha256;
   if (!isMatch && lab.ignored.length > 0) {
-    const detail = `this isn't the hash of the right dump, but ${mayDiffer(lab)}; send the dump itself`;
+    const detail = `this isn't the hash of the right dump, but ${describeIgnoredFields(lab)}; send the dump itself`;
     throw new Problem("invalid-parameters", [{ parameter: "sha256", detail }]);
   }
   return {
@@ -102,7 +102,7 @@ export function checkRecordedHash(
     unseen: null,
     versions: recordedVersions(lab),
     files: {
-      expected: nameOfRight(testCase, expected),
+      expected: expectedDumpName(testCase, expected),
       actual: "the hash",
       read_as: lab.layout === null ? "bytes" : "layout",
       doc: null,
@@ -114,12 +114,12 @@ export function checkRecordedHash(
   };
 }
 
-function nameOfRight({ name, expected }: RecordedCase, { provenance }: RightDump): string {
+function expectedDumpName({ name, expected }: RecordedCase, { provenance }: RightDump): string {
   return provenance === "recorded" ? (expected?.path ?? goldenFile(name)) : "the reference's dump";
 }
 
 /** `saved_at may differ`: a part of a sentence about the ignored fields. */
-export function mayDiffer({ ignored }: Pick<RecordedLab, "ignored">): string {
+export function describeIgnoredFields({ ignored }: Pick<RecordedLab, "ignored">): string {
   const shown = ignored.slice(0, 3).join(", ");
   return `${shown}${ignored.length > 3 ? " and others" : ""} may differ`;
 }

@@ -19,7 +19,7 @@ export function checkedFile(parameter: string, file: unknown): NamedFile {
     // A plain view, since Buffer's slice() doesn't copy.
     return { name, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) };
   }
-  throw refused(parameter, file, "a Uint8Array, a string, or { name, bytes }");
+  throw invalidArgument(parameter, file, "a Uint8Array, a string, or { name, bytes }");
 }
 
 /** Test runners may have their own Uint8Array, for which instanceof fails. */
@@ -28,7 +28,7 @@ function isBytes(value: unknown): value is Uint8Array {
 }
 
 export function checkedOptions(given: unknown): CompareOptions {
-  if (!isObject(given)) throw refused("options", given, "an object");
+  if (!isObject(given)) throw invalidArgument("options", given, "an object");
   const known: string[] = COMPARE_OPTIONS.map(({ name }) => name);
   for (const parameter of Object.keys(given)) {
     if (known.includes(parameter)) continue;
@@ -56,7 +56,7 @@ function checkedValue(option: CompareOption, value: unknown): OptionValue | unde
   if (kind === "file" && Array.isArray(value) && value.every(isNamedText)) {
     return value.map(({ name, text }) => ({ name, text }));
   }
-  throw refused(option.name, value, TYPES[kind]);
+  throw invalidArgument(option.name, value, TYPES[kind]);
 }
 
 function isString(value: unknown): value is string {
@@ -67,7 +67,7 @@ function isNamedText(value: unknown): value is { name: string; text: string } {
   return isObject(value) && isString(value["name"]) && isString(value["text"]);
 }
 
-export function refused(parameter: string, value: unknown, expected: string): Problem {
+export function invalidArgument(parameter: string, value: unknown, expected: string): Problem {
   const shown = typeof value === "string" ? JSON.stringify(value.slice(0, 80)) : shownValue(value);
   const detail = `${parameter} is ${shown}; expected ${expected}`;
   return new Problem("invalid-parameters", [{ parameter, detail }]);

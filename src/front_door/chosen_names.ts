@@ -1,10 +1,10 @@
 import type { RunContext } from "../base/run_context.ts";
-import { absentNames } from "../diff/files/compare_formats.ts";
+import { findAbsentNames } from "../diff/files/compare_formats.ts";
 import type { ByteSpan, CompareSettings, TwoFiles } from "../diff/files/files_findings.ts";
 import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/format_diff.ts";
-import { FORMAT_NAMES, kindOfFiles } from "../formats/index.ts";
+import { detectFormats, FORMAT_NAMES } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { unknownField } from "../formats/kaitai/naming/named_field.ts";
+import { describeUnknownField } from "../formats/kaitai/naming/named_field.ts";
 import { ENCODINGS, splitAs } from "../formats/pasted/encodings.ts";
 import { readPath } from "../formats/path.ts";
 import { readTolerance, TOLERANCE_FORMS, type Tolerance } from "../formats/tolerance.ts";
@@ -22,7 +22,7 @@ function refuse(option: Choice, text: string, issue: string): never {
  * Parses `ignore`, `only`, `tolerance` and `as`. Values to ignore are byte ranges (FROM..TO) or names. A name is a field of the
  * layout or, without a layout, a path in the files' format. Dumps of built-in labs only accept ranges. Throws an OptionError.
  */
-export function ignoringOf(
+export function parseCompareSettings(
   { ignore = [], only = [], tolerance = [], as }: Pick<CompareOptions, Choice | "tolerance" | "as">,
   namedBy: LayoutFile | Lab | null,
   hasFormat = true,
@@ -72,7 +72,7 @@ export async function haveFormat(
   parts: Pick<NamedParts, "as" | "fileNames" | "reader">,
   runContext?: RunContext,
 ): Promise<boolean> {
-  const { rows, binary } = kindOfFiles(files, parts);
+  const { rows, binary } = detectFormats(files, parts);
   if (!rows().next().done || binary[0]?.sign === "option") return true;
   if (binary.length === 0) return false;
   const { recognise } = await import("../diff/binary/recognise.ts");
@@ -108,7 +108,7 @@ function nameError(
   if (namedBy !== null && "field_map" in namedBy) {
     return `needs a layout: the fields of ${namedBy.id} can't be chosen by name; expected a layout${bytes}`;
   }
-  if (namedBy !== null) return unknownField(namedBy, text);
+  if (namedBy !== null) return describeUnknownField(namedBy, text);
   if (readPath(text) === null) return "is not a member name; expected one such as line[].gas";
   if (hasFormat) return null;
   return `needs a layout: a file is binary and its format is unknown, so its parts have no names; expected a layout, a format for --as${bytes}`;
@@ -142,7 +142,7 @@ export async function absentMembers(
   let only = names;
   for (const { bytes, name = "", linesBefore: line } of parts) {
     const start = line === undefined ? {} : { start: { line, offset: 0 } };
-    only = await absentNames(
+    only = await findAbsentNames(
       bytes,
       { ignoredPaths: [], only, fileNames: [name, name], ...start },
       runContext,

@@ -1,22 +1,28 @@
 import { areEqual } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
-import { isDumpOf, labOfDumps, labsApart } from "../diagnose/check/check_dumps.ts";
+import { differingLabs, isDumpOf, labOfDumps } from "../diagnose/check/check_dumps.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { mayBePasted } from "../formats/pasted/first_look.ts";
 import type { Lab } from "../labs/lab.ts";
-import { findLabIn, labBegunIn, type Registry } from "../labs/lab_entry.ts";
+import { findLabByMagic, findLabIn, type Registry } from "../labs/lab_entry.ts";
 import { describeDecoding } from "../report/files/files_summary.ts";
 import type { Report } from "../report/schema.ts";
-import { formatIn, haveFormat, ignoringOf, needsFormat, OnlyNames } from "./chosen_names.ts";
+import {
+  formatIn,
+  haveFormat,
+  needsFormat,
+  OnlyNames,
+  parseCompareSettings,
+} from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
 import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
 import type { ComparedPair } from "./compared_pair.ts";
-import { type DecodedFile, decodedFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
+import { type DecodedFile, decodeFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
 import { diffCommand } from "./diff_command.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
@@ -78,7 +84,7 @@ export class Comparer {
     }
     const { options: implied, reader } = await withProto(options, runContext);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();
-    const read = await layoutIn(options.layout ?? [], runContext);
+    const read = await loadLayout(options.layout ?? [], runContext);
     const layout = read && layoutSteps !== undefined ? { ...read, max_steps: layoutSteps } : read;
     // A command only names the main layout, and finds the imports itself.
     const main = options.layout?.filter(({ name }) => name === layout?.main.file);
@@ -115,7 +121,7 @@ export class Comparer {
     b: NamedFile,
     runContext = this.context.runContext,
   ): Promise<ComparedPair> {
-    const files = await decodedFiles([a, b], this.options.as, runContext);
+    const files = await decodeFiles([a, b], this.options.as, runContext);
     const compared = await this.compareDecoded(...files, runContext);
     const { report } = compared;
     if (files.some(({ form }) => form !== null)) {
@@ -168,14 +174,14 @@ export class Comparer {
         context.assay,
       );
       const files = { names, dumps, layout, settings: this.settings(options, hasFormat), command };
-      const found = await compareBytes(files, runContext).catch(refuseNothing);
+      const found = await compareBytes(files, runContext).catch(rethrowAsOptionError);
       await this.only.take(found.report, [a], runContext, found.findings.binary?.notes);
       // An explicit format bypasses the lab's layout, so the files may still fit it.
       const misfitLab =
         context.arePeers &&
         layout === null &&
         this.format === undefined &&
-        (this.lab ?? labBegunIn(context.registry, a.bytes));
+        (this.lab ?? findLabByMagic(context.registry, a.bytes));
       if (misfitLab) {
         found.report.files?.notes.push(
           `neither dump fits the built-in layout of ${misfitLab.id}; to name the fields, edit the layout that assay export writes`,
@@ -183,7 +189,7 @@ export class Comparer {
       }
       return { ...found, lab, ignored: ignore ?? [] };
     }
-    const { spans } = ignoringOf(options, lab);
+    const { spans } = parseCompareSettings(options, lab);
     const commandFor = (isSwapped: boolean) =>
       diffCommand(
         (isSwapped ? [b, a] : [a, b]).map(argumentOf),
@@ -197,7 +203,7 @@ export class Comparer {
       { names, dumps, spans, isOrdered, commandFor },
       runContext,
     );
-    const apart = this.lab === null ? labsApart(context.registry, dumps) : null;
+    const apart = this.lab === null ? differingLabs(context.registry, dumps) : null;
     if (apart !== null) {
       const note = `these are from two labs: ${a.name} from ${apart[0].id}, ${b.name} from ${apart[1].id}`;
       found.report.notes = [note, ...(found.report.notes ?? [])];
@@ -208,7 +214,7 @@ export class Comparer {
   /** Whether `name` can be ignored in these files. `lab` is the result of {@link labOf}. */
   canIgnore(name: string, lab: Lab | null, hasFormat: boolean): boolean {
     try {
-      ignoringOf({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);
+      parseCompareSettings({ ignore: [name], as: this.options.as }, lab ?? this.layout, hasFormat);
       return true;
     } catch (error) {
       if (error instanceof OptionError) return false;
@@ -223,10 +229,10 @@ export class Comparer {
 
   /** Compares two texts of any length, up to the first difference. */
   async compareLong(a: LongText, b: LongText): Promise<Report> {
-    const { compareLong, partsOfLong } = await import("./compare_long.ts");
+    const { compareLong, readBlocks: partsOfLong } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
     const report = await compareLong([a, b], this.settings(this.options, true), command).catch(
-      refuseNothing,
+      rethrowAsOptionError,
     );
     await this.only.take(report, partsOfLong(a));
     return report;
@@ -242,7 +248,10 @@ export class Comparer {
   private settings(options: CompareOptions, hasFormat: boolean): CompareSettings {
     const listed = options.details ? LIMITS.listed_details : this.context.listed;
     const { reader } = this;
-    const settings = { ...ignoringOf(options, this.layout, hasFormat), ...(reader && { reader }) };
+    const settings = {
+      ...parseCompareSettings(options, this.layout, hasFormat),
+      ...(reader && { reader }),
+    };
     return listed === undefined ? settings : { ...settings, listed };
   }
 }
@@ -263,16 +272,16 @@ function noteDecoding(report: Report, files: readonly DecodedFile[]): void {
 }
 
 /** Parses the layout, if any. The parser is imported on demand, because it is half of all comparison code. */
-async function layoutIn(
+async function loadLayout(
   files: readonly OptionFile[],
   runContext?: RunContext,
 ): Promise<LayoutFile | null> {
   if (files.length === 0) return null;
-  const { givenLayout } = await import("./given_layout.ts");
+  const { parseLayoutOption: givenLayout } = await import("./given_layout.ts");
   return runInSlices(givenLayout(files), runContext);
 }
 
-function refuseNothing(error: unknown): never {
+function rethrowAsOptionError(error: unknown): never {
   if (!(error instanceof NothingCompared)) throw error;
   throw new OptionError("only", null, `compares nothing: ${error.message}`);
 }

@@ -24,7 +24,7 @@ export async function compareBytes(
   { names, dumps, layout, settings, command }: ComparedBytes,
   runContext?: RunContext,
 ) {
-  const damage = await damageOf(dumps);
+  const damage = await detectDamage(dumps);
   // Compare a corrupted file as raw bytes: parsing it would report meaningless values.
   const { ignoredPaths: fields, only = [], as } = settings;
   const isAsText = FORMATS.some(({ name }) => name === as);
@@ -51,11 +51,11 @@ export async function compareBytes(
 const MAX_DAMAGED_BYTES = 256 * 1024;
 
 /** Finds a transport corruption that turns `expected` into exactly `actual`, or null. Skips text, which has its own checks. */
-async function damageOf([expected, actual]: TwoFiles): Promise<Bug | null> {
+async function detectDamage([expected, actual]: TwoFiles): Promise<Bug | null> {
   if (Math.max(expected.length, actual.length / 4) > MAX_DAMAGED_BYTES || isText(expected)) {
     return null;
   }
   if (areEqual(expected, actual)) return null;
-  const { damageBetween } = await import("../diagnose/damage.ts");
+  const { findTransportBug: damageBetween } = await import("../diagnose/damage.ts");
   return damageBetween(expected, actual);
 }

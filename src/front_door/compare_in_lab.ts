@@ -1,11 +1,11 @@
 import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { checkDumps, type GivenFindings, UnreadableDumps } from "../diagnose/check/check_dumps.ts";
-import { inGivenBytes, withoutSpans } from "../diff/files/compare_files.ts";
+import { maskIgnoredSpans, withOriginalBytes } from "../diff/files/compare_files.ts";
 import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
-import { reportOfGiven } from "../report/build.ts";
+import { reportOfTwoDumps } from "../report/build.ts";
 import type { Report } from "../report/schema.ts";
 
 interface LabDumps {
@@ -34,8 +34,8 @@ export async function compareInLab(
   });
   const { swapped } = whole;
   const [expected, actual] = swapped === null ? [a, b] : [b, a];
-  const { findings, ignored } = await apartFrom(spans, whole, runContext);
-  const report = reportOfGiven(findings, await versionsOf(lab), commandFor(swapped !== null));
+  const { findings, ignored } = await excludeSpans(spans, whole, runContext);
+  const report = reportOfTwoDumps(findings, await versionsOf(lab), commandFor(swapped !== null));
   if (swapped !== null && "parseError" in swapped) {
     report.notes = [
       `${a} does not read as a dump of ${lab.id} (${swapped.parseError}); ${b} is the expected side`,
@@ -61,15 +61,15 @@ export async function compareInLab(
 }
 
 /** Removes the differences within `spans` from the findings. Also returns the spans that had differences. */
-async function apartFrom(
+async function excludeSpans(
   spans: readonly ByteSpan[],
   whole: GivenFindings,
   runContext: RunContext | undefined,
 ) {
   const { lab, expected, actual, swapped } = whole;
-  const masked = withoutSpans([expected.bytes, actual.bytes], spans, 0);
+  const masked = maskIgnoredSpans([expected.bytes, actual.bytes], spans, 0);
   if (masked.differing.length === 0) return { findings: whole, ignored: [] };
   const rest = await checkDumps(lab, [expected.bytes, masked.actual], true, runContext);
-  const comparison = inGivenBytes(rest.comparison, 0, actual.bytes);
+  const comparison = withOriginalBytes(rest.comparison, 0, actual.bytes);
   return { findings: { ...rest, actual, swapped, comparison }, ignored: masked.differing };
 }

@@ -54,8 +54,8 @@ export async function compareLong(
     const comparer = new BlockComparer(files, settings, command);
     // Blocks overlap by one entry, so that the line before a wrong line is available as context.
     for (let shared: Block = [[], []]; ; ) {
-      const one = taken(expected, BLOCK_ENTRIES, BLOCK_BYTES);
-      const other = taken(actual, one.length || 1);
+      const one = takeEntries(expected, BLOCK_ENTRIES, BLOCK_BYTES);
+      const other = takeEntries(actual, one.length || 1);
       if (one.length + other.length === 0) break;
       const block = [
         [...shared[0], ...one],
@@ -63,8 +63,8 @@ export async function compareLong(
       ] as const;
       if (!(await comparer.agrees(block))) {
         return await comparer.reportOnFirst(block, [
-          [...block[0], ...taken(expected, ENTRIES_AFTER)],
-          [...block[1], ...taken(actual, ENTRIES_AFTER)],
+          [...block[0], ...takeEntries(expected, ENTRIES_AFTER)],
+          [...block[1], ...takeEntries(actual, ENTRIES_AFTER)],
         ]);
       }
       shared = [one.slice(-1), other.slice(-1)];
@@ -72,7 +72,7 @@ export async function compareLong(
     const { only = [] } = settings;
     if (
       comparer.hasSkippedBlock &&
-      (await absentMembers(only, partsOfLong(a))).length === only.length
+      (await absentMembers(only, readBlocks(a))).length === only.length
     ) {
       throw new NothingCompared(only);
     }
@@ -200,11 +200,11 @@ class BlockComparer {
 }
 
 /** Reads a long file one block at a time. */
-export function* partsOfLong(text: LongText): Generator<FilePart> {
+export function* readBlocks(text: LongText): Generator<FilePart> {
   const file = text.open();
   try {
     const entries = entriesOf(file);
-    const next = () => taken(entries, BLOCK_ENTRIES, BLOCK_BYTES);
+    const next = () => takeEntries(entries, BLOCK_ENTRIES, BLOCK_BYTES);
     for (let block = next(); block.length > 0; block = next()) {
       yield { bytes: bytesOf(block), linesBefore: block[0]?.line ?? 0 };
     }
@@ -224,7 +224,7 @@ function* entriesOf(file: TextLines): Generator<Entry, undefined> {
 }
 
 /** Reads up to `count` entries. Stops early once they exceed `bytes`. */
-function taken(
+function takeEntries(
   entries: Iterator<Entry, undefined>,
   count: number,
   bytes = 64 * BLOCK_BYTES,

@@ -28,13 +28,13 @@ export async function stateDifference(
   const { comparison, text } = await compareLabDumps([expected, actual], lab.layout, settings);
   if (comparison.verdict === "match") return null;
   if (text === null) return { kind: "values", only: [], line: null };
-  const found = ofTexts(text);
+  const found = classifyTextDiff(text);
   // A difference in the root value has no path that `only` could select.
   const absent = await absentMembers(found.only, [{ bytes: expected }, { bytes: actual }]);
   return absent.length === 0 ? found : { ...found, only: [] };
 }
 
-function ofTexts({ diff, places, contents }: FormatDiff): StateDifference {
+function classifyTextDiff({ diff, places, contents }: FormatDiff): StateDifference {
   const { differences, total } = diff;
   if (places === null) {
     const values = differences.filter(({ form }) => form === null);

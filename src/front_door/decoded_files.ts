@@ -32,7 +32,7 @@ export function isDecoding(as: string | undefined): boolean {
  * decoded that look encoded and aren't already in that format.
  * Throws a Problem with an item for each invalid text. Its parameter is `expected` for the first file, else `actual`.
  */
-export async function decodedFiles<const Files extends readonly NamedFile[]>(
+export async function decodeFiles<const Files extends readonly NamedFile[]>(
   files: Files,
   as: string | undefined,
   runContext?: RunContext,
@@ -68,7 +68,7 @@ async function decode(
     texts.push(textOf(file));
     if (runContext?.counter.shouldYieldAfter(file.bytes.length)) await runContext.pause();
   }
-  const forms = reader.formsOf(texts, encoding);
+  const forms = reader.detectNotations(texts, encoding);
   const decoded: DecodedFile[] = [];
   const printed: PrintedFile[] = [];
   const issues: { parameter: string; detail: string }[] = [];
@@ -93,14 +93,14 @@ async function decode(
       continue;
     }
     const { line, column, message } = bytes;
-    const own = reader.formOf(text);
+    const own = reader.detectNotation(text);
     const other = own !== null && own !== form && reader.readPasted(text, own, maxBytes);
     const advice = other instanceof Uint8Array ? `. It reads with --as ${own?.encodings[0]}` : "";
     refuse(`can't be read as ${form.name}: line ${line}, column ${column}: ${message}${advice}`);
   }
   const row = BINARY_FORMATS.find(({ name }) => name === as);
   if (row && printed.length > 0 && !files.some(({ isPasted }) => isPasted)) {
-    const { areOwnBytes } = await import("./own_bytes.ts");
+    const { areAlreadyBinary: areOwnBytes } = await import("./own_bytes.ts");
     if (await areOwnBytes(printed, row, runContext)) return files.map(undecoded);
   }
   if (issues.length > 0) throw new Problem("invalid-parameters", issues);

@@ -2,7 +2,7 @@ import { type ExplainOptions, explain as findCauses } from "../diagnose/explain/
 import type { Observation } from "../diagnose/explain/observations.ts";
 import type { Lab } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
-import { explainAnswer } from "../report/explain/explain_document.ts";
+import { explainResponse } from "../report/explain/explain_document.ts";
 import type { ExplainAnswer } from "../report/explain/explain_schema.ts";
 
 /** Finds the bug that explains all observations of a program, or the scenarios to run next. `origin` is the server URL, if any. */
@@ -12,5 +12,9 @@ export async function explain(
   options: ExplainOptions,
   origin: string | null = null,
 ): Promise<ExplainAnswer> {
-  return explainAnswer(await findCauses(lab, observations, options), await versionsOf(lab), origin);
+  return explainResponse(
+    await findCauses(lab, observations, options),
+    await versionsOf(lab),
+    origin,
+  );
 }

@@ -2,7 +2,7 @@ import { finished } from "../base/work.ts";
 import { stateBefore } from "../diagnose/check/check_events.ts";
 import { type Interval, intervalBefore } from "../diagnose/events/node_actions.ts";
 import { stateCauses } from "../diagnose/events/state_cause.ts";
-import { timerBehind } from "../diagnose/events/state_timer.ts";
+import { inferWrongTimer } from "../diagnose/events/state_timer.ts";
 import { actionsBefore } from "../diagnose/events/timer_cause.ts";
 import { wrongEvent } from "../diagnose/events/wrong_event.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
@@ -20,7 +20,10 @@ export type FieldTest = (field: string) => boolean;
  * Returns a predicate for the sender's fields that could explain a wrong message: its role or, if the wrong value is copied from its
  * state, all other fields. Null if no field in the dump could.
  */
-export function fieldBehind({ lab }: Scenario, first: EventDifferenceDocument): FieldTest | null {
+export function causeFieldFilter(
+  { lab }: Scenario,
+  first: EventDifferenceDocument,
+): FieldTest | null {
   const [wrong, [member]] = [wrongEvent(first), first.members];
   if (wrong["kind"] !== "sent" || first.timer !== null) return null;
   const [node, name] = [`nodes[${wrong["from"]}].`, member?.member.split(".")[1]];
@@ -48,7 +51,7 @@ export function reportOnField(report: Report, isCause: FieldTest): Report | null
 }
 
 /** The node's actions before an event that reveals state which isn't in the dump; null for other events. */
-export function intervalBehind(
+export function intervalBeforeEvent(
   scenario: Scenario,
   first: EventDifferenceDocument,
 ): Interval | null {
@@ -64,7 +67,7 @@ export function intervalBehind(
 }
 
 /** Collects context for the first wrong field: its node's state and actions in that step, and any timer that may be the cause. */
-export function behindState(
+export function findStateContext(
   scenario: Scenario,
   { first_divergence: first, after }: Report,
   mayBeTimer: boolean,
@@ -75,7 +78,9 @@ export function behindState(
   const of = { step: after, node: Number(node ?? 0), column };
   const { before: known, causes } = finished(stateCauses(scenario, of));
   const isUnchanged = String(first?.actual_value) === known;
-  const timer = mayBeTimer ? finished(timerBehind(scenario, { ...of, isUnchanged }, causes)) : null;
+  const timer = mayBeTimer
+    ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
+    : null;
   const untold = scenario.lab.event_rules.untold?.(scenario.values, after) ?? null;
   const columns = tracedColumns(scenario.lab.scope, "all");
   const own = scenario.parameters[scenario.lab.scope.row_name];

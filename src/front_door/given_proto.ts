@@ -15,7 +15,7 @@ import {
   type ProtoFile,
   parseWithImports,
 } from "../formats/binary/protobuf/proto_files.ts";
-import { protobufBy } from "../formats/binary/protobuf.ts";
+import { protobufFormat } from "../formats/binary/protobuf.ts";
 import type { OptionFile } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
@@ -29,30 +29,30 @@ export interface GivenProto {
 const LISTED = 20;
 
 /** Reads a .proto file with its imports, for files that hold the message `name`. Throws a Problem that names the wrong file or name. */
-export function* givenProto(
+export function* parseProtoOption(
   files: readonly OptionFile[],
   name: string | undefined,
   maxFields: number = LIMITS.proto_fields,
 ): Work<GivenProto> {
   try {
     for (const file of files) checkSize(file, maxFields);
-    const main = yield* mainOf(files);
+    const main = yield* findMainFile(files);
     const definitions = yield* parseWithImports(main, (path, from) => {
-      if (main.open === undefined) return fileAt(path, from, files);
+      if (main.open === undefined) return resolveImport(path, from, files);
       // Imports begin at a root, which is the main file's folder or one above it.
       const found = main.open(`/${path}`, from.name) ?? main.open(path, from.name);
       if (found !== null) checkSize(found, maxFields);
       return found;
     });
-    const message = chosen(messagesIn(definitions), main, name);
-    return { reader: protobufBy(declaredSchema(message, definitions)), main };
+    const message = findMessageType(messagesIn(definitions), main, name);
+    return { reader: protobufFormat(declaredSchema(message, definitions)), main };
   } catch (error) {
     if (!(error instanceof ProtoError)) throw error;
     throw new Problem("invalid-parameters", [{ parameter: "proto", detail: error.message }]);
   }
 }
 
-function* mainOf(files: readonly OptionFile[]): Work<OptionFile> {
+function* findMainFile(files: readonly OptionFile[]): Work<OptionFile> {
   if (new Set(files.map(({ name }) => name)).size < files.length) {
     throw new ProtoError(
       "two .proto files have the same name; expected the paths by which they are imported",
@@ -60,7 +60,7 @@ function* mainOf(files: readonly OptionFile[]): Work<OptionFile> {
   }
   const unimported = new Set<ProtoFile | null>(files);
   for (const file of files.length > 1 ? files : []) {
-    for (const path of importsOf(file)) unimported.delete(fileAt(path, file, files));
+    for (const path of importsOf(file)) unimported.delete(resolveImport(path, file, files));
     yield;
   }
   const [main, other] = files.filter((file) => unimported.has(file));
@@ -72,7 +72,11 @@ function* mainOf(files: readonly OptionFile[]): Work<OptionFile> {
 }
 
 /** Resolves an import among the supplied files. Also matches by suffix, because browsers and curl omit folders. */
-function fileAt(path: string, from: ProtoFile, files: readonly OptionFile[]): OptionFile | null {
+function resolveImport(
+  path: string,
+  from: ProtoFile,
+  files: readonly OptionFile[],
+): OptionFile | null {
   const others = files.filter((file) => file !== from);
   return (
     others.find(({ name }) => name === path) ??
@@ -82,7 +86,7 @@ function fileAt(path: string, from: ProtoFile, files: readonly OptionFile[]): Op
 }
 
 /** Finds a message type by name. The package and outer messages may be omitted if the rest is unambiguous. */
-function chosen(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
+function findMessageType(all: readonly Type[], main: ProtoFile, name: string | undefined): Type {
   const own = all.filter(({ filename }) => filename === main.name);
   const messages = new Set<unknown>(all);
   const ending = `.${name?.replace(/^\./, "")}`;

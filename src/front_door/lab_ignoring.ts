@@ -2,28 +2,28 @@ import { Problem } from "../base/errors.ts";
 import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { CONFIG_FILE, LabFileError } from "../diagnose/recorded/lab_files.ts";
-import { goldenOf, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
+import { type RecordedLab, readGoldenDump } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareOptions } from "../diff/compare_options.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import { absentMembers, ignoringOf } from "./chosen_names.ts";
+import { absentMembers, parseCompareSettings } from "./chosen_names.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
 
 /** The comparison settings from a lab's own options. Throws a LabFileError if they are invalid. */
-export async function labIgnoring(
+export async function labSettings(
   lab: RecordedLab,
   runContext?: RunContext,
 ): Promise<CompareSettings> {
   try {
-    return await ignoringWith(lab, {}, runContext);
+    return await labSettingsWith(lab, {}, runContext);
   } catch (error) {
     throw error instanceof Problem ? new LabFileError(`${CONFIG_FILE}: ${error.message}`) : error;
   }
 }
 
 /** Like {@link labSettings}, merged with the options `given` for one command. Throws a Problem if they are invalid. */
-export async function ignoringWith(
+export async function labSettingsWith(
   { layout, options: own }: RecordedLab,
   given: CompareOptions,
   runContext?: RunContext,
@@ -45,7 +45,7 @@ export async function ignoringWith(
   }
   const { options, reader } = await withProto(merged, runContext);
   return {
-    ...ignoringOf(options, layout),
+    ...parseCompareSettings(options, layout),
     ...(reader && { reader }),
     ...(own.details && { listed: LIMITS.listed_details }),
   };
@@ -62,12 +62,12 @@ function mergeOptions(own: CompareOptions, given: CompareOptions): CompareOption
 
 /** Throws a LabFileError if a lab's options can't be used. A mistyped name among several of `only` would hide differences. */
 export async function checkLabOptions(lab: RecordedLab): Promise<void> {
-  const { only = [] } = await labIgnoring(lab);
+  const { only = [] } = await labSettings(lab);
   if (lab.layout !== null || only.length < 2) return;
   let absent = only;
   for (const one of lab.cases.filter(({ isRejected }) => !isRejected)) {
     // A dump that is still to be recorded may have the name.
-    const golden = await goldenOf(lab, one).catch(() => null);
+    const golden = await readGoldenDump(lab, one).catch(() => null);
     if (golden === null) return;
     absent = await absentMembers(absent, [{ bytes: golden.dump, name: one.expected?.path ?? "" }]);
     if (absent.length === 0) return;

@@ -2,7 +2,7 @@ import { areEqual } from "../base/bytes.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { recognise } from "../diff/binary/recognise.ts";
 import { TOP } from "../formats/binary/node_table.ts";
-import { type BinaryRow, isPromised } from "../formats/index.ts";
+import { type BinaryRow, matchesExtension } from "../formats/index.ts";
 
 /** A file that looks like bytes encoded as text. `decoded` is null if decoding failed. */
 export interface PrintedFile {
@@ -12,7 +12,7 @@ export interface PrintedFile {
 }
 
 /** Whether files that look like hex or base64 are already in the binary format. For example, `cabc` is CBOR for "abc". */
-export async function areOwnBytes(
+export async function areAlreadyBinary(
   files: readonly PrintedFile[],
   row: BinaryRow,
   runContext?: RunContext,
@@ -25,7 +25,7 @@ export async function areOwnBytes(
   if (own === null) return false;
   // Almost any text parses as a sequence of small numbers, so a successful parse proves little.
   const areSingle = own.every(({ table }) => table.parts(TOP, 2).length === 1);
-  const areNamed = isPromised(
+  const areNamed = matchesExtension(
     row,
     files.map(({ name }) => name),
   );

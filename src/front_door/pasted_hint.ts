@@ -2,7 +2,7 @@ import { LIMITS } from "../base/limits.ts";
 import { DIGEST_BYTES } from "../diff/raw/digests.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
 import type { Form } from "../formats/pasted/form.ts";
-import { formOf, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
+import { detectNotation, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
 import { type BytesShown, describePastedHint } from "../report/files/pasted_words.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import type { NamedFile } from "./decoded_files.ts";
@@ -14,12 +14,12 @@ export async function pastedHint(
   files: readonly NamedFile[],
   compare: Compare,
 ): Promise<{ readonly hint: string; readonly suggested_as: string } | null> {
-  const [a, b] = files.map(decodedAlone);
+  const [a, b] = files.map(tryDecode);
   if (!a || !b) return null;
   const forms = [a, b].flatMap(({ form }) => form ?? []);
   const as = ENCODINGS.find((encoding) => forms.some((form) => form.encodings[0] === encoding));
   if (as === undefined) return null;
-  const shown = shownBy(await compare(a, b));
+  const shown = summariseComparison(await compare(a, b));
   if (shown.kind === "nothing" && !a.isEvident && !b.isEvident) return null;
   const hint = describePastedHint(
     forms.map(({ name }) => name),
@@ -30,11 +30,11 @@ export async function pastedHint(
 }
 
 /** Null for a text that can't be decoded. */
-function decodedAlone(file: NamedFile) {
+function tryDecode(file: NamedFile) {
   const text = textIn(file.bytes);
   if (text === null)
     return file.bytes.length === 0 ? null : { ...file, form: null, isEvident: false };
-  const form = formOf(text);
+  const form = detectNotation(text);
   const bytes = form && readPasted(text, form, LIMITS.hinted_text_bytes);
   if (form === null || !(bytes instanceof Uint8Array)) return null;
   return { ...file, bytes, form, isEvident: isEvident(text.trim(), form, bytes.length) };
@@ -53,7 +53,7 @@ function isEvident(text: string, form: Form, size: number): boolean {
   return form.name !== "hex" || /[a-fx]|\b0\d\b/i.test(text);
 }
 
-function shownBy(compared: ComparedPair): BytesShown {
+function summariseComparison(compared: ComparedPair): BytesShown {
   const { report } = compared;
   if (report.verdict === "match") return { kind: "same", size: report.expected.size_bytes };
   if (compared.lab !== null) return { kind: "format", format: `dumps of ${report.lab}`, report };

@@ -1,5 +1,5 @@
 import { checkEvents, type EventsOptions } from "../diagnose/check/check_events.ts";
-import { comparisonBy, type Feed } from "../diagnose/digests/feed.ts";
+import { type Feed, runComparator } from "../diagnose/digests/feed.ts";
 import { EventComparator } from "../diagnose/events/event_comparator.ts";
 import type { EventRange } from "../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../labs/lab.ts";
@@ -32,5 +32,5 @@ export async function eventsMatch(
   options: Pick<EventsOptions, "maxLines">,
 ): Promise<boolean> {
   const comparator = new EventComparator(scenario, range, options);
-  return (await comparisonBy(comparator, feed)).difference === null;
+  return (await runComparator(comparator, feed)).difference === null;
 }

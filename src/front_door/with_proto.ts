@@ -22,7 +22,7 @@ export async function withProto(
     const other = layout.length > 0 ? "a layout" : lab === undefined ? "another format" : "a lab";
     throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
   }
-  const { givenProto } = await import("./given_proto.ts");
+  const { parseProtoOption: givenProto } = await import("./given_proto.ts");
   const maxFields = runContext?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
   const { main, reader } = await runInSlices(givenProto(proto, message, maxFields), runContext);
   const { encoding } = splitAs(options.as);

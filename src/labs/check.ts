@@ -22,22 +22,22 @@ export function findLabIssues(lab: Lab): string[] {
     ...findSuiteIssues(lab.suites, lab.bugs),
     ...findScopeIssues(lab.scope),
     ...findEventIssues(lab.events),
-    ...repeatedIds("runbook row", lab.runbook),
-    ...repeatedIds("invariant", lab.invariants),
+    ...findDuplicateIds("runbook row", lab.runbook),
+    ...findDuplicateIds("invariant", lab.invariants),
     ...findDumpInvariantIssues(lab),
-    ...repeatedIds("bug", lab.bugs),
+    ...findDuplicateIds("bug", lab.bugs),
     ...findBugIssues(lab),
   ];
 }
 
-function repeated(what: string, ids: readonly string[]): string[] {
+function findDuplicates(what: string, ids: readonly string[]): string[] {
   const twice = ids.filter((id, i) => ids.indexOf(id) < i);
   return [...new Set(twice)].map((id) => `${what} ${id} is declared twice; expected it once`);
 }
 
-function repeatedIds(what: string, all: readonly { readonly id: string }[]): string[] {
+function findDuplicateIds(what: string, all: readonly { readonly id: string }[]): string[] {
   const ids = all.map(({ id }) => id);
-  return repeated(what, ids);
+  return findDuplicates(what, ids);
 }
 
 function findParameterIssues(declaration: Declaration): string[] {
@@ -65,7 +65,7 @@ function findParameterIssues(declaration: Declaration): string[] {
   });
   return [
     ...issues,
-    ...repeated(
+    ...findDuplicates(
       "flag",
       parameters.map(([, { flag }]) => flag),
     ),
@@ -86,7 +86,7 @@ function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string
         found.push(`scenario ${scenario} of suite ${id} has no hash of its digests`);
       }
     }
-    found.push(...repeatedIds("scenario", scenarios));
+    found.push(...findDuplicateIds("scenario", scenarios));
     for (const [bug, rows] of Object.entries(kills)) {
       const known = bugs.find((candidate) => candidate.id === bug);
       if (known === undefined) found.push(`suite ${id} knows the bug ${bug}, which is none`);
@@ -105,7 +105,11 @@ function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string
   });
   // Several suites may share a scenario; it must then be the same object.
   const scenarios = new Set(suites.flatMap((suite) => suite.scenarios));
-  return [...issues, ...repeatedIds("suite", suites), ...repeatedIds("scenario", [...scenarios])];
+  return [
+    ...issues,
+    ...findDuplicateIds("suite", suites),
+    ...findDuplicateIds("scenario", [...scenarios]),
+  ];
 }
 
 function findScopeIssues({
@@ -125,27 +129,27 @@ function findScopeIssues({
   return [
     ...issues,
     ...(row_name.trim() === "" ? ["the row_name of its scope is empty"] : []),
-    ...repeated(
+    ...findDuplicates(
       "column",
       [...columns, ...hidden].map(({ name }) => name),
     ),
-    ...repeated("message type", message_types),
+    ...findDuplicates("message type", message_types),
   ];
 }
 
 function findEventIssues(kinds: readonly EventKind[]): string[] {
   const issues = kinds.flatMap(({ kind, members }) => {
     const own = ["kind", "tick", "node", ...members.map(({ name }) => name)];
-    return repeated(`member of the event ${kind},`, own);
+    return findDuplicates(`member of the event ${kind},`, own);
   });
   const all = [...SHARED_EVENT_KINDS, ...kinds.map(({ kind }) => kind)];
-  return [...issues, ...repeated("kind of event", all)];
+  return [...issues, ...findDuplicates("kind of event", all)];
 }
 
 function findDumpInvariantIssues({ invariants, dump_invariants = [] }: Lab): string[] {
   const stated = new Map(invariants.map(({ id, statement }) => [id, statement]));
   return [
-    ...repeatedIds("invariant of a dump,", dump_invariants),
+    ...findDuplicateIds("invariant of a dump,", dump_invariants),
     ...dump_invariants
       .filter(({ id, statement }) => (stated.get(id) ?? statement) !== statement)
       .map(({ id }) => `invariant ${id} has another statement as an invariant of a dump`),

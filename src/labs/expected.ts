@@ -81,12 +81,12 @@ export function simulate(scenario: Scenario): Uint8Array {
  * Hashes a simulated dump. If one of the lab's suites has a hash for the scenario, the two must agree; a mismatch is reported as a
  * bug in Assay.
  */
-export async function seal(scenario: Scenario, dump: Uint8Array): Promise<Expected> {
-  return sealed(scenario, dump, await sha256Hex(dump));
+export async function toExpected(scenario: Scenario, dump: Uint8Array): Promise<Expected> {
+  return toExpectedWithHash(scenario, dump, await sha256Hex(dump));
 }
 
 /** Like {@link toExpected}, for a dump whose hash is known. */
-export function sealed(scenario: Scenario, dump: Uint8Array, sha256: string): Expected {
+export function toExpectedWithHash(scenario: Scenario, dump: Uint8Array, sha256: string): Expected {
   const { lab } = scenario;
   // The suites only have hashes of final dumps.
   const { listed, published } = scenario.after === null ? scenario : NOT_LISTED;

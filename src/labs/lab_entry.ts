@@ -26,19 +26,19 @@ export async function loadLabs(registry: Registry): Promise<Labs> {
 
 /** A registry of labs that are already loaded. */
 export function registryOf([first, ...others]: Labs): Registry {
-  return [loaded(first), ...others.map(loaded)];
+  return [toLabEntry(first), ...others.map(toLabEntry)];
 }
 
-function loaded(lab: Lab): LabEntry {
+function toLabEntry(lab: Lab): LabEntry {
   const { id, name, step_name, layout } = lab;
   return { id, name, step_name, magic: magicOf(layout), load: async () => lab };
 }
 
 /** The lab whose magic bytes `dump` starts with; null if there is none. */
-export function labBegunIn(registry: Registry, dump: Uint8Array): LabEntry | null {
-  const isBegun = ({ magic }: LabEntry): boolean =>
+export function findLabByMagic(registry: Registry, dump: Uint8Array): LabEntry | null {
+  const hasMagic = ({ magic }: LabEntry): boolean =>
     magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
-  return registry.find(isBegun) ?? null;
+  return registry.find(hasMagic) ?? null;
 }
 
 /** Finds a lab or an entry by its id. Throws a Problem that names the valid ids. */

@@ -1,8 +1,8 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
-import { capital, withoutStop } from "../labs/parts/narration.ts";
+import { capitalise, withoutFullStop } from "../labs/parts/narration.ts";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
-import { isOfOwnFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
-import { bugOf, isOnlyCause, likelyIn } from "./diagnosis/findings.ts";
+import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
+import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_words.ts";
 import { describeLeftOut } from "./diagnosis/tried_words.ts";
 import type { QuotedRule, RunDivergence } from "./explain/explain_schema.ts";
@@ -71,7 +71,7 @@ export const NO_ANSWER: ReportSummary = {
 /** A cause that has only a title, because it was observed in the output and not simulated. */
 export function plainCause(id: string, title: string, certainty: Certainty = "likely"): Cause {
   const rest = { bug: null, rule: null, kind: null, explanation: null, evidence: null, fix: null };
-  return { id, certainty, isOnly: true, title: withoutStop(title), findings: [], ...rest };
+  return { id, certainty, isOnly: true, title: withoutFullStop(title), findings: [], ...rest };
 }
 
 export function causeOf(finding: FindingDocument, isOnly = false): Cause {
@@ -83,9 +83,9 @@ export function causeOf(finding: FindingDocument, isOnly = false): Cause {
     bug: bugOf(finding),
     rule: finding.bug === null ? ruleOfSection(finding.changes[0]?.section ?? "") : null,
     kind,
-    title: withoutStop(title),
-    explanation: withoutStop(explanation) === withoutStop(title) ? null : explanation,
-    evidence: gives === null ? capital(evidence) : `This ${evidence}`,
+    title: withoutFullStop(title),
+    explanation: withoutFullStop(explanation) === withoutFullStop(title) ? null : explanation,
+    evidence: gives === null ? capitalise(evidence) : `This ${evidence}`,
     fix,
     departure,
     harm,
@@ -94,11 +94,11 @@ export function causeOf(finding: FindingDocument, isOnly = false): Cause {
 }
 
 function idOf(finding: FindingDocument): string {
-  return bugOf(finding) ?? brokenIn(finding) ?? finding.changes[0]?.id ?? "unnamed";
+  return bugOf(finding) ?? brokenRuleId(finding) ?? finding.changes[0]?.id ?? "unnamed";
 }
 
 /** The id of the broken rule, field or parameter. Older reports have only its description. */
-function brokenIn({ breaks_id, breaks }: FindingDocument): string | null {
+function brokenRuleId({ breaks_id, breaks }: FindingDocument): string | null {
   return breaks_id ?? breaks ?? null;
 }
 
@@ -107,8 +107,8 @@ export function causesOf(diagnosis: DiagnosisDocument | null): Cause[] {
   if (diagnosis === null) return [];
   const findings = diagnosis.findings.filter(isReproducing);
   const groups = Map.groupBy(findings, (one) => {
-    const broken = one.bug === null ? brokenIn(one) : null;
-    return idOf(findings.find((other) => broken !== null && brokenIn(other) === broken) ?? one);
+    const broken = one.bug === null ? brokenRuleId(one) : null;
+    return idOf(findings.find((other) => broken !== null && brokenRuleId(other) === broken) ?? one);
   });
   const isOnly = groups.size === 1 && isOnlyCause(diagnosis);
   return [...groups.values()].map((all) => ({
@@ -131,7 +131,7 @@ export function isExplained({ causes: [first] }: Pick<ReportSummary, "causes">):
 }
 
 /** Whether all causes are encoding or transport bugs, for which ticks and protocol rules are irrelevant. */
-export function isOfWriting({ causes }: Pick<ReportSummary, "causes">): boolean {
+export function isEncodingOrTransport({ causes }: Pick<ReportSummary, "causes">): boolean {
   const isWriting = ({ kind, certainty, findings }: Cause): boolean =>
     (kind === "encoding" || kind === "transport") &&
     certainty !== "consistent" &&
@@ -140,15 +140,20 @@ export function isOfWriting({ causes }: Pick<ReportSummary, "causes">): boolean 
 }
 
 /** Summarizes the report on a dump or hash. Leaves out the next step, which depends on the front end. */
-export function answerOf(report: Report): ReportSummary {
+export function summarizeReport(report: Report): ReportSummary {
   if (report.verdict === "match") return NO_ANSWER;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const seen = report.diagnosis === null ? null : what;
-  return { ...NO_ANSWER, seen, causes: causesOfDump(report), untried: untriedOf(report.diagnosis) };
+  return {
+    ...NO_ANSWER,
+    seen,
+    causes: causesOfDump(report),
+    untried: describeUntried(report.diagnosis),
+  };
 }
 
 /** Describes what the search skipped, unless a single cause already reproduces the output. */
-export function untriedOf(diagnosis: DiagnosisDocument | null): string | undefined {
+export function describeUntried(diagnosis: DiagnosisDocument | null): string | undefined {
   if (diagnosis === null || diagnosis.left_out.length === 0) return undefined;
   const isFound = diagnosis.findings.some((one) => isReproducing(one) && one.with === null);
   return isFound ? undefined : describeLeftOut(diagnosis);
@@ -160,8 +165,8 @@ function causesOfDump(report: Report): Cause[] {
   if (first === null || isExplained({ causes: closest })) return closest;
   const filesCause = causeOfFiles(report);
   if (filesCause !== null) return [plainCause("files", filesCause, "reproduces")];
-  if (isOfOwnFiles(report)) return [];
-  const { shapes, culprit } = likelyIn(report);
+  if (comparesUserFiles(report)) return [];
+  const { shapes, culprit } = likelyCauses(report);
   if (first.shift !== undefined) {
     const words = describeShiftCause(first.shift);
     const shift = { ...plainCause("shift", words.title), ...words, kind: "encoding" as const };
@@ -190,7 +195,7 @@ function causesOfDump(report: Report): Cause[] {
 }
 
 /** The causes for a summary: the known bugs, or else the likeliest one. */
-export function foremost(causes: readonly Cause[]): Cause[] {
+export function mainCauses(causes: readonly Cause[]): Cause[] {
   const known = causes.filter(({ bug }) => bug !== null);
   return known.length > 0 ? known : causes.slice(0, 1);
 }

@@ -15,7 +15,7 @@ function rowDocument(row: Row) {
 }
 
 /** Builds a report's `first_divergence`. Pass `values` if the field is already decoded. */
-export function divergence(
+export function divergenceDocument(
   { first }: Comparison,
   {
     row,
@@ -49,7 +49,7 @@ export function divergence(
   };
 }
 
-export function differences(comparison: Comparison): Report["differences"] {
+export function differencesDocument(comparison: Comparison): Report["differences"] {
   if (comparison.verdict === "match") return null;
   const groups = comparison.groups.map(({ node, kind, count, first_offset, fields }) => ({
     node,

@@ -2,15 +2,15 @@ import { plural } from "../base/text/plural.ts";
 import { shellWord } from "../base/text/shell_word.ts";
 import {
   closestCauses,
+  describeUntried,
+  isEncodingOrTransport,
   isExplained,
-  isOfWriting,
   type Next,
   NO_ANSWER,
   type ReportSummary,
-  untriedOf,
 } from "./answer.ts";
 import { isSure } from "./blocks.ts";
-import { runToTellApart } from "./diagnosis/diagnosis_words.ts";
+import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
 import { stepNameOf } from "./exam/verdict_text.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
 import { givenParameters, parameterOptions } from "./words/local_commands.ts";
@@ -32,7 +32,7 @@ export type Need =
   | "command";
 
 /** Null if the report can't suggest anything, as for two files of the user's own. */
-export function needOf(report: Report, summary: ReportSummary): Need | null {
+export function nextStepKind(report: Report, summary: ReportSummary): Need | null {
   const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
   const { causes } = summary;
   if (verdict === "match") return null;
@@ -45,7 +45,7 @@ export function needOf(report: Report, summary: ReportSummary): Need | null {
   if (!/^(published|computed)$/.test(provenance)) return null;
   // An encoding bug corrupts every dump, so it must be fixed first even if there are other bugs.
   const isMiswritten = !isExplained(summary) && causes[0]?.kind === "encoding";
-  if (isSingle || isOfWriting(summary) || isMiswritten) return "fix";
+  if (isSingle || isEncodingOrTransport(summary) || isMiswritten) return "fix";
   if (isExplained(summary) && decidingScenario(diagnosis) !== null) return "scenario";
   const isOtherRun = first?.field_offset === 0 || causes[0]?.id === "other-parameter";
   return isOtherRun ? "command" : "step";
@@ -56,61 +56,65 @@ export function decidingScenario(diagnosis: DiagnosisDocument | null): string | 
   return diagnosis?.decided_by ?? diagnosis?.told_apart_by[0] ?? null;
 }
 
-function said(text: string): Next {
+function textStep(text: string): Next {
   return { text, command: null };
 }
 
-export const CHECK_COMMAND = said("Check that this is the command that wrote the file.");
-export const FIX_FOUNDATION = said("Fix this first: all other rules build on it.");
+export const CHECK_COMMAND = textStep("Check that this is the command that wrote the file.");
+export const FIX_FOUNDATION = textStep("Fix this first: all other rules build on it.");
 
 function fixOf({ causes: [first] }: ReportSummary): string {
   return first !== undefined && isSure(first) ? "Fix it" : "If your code has this bug, fix it";
 }
 
 /** The next step after a dump or a hash. Outside the web UI, the report's commands show whether its reader has `assay` or only curl. */
-export function nextOfDump(report: Report, summary: ReportSummary, isWeb = false): Next | null {
-  switch (needOf(report, summary)) {
+export function nextStepAfterDump(
+  report: Report,
+  summary: ReportSummary,
+  isWeb = false,
+): Next | null {
+  switch (nextStepKind(report, summary)) {
     case null:
-      return nextOfMatch(report);
+      return nextStepAfterMatch(report);
     case "fix":
       // The program is correct, so the cause's fix is the only step.
       if (summary.causes[0]?.kind === "transport") return null;
-      return said(`${fixOf(summary)}, and check the new dump.`);
+      return textStep(`${fixOf(summary)}, and check the new dump.`);
     case "dump":
-      return said("Submit the dump itself to see the first wrong field.");
+      return textStep("Submit the dump itself to see the first wrong field.");
     case "dump-alone":
-      return said("Write the dump alone: all other output belongs on standard error.");
+      return textStep("Write the dump alone: all other output belongs on standard error.");
     case "scenario":
-      return tellApart(report.diagnosis);
+      return suggestDecidingScenario(report.diagnosis);
     case "command":
       return CHECK_COMMAND;
     case "step":
-      return nextOfRun(report, isWeb);
+      return suggestInspectingRun(report, isWeb);
   }
 }
 
 /** Suggests a scenario to run after a match; null if none would catch more bugs. */
-export function nextOfMatch({
+export function nextStepAfterMatch({
   unseen,
   scenario,
 }: Pick<Report, "unseen" | "scenario">): Next | null {
   if (unseen === null || unseen.next === null) return null;
   const { bugs, next } = unseen;
   const text = `Run scenario ${next.scenario} too: it catches ${next.sees} of the ${plural(bugs.length, "known bug")} that ${scenario} lets pass.`;
-  return { ...said(text), scenario: next.scenario };
+  return { ...textStep(text), scenario: next.scenario };
 }
 
-function tellApart(diagnosis: DiagnosisDocument | null): Next | null {
+function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): Next | null {
   const scenario = decidingScenario(diagnosis);
-  return scenario === null ? null : { ...said(runToTellApart(scenario)), scenario };
+  return scenario === null ? null : { ...textStep(describeDecidingScenario(scenario)), scenario };
 }
 
 /** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */
-function nextOfRun(report: Report, isWeb: boolean): Next | null {
+function suggestInspectingRun(report: Report, isWeb: boolean): Next | null {
   const { lab, scenario, after, reproduce } = report;
   const { command, curl, assay } = reproduce;
   if (command === undefined) return null;
-  if (isWeb) return dropDigests(command, stepNameOf(report));
+  if (isWeb) return suggestDigestsUpload(command, stepNameOf(report));
   if (curl !== null) {
     const post = curl
       .replace("@dump.bin", "@-")
@@ -120,7 +124,9 @@ function nextOfRun(report: Report, isWeb: boolean): Next | null {
   }
   const examined = { assay: assay?.split(" verify --lab ")[0], lab, program: programIn(command) };
   const run = scenario === null ? givenParameters(report) : [["scenario", scenario] as const];
-  return after === null ? bisect(examined, run, stepNameOf(report)) : explain(examined, run);
+  return after === null
+    ? suggestBisect(examined, run, stepNameOf(report))
+    : suggestExplain(examined, run);
 }
 
 function findStep(stepName: string): string {
@@ -128,7 +134,7 @@ function findStep(stepName: string): string {
 }
 
 /** The web UI can't run a program, so it asks for the digests of a run. */
-export function dropDigests(command: string, stepName: string): Next {
+export function suggestDigestsUpload(command: string, stepName: string): Next {
   const text = `${findStep(stepName)}. Run this, and drop the file here:`;
   return { text, command: `${command} --digests > digests.txt` };
 }
@@ -150,16 +156,16 @@ function commandOf(name: string, { assay = "assay", lab, program }: Examined, op
   return `${assay} ${name} ${parameterOptions([["lab", lab], ...options])} --program ${shellWord(program)}`;
 }
 
-export function bisect(examined: Examined, run: Options, stepName: string): Next {
+export function suggestBisect(examined: Examined, run: Options, stepName: string): Next {
   return { text: `${findStep(stepName)}:`, command: commandOf("bisect", examined, run) };
 }
 
-export function explain(examined: Examined, run: Options = []): Next {
+export function suggestExplain(examined: Examined, run: Options = []): Next {
   const text = "Look for the cause, in a minute or two:";
   return { text, command: commandOf("explain", examined, run) };
 }
 
-export function examineAll(
+export function suggestThoroughExam(
   text: string,
   examined: Examined,
   morePrograms: readonly string[] = [],
@@ -168,13 +174,13 @@ export function examineAll(
   return { text, command: `${commandOf("exam", examined, [])}${more} --suite thorough` };
 }
 
-export function lookForRareBugs(examined: Examined): Next {
+export function suggestRandomRuns(examined: Examined): Next {
   const command = `${commandOf("random", examined, [])} --count 1000`;
   return { text: "Look for rare bugs in random scenarios:", command };
 }
 
 /** Summarizes the diagnosis of several states or a whole exam. `hasAssay` is false if the user may have only curl or the web UI. */
-export function answerOfDiagnosis(
+export function summarizeDiagnosis(
   diagnosis: DiagnosisDocument | null,
   seen: string,
   hasAssay: boolean,
@@ -184,10 +190,10 @@ export function answerOfDiagnosis(
     ...NO_ANSWER,
     seen,
     causes: closestCauses(diagnosis),
-    untried: untriedOf(diagnosis),
+    untried: describeUntried(diagnosis),
   };
   return isExplained(summary)
-    ? { ...summary, next: moreEvidence(diagnosis, summary, hasAssay) }
+    ? { ...summary, next: suggestMoreEvidence(diagnosis, summary, hasAssay) }
     : summary;
 }
 
@@ -204,29 +210,33 @@ export function summarizeRunLog(
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
 ): ReportSummary {
-  const summary = answerOfDiagnosis(diagnosis, `these ${of}`, hasAssay);
+  const summary = summarizeDiagnosis(diagnosis, `these ${of}`, hasAssay);
   if (diagnosis === null || isExplained(summary)) return summary;
   if (summary.causes.length > 0) {
     // Only a complete search shows that one bug isn't enough.
     const more = summary.untried === undefined ? " Another bug may then show." : "";
-    return { ...summary, next: said(`${fixOf(summary)} and check again.${more}`) };
+    return { ...summary, next: textStep(`${fixOf(summary)} and check again.${more}`) };
   }
   if (hasAssay)
-    return { ...summary, next: explain({ lab, program: programIn(reproduce.program) }) };
-  const next = said("Submit the program's --events to see the first wrong event and its rule.");
+    return { ...summary, next: suggestExplain({ lab, program: programIn(reproduce.program) }) };
+  const next = textStep("Submit the program's --events to see the first wrong event and its rule.");
   return of === "digests" ? { ...summary, next } : summary;
 }
 
 /** Suggests a run that would narrow down the causes or prove the only one; null if the bug just needs fixing. */
-function moreEvidence(diagnosis: DiagnosisDocument, summary: ReportSummary, hasAssay: boolean) {
+function suggestMoreEvidence(
+  diagnosis: DiagnosisDocument,
+  summary: ReportSummary,
+  hasAssay: boolean,
+) {
   const { next } = diagnosis;
   const [first] = summary.causes;
   const isDone = first !== undefined && isSure(first) && next?.ask !== "events";
-  if (isDone || isOfWriting(summary)) return null;
-  const apart = tellApart(diagnosis);
+  if (isDone || isEncodingOrTransport(summary)) return null;
+  const apart = suggestDecidingScenario(diagnosis);
   if (apart !== null || next === null) return apart;
-  if (hasAssay) return said(next.why);
+  if (hasAssay) return textStep(next.why);
   if (next.ask === "listing")
-    return said("Submit the program's --digests to find the first wrong step.");
-  return next.ask === "fresh" ? null : said(next.why);
+    return textStep("Submit the program's --digests to find the first wrong step.");
+  return next.ask === "fresh" ? null : textStep(next.why);
 }

@@ -43,7 +43,7 @@ export interface Subject {
 }
 
 /** A subject without a scenario, which selects the lab's first one. */
-export function firstOf(lab: string): Subject {
+export function defaultSubject(lab: string): Subject {
   return { lab, scenario: null, parameters: {}, after: null };
 }
 
@@ -164,7 +164,7 @@ export function guessIn({ subject, guess }: PageState): GuessedScenario | null {
 }
 
 /** Parses a URL fragment, with or without its `#`. Invalid values become null and are listed in `parseErrors`. */
-export function stateOf(fragment: string): PageState {
+export function parseFragment(fragment: string): PageState {
   const [name = "", query = ""] = split(fragment.replace(/^#/, ""), "?");
   const given = new Map<string, string>();
   for (const pair of query.split("&")) {
@@ -184,7 +184,7 @@ export function stateOf(fragment: string): PageState {
     }
     return value;
   };
-  const cut = describeCut(given.get("dump_bytes"), given.get("dump"));
+  const cut = describeTruncatedLink(given.get("dump_bytes"), given.get("dump"));
   if (cut !== null) parseErrors.push(cut);
   const lab = given.get("lab");
   const named = given.get("scenario") ?? null;
@@ -205,7 +205,7 @@ export function stateOf(fragment: string): PageState {
             after: given.get("after") ?? null,
           },
     guess: lab !== undefined && guessed === scenario ? { id: guessed, others } : null,
-    sha256: read("sha256", hashOf, "64 hex digits"),
+    sha256: read("sha256", parseHash, "64 hex digits"),
     dump: cut === null ? read("dump", fromBase64Url, "bytes in base64url") : null,
     dump_b: read("dump_b", fromBase64Url, "bytes in base64url"),
     files: read("files", (text) => (/^[\w-]+$/.test(text) ? text : null), "packed files"),
@@ -214,9 +214,9 @@ export function stateOf(fragment: string): PageState {
       (text) => (BESIDE.test(text) ? text : null),
       "scenarios, such as A,K03:SHA256",
     ),
-    finding: read("finding", findingOf, "OFFSET:FIELD:EXPECTED:ACTUAL"),
+    finding: read("finding", parseFinding, "OFFSET:FIELD:EXPECTED:ACTUAL"),
     at: read("at", (text) => (/^\+?[0-9]{1,10}$/.test(text) ? text : null), "a byte, such as 29"),
-    ...(read("tick", momentIn, "a whole number") ?? { tick: null, event: null }),
+    ...(read("tick", parseTickAndEvent, "a whole number") ?? { tick: null, event: null }),
     from: read("from", wholeNumber, "a whole number"),
     until: read("until", wholeNumber, "a whole number"),
     bug: given.get("bug") ?? null,
@@ -228,7 +228,7 @@ export function stateOf(fragment: string): PageState {
 const BESIDE = /^\w+(:[0-9a-f]{64})?(,\w+(:[0-9a-f]{64})?)*$/;
 
 /** Serializes dumps for {@link PageState.beside}. Skips scenarios that are in no suite. */
-export function besideOf(
+export function formatOtherDumps(
   dumps: readonly {
     readonly scenario: string | null;
     readonly sha256: string;
@@ -249,7 +249,7 @@ export function isSameRun(a: Subject | null, b: Subject | null): boolean {
 }
 
 /** An error message if the link's dump doesn't have the declared size; null if it does, or if no size is declared. */
-function describeCut(size: string | undefined, dump: string | undefined): string | null {
+function describeTruncatedLink(size: string | undefined, dump: string | undefined): string | null {
   if (size === undefined) return null;
   const again = "Copy the whole link again, or drop the dump here";
   if (dump === undefined) return `it was cut short before its dump. ${again}`;
@@ -266,7 +266,7 @@ function findingText({ offset, field, expected, actual }: LinkedFinding): string
   return [offset, ...texts].join(":");
 }
 
-function findingOf(text: string): LinkedFinding | null {
+function parseFinding(text: string): LinkedFinding | null {
   const parts = text.split(":");
   const offset = wholeNumber(parts[0] as string);
   const [field, expected, actual] = parts.slice(1).map(unescaped);
@@ -284,7 +284,7 @@ function quoted(text: string): string {
   return JSON.stringify(text.length > 80 ? `${text.slice(0, 80)}…` : text);
 }
 
-function hashOf(text: string): string | null {
+function parseHash(text: string): string | null {
   const hash = text.toLowerCase();
   return isHash(hash) ? hash : null;
 }
@@ -295,7 +295,7 @@ function isHash(text: string): boolean {
 }
 
 /** Parses a tick with an optional event index: `691.1`. */
-function momentIn(text: string): { tick: number; event: number | null } | null {
+function parseTickAndEvent(text: string): { tick: number; event: number | null } | null {
   const [tick, event] = text.split(".", 2).map(wholeNumber);
   const isWhole = typeof tick === "number" && event !== null && text.split(".").length <= 2;
   return isWhole ? { tick, event: event ?? null } : null;

@@ -13,7 +13,7 @@ export type ParsedResponse<T> =
   | { readonly isRead: false; readonly parseError: string };
 
 /** Upgrades a response to the current schema and validates it. */
-export function readAnswer<T>(schema: z.ZodType<T>, response: unknown): ParsedResponse<T> {
+export function parseResponse<T>(schema: z.ZodType<T>, response: unknown): ParsedResponse<T> {
   const result = lenient(schema).safeParse(upgradeResponse(response));
   if (result.success) return { isRead: true, value: result.data as T };
   const version = (response as { schema_version?: unknown } | null)?.schema_version;

@@ -81,6 +81,6 @@ export function describeViolations({ violations }: Pick<Report, "violations">): 
 }
 
 /** The headline above the broken rules. */
-export function describeImpossible(rules: number): string {
+export function describeImpossibleState(rules: number): string {
   return `This state is impossible in a correct run: ${rules === 1 ? "1 rule is" : `${rules} rules are`} broken`;
 }

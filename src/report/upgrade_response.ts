@@ -11,7 +11,7 @@ type Members = Readonly<Record<string, unknown>>;
 /** Adds the members that an older response lacks. Returns any other value unchanged. */
 export function upgradeResponse(response: unknown): unknown {
   if (!isObject(response) || !("versions" in response)) return response;
-  const upgraded = "schema_version" in response ? response : ofVersion1(response);
+  const upgraded = "schema_version" in response ? response : upgradeFrom02(response);
   const { diagnosis, actual, first_divergence: first } = upgraded;
   if (!isObject(diagnosis) || !Array.isArray(diagnosis["findings"])) return upgraded;
   const isHash = isObject(actual) && actual["size_bytes"] === null;
@@ -19,7 +19,7 @@ export function upgradeResponse(response: unknown): unknown {
   // Older responses lack `runbook`, so such findings are recognised by their text, which equals that of the culprit row.
   const row = isObject(first) && isObject(first["culprit"]) ? first["culprit"] : {};
   const findings = findingsOf(diagnosis).map((one) => ({
-    gives: givenBy(one, whole),
+    gives: reproducedExtent(one, whole),
     runbook: one["explanation"] === row["text"] ? row["id"] : null,
     ...one,
   }));
@@ -29,13 +29,13 @@ export function upgradeResponse(response: unknown): unknown {
 /** Bugs that were recognised without a run. */
 const RECOGNISED = ["truncated", "empty", "wrong-scenario", "wrong-step", "wrong-lab"];
 
-function givenBy({ certainty, bug }: Members, whole: string): string | null {
+function reproducedExtent({ certainty, bug }: Members, whole: string): string | null {
   if (certainty === "likely" || RECOGNISED.includes(String(bug))) return null;
   return certainty === "consistent" ? "part" : whole;
 }
 
 /** Adds the newer members to a 0.2.0 response, with empty values. */
-function ofVersion1(response: Members): Members {
+function upgradeFrom02(response: Members): Members {
   const { part, diagnosis } = response;
   return {
     schema_version: SCHEMA_VERSION,
@@ -44,11 +44,11 @@ function ofVersion1(response: Members): Members {
     unseen: null,
     ...response,
     ...(isObject(part) && { part: { ...part, stride: part["step"] } }),
-    diagnosis: isObject(diagnosis) ? diagnosisOfToday(diagnosis) : null,
+    diagnosis: isObject(diagnosis) ? upgradeDiagnosis(diagnosis) : null,
   };
 }
 
-function diagnosisOfToday({ tried, ...rest }: Members): Members {
+function upgradeDiagnosis({ tried, ...rest }: Members): Members {
   const findings = findingsOf(rest).map(
     (finding): Members => ({
       ...finding,
@@ -84,7 +84,7 @@ export function asVersion02(response: Members): Members {
     ...(isObject(reproduce) && { reproduce: without(reproduce, "command") }),
     // In 0.2.0, only reports on dumps have a diagnosis.
     ...("alignment" in rest && {
-      diagnosis: isObject(diagnosis) ? diagnosisOf02(diagnosis) : null,
+      diagnosis: isObject(diagnosis) ? downgradeDiagnosis(diagnosis) : null,
     }),
   };
 }
@@ -101,7 +101,7 @@ const LATER_IN_FINDINGS = [
   "harm",
 ];
 
-function diagnosisOf02(diagnosis: Members): Members {
+function downgradeDiagnosis(diagnosis: Members): Members {
   const later = ["shared", "next", "foretold", "decided_by", "unreadable"];
   const { tried, ...rest } = without(diagnosis, ...later);
   // 0.2.0 doesn't support mutations that aren't known bugs.

@@ -1,5 +1,5 @@
 import { type ComponentProps, options, render } from "preact";
-import { ready } from "./engine/early.ts";
+import { markReady } from "./engine/early.ts";
 import { App } from "./view/app.tsx";
 
 // Run effects right after a render, not after the next frame. Until its effect is cleaned up, an outdated job can still deliver its
@@ -11,5 +11,5 @@ const page = document.getElementById("page");
 if (page !== null && first) {
   const data: ComponentProps<typeof App> = JSON.parse(first);
   render(<App {...data} />, page);
-  ready();
+  markReady();
 }

@@ -7,7 +7,7 @@ import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { alignFields } from "../../src/diff/align/align.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { checkStates } from "../../src/labs/digests/search.ts";
-import { runOf, seal, simulate, simulateInSlices } from "../../src/labs/expected.ts";
+import { runOf, simulate, simulateInSlices, toExpected } from "../../src/labs/expected.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { traceLines } from "../../src/labs/trace/lines.ts";
@@ -83,7 +83,7 @@ describe("long work gives the same result with pauses, and stops if a pause thro
     "a diagnosis in $id, even if another for the same dump runs at the same time",
     async (lab) => {
       const scenario = published(lab, "A");
-      const expected = async () => seal(scenario, simulate(scenario));
+      const expected = async () => toExpected(scenario, simulate(scenario));
       const diagnosed = async (
         one: Awaited<ReturnType<typeof expected>>,
         runContext?: RunContext,

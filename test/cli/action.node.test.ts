@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { examSchema, programsExamSchema } from "../../src/report/exam/exam.ts";
 import { testRows } from "../support/deep.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
-import { STRICT_NPM, served, writePackage } from "./stand_in_package.ts";
+import { STRICT_NPM, serveFile, writePackage } from "./stand_in_package.ts";
 import {
   BIN_COMMAND,
   COMPILED,
@@ -16,9 +16,9 @@ import {
   published,
   ROOT,
   run,
+  runCli,
   script,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
@@ -268,7 +268,7 @@ describe.concurrent("scripts/action.sh", () => {
     const reference = orchardProgram(work, "rust");
     orchardProgram(work, "go", "[ $day -lt 90 ] || height=$((height + 1))");
     const lab = orchardFolder(work);
-    expect(await within(["record", "--lab", lab, "--program", reference])).toMatchObject({
+    expect(await runCli(["record", "--lab", lab, "--program", reference])).toMatchObject({
       code: 0,
     });
     const inputs = { lab: "./orchard", scenario: "", "working-directory": work };
@@ -309,7 +309,7 @@ describe.concurrent("scripts/action.sh", () => {
     const content = readFileSync(file);
     const hash = createHash("sha512").update(content).digest("base64");
     const integrity = `sha512-${"A".repeat(86)}==`;
-    const inputs = { program: RIGHT, package: from === "URL" ? await served(content) : file };
+    const inputs = { program: RIGHT, package: from === "URL" ? await serveFile(content) : file };
     const acted = await act({ ...inputs, integrity });
     expect(acted).toMatchObject({ code: 2, log: "" });
     expect(acted.stderr).toContain(`the package has the hash sha512-${hash}; expected that of`);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
-import { mutantProgram, script, temporaryFolder, within } from "./support.ts";
+import { mutantProgram, runCli, script, temporaryFolder } from "./support.ts";
 
 const RIGHT = mutantProgram("kv none");
 const TWO = ["--names", "a,b", "--program"];
@@ -10,7 +10,7 @@ function shell(body: string): string {
 }
 
 function assay(command: string, program: string, ...more: string[]) {
-  return within([command, "--lab", "kv", "--program", program, ...more]);
+  return runCli([command, "--lab", "kv", "--program", program, ...more]);
 }
 
 testRows(1, ["text", "markdown", "github", "tap"])(

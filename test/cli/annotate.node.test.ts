@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { fieldsOf } from "../../src/formats/dump/fields.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { published, temporaryFolder, within, write } from "./support.ts";
+import { published, runCli, temporaryFolder, write } from "./support.ts";
 
 const folder = temporaryFolder();
 const LAYOUT = `
@@ -23,7 +23,7 @@ const layout = write(folder, "game.ksy", LAYOUT);
 const DUMP = Buffer.from("47414d450101ffffffffffffff7f", "hex");
 
 const annotate = (dump: Uint8Array, ...options: readonly string[]) =>
-  within(["annotate", write(folder, "dump.bin", dump), "--layout", layout, ...options]);
+  runCli(["annotate", write(folder, "dump.bin", dump), "--layout", layout, ...options]);
 
 test("every field of a dump is listed, with the layout's imports", async () => {
   const { code, stdout, stderr } = await annotate(DUMP);
@@ -61,12 +61,12 @@ test("a wrong constant and unnamed bytes are reported", async () => {
 
 test("an invalid layout is a usage error", async () => {
   const wrong = write(folder, "wrong.ksy", "seq:\n  - {id: a, type: u2}\n");
-  const { code, stderr } = await within(["annotate", layout, "--layout", wrong]);
+  const { code, stderr } = await runCli(["annotate", layout, "--layout", wrong]);
   expect(code).toBe(2);
   expect(stderr).toBe(
     `assay annotate: ${wrong}:2: u2 has no byte order; expected u2le, or endian: le in meta\n`,
   );
-  expect(await within(["annotate", layout])).toMatchObject({
+  expect(await runCli(["annotate", layout])).toMatchObject({
     code: 2,
     stderr: `assay annotate: --layout is missing; expected a file, such as layout.ksy, or a binary format for --as: none was recognised in ${layout}\n`,
   });
@@ -74,11 +74,11 @@ test("an invalid layout is a usage error", async () => {
 
 test.each(LABS)("a dump of $id needs no layout, and has the fields of its reports", async (lab) => {
   const dump = simulate(published("A", lab.id));
-  const whole = await within(["annotate", write(folder, "lab.bin", dump), "--format", "json"]);
+  const whole = await runCli(["annotate", write(folder, "lab.bin", dump), "--format", "json"]);
   expect(whole).toMatchObject({ code: 0, stderr: "" });
   expect(JSON.parse(whole.stdout).fields).toMatchObject(
     fieldsOf(lab.field_map, dump).map(({ path, offset }) => ({ field: path, offset })),
   );
-  const cut = await within(["annotate", write(folder, "cut.bin", dump.subarray(0, -1))]);
+  const cut = await runCli(["annotate", write(folder, "cut.bin", dump.subarray(0, -1))]);
   expect(cut).toMatchObject({ code: 1, stdout: expect.stringContaining("magic") });
 });

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { script, temporaryFolder, within, write } from "./support.ts";
+import { runCli, script, temporaryFolder, write } from "./support.ts";
 
 const folder = temporaryFolder();
 mkdirSync(join(folder, "tools"));
@@ -15,7 +15,7 @@ write(join(folder, ".github/workflows"), "ci.yml", "on: push\n");
 /** The file and region of an exam's first alert in the SARIF log. */
 async function uriOf(program: string, more: readonly string[], env = {}, cwd = folder) {
   const line = ["exam", "--lab", "zab", "--scenario", "A", "--format", "sarif"];
-  const { stdout } = await within([...line, "--program", program, ...more], { cwd, env });
+  const { stdout } = await runCli([...line, "--program", program, ...more], { cwd, env });
   const [result] = JSON.parse(stdout).runs[0].results;
   const location = result.locations[0]?.physicalLocation;
   return location && [location.artifactLocation.uri, location.region];

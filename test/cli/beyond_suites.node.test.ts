@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { lookBeyondSuites } from "../../src/cli/exam/beyond_suites.ts";
+import { runExtraScenarios } from "../../src/cli/exam/beyond_suites.ts";
 import type { Observation } from "../../src/diagnose/explain/observations.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { quoteOfSection } from "../../src/report/diagnosis/rule_quote.ts";
-import { seenOf } from "../support/evidence.ts";
+import { hashRun } from "../support/evidence.ts";
 
 const kv = findLab("kv");
 
@@ -19,7 +19,7 @@ class Observer {
 
   async observe(scenarios: readonly Scenario[]): Promise<void> {
     for (const scenario of scenarios) {
-      const { dump_sha256: sha256, ...digestResult } = await seenOf(scenario.start(this.options));
+      const { dump_sha256: sha256, ...digestResult } = await hashRun(scenario.start(this.options));
       const { digests_sha256, digests } = digestResult;
       this.seen.set(scenario.flags, { scenario, sha256, digests_sha256, digests });
     }
@@ -34,13 +34,13 @@ test("a correct program is run in random scenarios until the time is up", {
   tags: "deep",
 }, async () => {
   let asked = 0;
-  const found = await lookBeyondSuites(kv, new Observer({}), 1, () => asked++ < 2);
+  const found = await runExtraScenarios(kv, new Observer({}), 1, () => asked++ < 2);
   expect(found).toEqual({ scenarios: 16, wrong: [] });
 });
 
 test("the search ends with the first random scenarios in which a program is wrong", async () => {
   const observer = new Observer({ bugs: [{ bug: "commit-late", variant: 0 }] });
-  const { scenarios, wrong } = await lookBeyondSuites(kv, observer, 1, () => true);
+  const { scenarios, wrong } = await runExtraScenarios(kv, observer, 1, () => true);
   expect(scenarios).toBe(8);
   expect(wrong.length).toBeGreaterThan(0);
 });

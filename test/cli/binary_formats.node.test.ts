@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { fromHex } from "../support/hex.ts";
-import { script, temporaryFolder, within, write } from "./support.ts";
+import { runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Tests binary formats in commands other than `diff`. */
 
@@ -13,7 +13,7 @@ const proto = write(folder, "unit.proto", 'syntax = "proto3"; message Unit { uin
 
 describe("annotate", () => {
   const annotate = (name, bytes, ...options) =>
-    within(["annotate", write(folder, name, bytes), ...options]);
+    runCli(["annotate", write(folder, name, bytes), ...options]);
 
   test("lists values with their offsets, bytes and styles", async () => {
     expect(await annotate("a.cbor", fromHex("a1 626870 9f 1855 ff"))).toEqual({
@@ -69,7 +69,7 @@ describe("a recorded lab", () => {
   const padded = script(folder, "padded", String.raw`printf '\010\325\000'`);
   const wrong = script(folder, "wrong", String.raw`printf '\010\001'`);
   const run = (command, program, ...options) =>
-    within([command, "--lab", lab, "--reference", right, "--program", program, ...options]);
+    runCli([command, "--lab", lab, "--reference", right, "--program", program, ...options]);
 
   test("exam reads dumps by a .proto file, and its commands keep that", async () => {
     const { code, stdout } = await run("exam", wrong, "--proto", proto);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { TRANSPORT_BUGS } from "../../src/diagnose/transports.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { within } from "./support.ts";
+import { runCli } from "./support.ts";
 
-const bugs = (...words: string[]) => within(["bugs", ...words]);
+const bugs = (...words: string[]) => runCli(["bugs", ...words]);
 
 describe("assay bugs", () => {
   test("prints a line for each known bug, including transport bugs", async () => {

@@ -11,7 +11,7 @@ import { expect, test } from "vitest";
 import { buildLabs } from "../../src/build/build_labs.ts";
 import { filesOfCases } from "../../src/diagnose/recorded/input_cases.ts";
 import { labAsset } from "../../src/diagnose/recorded/lab_files.ts";
-import { openRecordedLab, readListed } from "../../src/diagnose/recorded/recorded_lab.ts";
+import { openRecordedLab, readListedFile } from "../../src/diagnose/recorded/recorded_lab.ts";
 import { orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { FILES, PATTERNS, writeLab } from "./input_lab.ts";
 import { temporaryFolder } from "./support.ts";
@@ -66,8 +66,8 @@ test("a lab with inputs opens from its deployed files, which are only those of i
     return existsSync(file) ? readFileSync(file) : null;
   };
   const { cases, files } = await openRecordedLab("suite", { read });
-  expect(await Promise.all(filesOfCases(cases).map((one) => readListed(files, one)))).toHaveLength(
-    5,
-  );
+  expect(
+    await Promise.all(filesOfCases(cases).map((one) => readListedFile(files, one))),
+  ).toHaveLength(5);
   expect(await read("ok/unpaired.out")).toBeNull();
 });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { run, script, temporaryFolder, within, write } from "./support.ts";
+import { run, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** A program that prints its arguments as its dump. */
 const ECHO = script(
@@ -16,7 +16,7 @@ function labOf(flags: string) {
   return {
     lab,
     assay: (command: string, program = ECHO, ...more: string[]) =>
-      within([command, "--lab", lab, "--program", program, ...more], { cwd: lab }),
+      runCli([command, "--lab", lab, "--program", program, ...more], { cwd: lab }),
     dump: () => readFileSync(join(lab, "golden/one.bin"), "utf8"),
   };
 }

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   defaultSuite,
-  matcher,
+  globMatcher,
   parseSuite,
   randomCases,
   select,
@@ -40,7 +40,7 @@ describe("a pattern for case names", () => {
     ["nodes[*].id", "nodes[12].id", true],
     ["(A|B)+$^\\", "(A|B)+$^\\", true],
   ])("%j matches %j: %j", (glob, name, expected) => {
-    expect(matcher(glob)(name)).toBe(expected);
+    expect(globMatcher(glob)(name)).toBe(expected);
   });
 
   /** A simple recursive matcher to compare with. */
@@ -57,8 +57,8 @@ describe("a pattern for case names", () => {
 
   test("matches in quadratic time even with many stars", () => {
     const start = performance.now();
-    expect(matcher(`zab/${"*a".repeat(2000)}y`)("zab/".padEnd(20_000, "a"))).toBe(false);
-    expect(matcher(`*${"*".repeat(10_000)}y`)("a".repeat(10_000))).toBe(false);
+    expect(globMatcher(`zab/${"*a".repeat(2000)}y`)("zab/".padEnd(20_000, "a"))).toBe(false);
+    expect(globMatcher(`*${"*".repeat(10_000)}y`)("a".repeat(10_000))).toBe(false);
     expect(performance.now() - start).toBeLessThan(5000);
   });
 
@@ -66,7 +66,9 @@ describe("a pattern for case names", () => {
     const text = (alphabet: string) => fc.array(fc.constantFrom(...alphabet), { maxLength: 7 });
     fc.assert(
       fc.property(text("ab.[*?"), text("ab.["), (glob, name) => {
-        expect(matcher(glob.join(""))(name.join(""))).toBe(matches(glob.join(""), name.join("")));
+        expect(globMatcher(glob.join(""))(name.join(""))).toBe(
+          matches(glob.join(""), name.join("")),
+        );
       }),
       { seed: 1, numRuns: 2000 },
     );

@@ -20,15 +20,15 @@ import {
   flip,
   HASH_OF_A,
   NOWHERE,
-  pidIn,
   program,
   published,
   ROOT,
   run,
+  runCli,
   script,
-  spawned,
+  spawnCli,
   temporaryFolder,
-  within,
+  waitForPid,
   write,
 } from "./support.ts";
 
@@ -53,7 +53,7 @@ const [ESCAPE] = "\u001b";
 
 const words = (line: string): string[] => line.split(" ").filter((word) => word !== "");
 const exam = (command: string, line = "", environment: Environment = {}) =>
-  within(["exam", "--lab", "zab", "--program", command, ...words(line)], environment);
+  runCli(["exam", "--lab", "zab", "--program", command, ...words(line)], environment);
 
 describe("assay", () => {
   test.each([
@@ -62,7 +62,7 @@ describe("assay", () => {
     ["--version", 0, new RegExp(`^${ENGINE_VERSION}\n$`)],
     ["labs", 0, /^zab {2}a ZAB cluster\n(.*\n)* {4}A +16af5aa6/],
   ])("%s prints to standard output", async (line, code, stdout) => {
-    expect(await within(words(line))).toEqual({
+    expect(await runCli(words(line))).toEqual({
       code,
       stdout: expect.stringMatching(stdout),
       stderr: "",
@@ -80,7 +80,7 @@ describe("assay", () => {
     ["exam --lab . --program x -- -h 3", /^assay exam: flags after -- need --reference/],
     ["labs zab", /^assay labs: unexpected word "zab"; expected only options\n$/],
   ])("refuses %j", async (line, stderr) => {
-    expect(await within(words(line))).toEqual({
+    expect(await runCli(words(line))).toEqual({
       code: 2,
       stdout: "",
       stderr: expect.stringMatching(stderr),
@@ -99,7 +99,7 @@ describe("assay", () => {
     "bugs",
     "serve",
   ])("%s --help prints a help text", async (name) => {
-    expect(await within([name, "--help"])).toEqual({
+    expect(await runCli([name, "--help"])).toEqual({
       code: 0,
       stdout: expect.stringMatching(new RegExp(`^assay ${name}\\b.*\n\n[^]*\n$`)),
       stderr: "",
@@ -118,7 +118,7 @@ test("the command line's sources name no lab or program; help texts take them fr
 
 describe("assay expected", () => {
   test("prints the hash as a program must print it, without a newline", async () => {
-    expect(await within(words("expected --lab zab --scenario A"))).toEqual({
+    expect(await runCli(words("expected --lab zab --scenario A"))).toEqual({
       code: 0,
       stdout: HASH_OF_A,
       stderr: "",
@@ -126,7 +126,7 @@ describe("assay expected", () => {
   });
 
   test("prints a newline after the hash on a terminal", async () => {
-    const { stdout } = await within(words("expected --lab zab --scenario A"), { isTerminal: true });
+    const { stdout } = await runCli(words("expected --lab zab --scenario A"), { isTerminal: true });
     expect(stdout).toBe(`${HASH_OF_A}\n`);
   });
 
@@ -135,7 +135,7 @@ describe("assay expected", () => {
       join(folder, `expected-${name}`),
     ) as [string, string, string];
     const line = `expected --lab zab --scenario A --format hash --output ${hash} --format dump --output ${dump} --format annotated --output ${annotated}`;
-    expect(await within(words(line))).toEqual({ code: 0, stdout: "", stderr: "" });
+    expect(await runCli(words(line))).toEqual({ code: 0, stdout: "", stderr: "" });
     expect(readFileSync(hash, "utf8")).toBe(HASH_OF_A);
     expect(createHash("sha256").update(readFileSync(dump)).digest("hex")).toBe(HASH_OF_A);
     expect(readFileSync(annotated, "utf8")).toMatch(
@@ -146,7 +146,7 @@ describe("assay expected", () => {
   test("takes - for standard output", async () => {
     const line = "expected --lab zab --scenario A --output -";
     const cwd = temporaryFolder();
-    expect(await within(words(line), { cwd })).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
+    expect(await runCli(words(line), { cwd })).toEqual({ code: 0, stdout: HASH_OF_A, stderr: "" });
     expect(existsSync(join(cwd, "-"))).toBe(false);
   });
 
@@ -156,7 +156,7 @@ describe("assay expected", () => {
     ["--format text", '--format is "text"; expected one of hash, dump, annotated'],
     ["--format hash --format dump", "two formats go to standard output"],
   ])("refuses %s", async (line, message) => {
-    const ended = await within(words(`expected --lab zab --scenario A ${line}`));
+    const ended = await runCli(words(`expected --lab zab --scenario A ${line}`));
     expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
   });
 });
@@ -178,7 +178,7 @@ describe("assay verify", () => {
       /^MISMATCH {2}zab scenario A: the hash is wrong\n/,
     ],
   ])("checks %s", async (_, line, code, stdout) => {
-    const ended = await within(words(`verify --lab zab --scenario A ${line}`));
+    const ended = await runCli(words(`verify --lab zab --scenario A ${line}`));
     expect(ended).toEqual({ code, stdout: expect.stringMatching(stdout), stderr: "" });
   });
 
@@ -188,7 +188,7 @@ describe("assay verify", () => {
     [`${WRONG_DUMP} --lab zab`, 1, "zab, probably scenario A (", "MISMATCH  zab scenario A: "],
     [`${WRONG_DUMP} --scenario B`, 1, "zab\n", "MISMATCH  zab scenario B: "],
   ])("recognises the lab or scenario that isn't given: %s", async (line, code, taken, stdout) => {
-    const ended = await within(words(`verify ${line}`));
+    const ended = await runCli(words(`verify ${line}`));
     expect(ended).toMatchObject({ code, stdout: expect.stringContaining(stdout) });
     expect(ended.stderr).toContain(` looks like ${taken}`);
     expect(ended.stdout.split("\n")[0].endsWith(RECOGNISED_SCENARIO)).toBe(code === 0);
@@ -196,7 +196,7 @@ describe("assay verify", () => {
 
   test("takes kv's published flags, --scenario included", async () => {
     const { flags, listed } = published("B", "kv");
-    const ended = await within(words(`verify --lab kv ${flags} --sha256 ${listed.sha256}`));
+    const ended = await runCli(words(`verify --lab kv ${flags} --sha256 ${listed.sha256}`));
     expect(ended).toMatchObject({ code: 0, stdout: expect.stringContaining("kv scenario B") });
   });
 
@@ -204,10 +204,10 @@ describe("assay verify", () => {
     tags: "deep",
   }, async () => {
     const run = scenarioOfFlags(findLab("raft"), "--seed 5 --nodes 5 --rounds 1200 --proposals 8");
-    const ended = await within(["verify", write(folder, "guess.bin", simulate(run))]);
+    const ended = await runCli(["verify", write(folder, "guess.bin", simulate(run))]);
     expect(ended).toMatchObject({ code: 1, stdout: expect.stringMatching(/^MISMATCH {2}raft /) });
     expect(ended.stderr).toContain("so it may be the right dump of other parameters");
-    expect((await within(["verify", WRONG_DUMP, "--scenario", "A"])).stderr).not.toContain(
+    expect((await runCli(["verify", WRONG_DUMP, "--scenario", "A"])).stderr).not.toContain(
       "may be",
     );
   });
@@ -222,13 +222,13 @@ describe("assay verify", () => {
     [OWN_DUMP, "it shows 8 nodes and at least 9 proposals. Which parameters did you run?"],
     [OWN_DUMP, "--lab raft --seed SEED --nodes 8 --rounds ROUNDS --proposals PROPOSALS"],
   ])("asks for a scenario that it can't recognise: %s", async (line, message) => {
-    const ended = await within(words(`verify ${line}`));
+    const ended = await runCli(words(`verify ${line}`));
     expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
   });
 
   test("takes a hash as sha256sum prints it", async () => {
     const line = [...words("verify --lab zab --scenario A --sha256"), `${HASH_OF_A}  dump.bin\n`];
-    expect(await within(line)).toMatchObject({ code: 0, stderr: "" });
+    expect(await runCli(line)).toMatchObject({ code: 0, stderr: "" });
   });
 
   testRows(1, [
@@ -242,7 +242,7 @@ describe("assay verify", () => {
     ["an empty dump", "", 1, "TRUNCATED"],
   ])("checks %s from standard input", async (_, stdin, code, verdict) => {
     const line = "verify - --lab zab --seed 42 --nodes 3 --rounds 1000 --proposals 5";
-    const ended = await spawned(words(line), { stdin });
+    const ended = await spawnCli(words(line), { stdin });
     expect(ended).toEqual({ code, stdout: expect.stringMatching(`^${verdict}  `), stderr: "" });
   });
 
@@ -260,7 +260,7 @@ describe("assay verify", () => {
     [`${DUMP} --scenario G`, "--scenario is given twice"],
     [`${DUMP} --endpoint example.org`, '--endpoint is "example.org"; expected an http(s) URL'],
   ])("refuses %j", async (line, message) => {
-    const ended = await within(words(`verify --lab zab --scenario A ${line}`));
+    const ended = await runCli(words(`verify --lab zab --scenario A ${line}`));
     expect(ended).toMatchObject({
       code: 2,
       stdout: "",
@@ -278,7 +278,7 @@ describe("a report made without a server", () => {
       "--lab zab --seed 42 --nodes 3 --rounds 1000 --proposals 4 --after 0",
     ],
   ])("says how to reproduce it with assay %s", async (_, given, options) => {
-    const { stdout } = await within(words(`verify --lab zab ${given} ${WRONG_DUMP} --details`));
+    const { stdout } = await runCli(words(`verify --lab zab ${given} ${WRONG_DUMP} --details`));
     expect(stdout).toContain(` > dump.bin\n            assay verify ${options} dump.bin\n`);
     expect(stdout).toContain(
       `\n            assay expected ${options} --format dump --output expected.bin\n`,
@@ -289,9 +289,9 @@ describe("a report made without a server", () => {
   test("prints commands that work", async () => {
     const cwd = temporaryFolder();
     write(cwd, "dump.bin", readFileSync(WRONG_DUMP));
-    const { stdout } = await within(words(`verify --lab zab --scenario A ${WRONG_DUMP} --details`));
+    const { stdout } = await runCli(words(`verify --lab zab --scenario A ${WRONG_DUMP} --details`));
     const [verify = "", expected = ""] = stdout.match(/(?<= )assay (verify|expected) .*/g) ?? [];
-    const byAssay = (line: string) => within(words(line.slice("assay ".length)), { cwd });
+    const byAssay = (line: string) => runCli(words(line.slice("assay ".length)), { cwd });
     expect(await byAssay(`${verify} --details`)).toMatchObject({ code: 1, stdout });
     expect(await byAssay(expected)).toMatchObject({ code: 0 });
     expect(readFileSync(join(cwd, "expected.bin"))).toEqual(readFileSync(DUMP));
@@ -316,7 +316,7 @@ describe("assay diff", () => {
   const rubbish = write(folder, "rubbish", "no dump");
 
   test("recognises the lab by the dumps if none is given", async () => {
-    const { code, stdout } = await within(words(`diff ${rubbish} ${DUMP}`));
+    const { code, stdout } = await runCli(words(`diff ${rubbish} ${DUMP}`));
     expect(code).toBe(1);
     expect(stdout).toContain("zab (two given dumps)");
     // raft's layout is so similar to zab's that its dumps also parse as zab dumps.
@@ -324,10 +324,10 @@ describe("assay diff", () => {
     const [x, y] = raft.scenarios.map((one) =>
       write(folder, `raft-${one.id}.bin`, simulate(scenarioOfSuite(raft, one))),
     );
-    expect((await within(words(`diff ${x} ${y}`))).stdout).toContain("raft (two given dumps)");
-    const apart = await within(words(`diff ${x} ${DUMP}`));
+    expect((await runCli(words(`diff ${x} ${y}`))).stdout).toContain("raft (two given dumps)");
+    const apart = await runCli(words(`diff ${x} ${DUMP}`));
     expect(apart.stdout).toMatch(/these are from two labs: .* from raft, .* from zab\n/);
-    const none = await within(words(`diff ${rubbish} ${rubbish}`));
+    const none = await runCli(words(`diff ${rubbish} ${rubbish}`));
     expect(none).toMatchObject({ code: 0, stdout: expect.stringContaining("all 7 bytes agree") });
   });
 
@@ -355,7 +355,7 @@ describe("assay diff", () => {
       "",
     ],
   ])("compares %s", async (_, line, code, stdout, stderr) => {
-    const ended = await within(words(`diff --lab zab ${line}`));
+    const ended = await runCli(words(`diff --lab zab ${line}`));
     expect(ended).toEqual({
       code,
       stdout: expect.stringMatching(stdout),
@@ -365,7 +365,7 @@ describe("assay diff", () => {
 
   // A quick test of `assay verify` also covers standard input.
   test("compares a dump with standard input", { tags: "deep" }, async () => {
-    const ended = await spawned(words(`diff --lab zab ${DUMP} -`));
+    const ended = await spawnCli(words(`diff --lab zab ${DUMP} -`));
     expect(ended).toEqual({ code: 1, stdout: expect.stringMatching(/^TRUNCATED /), stderr: "" });
   });
 
@@ -374,7 +374,7 @@ describe("assay diff", () => {
     ["standard input twice", "- -", "both dumps are -; expected at most one"],
     ["two files that are no dumps", `${rubbish} ${rubbish}`, "neither file reads as a dump of zab"],
   ])("refuses %s", async (_, line, message) => {
-    const ended = await within(words(`diff --lab zab ${line}`));
+    const ended = await runCli(words(`diff --lab zab ${line}`));
     expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
   });
 });
@@ -526,7 +526,7 @@ describe("assay exam", () => {
   test("examines a program of another lab", async () => {
     const scenarios = ["A", "B"].map((id) => published(id, "kv"));
     const command = program(folder, "kv", scenarios);
-    const { code, stdout } = await within(["exam", "--lab", "kv", "--program", command]);
+    const { code, stdout } = await runCli(["exam", "--lab", "kv", "--program", command]);
     expect(code).toBe(0);
     expect(stdout).toMatch(/\n2 passed, 0 failed, 0 in trouble\n$/);
   });
@@ -577,7 +577,7 @@ describe("assay exam", () => {
       '--endpoint is "ftp://x"; expected an http(s) URL',
     ],
   ])("refuses %s before it runs anything", async (_, line, message) => {
-    const ended = await within(["exam", ...words(line)]);
+    const ended = await runCli(["exam", ...words(line)]);
     expect(ended).toEqual({
       code: 2,
       stdout: "",
@@ -658,7 +658,7 @@ describe("formats", () => {
       "--output",
       file(format),
     ]);
-    const all = await within([
+    const all = await runCli([
       "exam",
       "--lab",
       "zab",
@@ -682,8 +682,8 @@ describe("formats", () => {
   });
 
   test("work for verify and diff too", async () => {
-    const one = await within(words(`verify --lab zab --scenario A ${WRONG_DUMP} --format tap`));
-    const two = await within(words(`diff --lab zab ${DUMP} ${WRONG_DUMP} --format json`));
+    const one = await runCli(words(`verify --lab zab --scenario A ${WRONG_DUMP} --format tap`));
+    const two = await runCli(words(`diff --lab zab ${DUMP} ${WRONG_DUMP} --format json`));
     expect(one).toMatchObject({
       code: 1,
       stdout: expect.stringMatching(/^TAP version 14\n1\.\.1\nnot ok 1 - zab\/A\n/),
@@ -696,7 +696,7 @@ describe("formats", () => {
 
 describe("colour and progress", () => {
   const verify = (line = "", environment: Environment = {}) =>
-    within(words(`verify --lab zab --scenario A ${WRONG_DUMP} ${line}`), environment);
+    runCli(words(`verify --lab zab --scenario A ${WRONG_DUMP} ${line}`), environment);
 
   test.each([
     ["no terminal", "", {}, false],
@@ -741,7 +741,7 @@ describe("colour and progress", () => {
 
 describe("assay random", () => {
   const random = (command: string, line: string) =>
-    within(["random", "--lab", "zab", "--program", command, ...words(line)]);
+    runCli(["random", "--lab", "zab", "--program", command, ...words(line)]);
   const ALWAYS_WRONG = script(
     folder,
     "always-wrong.sh",
@@ -847,13 +847,13 @@ test("a signal to the command line ends the programs that it runs", async () => 
     until [ -s ${marker} ]; do sleep 0.05; done
     kill -TERM $pid; wait $pid; echo $?`;
   expect((await run("bash", ["-c", line], { env: COMPILED })).stdout).toBe("143\n");
-  await expectEnded(await pidIn(marker));
+  await expectEnded(await waitForPid(marker));
 });
 
 // Uses a separate process to get a real standard output and exit code.
 test("an exam on a terminal has colour and progress, and the exit code of its outcome", async () => {
   const line = ["exam", "--lab", "zab", "--program", HALF_WRONG];
-  const { code, stdout, stderr } = await spawned(line, { isTerminal: true });
+  const { code, stdout, stderr } = await spawnCli(line, { isTerminal: true });
   expect(code).toBe(1);
   expect(stdout).toContain(`${ESCAPE}[31mMISMATCH`);
   expect(stderr).toContain(`\r1/6${ESCAPE}[K`);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { contractSchema } from "../../src/report/contract.ts";
 import { testRows } from "../support/deep.ts";
-import { mutantProgram, NOWHERE, script, temporaryFolder, within } from "./support.ts";
+import { mutantProgram, NOWHERE, runCli, script, temporaryFolder } from "./support.ts";
 
 const folder = temporaryFolder();
 const FLAGS = ["--seed", "1", "--nodes", "1", "--rounds", "4", "--proposals", "1"];
@@ -14,7 +14,7 @@ const programOf = (name: string, before: string) =>
   script(folder, `${name}.sh`, `${before}\nexec ${RIGHT}`);
 
 const contract = (program: string, ...more: string[]) =>
-  within(["contract", "--lab", "zab", "--program", program, ...FLAGS, ...more]);
+  runCli(["contract", "--lab", "zab", "--program", program, ...FLAGS, ...more]);
 
 /** Runs `assay contract`. Returns its exit code and the checks that didn't pass. */
 async function failedChecksOf(before: string) {
@@ -33,7 +33,7 @@ testRows(
   LABS.map(({ id }) => id),
 )("a correct %s program satisfies the contract, and each check has a line", async (lab) => {
   const program = mutantProgram(`${lab} none`);
-  const { code, stdout } = await within(["contract", "--lab", lab, "--program", program]);
+  const { code, stdout } = await runCli(["contract", "--lab", lab, "--program", program]);
   const lines = stdout.trimEnd().split("\n");
   expect(stdout).toMatch(/\n\ncontract of \w+: 17 kept, 0 broken\n$/);
   expect(lines.filter((line) => line.startsWith("kept     "))).toHaveLength(17);
@@ -200,9 +200,9 @@ test.each([
 
 test("an exam says that a program refuses --digests", async () => {
   const line = ["exam", "--lab", "zab", "--scenario", "D", "--program"];
-  const without = await within([...line, programOf("no-digests", on("*--digests", "exit 2"))]);
+  const without = await runCli([...line, programOf("no-digests", on("*--digests", "exit 2"))]);
   expect(without.code).toBe(0);
   expect(without.stdout).toMatch(/^optional {2}Your program has no --digests; /m);
-  const whole = await within([...line, programOf("whole", "")]);
+  const whole = await runCli([...line, programOf("whole", "")]);
   expect(whole.stdout).not.toContain("optional:");
 });

@@ -9,9 +9,9 @@ import {
   mutantProgram,
   program,
   published,
+  runCli,
   script,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
@@ -20,7 +20,7 @@ const folder = temporaryFolder();
 /** Runs a command, and reads its JSON report too. */
 async function reported(command: string, ...args: readonly string[]) {
   const file = join(temporaryFolder(), "report.json");
-  const ended = await within([
+  const ended = await runCli([
     command,
     "--format=json",
     `--output=${file}`,
@@ -58,7 +58,7 @@ describe("in a built-in lab", () => {
       `--format=${format}`,
       `--output=${join(folder, format)}`,
     ]);
-    expect((await within(["exam", ...A, ...crossing(NEW, NEW, OLD), ...outputs])).code).toBe(1);
+    expect((await runCli(["exam", ...A, ...crossing(NEW, NEW, OLD), ...outputs])).code).toBe(1);
     for (const format of formats) {
       const text = readFileSync(join(folder, format), "utf8");
       expect(text).toContain(
@@ -116,7 +116,7 @@ describe("in a built-in lab", () => {
     ["at least twice", crossing(OLD)],
     ["no --endpoint", [...crossing(OLD, NEW), "--endpoint=http://127.0.0.1:9140"]],
   ])("a wrong command line is refused: %s", async (words, args) => {
-    expect(await within(["exam", ...A, ...args])).toMatchObject({
+    expect(await runCli(["exam", ...A, ...args])).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(words),
     });
@@ -213,7 +213,7 @@ describe("diff A B C", () => {
     ["compares nothing", ["--only=y"]],
     ["at most 16", Array(14).fill(files[0])],
   ])("refuses what it can't compare: %s", async (words, more) => {
-    expect(await within(["diff", ...files, ...more])).toMatchObject({
+    expect(await runCli(["diff", ...files, ...more])).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(words),
     });

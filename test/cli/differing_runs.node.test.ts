@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { Exam } from "../../src/report/exam/exam.ts";
 import { testRows } from "../support/deep.ts";
-import { mutantProgram, script, temporaryFolder, within } from "./support.ts";
+import { mutantProgram, runCli, script, temporaryFolder } from "./support.ts";
 
 const right = `${mutantProgram("kv none")} "$@"`;
 const shuffled = `${right} | sed "2s/.........$/$(date +%N)/"`;
@@ -12,13 +12,13 @@ testRows(1, [["exam"], ["random", "--count", "3"]])(
     const body = `case "$*" in *" --digests") ${shuffled} ;; *) exec ${right} ;; esac`;
     const program = script(temporaryFolder(), "random.sh", body);
     const line = [...words, "--lab", "kv", "--program", program];
-    const { code, stdout } = await within(line);
+    const { code, stdout } = await runCli(line);
     expect(code).toBe(1);
     expect(stdout).toMatch(
       /\ncause {5}the program is random: runs of the same command differ first in operation 1\nrun twice .* --digests\n/,
     );
     expect(stdout).not.toMatch(/\ntried|rules out/);
-    const exam: Exam = JSON.parse((await within([...line, "--format", "json"])).stdout);
+    const exam: Exam = JSON.parse((await runCli([...line, "--format", "json"])).stdout);
     expect(exam).toMatchObject({
       conclusion: null,
       differing_runs: { message: expect.stringContaining("random") },

@@ -5,19 +5,19 @@ import { explainOracleOf } from "../../src/cli/oracles/explain_oracle.ts";
 import { proxyFor } from "../../src/cli/oracles/proxy.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { Retrier, TransientError } from "../../src/cli/oracles/retry.ts";
-import { takeHeaders } from "../../src/cli/oracles/sent_headers.ts";
+import { extractUserHeaders } from "../../src/cli/oracles/sent_headers.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { explain } from "../../src/diagnose/explain/explain.ts";
 import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
-import { seal, simulate } from "../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
-import { explainAnswer } from "../../src/report/explain/explain_document.ts";
+import { explainResponse } from "../../src/report/explain/explain_document.ts";
 import type { Report } from "../../src/report/schema.ts";
 import {
   flip,
@@ -27,9 +27,9 @@ import {
   published,
   ROOT,
   run,
+  runCli,
   script,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
@@ -96,7 +96,7 @@ async function vacant(): Promise<string> {
 }
 
 test("an older oracle gets no hashes of events once it has refused them", async () => {
-  const text = JSON.stringify(explainAnswer(await explain(zab, []), await versionsOf(zab), null));
+  const text = JSON.stringify(explainResponse(await explain(zab, []), await versionsOf(zab), null));
   const bodies: string[] = [];
   const { url } = await serve((_, body, response) => {
     const isKnown = !String(body).includes("events_sha256");
@@ -210,7 +210,7 @@ describe("an oracle over HTTP", () => {
     const { url } = await serve(newer);
     const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));
     const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --format json`;
-    const { code, stdout } = await within(line.split(" "));
+    const { code, stdout } = await runCli(line.split(" "));
     expect(code).toBe(1);
     expect(stdout).toContain('"engine": "9.9.9"');
     expect(stdout).not.toContain("added_later");
@@ -237,7 +237,7 @@ describe("an oracle over HTTP", () => {
       response.writeHead(429, { "Retry-After": later }).write("too many requests");
     });
     const line = `verify --lab zab --scenario A --sha256 ${HASH_OF_A} --endpoint ${url}`;
-    expect(await within(line.split(" "))).toEqual({
+    expect(await runCli(line.split(" "))).toEqual({
       code: 0,
       stdout: expect.stringMatching(/^MATCH/),
       stderr: expect.stringContaining(`${url} is busy: trying again in 1 second`),
@@ -308,8 +308,8 @@ describe("an oracle over HTTP", () => {
     };
     const answerWith = (url: string, headers: string) => {
       const environment = { ASSAY_HEADERS: headers };
-      takeHeaders(environment);
-      onTestFinished(() => takeHeaders({}));
+      extractUserHeaders(environment);
+      onTestFinished(() => extractUserHeaders({}));
       expect(environment).toEqual({});
       return new RemoteChecker(url).onHash(A, NOBODY, "place");
     };
@@ -363,7 +363,7 @@ describe("--endpoint", () => {
     const { url, asked } = await serve(oracle);
     const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
     const line = ["exam", "--lab", "zab", "--scenario", "A", "--program", command];
-    const { code, stdout } = await within([...line, "--endpoint", url, "--format", "json"]);
+    const { code, stdout } = await runCli([...line, "--endpoint", url, "--format", "json"]);
     expect(code).toBe(1);
     expect(JSON.parse(stdout)).toMatchObject({
       totals: { failed: 1 },
@@ -380,7 +380,7 @@ describe("--endpoint", () => {
     );
     const command = program(temporaryFolder(), "wrong", [A], flip(0x1d));
     const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
-    const { code, stdout } = await within([...line, command]);
+    const { code, stdout } = await runCli([...line, command]);
     expect([code, JSON.parse(stdout).cases]).toMatchObject([
       1,
       [{ report: { first_divergence: { offset: 0x1d } }, note: expect.stringContaining("503") }],
@@ -392,7 +392,7 @@ describe("--endpoint", () => {
       (request.url?.endsWith("diagnosis=0") ? oracle : answer(503, "killed"))(request, ...rest),
     );
     const line = `verify --lab zab --scenario A --sha256 ${NOBODY} --endpoint ${url}`;
-    expect(await within(words(line))).toEqual({
+    expect(await runCli(words(line))).toEqual({
       code: 1,
       stdout: expect.stringMatching(/^MISMATCH/),
       stderr: expect.stringContaining("the diagnosis failed"),
@@ -405,7 +405,7 @@ describe("--endpoint", () => {
     );
     const body = `case "$*" in *--digests) echo 0 ${NOBODY} ;; *) printf ${HASH_OF_A} ;; esac`;
     const line = words(`exam --lab zab --scenario A --endpoint ${url} --format json --program`);
-    const { code, stdout } = await within([...line, script(temporaryFolder(), "it.sh", body)]);
+    const { code, stdout } = await runCli([...line, script(temporaryFolder(), "it.sh", body)]);
     expect([code, JSON.parse(stdout).cases]).toMatchObject([2, [{ trouble: { kind: "oracle" } }]]);
   });
 
@@ -427,7 +427,7 @@ describe("--endpoint", () => {
   test("explains a wrong program although the oracle is down", { tags: "deep" }, async () => {
     const { url } = await serve(answer(503, "down"));
     const line = words(`explain --lab zab --budget 1 --endpoint ${url} --program`);
-    const { code, stderr } = await within([...line, mutantProgram("zab counter-from-zero")]);
+    const { code, stderr } = await runCli([...line, mutantProgram("zab counter-from-zero")]);
     expect([code, stderr]).toEqual([
       1,
       expect.stringContaining("goes on with the built-in engine"),
@@ -437,7 +437,7 @@ describe("--endpoint", () => {
   test("reports an error for every case if the oracle fails", async () => {
     const { url } = await serve(answer(500, "oops"));
     const line = ["exam", "--lab", "zab", "--program", `printf ${HASH_OF_A} #`, "--endpoint", url];
-    const { code, stdout } = await within(line);
+    const { code, stdout } = await runCli(line);
     expect(code).toBe(2);
     expect(stdout).toContain(
       `TROUBLE  zab/A\noracle: the oracle gave no report: ${url} answered 500: oops`,
@@ -451,21 +451,21 @@ describe("--endpoint", () => {
   ])("lets the oracle verify %s", async (_, dump, code, stdout) => {
     const { url } = await serve(oracle);
     const file = write(temporaryFolder(), "dump", dump);
-    const ended = await within(words(`verify --lab zab --scenario A ${file} --endpoint ${url}`));
+    const ended = await runCli(words(`verify --lab zab --scenario A ${file} --endpoint ${url}`));
     expect(ended).toEqual({ code, stdout: expect.stringMatching(stdout), stderr: "" });
   });
 
   test("prints the oracle's own commands and page", async () => {
     const { url } = await serve(async (request, body, response) => {
       const origin = `http://${request.headers.host}`;
-      const expected = await seal(A, simulate(A));
+      const expected = await toExpected(A, simulate(A));
       const submission = await submissionOf(expected, body);
       const findings = await checkSubmission(expected, submission, "place", registryOf([zab]));
       response.write(JSON.stringify(reportOf(findings, await versionsOf(zab), origin)));
     });
     const file = write(temporaryFolder(), "dump", flip(9)(simulate(A), A));
     const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;
-    const { stdout } = await within(words(line));
+    const { stdout } = await runCli(words(line));
     expect(stdout).toContain(
       `            curl -sS --data-binary @dump.bin '${url}/v1/labs/zab/verify?scenario=A&format=text'\n`,
     );
@@ -476,7 +476,7 @@ describe("--endpoint", () => {
   test("makes verify exit with 2 if the oracle can't be reached", async () => {
     const url = await vacant();
     const line = `verify --lab zab --scenario A --sha256 ${NOBODY} --endpoint ${url}`;
-    expect(await within(words(line))).toEqual({
+    expect(await runCli(words(line))).toEqual({
       code: 2,
       stdout: "",
       stderr: expect.stringMatching(

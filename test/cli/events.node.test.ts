@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { script, temporaryFolder, within } from "./support.ts";
+import { runCli, script, temporaryFolder } from "./support.ts";
 
 const SCENARIO = ["--lab", "zab", "--scenario", "A"];
-const events = (...more: string[]) => within(["events", ...SCENARIO, ...more]);
+const events = (...more: string[]) => runCli(["events", ...SCENARIO, ...more]);
 const MUTANT = `'${process.execPath}' src/cli/start.js mutant zab`;
 
 describe("assay events", () => {

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
-import { STRICT_NPM, served, writePackage } from "./stand_in_package.ts";
+import { STRICT_NPM, serveFile, writePackage } from "./stand_in_package.ts";
 import {
   COMPILED,
   type Damage,
@@ -12,8 +12,8 @@ import {
   published,
   ROOT,
   run,
+  runCli,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
@@ -122,7 +122,7 @@ describe.concurrent("exam.sh", () => {
   testRows<[string, (folder: string) => Promise<string> | string, Damage | undefined, number]>(1, [
     ["unchanged", () => file, undefined, 0],
     ["with a path that looks like a repository's name", () => "ci/assay.tgz", flip(0x1d), 1],
-    ["with a URL", (folder) => served(readFileSync(join(folder, file))), undefined, 0],
+    ["with a URL", (folder) => serveFile(readFileSync(join(folder, file))), undefined, 0],
   ])("works %s", async (_, packageOf, damage, code) => {
     const folder = repository({ package: file, program: name }, damage);
     write(folder, "exam.sh", textOf("exam.sh"));
@@ -149,7 +149,7 @@ describe.concurrent("exam.sh", () => {
 test("life: the reference gives the recorded dumps", async () => {
   const lab = join(EXAMPLES, "life");
   const reference = `node ${join(lab, "life.mjs")}`;
-  const { code, stdout } = await within(["exam", "--lab", lab, "--program", reference]);
+  const { code, stdout } = await runCli(["exam", "--lab", lab, "--program", reference]);
   expect(code).toBe(0);
   expect(stdout).toMatch(/\n3 passed, 0 failed, 0 in trouble\n$/);
 });

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { explain } from "../../src/diagnose/explain/explain.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
-import { explainAnswer } from "../../src/report/explain/explain_document.ts";
+import { explainResponse } from "../../src/report/explain/explain_document.ts";
 import { explainReportSchema } from "../../src/report/explain/explain_schema.ts";
 import { testRows } from "../support/deep.ts";
 import {
@@ -16,9 +16,9 @@ import {
   program,
   published,
   run,
+  runCli,
   script,
   temporaryFolder,
-  within,
 } from "./support.ts";
 
 const mutant = (bugs: string): string => mutantProgram(`kv ${bugs}`);
@@ -29,7 +29,7 @@ const OWN = "--seed 77 --ops 12 --keys 4 --workload default";
 /** Runs `assay explain`, by default with a small budget, because shrinking takes most of the program's runs. */
 const explaining = (program: string, ...more: string[]) => {
   const budget = more.includes("--budget") ? [] : ["--budget", "1", "--jobs", "1"];
-  return within(["explain", "--lab", "kv", "--program", program, ...budget, ...more]);
+  return runCli(["explain", "--lab", "kv", "--program", program, ...budget, ...more]);
 };
 
 describe("assay explain", () => {
@@ -235,7 +235,7 @@ describe("assay explain", () => {
     [["--lab", "nosuch"], 'there is no lab "nosuch"'],
   ])("refuses %j", async (words, why) => {
     const line = words[0] === "--lab" ? words : ["--lab", "kv", ...words];
-    const { code, stderr } = await within(["explain", "--program", "true", ...line]);
+    const { code, stderr } = await runCli(["explain", "--program", "true", ...line]);
     expect(code).toBe(2);
     expect(stderr).toContain(why);
   });
@@ -269,7 +269,7 @@ describe("assay explain", () => {
     test("sends everything it saw, and prints the answer", async () => {
       const lab = findLab("kv");
       const found = await explain(lab, []);
-      const answer = explainAnswer({ ...found, next: null }, await versionsOf(lab), null);
+      const answer = explainResponse({ ...found, next: null }, await versionsOf(lab), null);
       const { code, stdout } = await ask({ ...answer, more: "than this version knows" });
       expect(asked.at(-1)).toEqual(["POST", "/v1/labs/kv/explain", { observations: [] }]);
       expect({ code, stdout }).toMatchObject({ code: 1 });
@@ -286,7 +286,7 @@ describe("assay explain", () => {
   });
 
   test("has a help text", async () => {
-    const { code, stdout } = await within(["explain", "--help"]);
+    const { code, stdout } = await runCli(["explain", "--help"]);
     expect({ code, begin: stdout.slice(0, 32) }).toEqual({
       code: 0,
       begin: "assay explain --program CMD --la",
@@ -300,7 +300,7 @@ test.each([
   ["explain", "--budget", "10"],
 ])("assay %s names a wrong timer constant as the cause", { tags: "deep" }, async (...words) => {
   const program = mutantProgram("raft timers-40-150-150");
-  const { code, stdout } = await within([...words, "--lab", "raft", "--program", program]);
+  const { code, stdout } = await runCli([...words, "--lab", "raft", "--program", program]);
   expect(code).toBe(1);
   expect(stdout).toMatch(/cause +\w+: Your heartbeat interval is 40,/);
   expect(stdout).not.toContain("reset it");

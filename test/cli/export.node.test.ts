@@ -6,12 +6,12 @@ import { compare, expected, verify } from "../../src/index.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { REGISTRY as registry } from "../../src/labs/registry.ts";
 import { orchardFolder } from "./orchard_program.ts";
-import { published, ROOT, script, temporaryFolder, within, write } from "./support.ts";
+import { published, ROOT, runCli, script, temporaryFolder, write } from "./support.ts";
 
 const read = (...path: string[]) => readFileSync(join(...path), "utf8");
-const exported = (...words: string[]) => within(["export", ...words]);
+const exported = (...words: string[]) => runCli(["export", ...words]);
 const record = (lab: string, program: string, ...words: string[]) =>
-  within(["record", "--lab", lab, "--program", program, ...words]);
+  runCli(["record", "--lab", lab, "--program", program, ...words]);
 
 /** The rows of one kind in a lab's table of offsets. */
 function rowsOf(lab: string, kind: string): string[][] {
@@ -127,7 +127,7 @@ test.for([
 ] as const)("export %s is refused", async ([words, reason]) => {
   const cwd = temporaryFolder();
   orchardFolder(cwd);
-  const ended = await within(["export", ...words.split(" ")], { cwd });
+  const ended = await runCli(["export", ...words.split(" ")], { cwd });
   expect(ended).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(reason) });
   expect(existsSync(join(cwd, "out"))).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { run, temporaryFolder, within, write } from "./support.ts";
+import { run, runCli, temporaryFolder, write } from "./support.ts";
 
 /** Each language's stub is filled in to return the .actual file next to the input, or to fail if that is missing. */
 const LANGUAGES = [
@@ -57,7 +57,7 @@ test.for(LANGUAGES)(
     put("lab.yaml", 'assay: 1\ninput: "*.in"\nexpected: "*.out"\nrejected: "*.bad"\n');
     put("layout.ksy", LAYOUT);
     for (const path of ["a.in", "a.out", "a.in.actual", "b.bad"]) put(path, EXPECTED);
-    expect((await within(["export", "--lab=lab", "--test", name, "."], { cwd })).code).toBe(0);
+    expect((await runCli(["export", "--lab=lab", "--test", name, "."], { cwd })).code).toBe(0);
     write(cwd, file, readFileSync(join(cwd, file), "utf8").replace(stub, filled));
     expect(await run("sh", ["-c", build], { cwd })).toMatchObject({ code: 0, stderr: "" });
     const failure = async () => {

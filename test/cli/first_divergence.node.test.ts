@@ -8,7 +8,7 @@ import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import type { Exam } from "../../src/report/exam/exam.ts";
 import { published } from "../support/scenarios.ts";
-import { mutantProgram, script, temporaryFolder, within, write } from "./support.ts";
+import { mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
 
 const D = published(zab, "D");
 const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
@@ -61,7 +61,7 @@ function programOf(
 }
 
 const bisect = (program: string, ...more: string[]) =>
-  within(["bisect", "--lab", "zab", "--scenario", "D", "--program", program, ...more]);
+  runCli(["bisect", "--lab", "zab", "--scenario", "D", "--program", program, ...more]);
 
 test.each([
   ["--digests", { digests: true }, 7],
@@ -172,7 +172,7 @@ test("exits with 2 if --digests numbers its lines from 1, and says so", async ()
 
 test("refuses a run without ticks", async () => {
   const flags = ["--seed", "1", "--nodes", "1", "--rounds", "0", "--proposals", "0"];
-  const { code, stderr } = await within(["bisect", "--lab", "zab", ...flags, "--program", "true"]);
+  const { code, stderr } = await runCli(["bisect", "--lab", "zab", ...flags, "--program", "true"]);
   expect(code).toBe(2);
   expect(stderr).toContain("the run has no tick");
 });
@@ -205,7 +205,7 @@ test("compares a short run tick by tick, and so finds a state that becomes corre
   });
   const program = programOf(all, { digests: false });
   const line = ["bisect", "--lab", "zab", ...flags.split(" "), "--program", program];
-  const { code, stdout } = await within(line);
+  const { code, stdout } = await runCli(line);
   expect(code).toBe(1);
   expect(stdout).toMatch(
     /^the first state that is wrong is the one after tick 2 \(6 runs of the program\)\n/,
@@ -237,7 +237,7 @@ test("exits with 2 if --digests and --dump-after are wrong in different ways", a
 describe("if a digest covers several dumps", () => {
   const ofKv = (program: string) => {
     const flags = ["--seed", "1", "--ops", "30", "--keys", "4", "--workload", "default"];
-    return within(["bisect", "--lab", "kv", ...flags, "--program", program]);
+    return runCli(["bisect", "--lab", "kv", ...flags, "--program", program]);
   };
   const kvProgram = (before: string) =>
     script(temporaryFolder(), "kv.sh", `${before}\nexec ${mutantProgram("kv none")} "$@"`);
@@ -331,7 +331,7 @@ test.each([
 test("names only the known bug that reproduces every line", async () => {
   const program = mutantProgram("zab no-vote-reply");
   const line = ["bisect", "--lab", "zab", "--scenario", "E", "--program", program];
-  const { code, stdout } = await within(line);
+  const { code, stdout } = await runCli(line);
   expect(code).toBe(1);
   expect(stdout).toMatch(
     /^the first state that is wrong is the one after tick 4 \(7 runs of the program\)\n/,

@@ -1,7 +1,7 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { NOWHERE, temporaryFolder, within, write } from "./support.ts";
+import { NOWHERE, runCli, temporaryFolder, write } from "./support.ts";
 
 /** Errors that new users meet. Each must say what to do. */
 
@@ -15,7 +15,7 @@ test.each([
   [join(folder, "plain"), `chmod +x ${join(folder, "plain")}`],
   [folder, `${folder} is a folder`],
 ])("the reason why %s can't start is printed only once", async (program, remedy) => {
-  const { code, stdout } = await within(["exam", "--lab", "zab", "--program", program]);
+  const { code, stdout } = await runCli(["exam", "--lab", "zab", "--program", program]);
   expect(code).toBe(2);
   expect(stdout.split(remedy)).toHaveLength(2);
   expect(stdout).toContain("the same in 5 more cases");
@@ -23,8 +23,8 @@ test.each([
 
 test("exam and explain exit with 2 for a program that prints no hash", async () => {
   const program = ["--lab", "zab", "--program", join(folder, "hello")];
-  expect((await within(["exam", ...program])).code).toBe(2);
-  expect((await within(["explain", ...program])).code).toBe(2);
+  expect((await runCli(["exam", ...program])).code).toBe(2);
+  expect((await runCli(["explain", ...program])).code).toBe(2);
 });
 
 test.each([
@@ -33,12 +33,12 @@ test.each([
   [["verify", "--lab", "zab", "--scenario", "k1", "x"], "did you mean K01?"],
   [["verify", "--lab", "zab", "x"], "x: no such file"],
 ])("assay %j says: %s", async (args, advice) => {
-  expect(await within(args)).toMatchObject({ code: 2, stderr: expect.stringContaining(advice) });
+  expect(await runCli(args)).toMatchObject({ code: 2, stderr: expect.stringContaining(advice) });
 });
 
 test("a list that is too long is refused with its length", async () => {
   const run = "expected --lab raft --seed 1 --nodes 3 --rounds 20 --proposals 1".split(" ");
-  const { code, stderr } = await within([...run, "--request", Array(1001).fill(5).join()]);
+  const { code, stderr } = await runCli([...run, "--request", Array(1001).fill(5).join()]);
   expect([code, stderr]).toEqual([
     2,
     "assay expected: request has 1001 entries; expected at most 1000\n",

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { COPY, ENDINGS, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
-import { ROOT, run, script, temporaryFolder, within, write } from "./support.ts";
+import { ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Labs with a lab.yaml, on the command line. post_dumps.node.test.ts serves them. */
 
@@ -12,7 +12,7 @@ const copy = script(folder, "copy.sh", COPY);
 const suite = writeLab(PATTERNS, FILES);
 
 const assay = (command: string, lab: string, program: string, ...more: string[]) =>
-  within([command, "--lab", lab, "--program", program, ...more]);
+  runCli([command, "--lab", lab, "--program", program, ...more]);
 
 async function exam(lab: string, program: string, ...more: string[]) {
   const { code, stdout, stderr } = await assay("exam", lab, program, "--format=json", ...more);
@@ -163,8 +163,8 @@ test("diff and verify take the lab's options, and a flag adds to them", async ()
     ["diff", "out", "in"],
     ["verify", "in"],
   ]) {
-    expect((await within([...words, "--lab=."], { cwd: lab })).code).toBe(1);
-    expect((await within([...words, "--lab=.", "--ignore=b"], { cwd: lab })).code).toBe(0);
+    expect((await runCli([...words, "--lab=."], { cwd: lab })).code).toBe(1);
+    expect((await runCli([...words, "--lab=.", "--ignore=b"], { cwd: lab })).code).toBe(0);
   }
 });
 
@@ -203,7 +203,7 @@ test("a known failure may name a script by its file or by its folder", async () 
       "--known-failing",
       known,
     ];
-    expect((await within(words, { cwd: lab })).code).toBe(0);
+    expect((await runCli(words, { cwd: lab })).code).toBe(0);
   }
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { expectEnded, HASH_OF_A, pidIn, script, temporaryFolder, within } from "./support.ts";
+import { expectEnded, HASH_OF_A, runCli, script, temporaryFolder, waitForPid } from "./support.ts";
 
 const ZERO = "0".repeat(64);
 
@@ -17,8 +17,8 @@ test.each([
     echo $$ > ${folder}/pid; exec sleep 60`;
     const program = script(folder, "p.sh", body);
     const line = [command, "--lab", "zab", "--jobs", "1", "--program", program, ...more];
-    const ended = within(line);
-    const pid = await pidIn(`${folder}/pid`);
+    const ended = runCli(line);
+    const pid = await waitForPid(`${folder}/pid`);
     process.emit("SIGINT");
     const { stdout, ...rest } = await ended;
     expect([rest.code, stdout.split("\n").at(-2)]).toEqual([code, totals]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lastWords } from "../../src/cli/program/program_failure.ts";
+import { errorSummary } from "../../src/cli/program/program_failure.ts";
 
 test.each([
   ["", ""],
@@ -15,5 +15,5 @@ test.each([
   ],
   ['Traceback (most recent call last):\n  File "kv.py"\nKeyError: 3\n', "KeyError: 3"],
 ])("the error summary of %j is %j", (stderr, words) => {
-  expect(lastWords(stderr)).toBe(words);
+  expect(errorSummary(stderr)).toBe(words);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { structFromText } from "../../src/cli/struct_layout/from_text.ts";
 import { writeLayout } from "../../src/cli/struct_layout/write_layout.ts";
-import { temporaryFolder, within, write } from "./support.ts";
+import { runCli, temporaryFolder, write } from "./support.ts";
 
 const folder = temporaryFolder();
 
@@ -158,16 +158,16 @@ $2 = 4
 
 test("if types are missing in the output of gdb, the command to get them is printed", async () => {
   const types = write(folder, "types.txt", SHIP.slice(0, SHIP.indexOf("## enum")));
-  const { code, stdout, stderr } = await within(["layout", types, "Ship"]);
+  const { code, stdout, stderr } = await runCli(["layout", types, "Ship"]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
   expect(stderr).toContain("types.txt doesn't say what enum flag, word are. Add it:");
   expect(stderr).toContain(`-ex 'ptype /o enum flag'`);
   write(folder, "types.txt", SHIP);
-  const whole = await within(["layout", types, "Ship"]);
+  const whole = await runCli(["layout", types, "Ship"]);
   expect(whole.code).toBe(0);
   expect(whole.stderr).toContain("Ship.home isn't compared: a pointer differs in each run");
   const layout = write(folder, "ship.ksy", whole.stdout);
-  const listed = await within([
+  const listed = await runCli([
     "annotate",
     write(folder, "s.bin", Buffer.alloc(64)),
     "--layout",
@@ -219,7 +219,7 @@ test.each([
   [TOTAL(0), "State has no bytes"],
 ])("a struct that doesn't add up is refused: %j", async (members, reason) => {
   const types = write(folder, "wrong.txt", `type = struct State {\n${members}`);
-  expect(await within(["layout", types, "State"])).toEqual({
+  expect(await runCli(["layout", types, "State"])).toEqual({
     code: 2,
     stdout: "",
     stderr: expect.stringContaining(reason),

@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { randomStructs } from "../support/random_structs.ts";
-import { temporaryFolder, within, write } from "./support.ts";
+import { runCli, temporaryFolder, write } from "./support.ts";
 
 const folder = temporaryFolder();
 const has = (...tools: string[]) =>
@@ -28,7 +28,7 @@ PATH=\${PATH#*:} exec gdb "$@"
 }
 
 async function layoutOf(program: string, type: string, env = {}): Promise<string> {
-  const { code, stdout, stderr } = await within(["layout", program, type], { env });
+  const { code, stdout, stderr } = await runCli(["layout", program, type], { env });
   expect(code, stderr).toBe(0);
   return stdout;
 }
@@ -90,7 +90,7 @@ describe.skipIf(!has("gdb", "gcc", "g++"))("C and C++", NEEDS_TOOLS, () => {
     const dump = write(folder, "all.bin", Buffer.alloc(Number(size)));
     for (const text of [exact, cautious]) {
       expect(fieldsIn(text).size).toBe(Number(size));
-      const listed = await within(["annotate", dump, "--layout", write(folder, "all.ksy", text)]);
+      const listed = await runCli(["annotate", dump, "--layout", write(folder, "all.ksy", text)]);
       expect(listed).toMatchObject({ code: 0, stderr: "" });
     }
   });
@@ -139,7 +139,7 @@ int main() {}`,
       const files = [[0, 0, 0xfe, 0], bytes].map((start, i) =>
         write(folder, `board${i}`, Buffer.from([...start, 0, 0, 0, 0])),
       );
-      return (await within(["diff", ...files, "--layout", layout])).code;
+      return (await runCli(["diff", ...files, "--layout", layout])).code;
     };
     expect([await diff(0, 0, 0xff, 0), await diff(0, 0, 0xfe, 9)]).toEqual([1, 0]);
   });
@@ -152,7 +152,7 @@ int main() {}`,
       ["Nothing", "expected one of its types, such as State"],
     ]) {
       const stderr = `assay layout: ${program} has no type ${name}; ${remedy}\n`;
-      expect(await within(["layout", program, name])).toMatchObject({ code: 2, stderr });
+      expect(await runCli(["layout", program, name])).toMatchObject({ code: 2, stderr });
     }
   });
 });

@@ -9,7 +9,7 @@ import { checkDigests } from "../../src/diagnose/check/check_digests.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
 import { LocalChecker } from "../../src/front_door/local_checker.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
-import { seal, simulate } from "../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
@@ -135,7 +135,7 @@ describe("a run with more steps than fit into one response", () => {
   );
   const examined = async (endpoint?: string) => {
     const file = write(folder, "long.txt", await digestLines(LONG, [20_000]));
-    const hash = (await seal(LONG, simulate(LONG))).sha256;
+    const hash = (await toExpected(LONG, simulate(LONG))).sha256;
     const answer = `case "$*" in *--digests) cat ${file} ;; *) printf ${hash} ;; esac`;
     const program = script(folder, "long.sh", answer);
     const digestChecker = new DigestChecker(

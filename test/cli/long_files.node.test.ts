@@ -7,7 +7,7 @@ import { longText } from "../../src/cli/long_files.ts";
 import type { ByteSpan } from "../../src/diff/files/files_findings.ts";
 import { absentMembers } from "../../src/front_door/chosen_names.ts";
 import { Comparer } from "../../src/front_door/compare.ts";
-import { compareLong, partsOfLong } from "../../src/front_door/compare_long.ts";
+import { compareLong, readBlocks } from "../../src/front_door/compare_long.ts";
 import { renderText } from "../../src/report/text.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));
@@ -110,7 +110,7 @@ test("a member is found in any line of a long file", async () => {
   const path = join(folder, "members");
   writeFileSync(path, [...STEPS.slice(0, 99), '{"late":1}\n'].join(""));
   const names = ["line[].pc", "line[70].gas", "line[].late", "line[70].late", "line[].cp"];
-  expect(await absentMembers(names, partsOfLong(longText(path)))).toEqual([
+  expect(await absentMembers(names, readBlocks(longText(path)))).toEqual([
     "line[70].late",
     "line[].cp",
   ]);

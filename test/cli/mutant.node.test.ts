@@ -10,8 +10,8 @@ import {
   mutantProgram,
   program,
   published,
+  runCli,
   temporaryFolder,
-  within,
 } from "./support.ts";
 
 const A = published("A");
@@ -20,7 +20,7 @@ const bug = { bug: "epoch-plus-two", variant: 0 };
 
 describe("assay mutant", () => {
   test("is a correct program with the bug `none`", async () => {
-    expect(await within(["mutant", "zab", "none", ...flags])).toEqual({
+    expect(await runCli(["mutant", "zab", "none", ...flags])).toEqual({
       code: 0,
       stdout: HASH_OF_A,
       stderr: "",
@@ -29,16 +29,16 @@ describe("assay mutant", () => {
 
   test("prints the hash or digests of a program with the bug", async () => {
     const right = await sha256Hex(dumpWith(A, bug));
-    expect((await within(["mutant", "zab", bug.bug, ...flags])).stdout).toBe(right);
-    const { stdout } = await within(["mutant", "zab", bug.bug, "--digests", ...flags]);
+    expect((await runCli(["mutant", "zab", bug.bug, ...flags])).stdout).toBe(right);
+    const { stdout } = await runCli(["mutant", "zab", bug.bug, "--digests", ...flags]);
     const lines = stdout.trimEnd().split("\n");
     expect(lines).toHaveLength(1000);
     expect(lines.at(-1)).toBe(`999 ${right}`);
-    expect((await within(["mutant", "kv", "magic-nul", "--bad"])).code).toBe(2);
+    expect((await runCli(["mutant", "kv", "magic-nul", "--bad"])).code).toBe(2);
   });
 
   test("takes a scenario of a suite by its id", async () => {
-    const mutant = (...words: string[]) => within(["mutant", ...words]);
+    const mutant = (...words: string[]) => runCli(["mutant", ...words]);
     expect((await mutant("zab", "none", "--scenario", "A")).stdout).toBe(HASH_OF_A);
   });
 
@@ -51,7 +51,7 @@ describe("assay mutant", () => {
     const dump = runOf(scenario, { bugs: [one, other] }).dump({ bug: "role-u32", variant: 0 });
     const words = scenario.flags.split(" ");
     const id = `${one.bug}+${other.bug}+role-u32`;
-    const { stdout } = await within(["mutant", "zab", id, ...words]);
+    const { stdout } = await runCli(["mutant", "zab", id, ...words]);
     expect(stdout).toBe(await sha256Hex(dump));
   });
 
@@ -67,7 +67,7 @@ describe("assay mutant", () => {
     [["zab", "none", "--scenario", "A", "--x", "1"], "--x is not a flag of zabctl"],
     [["zab", "none", ...flags, "--dump-after", "1000"], "after"],
   ])("refuses %j", async (words, why) => {
-    const { code, stdout, stderr } = await within(["mutant", ...words]);
+    const { code, stdout, stderr } = await runCli(["mutant", ...words]);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
     expect(stderr).toContain(why);
   });
@@ -78,7 +78,7 @@ describe("assay mutant", () => {
     ["kv", "keys-numeric"],
   ])("is recognised by an exam: %s with %s", async (lab, id) => {
     const program = mutantProgram(`${lab} ${id}`);
-    const { code, stdout } = await within([
+    const { code, stdout } = await runCli([
       "exam",
       "--lab",
       lab,
@@ -96,7 +96,7 @@ describe("an exam names as the cause", () => {
   const concluding = async (lab: string, id: string, suite: string) => {
     const program = mutantProgram(`${lab} ${id}`);
     const line = ["exam", "--lab", lab, "--program", program, "--suite", suite];
-    return (await within(line)).stdout;
+    return (await runCli(line)).stdout;
   };
 
   test("the only known bug that explains all failures and passes", { tags: "deep" }, async () => {
@@ -115,7 +115,7 @@ describe("an exam names as the cause", () => {
     const folder = temporaryFolder();
     const command = program(folder, "wrong", [A, published("B")], flip(0x1d));
     const line = ["exam", "--lab", "zab", "--program", command, "--scenario", "A"];
-    expect((await within(line)).stdout).toContain(
+    expect((await runCli(line)).stdout).toContain(
       "\ncause     not found: nothing Assay tried explains the failure and the passes\n",
     );
   });
@@ -123,8 +123,8 @@ describe("an exam names as the cause", () => {
 
 describe("assay mutant --events", () => {
   test("prints the events of all ticks or of a part", async () => {
-    const { stdout } = await within(["mutant", "zab", bug.bug, "--events", ...flags]);
-    const right = await within(["events", "--lab", "zab", "--scenario", "A"]);
+    const { stdout } = await runCli(["mutant", "zab", bug.bug, "--events", ...flags]);
+    const right = await runCli(["events", "--lab", "zab", "--scenario", "A"]);
     expect(right.code).toBe(0);
     const [own, others] = [stdout, right.stdout].map((text) => text.split("\n")) as [
       string[],
@@ -137,7 +137,7 @@ describe("assay mutant --events", () => {
       contents: { epoch: 2 },
     });
     const bounds = ["--events-from", "7", "--events-until", "9"];
-    const some = await within(["mutant", "zab", bug.bug, ...bounds, "--events", ...flags]);
+    const some = await runCli(["mutant", "zab", bug.bug, ...bounds, "--events", ...flags]);
     expect(some.stdout.split("\n")).toEqual(own.filter((line) => /"tick":[78],|^$/.test(line)));
   });
 
@@ -147,7 +147,7 @@ describe("assay mutant --events", () => {
     [["--events", "--events-until", "x"], '--events-until is "x"'],
     [["--events", "--events-from", "3", "--events-until", "2"], "expected at most --events-until"],
   ])("refuses %j", async (words, why) => {
-    const { code, stderr } = await within(["mutant", "zab", "none", ...flags, ...words]);
+    const { code, stderr } = await runCli(["mutant", "zab", "none", ...flags, ...words]);
     expect(code).toBe(2);
     expect(stderr).toContain(why);
   });

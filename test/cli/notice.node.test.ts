@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { simulate } from "../../src/labs/expected.ts";
-import { published, script, temporaryFolder, within, write } from "./support.ts";
+import { published, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Both begin a terminal command. CSI is the same as ESC followed by "[". */
 const [ESC, CSI] = ["\u001b", "\u009b"];
@@ -13,7 +13,7 @@ const SHOWN = "\\x1b[31mred\\x9b2J";
 const folder = temporaryFolder();
 
 async function printed(...args: string[]): Promise<string> {
-  const { stdout, stderr } = await within(args);
+  const { stdout, stderr } = await runCli(args);
   const all = stdout + stderr;
   expect(all).not.toContain(ESC);
   expect(all).not.toContain(CSI);

@@ -7,14 +7,14 @@ import {
   COMPILED,
   HASH_OF_A,
   run,
+  runCli,
   script,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
 const expected = (...more: string[]) =>
-  within(["expected", "--lab", "zab", "--scenario", "A", ...more]);
+  runCli(["expected", "--lab", "zab", "--scenario", "A", ...more]);
 
 test("a command exits when its output pipe is closed", async () => {
   const folder = temporaryFolder();
@@ -40,7 +40,7 @@ describe("the file of --output", () => {
     const program = script(folder, "p.sh", `[ -d ${folder}/reports/new ] && printf ${HASH_OF_A}`);
     const line = `exam --lab zab --scenario A --program P --format junit --output ${file}`;
     const words = line.split(" ").map((word) => (word === "P" ? program : word));
-    expect(await within(words)).toMatchObject({ code: 0, stdout: "" });
+    expect(await runCli(words)).toMatchObject({ code: 0, stdout: "" });
     expect(readFileSync(file, "utf8")).toContain('tests="1"');
   });
 
@@ -52,7 +52,7 @@ describe("the file of --output", () => {
     write(folder, "file", "");
     const file = `${folder}/${name}`;
     const program = script(folder, "p.sh", `touch ${folder}/ran`);
-    const ended = await within(["exam", "--lab", "zab", "--program", program, "--output", file]);
+    const ended = await runCli(["exam", "--lab", "zab", "--program", program, "--output", file]);
     expect(ended).toMatchObject({ code: 2, stdout: "" });
     expect(ended.stderr).toContain(`--output ${file} cannot be written: ${why}`);
     expect(existsSync(`${folder}/ran`)).toBe(false);
@@ -72,8 +72,8 @@ describe("the file of --output", () => {
   test("is also written by assay events", async () => {
     const file = join(temporaryFolder(), "events.txt");
     const line = ["events", "--lab", "zab", "--scenario", "D"];
-    const { stdout } = await within(line);
-    expect(await within([...line, "--output", file])).toMatchObject({ code: 0, stdout: "" });
+    const { stdout } = await runCli(line);
+    expect(await runCli([...line, "--output", file])).toMatchObject({ code: 0, stdout: "" });
     expect(readFileSync(file, "utf8")).toBe(stdout);
   });
 });

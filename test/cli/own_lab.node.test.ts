@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { examSchema } from "../../src/report/exam/exam.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
-import { script, temporaryFolder, within, write } from "./support.ts";
+import { runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Tests commands with a recorded lab. */
 
@@ -17,18 +17,18 @@ const wrong = write(
 );
 
 beforeAll(async () => {
-  await within(["record", "--lab", lab, "--program", reference]);
+  await runCli(["record", "--lab", lab, "--program", reference]);
 });
 
 const FIRST = "MISMATCH  orchard spring, byte 6: trees[0].height is 16, expected 15\n";
 
 describe("verify", () => {
   test("compares a dump with the recorded one", async () => {
-    const { code, stdout } = await within(["verify", "--lab", lab, "--scenario", "spring", wrong]);
+    const { code, stdout } = await runCli(["verify", "--lab", lab, "--scenario", "spring", wrong]);
     expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining(FIRST) });
     expect(stdout).toContain(`assay verify --lab ${lab} --scenario spring dump.bin\n`);
     const golden = join(lab, "golden/spring.bin");
-    const right = await within(["verify", "--lab", lab, "--scenario", "orchard/spring", golden]);
+    const right = await runCli(["verify", "--lab", lab, "--scenario", "orchard/spring", golden]);
     expect(right).toEqual({
       code: 0,
       stdout: "MATCH  orchard spring: all 11 bytes agree\n",
@@ -38,10 +38,10 @@ describe("verify", () => {
 
   test("asks a reference program for any flags, and any step", async () => {
     const options = ["verify", "--lab", lab, "--reference", reference];
-    const given = await within([...options, wrong, "--", "--days", "30"]);
+    const given = await runCli([...options, wrong, "--", "--days", "30"]);
     expect(given.stdout).toContain(FIRST.replace("spring", "--days 30"));
     expect(given.stdout).toContain("dump.bin -- --days 30\n");
-    const after = await within([...options, "--scenario", "spring", "--after", "3", wrong]);
+    const after = await runCli([...options, "--scenario", "spring", "--after", "3", wrong]);
     expect(after.stdout).toMatch(
       /^MISMATCH {2}orchard spring, after step 3, byte 6: .* expected 2\n/,
     );
@@ -49,7 +49,7 @@ describe("verify", () => {
 
   test("asks for the dump if the hash differs and a field is ignored", async () => {
     const hash = ["--sha256", "0".repeat(64)];
-    const ended = await within(["verify", "--lab", lab, "--scenario", "spring", ...hash]);
+    const ended = await runCli(["verify", "--lab", lab, "--scenario", "spring", ...hash]);
     expect(ended.code).toBe(2);
     expect(ended.stderr).toContain("saved_at may differ; send the dump itself");
   });
@@ -57,7 +57,7 @@ describe("verify", () => {
 
 test("expected prints the hash, the bytes and the fields", async () => {
   const expected = (...options: string[]) =>
-    within(["expected", "--lab", lab, "--scenario", "spring", ...options]);
+    runCli(["expected", "--lab", lab, "--scenario", "spring", ...options]);
   const { code, stdout, stderr } = await expected();
   const { cases } = JSON.parse(readFileSync(join(lab, "golden/manifest.json"), "utf8"));
   expect({ code, stdout }).toEqual({ code: 0, stdout: cases.spring.sha256 });
@@ -67,9 +67,9 @@ test("expected prints the hash, the bytes and the fields", async () => {
 
 test("diff and annotate take the layout of the lab", async () => {
   const golden = join(lab, "golden/spring.bin");
-  const { stdout } = await within(["diff", golden, wrong, `--lab=${lab}`]);
+  const { stdout } = await runCli(["diff", golden, wrong, `--lab=${lab}`]);
   expect(stdout).toContain("byte 6: trees[0].height is 16, expected 15\n");
-  const listed = await within(["annotate", "--lab", lab, golden]);
+  const listed = await runCli(["annotate", "--lab", lab, golden]);
   expect(listed.stdout).toBe(readFileSync(join(lab, "golden/spring.txt"), "utf8"));
 });
 
@@ -87,7 +87,7 @@ test.each([
     "is a folder; with --endpoint, expected the name of a lab that is served there, such as orchard",
   ],
 ])("%j is refused", async ([command = "", ...words], message) => {
-  const { code, stderr } = await within([command, "--lab", lab, ...words]);
+  const { code, stderr } = await runCli([command, "--lab", lab, ...words]);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
 });
 
@@ -98,7 +98,7 @@ const late = orchardProgram(folder, "late", '[ "$day" -gt 19 ] && height=$((heig
 const detour = orchardProgram(folder, "detour", '[ "$day" = 12 ] && height=0');
 
 describe("exam", () => {
-  const exam = (...options: string[]) => within(["exam", "--lab", lab, ...options]);
+  const exam = (...options: string[]) => runCli(["exam", "--lab", lab, ...options]);
 
   test("compares the dumps of a program with the recorded ones", async () => {
     const { code, stdout } = await exam("--program", late, "--suite", "published");
@@ -177,9 +177,9 @@ describe("exam", () => {
     const constant = (program: string) =>
       script(folder, "constant.sh", `${program} "$@" | sed 's/ h.*/ h/'`);
     const other = orchardFolder(folder, "constant");
-    const recorded = await within(["record", "--lab", other, "--program", constant(reference)]);
+    const recorded = await runCli(["record", "--lab", other, "--program", constant(reference)]);
     expect(recorded.stdout).toContain("11 bytes, digests of 30 steps, all the same\n");
-    const { stdout } = await within(["exam", "--lab", other, "--program", constant(late)]);
+    const { stdout } = await runCli(["exam", "--lab", other, "--program", constant(late)]);
     expect(stdout).toContain(
       "note      --digests is right in every step, so it leaves out what differs in the dump\n",
     );
@@ -205,9 +205,9 @@ describe("exam", () => {
     const { code, stdout } = await exam("--program", detour, ...crashing);
     expect(code).toBe(0);
     expect(stdout).toContain(`only the final dump was compared: ${why}`);
-    const bisected = await within(["bisect", "--lab", lab, "--program", late, ...crashing]);
+    const bisected = await runCli(["bisect", "--lab", lab, "--program", late, ...crashing]);
     expect(bisected.stderr).toContain(why);
-    const listed = await within(["expected", "--lab", lab, "--format", "digests", ...crashing]);
+    const listed = await runCli(["expected", "--lab", lab, "--format", "digests", ...crashing]);
     expect(listed).toMatchObject({ code: 2, stderr: `assay expected: ${why}\n` });
   });
 
@@ -276,21 +276,21 @@ describe("exam", () => {
 
   test("gives no verdict on what isn't recorded", async () => {
     const fresh = orchardFolder(folder, "fresh");
-    const none = await within(["exam", "--lab", fresh, "--program", reference]);
+    const none = await runCli(["exam", "--lab", fresh, "--program", reference]);
     expect(none).toMatchObject({ code: 2, stdout: "" });
     expect(none.stderr).toContain("/fresh has no recorded dumps; run assay record, or give --ref");
-    await within(["record", "--lab", fresh, "--program", reference, "--scenario", "spring"]);
-    const one = await within(["exam", "--lab", fresh, "--program", reference]);
+    await runCli(["record", "--lab", fresh, "--program", reference, "--scenario", "spring"]);
+    const one = await runCli(["exam", "--lab", fresh, "--program", reference]);
     expect(one.code).toBe(2);
     expect(one.stdout).toContain("/golden/summer.bin: not recorded yet; run assay record");
     const live = ["--reference", reference, "--program", late, "--scenario", "summer"];
-    expect((await within(["exam", "--lab", fresh, ...live])).stdout).toContain("expected 45\n");
+    expect((await runCli(["exam", "--lab", fresh, ...live])).stdout).toContain("expected 45\n");
   });
 });
 
 describe("bisect", () => {
   const bisect = (program: string, right: string, ...options: string[]) =>
-    within(["bisect", "--lab", lab, "--program", program, "--reference", right, ...options]);
+    runCli(["bisect", "--lab", lab, "--program", program, "--reference", right, ...options]);
   const silent = (program: string) =>
     `${program.replace("sh ", 'sh -c \'case "$*" in *--digests*) exit 2;; esac; exec sh ')} "$@"' -`;
   const spring = ["--scenario", "spring"];
@@ -349,7 +349,7 @@ describe("bisect", () => {
 
   test("takes the digests that are recorded if there is no reference", async () => {
     const options = ["bisect", "--lab", lab, ...spring, "--program"];
-    const { code, stdout } = await within([...options, late]);
+    const { code, stdout } = await runCli([...options, late]);
     expect(code).toBe(1);
     expect(stdout).toMatch(
       /^the first wrong step is 19, by --digests\n\nMISMATCH {2}orchard spring, byte 6/,
@@ -357,21 +357,21 @@ describe("bisect", () => {
     expect(stdout).toContain(
       `assay bisect --lab ${lab} --scenario spring --reference '${reference}'`,
     );
-    expect((await within([...options, detour])).stdout).toMatch(
+    expect((await runCli([...options, detour])).stdout).toMatch(
       /^the first wrong step is 11, by --digests; step 12 is right again; the final dump is right\n/,
     );
-    expect(await within([...options, reference])).toMatchObject({
+    expect(await runCli([...options, reference])).toMatchObject({
       code: 0,
       stdout: "MATCH  all 30 steps are right, by --digests\n",
     });
-    const alone = await within([...options, silent(late)]);
+    const alone = await runCli([...options, silent(late)]);
     expect(alone.code).toBe(2);
     expect(alone.stderr).toContain("--reference is missing; expected the right program, such");
     const always = orchardProgram(folder, "always", "height=$((height + 1))");
-    const { stderr } = await within([...options, always]);
+    const { stderr } = await runCli([...options, always]);
     expect(stderr).toContain("None of your program's digests is like a recorded one");
     const body = `case $* in *--digests) exit 3 ;; esac; ${reference} "$@"`;
-    const crashed = await within([...options, script(folder, "crashing.sh", body)]);
+    const crashed = await runCli([...options, script(folder, "crashing.sh", body)]);
     expect(crashed.stderr).toContain("with --digests, the program ended with exit code 3");
   });
 
@@ -398,7 +398,7 @@ describe("bisect without a layout", () => {
       `case $* in *--digests*) exit 2 ;; esac; shift 2; t=$(($2 + 0)); ${body}`,
     );
   const bisect = (program: string, right: string, ...options: string[]) =>
-    within(
+    runCli(
       ["bisect", "--lab", texts, "--program", program, "--reference", right, "--steps", "9"].concat(
         options,
       ),
@@ -448,13 +448,13 @@ describe("bisect without a layout", () => {
 
   test("verify doesn't call a hash wrong if a member is ignored", async () => {
     const options = ["--lab", texts, "--reference", right, "--ignore", "id"];
-    const { code, stderr } = await within(["verify", ...options, "--sha256", "0".repeat(64)]);
+    const { code, stderr } = await runCli(["verify", ...options, "--sha256", "0".repeat(64)]);
     expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining("id may differ") });
   });
 
   test("exam skips ignored members too", async () => {
     const exam = (program: string, ...options: string[]) =>
-      within(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);
+      runCli(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);
     expect((await exam(right)).stdout).toContain("the program is random: id changed");
     expect((await exam(right, "--ignore", "id")).code).toBe(0);
     const wrong = writing(

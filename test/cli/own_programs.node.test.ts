@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { temporaryFolder, within, write } from "./support.ts";
+import { runCli, temporaryFolder, write } from "./support.ts";
 
 const folder = temporaryFolder();
 const layout = write(
@@ -35,7 +35,7 @@ const GAME = Buffer.from(
 /** The first line of a report on two files, its exit code, and all lines. */
 async function diff(a: Uint8Array | string, b: Uint8Array | string, ...options: string[]) {
   const files = [a, b].map((bytes, i) => write(folder, `${"ab"[i]}.bin`, bytes));
-  const { code, stdout, stderr } = await within(["diff", ...files, ...options]);
+  const { code, stdout, stderr } = await runCli(["diff", ...files, ...options]);
   const all = stdout.replaceAll(`${folder}/`, "");
   return { code, first: all.split("\n")[0], all, stderr };
 }
@@ -292,7 +292,7 @@ describe("assay diff without a layout", () => {
     const large = new Uint8Array(300_000).map((_, i) => (i * i) >> 3);
     const other = large.slice();
     other[200_001] = 7;
-    const { stdout } = await within([
+    const { stdout } = await runCli([
       "diff",
       write(folder, "a", large),
       write(folder, "b", other),
@@ -396,7 +396,7 @@ describe("assay diff of two folders", () => {
       { "9": GAME, "10": wrong, "11": wrong, "13": changed(0, 1, 1), ".DS_Store": GAME },
       "differ",
     );
-    const { code, stdout } = await within(["diff", ...files, "--layout", layout]);
+    const { code, stdout } = await runCli(["diff", ...files, "--layout", layout]);
     expect(code).toBe(1);
     expect(stdout).toContain("differ-b/10, byte 11: units[0].hp is 39, expected 40\n");
     const [table = "", end] = stdout.split("\n\n").slice(-2);
@@ -430,7 +430,7 @@ describe("assay diff of two folders", () => {
       "with its accents written otherwise",
     ],
   ])("pairs files whose names differ in %s, and says so", async (name, a, b, note) => {
-    const { code, stdout } = await within(["diff", ...folders(a, b, name.replaceAll(" ", "-"))]);
+    const { code, stdout } = await runCli(["diff", ...folders(a, b, name.replaceAll(" ", "-"))]);
     expect(code).toBe(0);
     expect(stdout).toContain(`: ${Object.keys(a).length} file`);
     expect(stdout).toContain(note);
@@ -445,7 +445,7 @@ describe("assay diff of two folders", () => {
       1,
     ],
   ])("doesn't pair different names: %s", async (name, a, b, code) => {
-    const ended = await within(["diff", ...folders(a, b, name)]);
+    const ended = await runCli(["diff", ...folders(a, b, name)]);
     expect(ended.code).toBe(code);
     expect(ended.stdout + ended.stderr).toMatch(/1\.failed.* is only in/);
   });
@@ -455,7 +455,7 @@ describe("assay diff of two folders", () => {
     async (format) => {
       const steps = (word) => ({ [`n1_${word}`]: GAME, [`n2_${word}`]: GAME });
       const files = folders(steps("java"), steps("cpp"), `paired-${format}`);
-      const { stdout } = await within(["diff", ...files, "--format", format]);
+      const { stdout } = await runCli(["diff", ...files, "--format", format]);
       expect(stdout).toContain("cpp stands for java");
     },
   );
@@ -470,7 +470,7 @@ describe("assay diff of two folders", () => {
       /^MISMATCH {2}.*: 1 file agrees; 2 is only in .*-a\n$/,
     ],
   ])("reports folders that %s", async (name, a, b, code, text) => {
-    const ended = await within(["diff", ...folders(a, b, name)]);
+    const ended = await runCli(["diff", ...folders(a, b, name)]);
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
   });
 
@@ -483,7 +483,7 @@ describe("assay diff of two folders", () => {
       image: Buffer.of(0xff, 0, byte),
     });
     const both = folders(filesWith(1, 1), filesWith(2, last), name);
-    const ended = await within(["diff", ...both, "--ignore", "t"]);
+    const ended = await runCli(["diff", ...both, "--ignore", "t"]);
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
   });
 
@@ -493,22 +493,22 @@ describe("assay diff of two folders", () => {
       return { "0": Buffer.from('{"B":0}'), "1": step, "2": step };
     };
     const files = folders(steps(1), steps(2), "partly");
-    const { stdout } = await within(["diff", ...files, "--only", "a", "--only", "B"]);
+    const { stdout } = await runCli(["diff", ...files, "--only", "a", "--only", "B"]);
     expect(stdout).toContain("  2 files differ in what isn't compared\n");
     expect(stdout).toContain("  1 and 1 more: neither file has B\n");
-    const mistyped = await within(["diff", ...files, "--only", "a", "--only", "c"]);
+    const mistyped = await runCli(["diff", ...files, "--only", "a", "--only", "c"]);
     expect(mistyped).toMatchObject({ code: 2, stderr: expect.stringContaining("--only c comp") });
   });
 
   test("doesn't overlook a dangling symlink", async () => {
     const files = folders({ "1": GAME }, { "1": GAME }, "link");
     for (const path of files) symlinkSync("nothing", join(path, "2"));
-    const { code, stdout } = await within(["diff", ...files]);
+    const { code, stdout } = await runCli(["diff", ...files]);
     expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("no such file") });
   });
 
   test("refuses folders without a common file name", async () => {
-    const { code, stderr } = await within([
+    const { code, stderr } = await runCli([
       "diff",
       ...folders({ "1": GAME }, { "2": GAME }, "none"),
     ]);

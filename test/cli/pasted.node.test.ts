@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { onAnyMachine } from "../../scripts/exam/examples.ts";
+import { normalizePlatform } from "../../scripts/exam/examples.ts";
 import { BIN_COMMAND, COMPILED, ROOT, run, temporaryFolder, write } from "./support.ts";
 
 /** Runs the commands in the documents, and compares their output with the shown one. */
@@ -48,7 +48,7 @@ describe.concurrent("the examples", { tags: "deep" }, () => {
       const { stdout } = await run("bash", ["-c", typed], { cwd: folder, env });
       got.push({
         typed,
-        printed: onAnyMachine(Buffer.from(stdout, "latin1").toString("utf8")).trimEnd(),
+        printed: normalizePlatform(Buffer.from(stdout, "latin1").toString("utf8")).trimEnd(),
       });
     }
     expect(got).toEqual(commands);

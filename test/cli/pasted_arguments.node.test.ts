@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { pastedArguments } from "../../src/cli/pasted_arguments.ts";
-import { BIN_COMMAND, run, temporaryFolder, within, write } from "./support.ts";
+import { BIN_COMMAND, run, runCli, temporaryFolder, write } from "./support.ts";
 
 // Null stands for a file that exists.
 test.each([
@@ -41,9 +41,9 @@ test.each([
 
 test("the report abbreviates long arguments, and a mistyped name exits with 2", async () => {
   const long = "0a04".repeat(100);
-  const { code, stdout } = await within(["diff", `${long}08`, `${long}09`]);
+  const { code, stdout } = await runCli(["diff", `${long}08`, `${long}09`]);
   expect([code, stdout.split(":")[0]]).toEqual([1, "MISMATCH  argument 2, byte 200"]);
-  expect((await within(["diff", "cafe", "cafe"])).code).toBe(2);
+  expect((await runCli(["diff", "cafe", "cafe"])).code).toBe(2);
 });
 
 test("an existing file takes precedence over hex, and the rerun command gives the same result", {

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { servedFolders } from "../../src/cli/lab_folder/open_folder.ts";
+import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
 import { COPY, ENDINGS, FILES, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
@@ -14,9 +14,9 @@ import {
   published,
   ROOT,
   run,
+  runCli,
   script,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
@@ -49,10 +49,10 @@ beforeAll(async () => {
   const odd = join(folder, "odd");
   mkdirSync(odd);
   write(odd, "cases.tsv", `--name ${ODD_FLAGS}\tquotes\n`);
-  await within(["record", "--lab", odd, "--program", ECHO]);
+  await runCli(["record", "--lab", odd, "--program", ECHO]);
   oracle = await startOracle({
     hasPage: false,
-    labs: await servedFolders([orchard, odd, inputs, invalid, changing]),
+    labs: await serveLabFolders([orchard, odd, inputs, invalid, changing]),
   });
 });
 afterAll(() => oracle.stop());
@@ -260,7 +260,7 @@ test("a job that knows only flags gets no case of a lab with inputs, and no empt
 });
 
 test("exam fetches inputs from an oracle, which keeps other files private", async () => {
-  const exam = await within(["exam", "--endpoint", oracle.url, "--lab=suite", "--program", COPIER]);
+  const exam = await runCli(["exam", "--endpoint", oracle.url, "--lab=suite", "--program", COPIER]);
   expect([exam.code, exam.stdout]).toEqual([0, expect.stringContaining("4 passed")]);
   for (const path of ["ok/notes.txt", "bad/../ok/notes.txt"]) {
     expect((await fetch(`${oracle.url}/v1/lab-files?lab=suite&path=${path}`)).status).toBe(404);
@@ -268,7 +268,7 @@ test("exam fetches inputs from an oracle, which keeps other files private", asyn
 });
 
 test("the job reports what changed in a served folder", async () => {
-  await within(["record", "--lab", changing, "--program", "cat"]);
+  await runCli(["record", "--lab", changing, "--program", "cat"]);
   const again = () => job({ LAB: "changing", PROGRAM: "cat" });
   expect((await again()).code).toBe(0);
   write(changing, "ok/empty.in", "full");

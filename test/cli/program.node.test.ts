@@ -4,15 +4,15 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { programEnvironment, runProgram } from "../../src/cli/program/program.ts";
-import { programWord } from "../../src/cli/program/program_word.ts";
+import { quoteProgram } from "../../src/cli/program/program_word.ts";
 import {
   expectEnded,
   isRunning,
   NOWHERE,
-  pidIn,
   ROOT,
   script,
   temporaryFolder,
+  waitForPid,
   write,
 } from "./support.ts";
 
@@ -30,12 +30,12 @@ test("a file name is quoted for the shell", async () => {
   const folder = temporaryFolder();
   const file = write(folder, "it's my (program)", "#!/bin/sh\nprintf '%s' \"$*\"");
   chmodSync(file, 0o755);
-  const result = await runProgram(timed(programWord(file)), "--seed 1");
+  const result = await runProgram(timed(quoteProgram(file)), "--seed 1");
   expect(result).toMatchObject({ stdout: Buffer.from("--seed 1") });
   const quote = write(folder, "it's", "");
-  expect(programWord(quote)).toBe(`'${folder}/it'\\''s'`);
-  expect(programWord(`${file} -a 'b c'`)).toBe(`${programWord(file)} -a 'b c'`);
-  expect(programWord(`sh '${folder}/x' -a`)).toBe(`sh '${folder}/x' -a`);
+  expect(quoteProgram(quote)).toBe(`'${folder}/it'\\''s'`);
+  expect(quoteProgram(`${file} -a 'b c'`)).toBe(`${quoteProgram(file)} -a 'b c'`);
+  expect(quoteProgram(`sh '${folder}/x' -a`)).toBe(`sh '${folder}/x' -a`);
 });
 
 describe.concurrent("runProgram", () => {
@@ -232,7 +232,7 @@ test("a program ends when assay is killed", async () => {
   const program = script(folder, "p.sh", `echo $$ > ${folder}/pid; sleep 60; :`);
   const line = ["exam", "--lab", "zab", "--scenario", "A", "--program", program];
   const exam = spawn(process.execPath, [join(ROOT, "src/cli/start.js"), ...line]);
-  const pid = await pidIn(`${folder}/pid`);
+  const pid = await waitForPid(`${folder}/pid`);
   exam.kill("SIGKILL");
   await expectEnded(pid);
 });

@@ -7,12 +7,12 @@ import {
   eventually,
   expectEnded,
   flip,
-  pidIn,
   program,
   published,
+  runCli,
   script,
   temporaryFolder,
-  within,
+  waitForPid,
   write,
 } from "./support.ts";
 
@@ -30,7 +30,7 @@ const HALF = wrongIn("half", "BD", 0x1d);
 const OTHER = wrongIn("other", "D", 0x1d);
 
 const exam = (commands: readonly string[], ...more: readonly string[]) =>
-  within(["exam", "--lab", "zab", ...commands.flatMap((one) => ["--program", one]), ...more]);
+  runCli(["exam", "--lab", "zab", ...commands.flatMap((one) => ["--program", one]), ...more]);
 
 test("an exam prints a table, and for each program the first failure and the totals", async () => {
   const { code, stdout, stderr } = await exam([RIGHT, HALF, OTHER], "--names", "rust,go,c++");
@@ -112,7 +112,7 @@ test("Ctrl-C ends all programs and reports the cases that didn't run", async () 
   const slow = script(folder, "slow.sh", `echo $$ > ${folder}/pid; exec sleep 60`);
   const quick = script(folder, "quick.sh", `echo "$*" >> ${folder}/runs; exec ${RIGHT} "$@"`);
   const ended = exam([quick, slow], "--jobs", "2", "--names", "right,slow");
-  const pid = await pidIn(`${folder}/pid`);
+  const pid = await waitForPid(`${folder}/pid`);
   // The first case has been checked by the time the second begins.
   const { flags } = published("B");
   await eventually(() => expect(readFileSync(`${folder}/runs`, "utf8")).toContain(flags));

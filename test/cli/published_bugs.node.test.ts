@@ -3,12 +3,12 @@ import { afterAll, describe, expect, test } from "vitest";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { whyBlocks } from "../../src/report/blocks.ts";
-import { wholeAnswerOf } from "../../src/report/text.ts";
+import { diagnosisBlocks } from "../../src/report/blocks.ts";
+import { summarizeWithNextStep } from "../../src/report/text.ts";
 import { linesOf } from "../../src/report/words/block.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
-import { type Ended, ROOT, run, temporaryFolder, within, write } from "./support.ts";
+import { type Ended, ROOT, run, runCli, temporaryFolder, write } from "./support.ts";
 
 /** Checks that every way of using Assay names every published bug. */
 
@@ -54,21 +54,21 @@ const ROUTES: Record<string, (bug: PublishedBug, program: string) => Promise<str
   },
   async verify(bug, program) {
     const file = write(temporaryFolder(), "dump.bin", await dumpOf(bug, program));
-    return outputOfFailure(within(["verify", "--lab", bug.lab, "--scenario", bug.scenario, file]));
+    return outputOfFailure(runCli(["verify", "--lab", bug.lab, "--scenario", bug.scenario, file]));
   },
   exam: (bug, program) =>
     outputOfFailure(
-      within(["exam", "--lab", bug.lab, "--suite", suiteOf(bug), "--program", program]),
+      runCli(["exam", "--lab", bug.lab, "--suite", suiteOf(bug), "--program", program]),
     ),
   explain: ({ lab, budget = 120 }, program) =>
     outputOfFailure(
-      within(["explain", "--lab", lab, "--budget", `${budget}`, "--program", program]),
+      runCli(["explain", "--lab", lab, "--budget", `${budget}`, "--program", program]),
     ),
   async "the web UI's engine"(bug, program) {
     const subject = { lab: bug.lab, scenario: bug.scenario, parameters: {}, after: null };
     const submission = { dump: await dumpOf(bug, program), sha256: null };
     const { report } = await HANDLERS.explain({ subject, submission, origin: null });
-    return linesOf(whyBlocks(wholeAnswerOf(report, true))).join("\n");
+    return linesOf(diagnosisBlocks(summarizeWithNextStep(report, true))).join("\n");
   },
 };
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { built } from "../../scripts/support/planted_builds.ts";
+import { buildPlanted } from "../../scripts/support/planted_builds.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { mutantProgram, ROOT, script, temporaryFolder } from "./support.ts";
 
@@ -41,7 +41,7 @@ function editedPort(port: string, file: string, edits: Readonly<Record<string, s
     const added = after.split("\n").map((line) => `+${line}`);
     const range = `@@ -1,${removed.length} +1,${added.length} @@`;
     const diff = [`--- a/${file}`, `+++ b/${file}`, range, ...removed, ...added, ""].join("\n");
-    return (await built({ port, diff }, findLab("kv"))).program;
+    return (await buildPlanted({ port, diff }, findLab("kv"))).program;
   };
 }
 

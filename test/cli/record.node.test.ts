@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { withFolderLock } from "../../src/cli/lab_folder/folder_lock.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
-import { script, spawned, temporaryFolder, within, write } from "./support.ts";
+import { runCli, script, spawnCli, temporaryFolder, write } from "./support.ts";
 
 const folder = temporaryFolder();
 const reference = orchardProgram(folder, "reference");
 
 const record = (lab: string, program: string, ...options: string[]) =>
-  within(["record", "--lab", lab, "--program", program, ...options]);
+  runCli(["record", "--lab", lab, "--program", program, ...options]);
 
 /** The contents of each file in the lab's golden folder, by name. */
 function contents(lab: string): Record<string, string> {
@@ -112,13 +112,13 @@ test("a dump that is text is shown as it is, and one without a case is named", a
   expect(contents(lab)["spring.txt"]).toBe("height: 30\n");
   write(lab, "cases.tsv", "--days 90\tsummer\n");
   for (const command of ["record", "exam"]) {
-    const { code, stderr } = await within([command, "--lab", lab, "--program", text]);
+    const { code, stderr } = await runCli([command, "--lab", lab, "--program", text]);
     expect({ code, stderr }).toEqual({
       code: 0,
       stderr: `assay ${command}: ${lab}/golden/spring.bin belongs to no case\n`,
     });
   }
-  const chosen = await within(["exam", "--lab", lab, "--program", text, "--scenario", "summer"]);
+  const chosen = await runCli(["exam", "--lab", lab, "--program", text, "--scenario", "summer"]);
   expect(chosen.stderr).toContain("spring.bin belongs to no case");
 });
 
@@ -133,7 +133,7 @@ test("digests that can't be read are named, and never ignored", async () => {
   await record(lab, reference);
   const file = join(lab, "golden/spring.digests");
   write(lab, "golden/spring.digests", `<<<<<<< HEAD\n${readFileSync(file, "utf8")}`);
-  const exam = await within(["exam", "--lab", lab, "--program", reference]);
+  const exam = await runCli(["exam", "--lab", lab, "--program", reference]);
   expect(exam.code).toBe(2);
   expect(exam.stdout).toContain(`${file}: line 1 is "<<<<<<< HEAD"; expected a number and a word`);
 });
@@ -145,7 +145,7 @@ test("two recordings of one folder wait for each other, and keep all cases", {
   const slow = script(folder, "slow.sh", `sleep 0.2; ${reference} "$@"`);
   const both = await Promise.all(
     ["spring", "summer"].map((name) =>
-      spawned(["record", "--lab", lab, "--program", slow, "--scenario", name]),
+      spawnCli(["record", "--lab", lab, "--program", slow, "--scenario", name]),
     ),
   );
   expect(both.map(({ code }) => code)).toEqual([0, 0]);
@@ -209,7 +209,7 @@ test.each([
   [["--lab", `${folder}/none`], "/none: no such folder"],
   [["--lab", folder], "/cases.tsv: no such file; expected the lab's cases, FLAGS<TAB>NAME"],
 ])("%j is refused", async (options, message) => {
-  const { code, stderr } = await within(["record", ...options, "--program", "true"]);
+  const { code, stderr } = await runCli(["record", ...options, "--program", "true"]);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
 });
 
@@ -224,8 +224,8 @@ test("a layout that ends before the dump does is named", async () => {
   write(lab, "cases.tsv", "\tone\n");
   write(lab, "layout.ksy", "meta: {id: t}\nseq: [{id: hp, type: u1}]\n");
   const short = "layout.ksy names only 1 of 3 bytes; check it with assay annotate\n";
-  const recorded = await within(["record", "--lab", lab, "--program", "printf abc;:"]);
+  const recorded = await runCli(["record", "--lab", lab, "--program", "printf abc;:"]);
   expect(recorded).toMatchObject({ code: 0, stdout: expect.stringContaining(`3 bytes, ${short}`) });
-  const exam = await within(["exam", "--lab", lab, "--program", "printf bbc;:"]);
+  const exam = await runCli(["exam", "--lab", lab, "--program", "printf bbc;:"]);
   expect(exam.stdout).toContain(`  note      ${short}`);
 });

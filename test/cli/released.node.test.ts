@@ -7,8 +7,8 @@ import {
   mutantProgram,
   published,
   ROOT,
+  runCli,
   temporaryFolder,
-  within,
   write,
 } from "./support.ts";
 
@@ -82,7 +82,7 @@ const LINES: readonly [string, number, RegExp][] = [
 
 test.each(LINES)("assay %s", async (line, code, wanted) => {
   const words = line.replaceAll("FOLDER", folder).replaceAll("ROOT", ROOT).split(" ");
-  const ended = await within(words);
+  const ended = await runCli(words);
   expect(ended).toMatchObject({ code, stdout: expect.stringMatching(wanted) });
 });
 
@@ -91,7 +91,7 @@ test.each(
     " ",
   ),
 )("assay %s --help", async (command) => {
-  expect(await within([command, "--help"])).toMatchObject({
+  expect(await runCli([command, "--help"])).toMatchObject({
     code: 0,
     stdout: expect.stringContaining(`assay ${command}`),
   });
@@ -113,7 +113,7 @@ test("an exam writes every format from one run, each into its file", async () =>
   };
   const outputs = Object.keys(formats).flatMap((name) => ["--format", name, "--output", at(name)]);
   const line = `exam --lab zab --program ${at("zabctl")} --scenario D`;
-  expect((await within([...line.split(" "), ...outputs])).code).toBe(1);
+  expect((await runCli([...line.split(" "), ...outputs])).code).toBe(1);
   for (const [name, wanted] of Object.entries(formats)) {
     expect(readFileSync(at(name), "utf8")).toMatch(wanted);
   }

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { ring } from "../support/ring/index.ts";
-import { temporaryFolder, within, write } from "./support.ts";
+import { runCli, temporaryFolder, write } from "./support.ts";
 
 /** Adds a lab to the registry, for both the command line and the web UI's engine. */
 vi.mock("../../src/labs/registry.ts", async () => {
@@ -22,17 +22,17 @@ test.each([
   ["trace --lab ring --scenario R1 --format svg", 0, "</svg>"],
   ["mutant ring value-kept --seed 1 --stations 3 --ticks 40", 0, ""],
 ])("assay %s works", async (words, code, shown) => {
-  const ended = await within(words.split(" "));
+  const ended = await runCli(words.split(" "));
   expect(ended).toMatchObject({ code, stderr: "" });
   expect(ended.stdout).toContain(shown);
 });
 
 test("an exam runs its first suite, and a wrong program is diagnosed", async () => {
   const folder = temporaryFolder();
-  const wrong = await within("mutant ring value-kept --seed 1 --stations 3 --ticks 40".split(" "));
+  const wrong = await runCli("mutant ring value-kept --seed 1 --stations 3 --ticks 40".split(" "));
   write(folder, "hash", wrong.stdout);
   const program = `cat ${folder}/hash #`;
-  const { code, stdout } = await within([
+  const { code, stdout } = await runCli([
     "exam",
     "--lab",
     "ring",

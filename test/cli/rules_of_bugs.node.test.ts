@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkEvents } from "../../src/diagnose/check/check_events.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { ruleOf, stepsOfBug } from "../../src/diagnose/rules/rule_table.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -14,7 +14,7 @@ import { eventsReport } from "../../src/report/runs/events_report.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
-  [...listedEvents(scenario, whole(scenario), { options })].join("");
+  [...streamEventLog(scenario, whole(scenario), { options })].join("");
 
 /** The place of the rule that is quoted for a bug's first wrong event; null if no listed scenario shows one. */
 async function placeOf(lab: Lab, bug: string): Promise<string | null> {

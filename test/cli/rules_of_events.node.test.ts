@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { checkEvents } from "../../src/diagnose/check/check_events.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { intervalBefore } from "../../src/diagnose/events/node_actions.ts";
 import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
@@ -16,7 +16,7 @@ async function quoteFor(id: string, edit: (eventLog: string) => string, areState
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 3 --rounds 300 --proposals 2");
   const range = { from: 0, until: scenario.steps };
-  const bytes = new TextEncoder().encode(edit([...listedEvents(scenario, range)].join("")));
+  const bytes = new TextEncoder().encode(edit([...streamEventLog(scenario, range)].join("")));
   const found = await checkEvents(scenario, range, async (push) => push(bytes));
   const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
   if (first === null) throw new Error("the edit changes nothing");
@@ -87,7 +87,7 @@ test.each([
   const scenario = scenarioOfFlags(lab, "--seed 1 --nodes 2 --rounds 300 --proposals 1");
   const range = { from: 0, until: scenario.steps };
   let count = 0;
-  const eventLog = [...listedEvents(scenario, range)]
+  const eventLog = [...streamEventLog(scenario, range)]
     .join("")
     .replace(/("sent".*"index":)\d+/g, (all, head) => (count++ === nth ? `${head}77` : all));
   const found = await checkEvents(scenario, range, async (push) =>

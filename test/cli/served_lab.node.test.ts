@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { orchardDump, orchardFiles } from "../support/orchard.ts";
-import { script, temporaryFolder, within, write } from "./support.ts";
+import { runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Tests commands with a lab that an oracle serves. */
 
@@ -31,7 +31,7 @@ test("exam runs the program on its cases, and verify and expected ask for one", 
     `cat '${write(folder, "port.bin", orchardDump(8, 40, 13))}'`,
   );
   const served = ["--endpoint", url, "--lab", "orchard", "--scenario", "spring"];
-  const exam = await within(["exam", ...served, "--program", program]);
+  const exam = await runCli(["exam", ...served, "--program", program]);
   expect([exam.code, exam.stdout]).toEqual([
     1,
     expect.stringContaining("trees[1].height is 13, expected 12"),
@@ -40,19 +40,19 @@ test("exam runs the program on its cases, and verify and expected ask for one", 
   expect(exam.stdout).toContain(`assay verify --lab ${address} --scenario spring dump.bin\n`);
   const right = write(folder, "right.bin", orchardDump(9, 40, 12));
   const options = ["--lab", address, "--scenario", "spring"];
-  expect((await within(["verify", ...options, right])).code).toBe(0);
-  const annotated = await within(["expected", ...options, "--format", "annotated"]);
+  expect((await runCli(["verify", ...options, right])).code).toBe(0);
+  const annotated = await runCli(["expected", ...options, "--format", "annotated"]);
   expect(annotated.stdout).toContain("trees[1].height = 12");
 });
 
 test("a lab that isn't there, and flags that a shell would run, are refused", async () => {
-  const none = await within(["expected", "--endpoint", url, "--lab", "meadow"]);
+  const none = await runCli(["expected", "--endpoint", url, "--lab", "meadow"]);
   expect([none.code, none.stderr]).toEqual([2, `assay expected: ${url}: there is none\n`]);
   files.set("cases.tsv", "--days 90; echo gone\tspring\n");
   // As if an earlier version had recorded it.
   const manifest = String(files.get("golden/manifest.json"));
   files.set("golden/manifest.json", manifest.replace("--days 90", "--days 90; echo gone"));
-  const odd = await within(["exam", "--endpoint", url, "--lab", "orchard", "--program", "true"]);
+  const odd = await runCli(["exam", "--endpoint", url, "--lab", "orchard", "--program", "true"]);
   expect([odd.code, odd.stderr]).toEqual([
     2,
     expect.stringContaining("the flags of spring could run commands in your shell"),

@@ -29,7 +29,7 @@ afterAll(() => {
 });
 
 /** Serves a file until the tests of this test file have ended. Returns its URL. */
-export async function served(content: Uint8Array): Promise<string> {
+export async function serveFile(content: Uint8Array): Promise<string> {
   const server = createServer((_, response) => response.end(content));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   servers.push(server);

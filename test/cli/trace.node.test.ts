@@ -4,9 +4,9 @@ import { describe, expect, test } from "vitest";
 import { findLab } from "../../src/labs/index.ts";
 import { episodesSchema } from "../../src/report/runs/episodes_answer.ts";
 import { traceLineSchema } from "../../src/report/runs/trace_schema.ts";
-import { temporaryFolder, within } from "./support.ts";
+import { runCli, temporaryFolder } from "./support.ts";
 
-const trace = (...more: string[]) => within(["trace", "--lab", "zab", "--scenario", "A", ...more]);
+const trace = (...more: string[]) => runCli(["trace", "--lab", "zab", "--scenario", "A", ...more]);
 
 describe("assay trace", () => {
   test("prints a table of all or some ticks", async () => {
@@ -26,7 +26,7 @@ describe("assay trace", () => {
 
   test("prints NDJSON that fits its schema", async () => {
     const flags = ["--seed", "1", "--ops", "60", "--keys", "5", "--workload", "partition"];
-    const { stdout, code } = await within(["trace", "--lab", "kv", ...flags, "--format", "ndjson"]);
+    const { stdout, code } = await runCli(["trace", "--lab", "kv", ...flags, "--format", "ndjson"]);
     expect(code).toBe(0);
     const lines = stdout.trimEnd().split("\n");
     expect(lines).toHaveLength(60);
@@ -80,7 +80,7 @@ describe("assay trace", () => {
 });
 
 describe("assay episodes", () => {
-  const episodes = (...more: string[]) => within(["episodes", "--lab", "zab", ...more]);
+  const episodes = (...more: string[]) => runCli(["episodes", "--lab", "zab", ...more]);
 
   test("prints a run in sentences, or as JSON that fits its schema", async () => {
     const { stdout, code } = await episodes("--scenario", "A");

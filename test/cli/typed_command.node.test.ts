@@ -2,7 +2,7 @@ import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { typedCommand } from "../../src/cli/typed_command.ts";
 import { simulate } from "../../src/labs/expected.ts";
-import { flip, program, published, ROOT, run, temporaryFolder, within, write } from "./support.ts";
+import { flip, program, published, ROOT, run, runCli, temporaryFolder, write } from "./support.ts";
 
 const BIN = "/project/node_modules/.bin";
 
@@ -58,7 +58,7 @@ test("each call prints its own command name, which doesn't leak into the next ca
   const lab = temporaryFolder();
   write(lab, "cases.tsv", "--days 1\tone\n");
   const own = (file: string) => ["--lab", lab, "--program", `cat ${file}; :`];
-  await within(["record", ...own(a)]);
+  await runCli(["record", ...own(a)]);
   for (const [args, printed] of [
     [["diff", a, b], "diff"],
     [["verify", ...zab, write(folder, "c", flip(20)(simulate(scenario), scenario))], "verify"],
@@ -67,7 +67,7 @@ test("each call prints its own command name, which doesn't leak into the next ca
     [["exam", ...own(b)], "verify"],
     [["record", ...own(b)], "verify"],
   ] as const) {
-    expect((await within(args, {}, "./mine")).stdout).toContain(`./mine ${printed} `);
+    expect((await runCli(args, {}, "./mine")).stdout).toContain(`./mine ${printed} `);
   }
-  expect((await within(["diff", a, b])).stdout).toContain(" assay diff ");
+  expect((await runCli(["diff", a, b])).stdout).toContain(" assay diff ");
 });

@@ -3,13 +3,18 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { PORT_NAMES } from "../../scripts/support/planted_builds.ts";
-import { filesOf, type Plant, plantOf, readPlants } from "../../scripts/support/planted_patches.ts";
+import {
+  filesOf,
+  type Plant,
+  parsePlantedBug,
+  readPlantedBugs,
+} from "../../scripts/support/planted_patches.ts";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import { TRANSPORT_BUGS, WRONG_SCENARIO, WRONG_STEP } from "../../src/diagnose/transports.ts";
 import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 
-const PLANTS = readPlants();
+const PLANTS = readPlantedBugs();
 
 const DIFF = "--- a/x.go\n+++ b/x.go\n@@ -1 +1 @@\n-a\n+b\n";
 const RIGHT = `Title: A is b.\nRule: reset_timer\n\n${DIFF}`;
@@ -24,7 +29,7 @@ describe("a planted bug", () => {
     ["has an unknown header", "zab/go/a.patch", `Why: so\n${RIGHT}`],
     ["has a header twice", "zab/go/a.patch", `Title: A is b.\n${RIGHT}`],
   ])("that %s is rejected with its file's name", (_, path, patch) => {
-    expect(() => plantOf(path, patch)).toThrow(path);
+    expect(() => parsePlantedBug(path, patch)).toThrow(path);
   });
 
   test("is read with its headers", () => {
@@ -32,7 +37,7 @@ describe("a planted bug", () => {
       "Rule: reset_timer",
       "Rule: reset_timer, Heartbeat\nIs: wrong-step\nShown by: --seed 1",
     );
-    expect(plantOf("zab/go/a-b.patch", patch)).toEqual({
+    expect(parsePlantedBug("zab/go/a-b.patch", patch)).toEqual({
       id: "zab/go/a-b",
       lab: "zab",
       port: "go",

@@ -3,8 +3,8 @@ import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { finished, YieldCounter } from "../../src/base/work.ts";
 import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
-import { findDeparture } from "../../src/diagnose/events/departure.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { findRunDivergence } from "../../src/diagnose/events/departure.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { expected } from "../../src/front_door/expected.ts";
 import { verify } from "../../src/front_door/verify.ts";
 import { verifyEvents } from "../../src/front_door/verify_events.ts";
@@ -62,8 +62,8 @@ test("an invariant violation names its tick, and an encoding bug doesn't affect 
 
 test("the comparison pauses, and stops when its budget is spent", async () => {
   const [{ simulated }] = await changedScenarios(raft("K03"), "commit-any-term");
-  expect([...findDeparture(raft("K03"), simulated)].length).toBeGreaterThan(1);
-  expect(finished(findDeparture(raft("K03"), simulated, 100))).toBeNull();
+  expect([...findRunDivergence(raft("K03"), simulated)].length).toBeGreaterThan(1);
+  expect(finished(findRunDivergence(raft("K03"), simulated, 100))).toBeNull();
 });
 
 test.each([0, 200])(
@@ -71,7 +71,7 @@ test.each([0, 200])(
   async (from) => {
     const [{ scenario }] = await changedScenarios(raft("A"), "noop-always");
     const range = { from, until: 400 };
-    const log = utf8Bytes([...listedEvents(scenario, range)].join(""));
+    const log = utf8Bytes([...streamEventLog(scenario, range)].join(""));
     let pauses = 0;
     const runContext = { counter: new YieldCounter(), pause: async () => void pauses++ };
     const { diagnosis } = await verifyEvents(raft("A"), range, (push) => push(log), { runContext });

@@ -12,7 +12,7 @@ import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
-import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
+import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -36,7 +36,7 @@ function runContextWith(
 
 function expectedIn(lab: Lab, id: string): Promise<Expected> {
   const scenario = scenarioById(lab, id);
-  return seal(scenario, simulate(scenario));
+  return toExpected(scenario, simulate(scenario));
 }
 
 async function diagnosisOf(

@@ -14,11 +14,11 @@ import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import {
   crlf,
+  diagnosisOfDump,
+  diagnosisOfHash,
   expectedOf,
   joined,
-  ofDump,
-  ofHash,
-  reproducing,
+  reproducingBugs,
   text,
 } from "../support/diagnoses.ts";
 import { fromHex } from "../support/hex.ts";
@@ -47,16 +47,18 @@ describe("a dump that was damaged in transport", () => {
   ])("is reproduced by %s", async (bug, carry) => {
     const expected = await expectedOf(scenarioOfArguments(zab, LONG));
     const dump = carry(expected.dump);
-    expect(reproducing(await ofDump(expected, dump))).toEqual([bug]);
+    expect(reproducingBugs(await diagnosisOfDump(expected, dump))).toEqual([bug]);
     if (dump.length > expected.dump.length) {
-      expect(reproducing(await ofHash(expected, await sha256Hex(dump)))).toContain(bug);
+      expect(reproducingBugs(await diagnosisOfHash(expected, await sha256Hex(dump)))).toContain(
+        bug,
+      );
     }
   });
 
   test("twice leads to both causes", { tags: "deep" }, async () => {
     const expected = await expectedOf(scenarioOfArguments(zab, LONG));
     const dump = fromHex(hex(joined(expected.dump, text("\n"))).replace(/(..)/g, crlf));
-    const causes = reproducing(await ofDump(expected, dump));
+    const causes = reproducingBugs(await diagnosisOfDump(expected, dump));
     expect(causes).toContain("trailing-newline+newline-translated");
   });
 
@@ -64,8 +66,10 @@ describe("a dump that was damaged in transport", () => {
     const scenario = published(zab, "A");
     const expected = await expectedOf(scenario);
     const dump = joined(dumpWith(scenario, { bug: "magic-nul", variant: 0 }), text("\n"));
-    expect(reproducing(await ofDump(expected, dump))).toEqual(["magic-nul+trailing-newline"]);
-    expect(reproducing(await ofHash(expected, await sha256Hex(dump)))).toEqual([
+    expect(reproducingBugs(await diagnosisOfDump(expected, dump))).toEqual([
+      "magic-nul+trailing-newline",
+    ]);
+    expect(reproducingBugs(await diagnosisOfHash(expected, await sha256Hex(dump)))).toEqual([
       "magic-nul+hash-with-newline",
       "magic-nul+trailing-newline",
     ]);
@@ -81,13 +85,18 @@ describe("a dump that was damaged in transport", () => {
       ["hash-of-hash", text(sha256)],
       ["hash-of-hash", text(`${sha256}\n`)],
     ] as const) {
-      expect(reproducing(await ofHash(expected, await sha256Hex(input)))).toContain(bug);
+      expect(reproducingBugs(await diagnosisOfHash(expected, await sha256Hex(input)))).toContain(
+        bug,
+      );
     }
   });
 });
 
 test("the hash of an empty file is recognised", async () => {
-  const { findings } = await ofHash(await expectedOf(published(zab, "A")), HASH_OF_NOTHING);
+  const { findings } = await diagnosisOfHash(
+    await expectedOf(published(zab, "A")),
+    HASH_OF_NOTHING,
+  );
   expect(findings).toMatchObject([
     { bug: "empty", evidence: "this is the hash of 0 bytes: did the program run?" },
   ]);
@@ -104,7 +113,8 @@ describe("invalid UTF-8 is replaced", () => {
     ["f4908080", "efbfbd".repeat(4), "efbfbd".repeat(4)],
     ["ff00fe", "efbfbd00efbfbd", "efbfbd00efbfbd"],
   ])("%s becomes %s in Go and %s in other decoders", async (bytes, byByte, bySequence) => {
-    const { replacedByByte, replacedBySequence } = await import("../../src/base/utf8_bytes.ts");
+    const { replaceInvalidBytes: replacedByByte, replaceInvalidSequences: replacedBySequence } =
+      await import("../../src/base/utf8_bytes.ts");
     expect(hex(replacedByByte(fromHex(bytes)))).toBe(byByte);
     expect(hex(replacedBySequence(fromHex(bytes)))).toBe(bySequence);
   });
@@ -137,10 +147,10 @@ describe("a correct dump of another scenario or step", () => {
     const expected = await expectedOf(asked);
     const dump = simulate(given);
     for (const diagnosis of [
-      await ofDump(expected, dump),
-      await ofHash(expected, await sha256Hex(dump)),
+      await diagnosisOfDump(expected, dump),
+      await diagnosisOfHash(expected, await sha256Hex(dump)),
     ]) {
-      expect(reproducing(diagnosis)).toEqual([bug]);
+      expect(reproducingBugs(diagnosis)).toEqual([bug]);
       expect(diagnosis.findings[0]?.evidence).toContain(evidence);
     }
   });
@@ -156,10 +166,10 @@ describe("a correct dump of another scenario or step", () => {
     while (run.step_index <= step) run.step();
     const expected = await expectedOf(scenario);
     for (const diagnosis of [
-      await ofDump(expected, run.dump()),
-      await ofHash(expected, await sha256Hex(run.dump())),
+      await diagnosisOfDump(expected, run.dump()),
+      await diagnosisOfHash(expected, await sha256Hex(run.dump())),
     ]) {
-      expect(reproducing(diagnosis)).toEqual(["wrong-step"]);
+      expect(reproducingBugs(diagnosis)).toEqual(["wrong-step"]);
       expect(diagnosis.findings[0]?.evidence).toContain(evidence);
     }
   });
@@ -170,26 +180,28 @@ test("a scenario that would be invalid without its optional parameters is diagno
     "--seed 1 --ops 100 --keys 5 --scenario partition --cut 1 --cut-from 83 --cut-until 100";
   const expected = await expectedOf(scenarioOfArguments(kv, flags));
   const dump = dumpWith(expected.scenario, { bug: "value-big-endian", variant: 0 });
-  expect(reproducing(await ofDump(expected, dump))).toEqual(["value-big-endian"]);
+  expect(reproducingBugs(await diagnosisOfDump(expected, dump))).toEqual(["value-big-endian"]);
 });
 
 test("bugs that give the same bytes are all named", async () => {
   const scenario = scenarioOfArguments(kv, "--seed 42 --ops 50 --keys 9 --scenario default");
   const expected = await expectedOf(scenario);
   const dump = dumpWith(scenario, { bug: "commit-late", variant: 0 });
-  expect(reproducing(await ofDump(expected, dump))).toEqual(["commit-late", "wrong-step"]);
-  const padded = dumpWith(published(zab, "A"), { bug: "role-padded", variant: 0 });
-  expect(reproducing(await ofDump(await expectedOf(published(zab, "A")), padded))).toEqual([
-    "role-u32",
-    "role-padded",
+  expect(reproducingBugs(await diagnosisOfDump(expected, dump))).toEqual([
+    "commit-late",
+    "wrong-step",
   ]);
+  const padded = dumpWith(published(zab, "A"), { bug: "role-padded", variant: 0 });
+  expect(
+    reproducingBugs(await diagnosisOfDump(await expectedOf(published(zab, "A")), padded)),
+  ).toEqual(["role-u32", "role-padded"]);
 });
 
 test("the next step names scenarios that confirm a bug or tell two apart", async () => {
   const scenario = published(zab, "D");
   const expected = await expectedOf(scenario);
   const dump = dumpWith(scenario, { bug: "propose-no-try-commit", variant: 0 });
-  const { findings: all, told_apart_by } = await ofDump(expected, dump);
+  const { findings: all, told_apart_by } = await diagnosisOfDump(expected, dump);
   const findings = all.filter(({ bug }) => bug !== null);
   expect(findings.map(({ bug }) => bug)).toEqual([
     "propose-no-try-commit",
@@ -226,8 +238,10 @@ describe("two bugs at once", () => {
     const expected = await expectedOf(scenario);
     const both = [protocol, encoding].map((bug) => ({ bug, variant: 0 }));
     const dump = dumpWith(scenario, ...both);
-    expect(reproducing(await ofDump(expected, dump))).toContain(`${protocol}+${encoding}`);
-    expect(reproducing(await ofHash(expected, await sha256Hex(dump)))).toContain(
+    expect(reproducingBugs(await diagnosisOfDump(expected, dump))).toContain(
+      `${protocol}+${encoding}`,
+    );
+    expect(reproducingBugs(await diagnosisOfHash(expected, await sha256Hex(dump)))).toContain(
       `${protocol}+${encoding}`,
     );
   });
@@ -239,7 +253,7 @@ describe("a dump that no bug reproduces", () => {
     const expected = await expectedOf(scenario);
     const bytes = dumpWith(scenario, { bug: "role-from-one", variant: 0 });
     bytes[bytes.length - 1] = 0x78;
-    const { findings } = await ofDump(expected, bytes);
+    const { findings } = await diagnosisOfDump(expected, bytes);
     expect(findings[0]).toMatchObject({ certainty: "consistent", bug: "role-from-one" });
     expect(findings[0]?.evidence).toMatch(
       /every wrong field but nodes\[2\]\.history\[2\]\.payload$/,
@@ -253,10 +267,10 @@ describe("a dump that no bug reproduces", () => {
     const bytes = dumpWith(scenario, { bug: "lengths-u16", variant: 0 });
     bytes[8] = (bytes[8] as number) ^ 1;
     // A byte before the bug's first effect is wrong too, so the bug isn't found, and the alignment replaces the runbook.
-    expect((await ofDump(expected, bytes)).findings).toEqual([]);
+    expect((await diagnosisOfDump(expected, bytes)).findings).toEqual([]);
     bytes[8] = (bytes[8] as number) ^ 1;
     bytes[bytes.length - 8] = 0x78;
-    expect((await ofDump(expected, bytes)).findings[0]).toMatchObject({
+    expect((await diagnosisOfDump(expected, bytes)).findings[0]).toMatchObject({
       certainty: "consistent",
       bug: "lengths-u16",
     });
@@ -265,7 +279,7 @@ describe("a dump that no bug reproduces", () => {
   test("is consistent with a bug if it is the beginning of the bug's dump", async () => {
     const scenario = published(zab, "B");
     const dump = dumpWith(scenario, { bug: "epoch-plus-two", variant: 0 });
-    const { findings } = await ofDump(await expectedOf(scenario), dump.subarray(0, 1000));
+    const { findings } = await diagnosisOfDump(await expectedOf(scenario), dump.subarray(0, 1000));
     expect(findings[0]).toMatchObject({ certainty: "consistent", bug: "epoch-plus-two" });
     expect(findings[0]?.evidence).toMatch(/^gives all bytes of your dump, and more/);
   });
@@ -275,7 +289,7 @@ describe("a dump that no bug reproduces", () => {
   }, async () => {
     const flags = "--seed 7 --nodes 9 --rounds 60000 --proposals 100";
     const expected = await expectedOf(scenarioOfArguments(zab, flags));
-    const diagnosis = await ofHash(expected, "0".repeat(64));
+    const diagnosis = await diagnosisOfHash(expected, "0".repeat(64));
     const { findings, tried, left_out } = diagnosis;
     expect(findings).toEqual([]);
     expect(tried.bugs).toBeGreaterThan(40);
@@ -284,7 +298,7 @@ describe("a dump that no bug reproduces", () => {
       expect(what).not.toBe("");
       expect(why).toMatch(/limit|too long|too much work/);
     }
-    expect(await ofHash(expected, "0".repeat(64))).toEqual(diagnosis);
+    expect(await diagnosisOfHash(expected, "0".repeat(64))).toEqual(diagnosis);
   });
 
   test("is not compared with pairs of bugs if it is large, because that needs too much memory", {
@@ -293,7 +307,7 @@ describe("a dump that no bug reproduces", () => {
     const flags = "--seed 7 --nodes 1 --rounds 30000 --proposals 9000";
     const expected = await expectedOf(scenarioOfArguments(zab, flags));
     expect(expected.dump.length).toBeGreaterThan(LIMITS.weighed_dump_bytes);
-    const { tried, left_out } = await ofHash(expected, "0".repeat(64));
+    const { tried, left_out } = await diagnosisOfHash(expected, "0".repeat(64));
     expect(left_out).toContainEqual({ what: "pairs of two bugs", why: "the dump is too large" });
     expect(tried.bugs).toBeGreaterThan(40);
   });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
-import { kindsOf } from "../../src/diagnose/check/runbook_row.ts";
+import { differencesByKind } from "../../src/diagnose/check/runbook_row.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { type DifferenceShape, shapeOf } from "../../src/diagnose/difference_shape.ts";
 import { Comparator } from "../../src/diff/stream/comparator.ts";
@@ -8,7 +8,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
-import { expectedOf, ofDump } from "../support/diagnoses.ts";
+import { diagnosisOfDump, expectedOf } from "../support/diagnoses.ts";
 import { dumpOf, partsOf } from "../support/dump_parts.ts";
 import { published } from "../support/scenarios.ts";
 
@@ -21,7 +21,7 @@ function shapeWith(offset: number, byte: number): DifferenceShape | null {
   wrong[offset] = byte;
   const comparator = new Comparator(zab.field_map, right);
   comparator.push(wrong);
-  return shapeOf(comparator.finish(), kindsOf(zab, right, wrong));
+  return shapeOf(comparator.finish(), differencesByKind(zab, right, wrong));
 }
 
 test("a wrong letter in one of several texts is a damaged byte", () => {
@@ -76,7 +76,7 @@ test.each([
 );
 
 test("a wrong order that no known bug gives is the only cause, and the report says what to sort", async () => {
-  const { findings } = await ofDump(...(await withSwap("kv", "A", false)));
+  const { findings } = await diagnosisOfDump(...(await withSwap("kv", "A", false)));
   expect(findings).toMatchObject([
     {
       title: "The dump doesn't sort entries by key",

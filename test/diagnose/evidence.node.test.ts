@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { diagnoseEvidence } from "../../src/diagnose/diagnose_evidence.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
 import type { Diagnosis } from "../../src/diagnose/findings.ts";
-import { legalScenario, scenarioById } from "../../src/labs/define.ts";
+import { scenarioById, tryScenario } from "../../src/labs/define.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Run, Scenario } from "../../src/labs/lab.ts";
 import { zab } from "../../src/labs/zab/index.ts";
@@ -10,10 +10,10 @@ import { testRows } from "../support/deep.ts";
 import {
   digestsEvidence,
   examEvidence,
-  finalOf,
-  having,
-  hypothesis,
+  finalHashOf,
+  findHypothesis,
   type Program,
+  programWith,
 } from "../support/evidence.ts";
 
 const PATIENT = { work: 40_000_000, bytes: 400_000_000 };
@@ -31,7 +31,7 @@ function only(program: Program, where: (scenario: Scenario) => boolean): Program
 }
 
 const programOf = async (lab: typeof zab, words: string): Promise<Program> =>
-  having(await hypothesis(lab, words));
+  programWith(await findHypothesis(lab, words));
 
 describe("an exam of the thorough suite", () => {
   testRows(1, [
@@ -103,8 +103,8 @@ test("a change is found even if the wrong run has much more work than the correc
     ["proposals", "0"],
     ["partition", "3,0,4,1,2,5,5,3,3,6"],
   ]);
-  const scenario = legalScenario(zab, quiet) as Scenario;
-  const sha256 = await finalOf(program(scenario));
+  const scenario = tryScenario(zab, quiet) as Scenario;
+  const sha256 = await finalHashOf(program(scenario));
   const seen = { scenario, final: { sha256, agrees: false }, digestsHash: null, states: [] };
   const { cases } = await examEvidence(zab, program, "published");
   const { candidates } = await diagnoseEvidence({ lab: zab, cases: [...cases, seen] }, PATIENT);

@@ -7,7 +7,13 @@ import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { dumpWith, variants } from "../support/bugs.ts";
-import { expectedOf, ofDump, ofHash, reproducing, SCENARIOS } from "../support/diagnoses.ts";
+import {
+  diagnosisOfDump,
+  diagnosisOfHash,
+  expectedOf,
+  reproducingBugs,
+  SCENARIOS,
+} from "../support/diagnoses.ts";
 
 /** Every third scenario of the small suites. Only the first of each lab is tested at every change. */
 const SOME = SCENARIOS.filter((_, i) => i % 3 === 0);
@@ -50,8 +56,8 @@ const inScenario = (scenario: Scenario) => {
     const bytes = expected.dump.slice();
     const middle = Math.floor(bytes.length / 2);
     bytes[middle] = (bytes[middle] as number) ^ 0x55;
-    expect(reproducing(await ofDump(expected, bytes))).toEqual([]);
-    expect(reproducing(await ofHash(expected, "0".repeat(64)))).toEqual([]);
+    expect(reproducingBugs(await diagnosisOfDump(expected, bytes))).toEqual([]);
+    expect(reproducingBugs(await diagnosisOfHash(expected, "0".repeat(64)))).toEqual([]);
   });
 };
 

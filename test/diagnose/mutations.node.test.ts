@@ -10,10 +10,10 @@ import { dumpWith, variants } from "../support/bugs.ts";
 import { DEEP_SEED } from "../support/deep.ts";
 import {
   crlf,
+  diagnosisOfMismatch,
   expectedOf,
   joined,
-  ofMismatch,
-  reproducing,
+  reproducingBugs,
   SCENARIOS,
 } from "../support/diagnoses.ts";
 
@@ -42,8 +42,8 @@ test("the findings for a damaged dump really reproduce it", { tags: "deep" }, as
         const of = starts[index] as Uint8Array[];
         const bytes = edits.reduce(damaged, of[start % of.length] as Uint8Array);
         if (areEqual(bytes, expected.dump)) return;
-        for (const named of reproducing(
-          await ofMismatch(expected, await sha256Hex(bytes), bytes),
+        for (const named of reproducingBugs(
+          await diagnosisOfMismatch(expected, await sha256Hex(bytes), bytes),
         )) {
           proofs++;
           expect(isTrue(named, expected, bytes), named).toBe(true);

@@ -2,7 +2,13 @@ import { describe, expect, test } from "vitest";
 import { recognise } from "../../src/diagnose/recognise.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { expectedOf, joined, ofDump, reproducing, text } from "../support/diagnoses.ts";
+import {
+  diagnosisOfDump,
+  expectedOf,
+  joined,
+  reproducingBugs,
+  text,
+} from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
 const OUTPUTS: readonly [what: string, bug: string, print: (dump: Uint8Array) => Uint8Array][] = [
@@ -16,8 +22,8 @@ describe.each(LABS)("a correct dump of $id", (lab) => {
   test.each(OUTPUTS)("%s has the cause %s, and shows its scenario", async (_, bug, print) => {
     const expected = await expectedOf(published(lab, "A"));
     const output = print(expected.dump);
-    const diagnosis = await ofDump(expected, output);
-    expect(reproducing(diagnosis)).toEqual([bug]);
+    const diagnosis = await diagnosisOfDump(expected, output);
+    expect(reproducingBugs(diagnosis)).toEqual([bug]);
     expect(diagnosis.findings[0]?.evidence).toContain("otherwise correct");
     const found = await recognise(output, REGISTRY);
     expect([found?.lab.id, found?.scenario?.id, found?.is_guess]).toEqual([lab.id, "A", false]);

@@ -15,7 +15,7 @@ import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { changedDump } from "../support/changed_dump.ts";
 import { testRows } from "../support/deep.ts";
-import { expectedOf, ofDump } from "../support/diagnoses.ts";
+import { diagnosisOfDump, expectedOf } from "../support/diagnoses.ts";
 import { published } from "../support/scenarios.ts";
 
 const reported = async (dump: Uint8Array) => {
@@ -155,13 +155,13 @@ test("the hash of a known bug in a published scenario is recognised", async () =
 
 test("a missing header is recognised", async () => {
   const dump = rightOf(raft, "B").fill(0, 0, 4);
-  const { findings } = await ofDump(await expectedOf(published(raft, "B")), dump);
+  const { findings } = await diagnosisOfDump(await expectedOf(published(raft, "B")), dump);
   expect(JSON.stringify(findings)).toContain("its header was never written");
 });
 
 test("for a wrong dump of another lab, the report only names that lab", async () => {
   const dump = dumpWith(published(raft, "B"), { bug: "heartbeat-no-commit", variant: 0 });
-  const { findings } = await ofDump(await expectedOf(published(zab, "B")), dump);
+  const { findings } = await diagnosisOfDump(await expectedOf(published(zab, "B")), dump);
   expect(findings).toMatchObject([
     {
       certainty: "likely",

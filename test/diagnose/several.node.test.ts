@@ -2,17 +2,17 @@ import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
 import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
-import { layoutMutationsOf } from "../../src/diagnose/hypotheses.ts";
-import { type Several, severalGiving } from "../../src/diagnose/several.ts";
+import { combinableHypotheses } from "../../src/diagnose/hypotheses.ts";
+import { type Several, searchChangeSets } from "../../src/diagnose/several.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
-import { seenOf } from "../support/evidence.ts";
+import { hashRun } from "../support/evidence.ts";
 
 /** A program with several known bugs or mutations, given by their ids. */
 async function programOf(lab: Lab, ids: readonly string[]) {
-  const singles = await layoutMutationsOf(lab);
+  const singles = await combinableHypotheses(lab);
   const members = ids.map((id) => {
     const found = singles.findLast((one) => one.id === id || one.id.startsWith(`bug:${id}/0`));
     if (found === undefined) throw new Error(`${lab.id} has no ${id}`);
@@ -34,7 +34,7 @@ async function evidenceOf(
   const cases = [];
   for (const listed of scenarios) {
     const scenario = scenarioOfSuite(lab, listed);
-    const [right, own] = [await seenOf(scenario.start()), await seenOf(program(scenario))];
+    const [right, own] = [await hashRun(scenario.start()), await hashRun(program(scenario))];
     const states = own.digests.map((sha256, step) => ({
       step,
       sha256,
@@ -64,7 +64,7 @@ describe("all bugs of a program are found", { tags: "deep" }, () => {
     ["a missing step and a rule", "kv", ["parameters:ops:minus-one", "commit-late"]],
     ["three", "kv", ["draws-on-demand", "generator-mix-first", "tombstones"]],
   ])("%s: %s", async (_, id, bugs) => {
-    const found = await severalGiving(await evidenceOf(findLab(id), bugs, "states"), {
+    const found = await searchChangeSets(await evidenceOf(findLab(id), bugs, "states"), {
       work: 60_000_000,
     });
     expect(namesIn(found)).toEqual([bugs.toSorted().join(" + ")]);
@@ -81,7 +81,10 @@ describe("a set of bugs isn't called proven", () => {
 
   test("if a scenario of the suites wasn't run", { tags: "deep" }, async () => {
     const { cases } = await evidenceOf(kv, bugs, "states");
-    const { sets } = await severalGiving({ lab: kv, cases: cases.slice(1) }, { work: 60_000_000 });
+    const { sets } = await searchChangeSets(
+      { lab: kv, cases: cases.slice(1) },
+      { work: 60_000_000 },
+    );
     expect(sets.length).toBeGreaterThan(0);
     expect(sets.every(({ certainty }) => certainty === "reproduces")).toBe(true);
   });
@@ -89,10 +92,10 @@ describe("a set of bugs isn't called proven", () => {
   test("if the search ended early, and the result says so", { tags: "deep" }, async () => {
     const evidence = await evidenceOf(kv, bugs, "states");
     let asked = 0;
-    const ended = await severalGiving(evidence, { isOver: () => asked++ > 300 });
+    const ended = await searchChangeSets(evidence, { isOver: () => asked++ > 300 });
     expect(ended.left_out).toEqual([{ what: "more-sets", why: "ended" }]);
     expect(ended.sets.every(({ certainty }) => certainty === "reproduces")).toBe(true);
-    const spent = await severalGiving(evidence, { work: 100_000 });
+    const spent = await searchChangeSets(evidence, { work: 100_000 });
     expect(spent.left_out).toEqual([{ what: "more-sets", why: "work-spent" }]);
   });
 });
@@ -102,7 +105,7 @@ test("the smallest set that explains everything is found, without bugs that have
 }, async () => {
   const lab = findLab("kv");
   // The second bug hides the first.
-  const found = await severalGiving(
+  const found = await searchChangeSets(
     await evidenceOf(lab, ["gap-refused", "leader-cut-still-sends"], "states"),
   );
   expect(namesIn(found)).toEqual(["leader-cut-still-sends"]);
@@ -115,7 +118,7 @@ test("a search that finds no set says that it hasn't tried all of them", {
   const scenarios = listedScenarios(lab).slice(0, 1);
   const [first] = (await evidenceOf(lab, ["commit-late"], "states", scenarios)).cases;
   const states = first?.states.map((one) => ({ ...one, sha256: "0".repeat(64), agrees: false }));
-  const found = await severalGiving({ lab, cases: [{ ...first, states, final: null }] });
+  const found = await searchChangeSets({ lab, cases: [{ ...first, states, final: null }] });
   expect(found).toMatchObject({ sets: [], left_out: [{ what: "more-sets", why: "not-closer" }] });
 });
 
@@ -131,7 +134,7 @@ test("if no set explains everything, the closest one is reported", { tags: "deep
   );
   const broken = { ...last, states, final: null } as (typeof cases)[number];
   const evidence = { lab, cases: [...cases.slice(0, -1), broken] };
-  const found = await severalGiving(evidence, { work: 2_000_000 });
+  const found = await searchChangeSets(evidence, { work: 2_000_000 });
   expect(found.sets).toEqual([]);
   expect(found.closest?.members.map(({ bugs: [bug] }) => bug?.id)).toContain("commit-late");
 });
@@ -141,7 +144,7 @@ test("final hashes are enough if one bug alone explains some scenario", {
 }, async () => {
   const lab = findLab("kv");
   const evidence = await evidenceOf(lab, ["kind-two-deletes", "lengths-u16"], "end");
-  expect(namesIn(await severalGiving(evidence))).toContain("kind-two-deletes + lengths-u16");
+  expect(namesIn(await searchChangeSets(evidence))).toContain("kind-two-deletes + lengths-u16");
 });
 
 describe("several changes in one run", () => {
@@ -151,7 +154,7 @@ describe("several changes in one run", () => {
 
   test("have the same effect as alone if there is only one", async () => {
     const runs = await ChangedRuns.of(lab);
-    for (const one of (await layoutMutationsOf(lab)).filter((_, i) => i % 40 === 0)) {
+    for (const one of (await combinableHypotheses(lab)).filter((_, i) => i % 40 === 0)) {
       const alone = one.start(scenario) ?? scenario.start();
       const set = runs.start([one.part], scenario);
       for (let step = 0; step < 20; step++) for (const run of [alone, set]) run.step();

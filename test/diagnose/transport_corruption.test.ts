@@ -4,7 +4,10 @@ import { areEqual, concatenated } from "../../src/base/bytes.ts";
 import { hex } from "../../src/base/hex.ts";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { CORRUPTION_BUGS } from "../../src/diagnose/corruption_bugs.ts";
-import { printedByPowerShell, waysOf } from "../../src/diagnose/transport_corruption.ts";
+import {
+  possibleCorruptions,
+  printedByPowerShell,
+} from "../../src/diagnose/transport_corruption.ts";
 
 type Carry = (dump: Uint8Array) => Uint8Array | Promise<Uint8Array>;
 
@@ -110,7 +113,7 @@ const dumps = fc
   .map((some) => concatenated([bytes("DSEZAB01\0\0\r\n\n\0\x82\r\r\n"), Uint8Array.from(some)]));
 
 const foundIn = async (arrived: Uint8Array, dump: Uint8Array): Promise<string[]> =>
-  (await waysOf(arrived)).filter((way) => way.matches(dump)).map(({ bug }) => bug.id);
+  (await possibleCorruptions(arrived)).filter((way) => way.matches(dump)).map(({ bug }) => bug.id);
 
 describe("damage in transport is recognised by the received bytes", () => {
   test.each(CARRIED)("%s %s", async (id, _, carry) => {

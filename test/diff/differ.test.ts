@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { diff } from "../../src/diff/differ.ts";
-import { nearPath } from "../../src/formats/near_path.ts";
+import { suggestPath } from "../../src/formats/near_path.ts";
 import { pathText } from "../../src/formats/path.ts";
 import { ruleOf } from "../../src/formats/selection.ts";
-import { found, jsonDiff, jsonTrees } from "../support/json_diff.ts";
+import { describeJsonDiff, jsonDiff, jsonTrees } from "../support/json_diff.ts";
 
 const json = JSON.stringify;
 
@@ -21,7 +21,7 @@ test.each([6, 10, 5000])(
   "a missing element doesn't hide a change in the next one, in a list of %i",
   (count) => {
     const actual = units(count).toSpliced(4, 2, { id: 105, hp: 1 });
-    expect(found(json(units(count)), json(actual))).toEqual([
+    expect(describeJsonDiff(json(units(count)), json(actual))).toEqual([
       "missing [id=104]",
       "changed [id=105].hp",
     ]);
@@ -47,7 +47,7 @@ test.each([
 ])(
   "skipping the equal ends of %s and %s never splits an element",
   (expected, actual, difference) => {
-    expect(found(expected, actual)).toEqual([difference]);
+    expect(describeJsonDiff(expected, actual)).toEqual([difference]);
   },
 );
 
@@ -74,7 +74,7 @@ test("a path counts the earlier members of the same name, also in a long record"
 });
 
 test("wrong values come first, then added members, spellings and the order of members", () => {
-  expect(found('{"a":1,"b":1,"v":1}', '{"b":1.0,"a":1,"x":0,"v":2}')).toEqual([
+  expect(describeJsonDiff('{"a":1,"b":1,"v":1}', '{"b":1.0,"a":1,"x":0,"v":2}')).toEqual([
     "changed v",
     "added x",
     "respelled b",
@@ -100,8 +100,9 @@ describe("a printed path is accepted as input", () => {
   ])("%s and %s", (expected, actual) => {
     const paths = jsonDiff(expected, actual).differences.map(({ path }) => pathText(path));
     expect(paths).not.toEqual([]);
-    expect(found(expected, actual, { ignoredPaths: paths })).toEqual([]);
-    for (const path of paths) expect(found(expected, actual, { only: [path] })).toHaveLength(1);
+    expect(describeJsonDiff(expected, actual, { ignoredPaths: paths })).toEqual([]);
+    for (const path of paths)
+      expect(describeJsonDiff(expected, actual, { only: [path] })).toHaveLength(1);
   });
 });
 
@@ -118,12 +119,14 @@ test.each([
 
 test("an index selects by position, even if an earlier element is missing", () => {
   const all = [...Array(500).keys()];
-  expect(found(json(all), json(all.slice(1)), { only: ["[300]"] })).toEqual(["changed [300]"]);
+  expect(describeJsonDiff(json(all), json(all.slice(1)), { only: ["[300]"] })).toEqual([
+    "changed [300]",
+  ]);
 });
 
 test("ignoring all elements doesn't hide a different element count", () => {
-  expect(found("[1,2]", "[3,4]", { ignoredPaths: ["[]"] })).toEqual([]);
-  expect(found("[1,2]", "[3]", { ignoredPaths: ["[]"] })).toEqual(["missing [1]"]);
+  expect(describeJsonDiff("[1,2]", "[3,4]", { ignoredPaths: ["[]"] })).toEqual([]);
+  expect(describeJsonDiff("[1,2]", "[3]", { ignoredPaths: ["[]"] })).toEqual(["missing [1]"]);
 });
 
 test.each([
@@ -131,7 +134,7 @@ test.each([
   ["http.ms", '{"http.ms":1}', '["http.ms"]'],
   ["x", '{"t":1}', null],
 ])("for the name %s, which %j lacks, the suggested path is %s", (name, text, near) => {
-  expect(nearPath(jsonTrees(text, text).trees, ruleOf(name))).toBe(near);
+  expect(suggestPath(jsonTrees(text, text).trees, ruleOf(name))).toBe(near);
 });
 
 describe("lines of text among JSON lines", () => {
@@ -142,7 +145,7 @@ describe("lines of text among JSON lines", () => {
     [`starting:\n${later}`, ["added line[1]"]],
     [later.replace("\n", '\n{"t":\n'), ["added line[2]"]],
   ])("don't stop names from working: %j", (actual, differences) => {
-    expect(found(LINES, actual, { ignoredPaths: ["line[].t"] })).toEqual(differences);
+    expect(describeJsonDiff(LINES, actual, { ignoredPaths: ["line[].t"] })).toEqual(differences);
   });
 });
 
@@ -169,7 +172,7 @@ describe("floats", () => {
     [{ relative: 1e-20 }, ["changed y[0] x2"]],
     [{ relative: 1e-20, absolute: 1 }, []],
   ])("within %j agree", (tolerance, differences) => {
-    expect(found(...texts, { tolerance })).toEqual(differences);
+    expect(describeJsonDiff(...texts, { tolerance })).toEqual(differences);
   });
 
   test.each([
@@ -185,7 +188,7 @@ describe("floats", () => {
   test("with a tolerance don't hide which element is missing", () => {
     const [expected, actual] = [1.5, 1.5001].map((hp) => units(9).map((one) => ({ ...one, hp })));
     const tolerance = { absolute: 0.01 };
-    expect(found(json(expected), json(actual?.toSpliced(3, 1)), { tolerance })).toEqual([
+    expect(describeJsonDiff(json(expected), json(actual?.toSpliced(3, 1)), { tolerance })).toEqual([
       "missing [id=103]",
     ]);
   });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { isText } from "../../src/formats/contents.ts";
 import { differences, reportOn, utf16 } from "../support/differences.ts";
-import { reported } from "../support/reported.ts";
+import { reportLines } from "../support/reported.ts";
 
 const LONG = "a line\n".repeat(3000);
 
@@ -79,8 +79,8 @@ test("a different encoding is shown with the original bytes, and reported after 
 });
 
 test("a byte order mark is named", async () => {
-  expect((await reported("a\n", "\ufeffa\n"))[0]).toMatch(
+  expect((await reportLines("a\n", "\ufeffa\n"))[0]).toMatch(
     /^the text begins with a byte order mark/,
   );
-  expect((await reported("\ufeffa\n", "a\n"))[0]).toMatch(/^the text lacks the byte order mark/);
+  expect((await reportLines("\ufeffa\n", "a\n"))[0]).toMatch(/^the text lacks the byte order mark/);
 });

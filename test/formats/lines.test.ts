@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareFiles } from "../../src/diff/files/compare_files.ts";
 import { differences, reportOn } from "../support/differences.ts";
-import { reported } from "../support/reported.ts";
+import { reportLines } from "../support/reported.ts";
 
 const TEXT = "tick 1\ntick 2\ntick 3\nend\n";
 const CRLF = TEXT.replaceAll("\n", "\r\n");
@@ -43,7 +43,7 @@ test.each([
     '2 lines are there, but not expected; the first is line[4]: "a"',
   ],
 ])("the sentence for %j", async (actual, sentence) => {
-  expect((await reported(TEXT, actual))[0]).toBe(sentence);
+  expect((await reportLines(TEXT, actual))[0]).toBe(sentence);
 });
 
 test("the first divergence is the first line that differs in anything", async () => {

@@ -2,18 +2,18 @@ import { describe, expect, test } from "vitest";
 import {
   ambiguousScenarios,
   bugVariantsOf,
-  columnOf,
+  killColumn,
   killsOf,
 } from "../../scripts/support/mutation.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { magic } from "../../src/formats/dump/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";
-import { runOf, seal, simulate } from "../../src/labs/expected.ts";
+import { runOf, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import {
-  failingOf,
+  failingScenariosOf,
   isRuledOut,
   type MutationScore,
   type Suite,
@@ -44,7 +44,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
   test("has the hashes and sizes that a simulation gives", async () => {
     for (const { id, sha256, size_bytes } of suite.scenarios) {
       const scenario = scenarioById(lab, id);
-      const expected = await seal(scenario, simulate(scenario));
+      const expected = await toExpected(scenario, simulate(scenario));
       expect([id, expected.sha256, expected.dump.length]).toEqual([id, sha256, size_bytes]);
       expect(scenario.listed?.id).toBe(id);
       const isPublished = lab.scenarios.some((one) => one.id === id);
@@ -67,7 +67,7 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
     const indices = [...suite.scenarios.keys()].filter((i) => !isLarge || i % 6 === 5);
     const columns = indices.map((i) => {
       const scenario = scenarioById(lab, suite.scenarios[i]?.id as string);
-      return columnOf(runOf(scenario), scenario, bugVariants);
+      return killColumn(runOf(scenario), scenario, bugVariants);
     });
     const tabled = Object.fromEntries(
       Object.entries(suite.kills).map(([bug, rows]) => [
@@ -251,7 +251,7 @@ describe("the result of a suite for a bug", () => {
     "with the rows %j: always fails %j, sometimes fails %j, and is ruled out if %j pass",
     (rows, always, sometimes, passed) => {
       const suite = suiteWith(rows);
-      expect(failingOf(suite, bug.id)).toEqual({ always, sometimes });
+      expect(failingScenariosOf(suite, bug.id)).toEqual({ always, sometimes });
       expect(isRuledOut(suite, bug, new Set(passed))).toBe(passed.length > 0);
     },
   );
@@ -272,6 +272,9 @@ describe("the result of a suite for a bug", () => {
   });
 
   test("is empty for an unknown bug", () => {
-    expect(failingOf(suiteWith(["aaa"]), "toString")).toEqual({ always: [], sometimes: [] });
+    expect(failingScenariosOf(suiteWith(["aaa"]), "toString")).toEqual({
+      always: [],
+      sometimes: [],
+    });
   });
 });

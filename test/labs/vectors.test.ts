@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
-import { seal, simulate } from "../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
@@ -17,7 +17,7 @@ describe.each(LABS.flatMap((lab) => lab.scenarios.map((scenario) => ({ lab, scen
   "published scenario $scenario.id of $lab.id",
   ({ lab, scenario }) => {
     test("has the published hash and size", async () => {
-      const expected = await seal(
+      const expected = await toExpected(
         published(lab, scenario.id),
         simulate(published(lab, scenario.id)),
       );

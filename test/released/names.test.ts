@@ -6,7 +6,7 @@ import packageJson from "../../package.json" with { type: "json" };
 import { builtDocuments } from "../../src/api/routes/openapi_document.ts";
 import { LABS } from "../../src/labs/index.ts";
 import * as library from "../../src/library.ts";
-import { stateOf } from "../../src/report/page_url.ts";
+import { parseFragment } from "../../src/report/page_url.ts";
 import { apiNames } from "./api_names.ts";
 
 /** Names that users rely on since a release. Only add names: removing one breaks somebody's program. */
@@ -106,6 +106,6 @@ describe("an old link to the web UI still works", () => {
     ["#suites?lab=kv", { tab: "suites" }],
     ["#api", { tab: "api" }],
   ])("%s", (fragment, state) => {
-    expect(stateOf(fragment)).toMatchObject({ ...state, parseErrors: [] });
+    expect(parseFragment(fragment)).toMatchObject({ ...state, parseErrors: [] });
   });
 });

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
 import { LABS } from "../../src/labs/index.ts";
-import { describeChange, ruleBrokenAt } from "../../src/report/diagnosis/change_words.ts";
+import { describeMutation, ruleBrokenAt } from "../../src/report/diagnosis/change_words.ts";
 
 const page = (name: string) => readFileSync(`docs/specification/${name}.md`, "utf8");
 /** Matches identifiers in a sentence: function calls, snake_case and camelCase. */
@@ -19,7 +19,7 @@ test.each(LABS)("causes in $id only use names from its specification", async (la
   for (const hypothesis of changes) {
     for (const change of await hypothesis.describe()) {
       if (change.of !== "simulation") continue;
-      const { title, sentence } = describeChange(lab, change);
+      const { title, sentence } = describeMutation(lab, change);
       if (hypothesis.bugs.length === 0) titles.add(title);
       for (const [name] of sentence.matchAll(/\w+(?=\()/g)) called.add(name);
     }

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { describeDeparture, describeHarm } from "../../src/report/runs/departure_words.ts";
+import { describeBugDivergence, describeHarm } from "../../src/report/runs/departure_words.ts";
 import { describeEvent, eventAsRow } from "../../src/report/runs/event_words.ts";
 import { ring } from "../support/ring/index.ts";
 
@@ -50,7 +50,7 @@ test.each([...LABS, ring])(
       }
     }
     const scenario = scenarioOfSuite(lab, listedScenarios(lab)[0]);
-    const lines = [...listedEvents(scenario, { from: 0, until: Math.min(400, scenario.steps) })];
+    const lines = [...streamEventLog(scenario, { from: 0, until: Math.min(400, scenario.steps) })];
     for (const line of lines.join("").trim().split("\n")) {
       expect(describeEvent(lab, JSON.parse(line))).toMatch(/^[A-Z][^{}?|]+\.$/);
     }
@@ -67,12 +67,12 @@ test.each([
   ["K02", "delay-by-seq", "It has an extra event: node 1 gets RequestVote from node 0."],
 ])("a divergence says what differs: %s %s", async (id, bug, sentence) => {
   const { departure } = await effectsOfBug(scenarioById(raft, id), bug);
-  expect(describeDeparture(raft, departure, id)[1]).toBe(sentence);
+  expect(describeBugDivergence(raft, departure, id)[1]).toBe(sentence);
 });
 
 test("a divergence and a harm both give their location", async () => {
   const { departure, harm } = await effectsOfBug(scenarioById(raft, "K02"), "vote-ignores-log");
-  expect([describeDeparture(raft, departure, "K02")[0], describeHarm(raft, harm)]).toEqual([
+  expect([describeBugDivergence(raft, departure, "K02")[0], describeHarm(raft, harm)]).toEqual([
     "With this bug, scenario K02 differs from tick 1275 on, when node 2 gets RequestVote from node 0.",
     expect.stringMatching(
       /^In tick 527 of scenario K03, this bug breaks the invariant leader-complete: node 3 /,

@@ -1,6 +1,6 @@
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
-import { seal, simulate } from "../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { registryOf } from "../../src/labs/lab_entry.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { zab } from "../../src/labs/zab/index.ts";
@@ -43,7 +43,7 @@ export const HOSTILE_LINES = `${HOSTILE}\r\n::warning::x\n  ::set-output name=a:
 async function expectedOfD() {
   const published = zab.scenarios.find(({ id }) => id === "D");
   const scenario = zab.scenario(new Map(Object.entries(published?.parameters ?? {})));
-  return seal(scenario, simulate(scenario));
+  return toExpected(scenario, simulate(scenario));
 }
 
 /** The report on a changed dump of scenario D. */
@@ -121,7 +121,7 @@ export function examOf(cases: Case[], rest: Partial<Exam> = {}): Exam {
 }
 
 /** An exam with a case for each outcome. */
-export async function everyOutcome(): Promise<Exam> {
+export async function examWithEveryOutcome(): Promise<Exam> {
   const match = await reportOn((dump) => dump);
   return examOf(
     [
@@ -141,7 +141,7 @@ export async function everyOutcome(): Promise<Exam> {
 }
 
 /** An exam with hostile texts in all places that a program or its author controls. */
-export async function hostile(): Promise<Exam> {
+export async function hostileExam(): Promise<Exam> {
   const payload = await reportOn(withPayload("|`<\u0000\n"));
   const trailing = await reportOn((dump) => {
     const tail = new TextEncoder().encode("\n::error::x");
@@ -178,7 +178,7 @@ export async function hostile(): Promise<Exam> {
 }
 
 /** An exam with `number` mismatches and as many run failures. */
-export function many(number: number): Exam {
+export function examWithFailures(number: number): Exam {
   return examOf(
     Array.from({ length: number }, (_, i) => [
       caseOf(`zab/bad-${i}`, "failed", { report: mismatch }),
@@ -188,9 +188,9 @@ export function many(number: number): Exam {
 }
 
 export const EXAMS: readonly (readonly [string, () => Promise<Exam>])[] = [
-  ["one case of every outcome", everyOutcome],
-  ["hostile content", hostile],
+  ["one case of every outcome", examWithEveryOutcome],
+  ["hostile content", hostileExam],
   ["no case", async () => examOf([])],
   ["one case that passed", async () => examOf([caseOf("zab/A", "passed")])],
-  ["thirty cases that did not pass", async () => many(15)],
+  ["thirty cases that did not pass", async () => examWithFailures(15)],
 ];

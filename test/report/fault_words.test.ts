@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkEvents } from "../../src/diagnose/check/check_events.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
 import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
@@ -32,7 +32,7 @@ async function findDivergence(id: string, flags: string, edit: (lines: string[])
   const lab = findLab(id);
   const scenario = scenarioOfFlags(lab, flags);
   const range = { from: 0, until: scenario.steps };
-  const lines = [...listedEvents(scenario, range)].join("").split("\n");
+  const lines = [...streamEventLog(scenario, range)].join("").split("\n");
   edit(lines);
   const bytes = new TextEncoder().encode(lines.join("\n"));
   const found = await checkEvents(scenario, range, async (push) => push(bytes));

@@ -4,7 +4,7 @@ import { readLayout } from "../../src/formats/kaitai/layout/read_layout.ts";
 import { diffCommand } from "../../src/front_door/diff_command.ts";
 import { filesSentence } from "../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../src/report/files/files_report.ts";
-import { shownBesides } from "../../src/report/files/files_summary.ts";
+import { otherDifferenceLines } from "../../src/report/files/files_summary.ts";
 import { renderText } from "../../src/report/text.ts";
 import { reportOn } from "../support/differences.ts";
 
@@ -123,13 +123,13 @@ test.each([
   ["another spelling in each line", steps(9).replaceAll("}", ".0}"), 0, []],
 ])("besides_total counts values, not sentences: %s", async (_, actual, total, shown) => {
   const { files } = await reportOn(steps(9), actual);
-  expect([files?.besides_total, shownBesides(files, 4)]).toEqual([total, shown]);
+  expect([files?.besides_total, otherDifferenceLines(files, 4)]).toEqual([total, shown]);
 });
 
 test("a saved report without `unlisted` tells how many differences it leaves out", async () => {
   const { files } = await reportOn("a\n", "b\n");
   const saved = { ...files, besides: ["x", "y"], besides_total: 5, unlisted: undefined };
-  expect(shownBesides(saved, 1)).toEqual(["x", "and 4 more"]);
+  expect(otherDifferenceLines(saved, 1)).toEqual(["x", "and 4 more"]);
 });
 
 test.each([

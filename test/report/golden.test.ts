@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
-import { seal, simulate } from "../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { reportOf } from "../../src/report/build.ts";
@@ -76,7 +76,7 @@ describe("the text of a report", () => {
   test("is plain ASCII and has no line that could be a command, whatever was submitted", async () => {
     const [lab] = LABS;
     const scenario = lab.scenario(new Map(Object.entries(lab.scenarios[0]?.parameters ?? {})));
-    const expected = await seal(scenario, simulate(scenario));
+    const expected = await toExpected(scenario, simulate(scenario));
     for (const hostile of [
       "##[error]x##vso[task.setvariable]",
       "::error::boo\n##[error]x\x1b[31m\r\n%0A",

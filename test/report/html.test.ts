@@ -1,9 +1,17 @@
 import { SaxesParser } from "saxes";
 import { describe, expect, test } from "vitest";
-import { answerOf } from "../../src/report/answer.ts";
+import { summarizeReport } from "../../src/report/answer.ts";
 import { HTML, htmlOfReport } from "../../src/report/formats/html.ts";
-import { escaped } from "../../src/report/formats/html_document.ts";
-import { EXAMS, everyOutcome, examOf, hostile, mismatch, reportOn, withPayload } from "./exams.ts";
+import { escapeHtml } from "../../src/report/formats/html_document.ts";
+import {
+  EXAMS,
+  examOf,
+  examWithEveryOutcome,
+  hostileExam,
+  mismatch,
+  reportOn,
+  withPayload,
+} from "./exams.ts";
 
 /** Parses HTML strictly. Returns the names of its elements and its attributes by name. */
 function read(html: string) {
@@ -43,7 +51,7 @@ describe("a report as one HTML file", () => {
   );
 
   test("shows a program's name, output and dump as text", async () => {
-    expect(HTML.render(await hostile())).not.toContain("<script>alert");
+    expect(HTML.render(await hostileExam())).not.toContain("<script>alert");
     const html = htmlOfReport(await reportOn(withPayload("<b>&'")), `"><script>`);
     expect(html).toContain("&lt;b&gt;&amp;&#39;");
     expect(html).not.toContain("<b>&");
@@ -103,13 +111,13 @@ describe("a report as one HTML file", () => {
 
   test("has every cause with its fix", () => {
     const html = htmlOfReport(mismatch, "zab/D");
-    const { causes } = answerOf(mismatch);
+    const { causes } = summarizeReport(mismatch);
     expect(causes.length).toBeGreaterThan(1);
-    for (const { fix } of causes) expect(html).toContain(escaped(fix));
+    for (const { fix } of causes) expect(html).toContain(escapeHtml(fix));
   });
 
   test("lists all cases of an exam in a table, and shows failed ones in full", async () => {
-    const html = HTML.render(await everyOutcome());
+    const html = HTML.render(await examWithEveryOutcome());
     for (const one of ["A", "B", "C", "D", "E", "F", "short"])
       expect(html).toContain(`zab/${one}<`);
     expect(html).toContain("SIGSEGV");

@@ -1,10 +1,17 @@
 import { SaxesParser } from "saxes";
 import { expect, test } from "vitest";
 import type { Exam } from "../../src/report/exam/exam.ts";
-import { agreements } from "../../src/report/exam/programs_exam.ts";
+import { describeSharedFailures } from "../../src/report/exam/programs_exam.ts";
 import { PROGRAMS_FORMATS } from "../../src/report/formats/programs_formats.ts";
 import type { Report } from "../../src/report/schema.ts";
-import { caseOf, everyOutcome, examOf, hostile, many, mismatch } from "./exams.ts";
+import {
+  caseOf,
+  examOf,
+  examWithEveryOutcome,
+  examWithFailures,
+  hostileExam,
+  mismatch,
+} from "./exams.ts";
 
 /** Exams of several programs in all formats. */
 
@@ -15,7 +22,9 @@ const programsOf = (...exams: readonly Exam[]) => ({
 test.each(Object.entries(PROGRAMS_FORMATS))(
   "as %s: names every program, contains nothing active, and ends with one newline",
   async (format, render) => {
-    const rendered = render(programsOf(await everyOutcome(), await hostile(), many(60)));
+    const rendered = render(
+      programsOf(await examWithEveryOutcome(), await hostileExam(), examWithFailures(60)),
+    );
     expect(rendered).toMatch(/[^\n]\n$/);
     expect(rendered.isWellFormed()).toBe(true);
     // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
@@ -34,14 +43,14 @@ test.each(Object.entries(PROGRAMS_FORMATS))(
 );
 
 test("a GitHub step summary has at most 1 MiB", { tags: "deep" }, () => {
-  const value = programsOf(many(8000), many(8000));
+  const value = programsOf(examWithFailures(8000), examWithFailures(8000));
   const size = Buffer.byteLength(PROGRAMS_FORMATS.markdown(value));
   expect(size).toBeLessThanOrEqual(1024 * 1024);
   expect(size).toBeGreaterThan(100_000);
 });
 
 test("a page of many cases opens each failure's field and command", () => {
-  const html = PROGRAMS_FORMATS.html(programsOf(many(50), many(50)));
+  const html = PROGRAMS_FORMATS.html(programsOf(examWithFailures(50), examWithFailures(50)));
   new SaxesParser().write(
     html.replace("<!doctype html>", "").replace(/<(meta|br|input)([^>]*)>/g, "<$1$2/>"),
   );
@@ -53,7 +62,7 @@ test("a page of many cases opens each failure's field and command", () => {
 
 test("GitHub shows the first error of every program even if one has very many", () => {
   const late = examOf([caseOf("zab/z", "failed", { report: mismatch })]);
-  expect(PROGRAMS_FORMATS.github(programsOf(many(30), late))).toMatch(
+  expect(PROGRAMS_FORMATS.github(programsOf(examWithFailures(30), late))).toMatch(
     /^::error title=p1%3Azab\/z/m,
   );
 });
@@ -78,7 +87,9 @@ test("programs agree only if they have the same wrong bytes", () => {
     examOf([wrong("zab/A", "1"), wrong("zab/B", "2"), wrong("zab/C", "3")]),
     examOf([wrong("zab/A", "1"), wrong("zab/B", "1"), caseOf("zab/C", "passed")]),
   ] as const;
-  expect(agreements(programsOf(a, b, c)).map((text) => text.replace(/\. .*/, ""))).toEqual([
+  expect(
+    describeSharedFailures(programsOf(a, b, c)).map((text) => text.replace(/\. .*/, "")),
+  ).toEqual([
     "p0, p1 and p2 give the same wrong bytes in zab/A",
     "p0 and p2 give the same wrong bytes in zab/B",
     "p0 and p1 give the same wrong bytes in zab/C",
@@ -97,7 +108,7 @@ test("programs agree even if an ignored clock differs", () => {
     };
     return { name: clock, exam: { ...examOf([]), cases: [caseOf("a/B", "failed", { report })] } };
   };
-  const [sentence, ...others] = agreements({
+  const [sentence, ...others] = describeSharedFailures({
     programs: [at("1", "07"), at("2", "07"), at("3", "08")],
   });
   expect(others).toEqual([]);

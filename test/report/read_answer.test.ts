@@ -8,8 +8,8 @@ import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: 
 import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
-import { readAnswer } from "../../src/report/read_answer.ts";
-import { bisectAnswer, bisectAnswerSchema } from "../../src/report/runs/bisect_answer.ts";
+import { parseResponse } from "../../src/report/read_answer.ts";
+import { bisectAnswerSchema, bisectResponse } from "../../src/report/runs/bisect_answer.ts";
 import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { type DiagnosisDocument, type Report, reportSchema } from "../../src/report/schema.ts";
 import { published } from "../support/scenarios.ts";
@@ -32,7 +32,7 @@ async function bisection() {
   const scenario = published(findLab("zab"), "D");
   const known = [{ step: 199, sha256: "0".repeat(64) }];
   const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
-  return bisectAnswer(findings, await versionsOf(scenario.lab), "http://x");
+  return bisectResponse(findings, await versionsOf(scenario.lab), "http://x");
 }
 
 describe.each<[string, z.ZodType, () => Promise<unknown>]>([
@@ -46,7 +46,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
     expect(objects.length).toBeGreaterThan(3);
     for (const [, object] of objects) object["added_later"] = { some: ["thing"] };
     expect(schema.safeParse(newer).success).toBe(false);
-    expect(readAnswer(schema, newer)).toEqual({ isRead: true, value: answer });
+    expect(parseResponse(schema, newer)).toEqual({ isRead: true, value: answer });
   });
 
   test("is refused if any member is missing, and the error names it", async () => {
@@ -64,7 +64,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
         const older = structuredClone(answer);
         delete objectsIn(older)[i]?.[1][name];
         const strict = schema.safeParse(older).success;
-        const parsed = readAnswer(schema, older);
+        const parsed = parseResponse(schema, older);
         // Some members are optional.
         expect([path, name, parsed.isRead]).toEqual([path, name, strict]);
         if (!parsed.isRead) expect(parsed.parseError).toContain(name);
@@ -74,7 +74,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
 
   test("is refused if it has another schema_version", async () => {
     const answer = { ...((await given()) as Json), schema_version: 2, verdict: 7 };
-    expect(readAnswer(schema, answer)).toEqual({
+    expect(parseResponse(schema, answer)).toEqual({
       isRead: false,
       parseError: "its schema_version is 2; expected 1, that of this version",
     });
@@ -83,7 +83,7 @@ describe.each<[string, z.ZodType, () => Promise<unknown>]>([
   test("is refused if a value is invalid", async () => {
     const answer = (await given()) as { versions: Json };
     const wrong = { ...answer, versions: { ...answer.versions, suite_sha256: "00" } };
-    expect(readAnswer(schema, wrong)).toMatchObject({ isRead: false });
+    expect(parseResponse(schema, wrong)).toMatchObject({ isRead: false });
   });
 });
 
@@ -92,13 +92,13 @@ test("a finding without `gives` derives it from how it was found", () => {
   const findings = answer.diagnosis?.findings as unknown as Json[];
   const gives = findings.map((one) => one["gives"]);
   for (const one of findings) for (const name of ["gives", "detail", "runbook"]) delete one[name];
-  const parsed = readAnswer(reportSchema, answer) as { value: Report };
+  const parsed = parseResponse(reportSchema, answer) as { value: Report };
   expect(parsed.value.diagnosis?.findings.map((one) => one.gives)).toEqual(gives);
 });
 
 describe("from an older oracle without schema_version", () => {
   test("a report is read, and its certainty proven becomes reproduces", () => {
-    const parsed = readAnswer(reportSchema, olderReport);
+    const parsed = parseResponse(reportSchema, olderReport);
     expect(parsed).toMatchObject({
       isRead: true,
       value: {
@@ -117,11 +117,11 @@ describe("from an older oracle without schema_version", () => {
   });
 
   test("digest reports and bisect responses are read", () => {
-    expect(readAnswer(digestsReportSchema, olderDigestsReport)).toMatchObject({
+    expect(parseResponse(digestsReportSchema, olderDigestsReport)).toMatchObject({
       isRead: true,
       value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },
     });
-    expect(readAnswer(bisectAnswerSchema, olderBisection)).toMatchObject({
+    expect(parseResponse(bisectAnswerSchema, olderBisection)).toMatchObject({
       isRead: true,
       value: { status: "divergence", diagnosis: null },
     });
@@ -129,8 +129,8 @@ describe("from an older oracle without schema_version", () => {
 });
 
 test.each([null, 7, "text", [], {}])("%j isn't accepted as a report", (answer) => {
-  expect(readAnswer(reportSchema, answer)).toMatchObject({ isRead: false });
-  expect(readAnswer(digestsReportSchema, answer)).toMatchObject({ isRead: false });
+  expect(parseResponse(reportSchema, answer)).toMatchObject({ isRead: false });
+  expect(parseResponse(digestsReportSchema, answer)).toMatchObject({ isRead: false });
 });
 
 test("events keep the members that are specific to their lab", async () => {
@@ -138,7 +138,7 @@ test("events keep the members that are specific to their lab", async () => {
   const scenario = published(kv, "A");
   const known = [{ step: 0, sha256: "0".repeat(64) }];
   const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
-  const answer = bisectAnswer(findings, await versionsOf(kv), "http://x");
+  const answer = bisectResponse(findings, await versionsOf(kv), "http://x");
   expect(answer.account?.events[0]).toHaveProperty("key");
-  expect(readAnswer(bisectAnswerSchema, answer)).toEqual({ isRead: true, value: answer });
+  expect(parseResponse(bisectAnswerSchema, answer)).toEqual({ isRead: true, value: answer });
 });

@@ -4,7 +4,7 @@ import AjvDraft04 from "ajv-draft-04";
 import addFormats from "ajv-formats";
 import { expect, test } from "vitest";
 import { renderSarif } from "../../src/report/formats/sarif.ts";
-import { EXAMS, everyOutcome } from "./exams.ts";
+import { EXAMS, examWithEveryOutcome } from "./exams.ts";
 
 /** These tests need Node: ajv generates code, which workerd doesn't allow. */
 
@@ -20,7 +20,7 @@ test.each(EXAMS)("the SARIF log of %s is valid SARIF 2.1.0", async (_, make) => 
 });
 
 test("the SARIF log of an exam without a file is valid", async () => {
-  validate(JSON.parse(renderSarif({ ...(await everyOutcome()), artifact: null })));
+  validate(JSON.parse(renderSarif({ ...(await examWithEveryOutcome()), artifact: null })));
   expect(validate.errors).toBeNull();
 });
 
@@ -35,7 +35,7 @@ test.each([
       }),
   ],
 ])("the schema refuses %s", async (_, damage) => {
-  const log = JSON.parse(renderSarif(await everyOutcome()));
+  const log = JSON.parse(renderSarif(await examWithEveryOutcome()));
   damage(log);
   expect(validate(log)).toBe(false);
 });

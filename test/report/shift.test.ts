@@ -9,8 +9,8 @@ import type { Expected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { versionsOf } from "../../src/labs/version.ts";
-import { answerOf } from "../../src/report/answer.ts";
-import { reportOf, reportOfGiven } from "../../src/report/build.ts";
+import { summarizeReport } from "../../src/report/answer.ts";
+import { reportOf, reportOfTwoDumps } from "../../src/report/build.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
 import { describeShift } from "../../src/report/diagnosis/shift_words.ts";
 import { stateDivergence } from "../../src/report/exam/fault_words.ts";
@@ -155,7 +155,7 @@ test.each<[string, string, Writers]>([
   const [lab, expected] = [findLab(id), await scenarioA(id)];
   const report = await reportOn(expected, written(expected, writers), "alignment");
   expect(describeShift(reportSchema.parse(report))).toBe(phrase);
-  expect(answerOf(report).causes.map(({ id }) => id)).toEqual(["shift"]);
+  expect(summarizeReport(report).causes.map(({ id }) => id)).toEqual(["shift"]);
   const text = renderText(report);
   expect(text.split("\n")[0]).toContain(phrase);
   expect(text).not.toMatch(/suggests: (?!The magic)/);
@@ -173,7 +173,7 @@ test("a new field before node_count is not taken for another scenario", async ()
     written(expected, { node_count: before(5, 0, 0, 0) }),
     "bugs",
   );
-  expect(answerOf(report).causes.map(({ id }) => id)).toEqual(["shift"]);
+  expect(summarizeReport(report).causes.map(({ id }) => id)).toEqual(["shift"]);
 });
 
 test("the JSON has the place, and the integer that inserted zeros may belong to", async () => {
@@ -201,7 +201,7 @@ test("a shifted dump that is readable by chance breaks no invariant", async () =
 test("the second of two dumps can be described as lacking the first one's field", async () => {
   const [lab, expected] = [findLab("zab"), await scenarioA("zab")];
   const findings = await checkDumps(lab, [written(expected, NEW_FIELD), expected.dump]);
-  const report = reportOfGiven(findings, await versionsOf(lab), "");
+  const report = reportOfTwoDumps(findings, await versionsOf(lab), "");
   expect(describeShift(report, { isReversed: findings.swapped !== null, hasFullPath: true })).toBe(
     "4 bytes are missing before nodes[0].last_zxid, in each node",
   );

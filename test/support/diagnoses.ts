@@ -1,7 +1,7 @@
 import { checkSubmission, type Findings } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
-import { type Expected, seal, simulate } from "../../src/labs/expected.ts";
+import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
@@ -10,21 +10,24 @@ import type { DiagnosisDocument } from "../../src/report/schema.ts";
 import { published } from "./scenarios.ts";
 
 export const expectedOf = (scenario: Scenario): Promise<Expected> =>
-  seal(scenario, simulate(scenario));
+  toExpected(scenario, simulate(scenario));
 
 /** Checks a dump with all stages, including the diagnosis. */
 export async function checkedDump(expected: Expected, dump: Uint8Array): Promise<Findings> {
   return checkSubmission(expected, await submissionOf(expected, dump), "diagnosis", REGISTRY);
 }
 
-export async function ofDump(expected: Expected, bytes: Uint8Array): Promise<DiagnosisDocument> {
+export async function diagnosisOfDump(
+  expected: Expected,
+  bytes: Uint8Array,
+): Promise<DiagnosisDocument> {
   const { diagnosis } = await checkedDump(expected, bytes);
   if (diagnosis === null) throw new Error("the verdict is a match");
   return diagnosisDocument(expected.scenario.lab, diagnosis);
 }
 
 /** Diagnoses a wrong submission without the runbook and the alignment. */
-export async function ofMismatch(
+export async function diagnosisOfMismatch(
   expected: Expected,
   sha256: string,
   bytes: Uint8Array | null,
@@ -33,12 +36,12 @@ export async function ofMismatch(
   return diagnosisDocument(expected.scenario.lab, await diagnose(expected, mismatch, REGISTRY));
 }
 
-export function ofHash(expected: Expected, sha256: string): Promise<DiagnosisDocument> {
-  return ofMismatch(expected, sha256, null);
+export function diagnosisOfHash(expected: Expected, sha256: string): Promise<DiagnosisDocument> {
+  return diagnosisOfMismatch(expected, sha256, null);
 }
 
 /** The known bugs that reproduce the submission, each as `bug` or `bug+other`. */
-export function reproducing({ findings }: DiagnosisDocument): string[] {
+export function reproducingBugs({ findings }: DiagnosisDocument): string[] {
   return findings
     .filter(({ certainty, bug }) => certainty === "reproduces" && bug !== null)
     .map(({ bug, with: other }) => [bug, other].filter((part) => part !== null).join("+"));

@@ -15,7 +15,7 @@ export interface SeenRun {
   readonly digests_sha256: string;
 }
 
-export async function seenOf(run: Run): Promise<SeenRun> {
+export async function hashRun(run: Run): Promise<SeenRun> {
   const digests: string[] = [];
   while (run.step_index < run.steps) {
     run.step();
@@ -30,13 +30,13 @@ export async function seenOf(run: Run): Promise<SeenRun> {
 }
 
 /** The hash of a run's final dump. It takes far less time than the digests of all steps. */
-export function finalOf(run: Run): Promise<string> {
+export function finalHashOf(run: Run): Promise<string> {
   while (run.step_index < run.steps) run.step();
   return stateSha256(run.dump());
 }
 
 /** Finds a hypothesis by its id, or by a part of a mutation's description. */
-export async function hypothesis(lab: Lab, words: string): Promise<Hypothesis> {
+export async function findHypothesis(lab: Lab, words: string): Promise<Hypothesis> {
   const { bugs, changes } = await hypothesesOf(lab);
   for (const one of [...bugs, ...changes]) {
     if (one.id === words) return one;
@@ -49,7 +49,7 @@ export async function hypothesis(lab: Lab, words: string): Promise<Hypothesis> {
 /** A simulated program under test: returns its run of a scenario, correct or not. */
 export type Program = (scenario: Scenario) => Run;
 
-export function having(one: Hypothesis): Program {
+export function programWith(one: Hypothesis): Program {
   return (scenario) => one.start(scenario) ?? scenario.start();
 }
 
@@ -63,8 +63,8 @@ export async function examEvidence(
   const cases: CaseEvidence[] = [];
   for (const listed of suiteById(lab.suites, suite)?.scenarios ?? []) {
     const scenario = scenarioOfSuite(lab, listed);
-    const seen = withRunLogs ? await seenOf(program(scenario)) : null;
-    const final = seen?.dump_sha256 ?? (await finalOf(program(scenario)));
+    const seen = withRunLogs ? await hashRun(program(scenario)) : null;
+    const final = seen?.dump_sha256 ?? (await finalHashOf(program(scenario)));
     cases.push({
       scenario,
       final: { sha256: final, agrees: final === listed.sha256 },
@@ -81,8 +81,8 @@ export async function examEvidence(
 
 /** The evidence from the digests of a single scenario. */
 export async function digestsEvidence(program: Program, scenario: Scenario): Promise<Evidence> {
-  const expected = (await seenOf(scenario.start())).digests;
-  const { digests } = await seenOf(program(scenario));
+  const expected = (await hashRun(scenario.start())).digests;
+  const { digests } = await hashRun(program(scenario));
   const states = digests.map((sha256, step) => ({
     step,
     sha256,

@@ -25,7 +25,11 @@ export function jsonDiff(expected: string, actual: string, names: Partial<NamedP
 }
 
 /** Each difference as its kind and path, with its count if that is above 1. */
-export function found(expected: string, actual: string, names: Partial<NamedParts> = {}): string[] {
+export function describeJsonDiff(
+  expected: string,
+  actual: string,
+  names: Partial<NamedParts> = {},
+): string[] {
   return jsonDiff(expected, actual, names).differences.map(
     ({ what, path, count }) => `${what} ${pathText(path)}${count > 1 ? ` x${count}` : ""}`,
   );

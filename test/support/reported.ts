@@ -4,7 +4,7 @@ import { reportOfFiles } from "../../src/report/files/files_report.ts";
 import { renderText } from "../../src/report/text.ts";
 
 /** Compares two texts without a layout. Returns the report's first line without the verdict, and the findings below it without rows of bytes. */
-export async function reported(
+export async function reportLines(
   expected: string,
   actual: string | Uint8Array,
   names: Partial<CompareSettings> = {},

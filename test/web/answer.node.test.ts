@@ -12,7 +12,7 @@ import { raft } from "../../src/labs/raft/index.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
-import { copiedBy, recorded } from "./page_clock.ts";
+import { copiedBy, recordTexts } from "./page_clock.ts";
 import { open } from "./pages.ts";
 import { dropFile, dropFiles } from "./support.ts";
 
@@ -198,8 +198,8 @@ test("a correct dump of other parameters never looks like a mismatch", {
 }, async () => {
   const own = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
   const page = await open();
-  const results = await recorded(page, ".result");
-  const lines = await recorded(page, ".asked summary");
+  const results = await recordTexts(page, ".result");
+  const lines = await recordTexts(page, ".asked summary");
   await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
   await page.getByText("Which run wrote this dump?").waitFor();
   const all = (await results()).join("\n");
@@ -213,7 +213,7 @@ test("the web UI asks before its verdict if a mutation gives a dump that may be 
 }, async () => {
   const own = { seed: "777", nodes: "3", rounds: "1000", proposals: "5" };
   const page = await open();
-  const results = await recorded(page, ".result");
+  const results = await recordTexts(page, ".result");
   await dropFile(page, "dump.bin", dumpWith(raft.scenario(new Map(Object.entries(own)))));
   await page.getByRole("heading", { name: "Did you run scenario A?" }).waitFor();
   await page.getByLabel("You ran").locator("[value=T07]").waitFor({ state: "attached" });

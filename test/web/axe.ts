@@ -21,7 +21,7 @@ export async function violations(page: Page): Promise<string[]> {
 }
 
 /** Whether the page is wider than the window. */
-export function isWide(page: Page): Promise<boolean> {
+export function overflowsWindow(page: Page): Promise<boolean> {
   return page.evaluate(
     () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
   );

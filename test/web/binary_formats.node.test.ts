@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { fromHex } from "../support/hex.ts";
-import { isWide, violations } from "./axe.ts";
+import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { open } from "./pages.ts";
 import { dropFiles } from "./support.ts";
@@ -50,7 +50,7 @@ test("binary formats show a table, their bytes, and other interpretations", {
   expect(await violations(page)).toEqual([]);
   await page.setViewportSize({ width: 390, height: 844 });
   await settled(page);
-  expect(await isWide(page)).toBe(false);
+  expect(await overflowsWindow(page)).toBe(false);
   await click(page, "Ignore hp");
   await click(page, "Ignore value spelling");
   await shows(page, ".verdict", "everything that is compared agrees");

@@ -3,7 +3,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
-import { find, readQuery, type SearchKind } from "../../src/web/model/byte_search.ts";
+import { find, parseQuery, type SearchKind } from "../../src/web/model/byte_search.ts";
 import { columnsOf } from "../../src/web/model/columns.ts";
 import { differencesOf } from "../../src/web/model/differences.ts";
 import { fieldAt, fieldsOfDump } from "../../src/web/model/dump_fields.ts";
@@ -32,7 +32,7 @@ const differing = new Set(
 );
 
 function look(kind: SearchKind, text: string, cell: number, direction: 1 | -1 = 1) {
-  const query = readQuery(kind, text);
+  const query = parseQuery(kind, text);
   return "error" in query ? query.error : find(sides, differing, query, cell, direction);
 }
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  besides,
+  actualBytesBeside,
   cellOf,
   cellsOf,
   columnsByOffset,
@@ -92,7 +92,7 @@ describe("columns", () => {
       { expected_offset: 2, actual_offset: 2, expected_size: 2, actual_size: 0 },
       { expected_offset: 4, actual_offset: 2, expected_size: 2, actual_size: 2 },
     ]);
-    expect([...besides(columns, actual, 1, 5)]).toEqual([11, 14]);
-    expect([...besides(columns, actual, 2, 4)]).toEqual([]);
+    expect([...actualBytesBeside(columns, actual, 1, 5)]).toEqual([11, 14]);
+    expect([...actualBytesBeside(columns, actual, 2, 4)]).toEqual([]);
   });
 });

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { raft } from "../../src/labs/raft/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { published } from "../support/scenarios.ts";
-import { isWide, violations } from "./axe.ts";
-import { recorded, settled } from "./page_clock.ts";
+import { overflowsWindow, violations } from "./axe.ts";
+import { recordTexts, settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 import { dropFile, dropFiles } from "./support.ts";
 
@@ -103,7 +103,7 @@ describe("two files", () => {
     const box = await marked.boundingBox();
     expect(box?.x).toBeGreaterThan(0);
     expect((box?.x ?? 390) + (box?.width ?? 0)).toBeLessThan(390);
-    expect(await isWide(other)).toBe(false);
+    expect(await overflowsWindow(other)).toBe(false);
     await other.getByRole("button", { name: "Clear all" }).click();
     await other.waitForFunction(() => location.hash === "#compare");
   });
@@ -251,7 +251,7 @@ describe("two files", () => {
     await settled(page);
     const [mark, share] = [await wrong.boundingBox(), await page.locator(".share").boundingBox()];
     expect((mark?.y ?? 844) + (mark?.height ?? 0)).toBeLessThan(Math.min(844, share?.y ?? 0));
-    expect(await isWide(page)).toBe(false);
+    expect(await overflowsWindow(page)).toBe(false);
   });
 
   test("of text have a row for each wrong line, and one for their ends", {
@@ -292,7 +292,7 @@ describe("two files", () => {
     };
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 844 });
-      expect([await number.evaluate(linesOf), await isWide(page)]).toEqual([1, false]);
+      expect([await number.evaluate(linesOf), await overflowsWindow(page)]).toEqual([1, false]);
     }
     expect(await page.getByText("also missing: l[2]").count()).toBe(1);
   });
@@ -385,7 +385,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     const layout =
       "meta: { id: large }\nseq: [{ id: heat, type: u8le, repeat: eos, valid: { min: 0 } }]";
     const files = { "a.bin": large, "b.bin": large.with(4 << 20, 7) };
-    const shown = await recorded(page, ".compare");
+    const shown = await recordTexts(page, ".compare");
     await dropFiles(page, { ...files, "large.ksy": bytes(layout) });
     await verdict(page).getByText("byte 4194304: heat[524288]").waitFor();
     // The difference is shown while the files are still being parsed.

@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
-import { findDeparture } from "../../src/diagnose/events/departure.ts";
+import { findRunDivergence } from "../../src/diagnose/events/departure.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { testRows } from "../support/deep.ts";
-import { isWide, violations } from "./axe.ts";
+import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { ORACLE, open } from "./pages.ts";
 import { dropFile } from "./support.ts";
@@ -250,7 +250,7 @@ describe("from the verdict to the run", () => {
     await page.getByText(explanation).waitFor();
     await expect
       .poll(() => tickIn(page))
-      .toBe(String(finished(findDeparture(scenario, simulated))?.step));
+      .toBe(String(finished(findRunDivergence(scenario, simulated))?.step));
   });
 
   test("digests show their first wrong line and its cause, and link to both runs", {
@@ -262,7 +262,7 @@ describe("from the verdict to the run", () => {
     for await (const { step, sha256 } of digestsOf(changed.scenario, wholeRun(scenario))) {
       lines.push(`${step} ${sha256}\n`);
     }
-    const tick = finished(findDeparture(scenario, changed.scenario))?.first;
+    const tick = finished(findRunDivergence(scenario, changed.scenario))?.first;
     const page = await open("#suites?lab=zab&scenario=E");
     await page.locator(".scenarios").first().waitFor();
     await dropFile(page, "digests.txt", new TextEncoder().encode(lines.join("")));
@@ -311,7 +311,7 @@ describe("from the verdict to the run", () => {
       await page.setViewportSize({ width, height: 844 });
       await side(page, "With the bug").locator(".stage").waitFor();
       expect(await violations(page)).toEqual([]);
-      expect(await isWide(page)).toBe(false);
+      expect(await overflowsWindow(page)).toBe(false);
     },
   );
 });

@@ -5,10 +5,10 @@ import { Draws } from "../../src/labs/kernel/draws.ts";
 import { storyOf } from "../../src/web/engine/story.ts";
 import {
   coloursOf,
+  columnCountFor,
   describeEnd,
   describeLog,
   drawnLogs,
-  entriesFor,
 } from "../../src/web/model/drawn_logs.ts";
 import { testRows } from "../support/deep.ts";
 
@@ -91,7 +91,7 @@ testRows(1, IDS)("the drawn logs of %s equal the logs of the nodes", (id: string
       while (run.step_index <= step) run.step();
       for (const log of drawnLogs(story, step, at, hasMessages)) {
         const own = [...(run.log?.(log.node, null) ?? [])].reverse();
-        const max = entriesFor(story.logs.map((one) => one.log));
+        const max = columnCountFor(story.logs.map((one) => one.log));
         expect(log.places.length).toBe(max);
         const drawn = own.filter(({ place }) => place >= log.known && log.places.includes(place));
         expect(log.entries.map(({ change: _, ...entry }) => entry)).toEqual(drawn);

@@ -6,9 +6,9 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { answerOf, causeOf, causesOf, NO_ANSWER } from "../../src/report/answer.ts";
-import { causeBlocks, surenessOf } from "../../src/report/blocks.ts";
-import { decidingScenario, needOf, nextOfDump } from "../../src/report/next_step.ts";
+import { causeOf, causesOf, NO_ANSWER, summarizeReport } from "../../src/report/answer.ts";
+import { causeBlocks, certaintyLabel } from "../../src/report/blocks.ts";
+import { decidingScenario, nextStepAfterDump, nextStepKind } from "../../src/report/next_step.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";
@@ -41,7 +41,7 @@ test.each([
   [null, true, "likely", " It is not a known bug, so a similar mistake may do so too."],
 ])("a cause says why it is found or likely: %s, %s", (bug, isOnly, label, reason) => {
   const cause = causeOf(finding({ bug }), isOnly);
-  expect(surenessOf(cause)).toBe(label);
+  expect(certaintyLabel(cause)).toBe(label);
   expect(causeBlocks(cause)).toContainEqual({
     label: "evidence",
     lines: [`This gives exactly your dump.${reason}`],
@@ -59,17 +59,18 @@ test("the next step follows from the causes", async () => {
     ...NO_ANSWER,
     causes: bugs.map((bug) => causeOf(finding({ bug }), isOnly)),
   });
-  const textWith = (isOnly: boolean) => nextOfDump(report, answerWith(["a-bug"], isOnly))?.text;
+  const textWith = (isOnly: boolean) =>
+    nextStepAfterDump(report, answerWith(["a-bug"], isOnly))?.text;
   expect(textWith(true)).toBe("Fix it, and check the new dump.");
   expect(textWith(false)).toBe("If your code has this bug, fix it, and check the new dump.");
   // No scenario tells these apart.
-  expect(needOf(report, answerWith(["one", "other"], false))).toBe("step");
+  expect(nextStepKind(report, answerWith(["one", "other"], false))).toBe("step");
 });
 
 test("the step after an unexplained hash is to send the dump", async () => {
   const submission = { dump: null, sha256: "0".repeat(64) };
   const { report } = await HANDLERS.verify({ subject, submission, origin: null });
-  expect(needOf(report, answerOf(report))).toBe("dump");
+  expect(nextStepKind(report, summarizeReport(report))).toBe("dump");
 });
 
 test("a mutation has the id of its rule", () => {
@@ -125,7 +126,7 @@ testRows(1, [
     const beside = `${next}:${await sha256Hex(dumpIn(next))}`;
     const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
     expect(causesOf(diagnosis).length).toBeGreaterThan(1);
-    expect(answerOf(both.report).causes.map(({ id }) => id)).toEqual([bug]);
+    expect(summarizeReport(both.report).causes.map(({ id }) => id)).toEqual([bug]);
     expect(both.dumpSetNote).toContain("all 2 dumps, and judged them together");
   },
 );
@@ -135,7 +136,7 @@ test("no cause is certain if another dump in the set contradicts it", async () =
   const given = { subject, submission: { dump, sha256: null }, origin: null };
   const labelWith = async (beside: string) => {
     const { report, dumpSetNote: ofSet } = await HANDLERS.explain({ ...given, beside });
-    return [surenessOf(answerOf(report).causes[0]), ofSet];
+    return [certaintyLabel(summarizeReport(report).causes[0]), ofSet];
   };
   // A link may name scenarios that the lab doesn't have.
   expect(await labelWith("A,X9")).toEqual(["found", null]);
@@ -178,9 +179,9 @@ test("the state of a distant step ranks below every other cause, and no cause is
   const dump = simulate({ ...scenarioById(scenario.lab, "E"), after: 800 });
   const given = { subject: of, submission: { dump, sha256: null }, origin: null };
   const { report, otherMatches: elsewhere } = await HANDLERS.explain(given);
-  const { causes } = answerOf(report);
+  const { causes } = summarizeReport(report);
   expect(causes.map(({ id }) => id).indexOf("wrong-step")).toBe(causes.length - 1);
   expect(causes.length).toBeGreaterThan(2);
-  expect(new Set(causes.map(surenessOf))).toEqual(new Set(["likely"]));
+  expect(new Set(causes.map(certaintyLabel))).toEqual(new Set(["likely"]));
   expect(elsewhere).toEqual([]);
 });

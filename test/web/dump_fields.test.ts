@@ -6,9 +6,9 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { columnsByOffset, columnsOf } from "../../src/web/model/columns.ts";
 import {
+  adjacentDifference,
   differencesOf,
   type MarkedDifference,
-  neighbour,
 } from "../../src/web/model/differences.ts";
 import {
   endOf,
@@ -177,7 +177,7 @@ describe("differences", () => {
       near: from,
       is_missing: false,
     }));
-    expect(neighbour(differences, cell, direction)).toBe(expected);
-    expect(neighbour([], cell, direction)).toBeNull();
+    expect(adjacentDifference(differences, cell, direction)).toBe(expected);
+    expect(adjacentDifference([], cell, direction)).toBeNull();
   });
 });

@@ -6,7 +6,7 @@ import { windowOf } from "../../src/labs/trace/window.ts";
 import { diagram as drawn } from "../../src/report/runs/diagram.ts";
 import { testRows } from "../support/deep.ts";
 import { violations } from "./axe.ts";
-import { playOn, settled, timersOf } from "./page_clock.ts";
+import { advancePlayback, countLongTimers, settled } from "./page_clock.ts";
 import { ORACLE, open as openPage } from "./pages.ts";
 
 /** The Explore tab in a real browser. */
@@ -253,9 +253,9 @@ describe("a run", () => {
     await pause.waitFor();
     await page.keyboard.press("Space");
     await play.click();
-    await playOn(page);
+    await advancePlayback(page);
     await says(ASKED.replace("Node 0", "Node 2"));
-    await playOn(page);
+    await advancePlayback(page);
     await caption(page).getByText("Node 1 is elected in term 1").waitFor();
     const number = page.getByRole("textbox", { name: "Number of the tick" });
     await number.fill("300");
@@ -403,11 +403,11 @@ describe("a run", () => {
   test("waits while the menu of a node is open", { tags: "deep" }, async () => {
     const page = await open("#explore?lab=raft&scenario=A");
     await page.getByRole("button", { name: "Play" }).click();
-    await expect.poll(() => timersOf(page)).toBe(1);
+    await expect.poll(() => countLongTimers(page)).toBe(1);
     await node(page, 0).press("Enter");
-    await expect.poll(() => timersOf(page)).toBe(0);
+    await expect.poll(() => countLongTimers(page)).toBe(0);
     await page.keyboard.press("Escape");
-    await playOn(page);
+    await advancePlayback(page);
     await caption(page).getByText(ASKED).waitFor();
   });
 
@@ -464,7 +464,7 @@ describe("a run", () => {
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await act(page, 1, "Unplug it");
     await page.waitForFunction(() => location.hash.includes("outage="));
-    await playOn(page);
+    await advancePlayback(page);
     await expect.poll(() => textOf(caption(page))).toContain("is lost");
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.goto(`${ORACLE}/#explore?lab=raft&scenario=A&tick=300`);
@@ -561,10 +561,10 @@ test("the slow speed leaves time to read, and the speed can be changed while it 
   const page = await open("#explore?lab=raft&scenario=A");
   await page.getByRole("combobox", { name: "Speed" }).selectOption("slow");
   await page.getByRole("button", { name: "Play" }).click();
-  expect(await playOn(page)).toBeGreaterThan(4000);
+  expect(await advancePlayback(page)).toBeGreaterThan(4000);
   await page.getByRole("combobox", { name: "Speed" }).selectOption("normal");
   await settled(page);
-  expect(await playOn(page)).toBeLessThanOrEqual(2000);
+  expect(await advancePlayback(page)).toBeLessThanOrEqual(2000);
 });
 
 test("a message has its name and values", {

@@ -25,8 +25,8 @@ import { exampleFiles } from "../../src/web/model/example_files.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
 import { published } from "../support/scenarios.ts";
-import { isWide, violations } from "./axe.ts";
-import { copiedBy, paste, recorded, settled } from "./page_clock.ts";
+import { overflowsWindow, violations } from "./axe.ts";
+import { copiedBy, paste, recordTexts, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
 import { dropFile, dropFiles, VIEWPORT } from "./support.ts";
 
@@ -103,7 +103,7 @@ describe("the first screen", () => {
     await page.getByText("example.bin, 366 bytes").waitFor();
     await expect.poll(() => seen(page.locator(".verdict").first())).toContain(said);
     await page.getByRole("heading", { name: `found ${cause}` }).waitFor();
-    expect(await isWide(page)).toBe(false);
+    expect(await overflowsWindow(page)).toBe(false);
     const replayed = await page.locator(".replay .wrong .stage").boundingBox();
     expect(replayed?.y).toBeLessThan(VIEWPORT.height - 200);
     await page.locator(".panes .actual .differs").first().waitFor();
@@ -207,7 +207,7 @@ describe("the specification", () => {
     const page = await openUrl(`${ORACLE}${path}`);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ colorScheme });
-    expect(await isWide(page)).toBe(false);
+    expect(await overflowsWindow(page)).toBe(false);
     expect(await violations(page)).toEqual([]);
   });
 });
@@ -219,7 +219,7 @@ describe("a dropped file", () => {
     const { page, run } = await openWaiting();
     await dropFile(page, "dump.bin", WRONG);
     await page.getByText("Your file is kept until the page is ready.").waitFor();
-    const results = await recorded(page, ".result");
+    const results = await recordTexts(page, ".result");
     run();
     await page.getByText("Recognised: Raft, probably scenario B").waitFor();
     await page.getByText("An empty AppendEntries does not commit").first().waitFor();
@@ -478,7 +478,7 @@ test("axe finds nothing on the first screen, and a reload keeps the theme", {
     page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
   await page.emulateMedia({ colorScheme: "light", reducedMotion: "reduce" });
   expect(await violations(page)).toEqual([]);
-  expect(await isWide(page)).toBe(false);
+  expect(await overflowsWindow(page)).toBe(false);
   await page.getByRole("button", { name: /Theme/ }).click();
   await page.getByRole("button", { name: /Theme: light/ }).click();
   expect(await paper()).toBe("rgb(13, 17, 23)");
@@ -486,7 +486,7 @@ test("axe finds nothing on the first screen, and a reload keeps the theme", {
   await page.getByRole("button", { name: "Theme: dark" }).waitFor();
   expect(await paper()).toBe("rgb(13, 17, 23)");
   await page.setViewportSize({ width: 320, height: 844 });
-  expect(await isWide(page)).toBe(false);
+  expect(await overflowsWindow(page)).toBe(false);
   await page.getByRole("button", { name: "Theme: dark" }).click();
   await page.getByRole("link", { name: "Suites" }).press("Enter");
   await expect.poll(() => page.locator("h1:focus").allInnerTexts()).toEqual(["Suites"]);

@@ -4,11 +4,11 @@ import { LABS } from "../../src/labs/index.ts";
 import { episodesOf } from "../../src/labs/trace/episodes.ts";
 import { storyOf } from "../../src/web/engine/story.ts";
 import {
-  firstStepOf,
-  markedIn,
+  firstActiveStep,
+  highlightedSpan,
   momentOf,
-  openedAt,
-  typedStep,
+  openingStep,
+  parseStep,
 } from "../../src/web/model/moment.ts";
 import { timelineOf } from "../../src/web/model/timeline.ts";
 
@@ -24,16 +24,16 @@ test.each([
 test.each(LABS)("a click on an episode of $id opens an event in it, and marks it", (lab) => {
   for (const id of ["A", lab.id === "kv" ? "K03" : "E", "T08"]) {
     const scenario = scenarioById(lab, id);
-    const first = firstStepOf(timelineOf(scenario));
+    const first = firstActiveStep(timelineOf(scenario));
     const { listed } = episodesOf(scenario);
     const { events, until: reported } = storyOf(scenario, 0);
     expect(listed.length).toBeGreaterThan(0);
     for (const episode of listed) {
-      const tick = openedAt(episode, first);
+      const tick = openingStep(episode, first);
       const name = `${id}: ${episode.title}`;
       expect(tick, name).toBeGreaterThanOrEqual(episode.from);
       expect(tick, name).toBeLessThan(episode.until);
-      expect(markedIn([...listed], tick, first, episode), name).toBe(episode);
+      expect(highlightedSpan([...listed], tick, first, episode), name).toBe(episode);
       // The web UI describes the start of a cut without needing an event.
       const hasEvent = episode.kind === "cut" || events.some(({ step }) => step === tick);
       expect(hasEvent || tick >= reported, name).toBe(true);
@@ -42,7 +42,7 @@ test.each(LABS)("a click on an episode of $id opens an event in it, and marks it
 });
 
 test("only digits are accepted as a typed step", () => {
-  expect(["300", " 7 ", "", "abc", "-1", "1e3"].map(typedStep)).toEqual([
+  expect(["300", " 7 ", "", "abc", "-1", "1e3"].map(parseStep)).toEqual([
     300,
     7,
     null,
@@ -63,7 +63,7 @@ describe("a run opens at its first event or change", () => {
       run.observe(() => events++);
       const isQuiet = (): boolean => events === 0 && JSON.stringify(run.scope()) === before;
       while (run.step_index < run.steps && isQuiet()) run.step();
-      expect(firstStepOf(timeline)).toBe(isQuiet() ? 0 : run.step_index - 1);
+      expect(firstActiveStep(timeline)).toBe(isQuiet() ? 0 : run.step_index - 1);
     }
   });
 });

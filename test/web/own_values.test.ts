@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { finished } from "../../src/base/work.ts";
-import { aligningDumps } from "../../src/diff/align/align.ts";
+import { alignDumps } from "../../src/diff/align/align.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import { comparedFiles } from "../../src/web/engine/compare_files.ts";
+import { compareFiles } from "../../src/web/engine/compare_files.ts";
 import type { Sides } from "../../src/web/engine/protocol.ts";
 import { sidesOf } from "../../src/web/engine/sides.ts";
 import { fieldCount, pathOf } from "../../src/web/model/dump_fields.ts";
@@ -42,7 +42,7 @@ function expectOwnValues(sides: Sides, alone: Sides): void {
 }
 
 function sidesInLab({ field_map }: Lab, expected: Uint8Array, actual: Uint8Array | null): Sides {
-  const alignment = actual && finished(aligningDumps(field_map, expected, actual));
+  const alignment = actual && finished(alignDumps(field_map, expected, actual));
   return structuredClone(sidesOf(field_map, expected, actual, alignment)) as Sides;
 }
 
@@ -120,7 +120,7 @@ async function sidesOfLogs(one: Rec[], other: Rec[] | null, layout = WAL.replace
     return { name: "wal", bytes: Uint8Array.from([recs.length, ...all, 9], (byte) => byte ?? 0) };
   };
   const layouts = [{ name: "wal.ksy", text: layout }];
-  const found = await comparedFiles({ files: [file(one), other && file(other)], layouts });
+  const found = await compareFiles({ files: [file(one), other && file(other)], layouts });
   expect(found.layout_error).toBeUndefined();
   return structuredClone(found.sides) as Sides;
 }

@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
-import { isWide, violations } from "./axe.ts";
+import { overflowsWindow, violations } from "./axe.ts";
 import { settled } from "./page_clock.ts";
 import { context, ORACLE, open } from "./pages.ts";
 import { dropFile, openPage } from "./support.ts";
@@ -200,7 +200,7 @@ test("axe finds nothing in the example on a dark phone", { tags: "deep" }, async
   await page.getByRole("button", { name: "Example A ZAB with a bug" }).click();
   await page.locator(".finding.reproduces").first().waitFor();
   expect(await violations(page)).toEqual([]);
-  expect(await isWide(page)).toBe(false);
+  expect(await overflowsWindow(page)).toBe(false);
 });
 
 test("the web UI has a strict Content-Security-Policy", async () => {

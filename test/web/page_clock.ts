@@ -66,7 +66,7 @@ export async function settled(page: Page): Promise<void> {
 }
 
 /** Advances playback by one picture. Returns the delay that the page asked for, in milliseconds. */
-export async function playOn(page: Page): Promise<number> {
+export async function advancePlayback(page: Page): Promise<number> {
   await page.waitForFunction(() => held.long.size > 0);
   return page.evaluate(() => {
     const due = [...held.long.values()];
@@ -77,7 +77,7 @@ export async function playOn(page: Page): Promise<number> {
 }
 
 /** The number of long timers waiting for {@link advancePlayback}. */
-export const timersOf = (page: Page): Promise<number> => page.evaluate(() => held.long.size);
+export const countLongTimers = (page: Page): Promise<number> => page.evaluate(() => held.long.size);
 
 /** Presses a button, and returns what it copies. */
 export async function copiedBy(button: Locator): Promise<string> {
@@ -90,7 +90,7 @@ export async function copiedBy(button: Locator): Promise<string> {
 }
 
 /** Records every text that an element shows from now on, however briefly. Returns a function that reads those texts. */
-export async function recorded(page: Page, selector: string): Promise<() => Promise<string[]>> {
+export async function recordTexts(page: Page, selector: string): Promise<() => Promise<string[]>> {
   const texts = await page.evaluateHandle((part) => {
     const seen = new Set<string>();
     const note = () => seen.add(document.querySelector(part)?.textContent ?? "");

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { recognisedRun } from "../../src/web/engine/recognised_run.ts";
+import { recogniseRun } from "../../src/web/engine/recognised_run.ts";
 import { dumpWith } from "../support/bugs.ts";
 
 /** A wrong dump that no known bug explains. */
 const wrongIn = (id: string) => dumpWith(scenarioById(raft, id)).with(16, 7).with(24, 9);
 
 test("a dump of an unknown run may be from every listed scenario with its number of nodes", async () => {
-  const found = await recognisedRun({
+  const found = await recogniseRun({
     dump: wrongIn("C"),
     sha256: null,
     runLog: null,

@@ -2,11 +2,11 @@ import { describe, expect, test } from "vitest";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
-import { runnableIn } from "../../src/report/diagnosis/findings.ts";
+import { runnableBugId } from "../../src/report/diagnosis/findings.ts";
 import { reportDigests, reportEventLog } from "../../src/web/engine/reported_listing.ts";
 import { scenarioOfSubject } from "../../src/web/engine/subject.ts";
 
@@ -54,7 +54,7 @@ describe("a list of digests", () => {
 });
 
 describe("an event log", () => {
-  const linesOf = (run: typeof right) => [...listedEvents(run, wholeRun(run))].join("");
+  const linesOf = (run: typeof right) => [...streamEventLog(run, wholeRun(run))].join("");
   const reported = (text: string) =>
     reportEventLog({ subject, runLog: utf8Bytes(text), diagnoses: true });
 
@@ -73,7 +73,7 @@ describe("an event log", () => {
     const text = linesOf(await withBug(id));
     const { causes } = (await reported(text)).answer;
     expect(causes[0]?.title).toBe("The election timer runs out in the wrong tick");
-    for (const name of causes.flatMap(({ findings }) => findings.map(runnableIn))) {
+    for (const name of causes.flatMap(({ findings }) => findings.map(runnableBugId))) {
       expect(linesOf(await withBug(name))).toBe(text);
     }
   });
@@ -98,7 +98,7 @@ describe("an event log", () => {
 test("a timer that isn't reset leads to the message that should have reset it", async () => {
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), "append-no-reset");
-  const eventLog = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
+  const eventLog = utf8Bytes([...streamEventLog(scenario, wholeRun(scenario))].join(""));
   const { divergence } = await reportEventLog({
     subject: long,
     runLog: eventLog,
@@ -114,7 +114,7 @@ test("a wrong timer constant is named before the search for a cause", async () =
   const long = { ...subject, parameters: { ...parameters, rounds: "600" } };
   const name = "misreading:timers-40-150-150";
   const [{ scenario }] = await changedScenarios(await scenarioOfSubject(long), name);
-  const eventLog = utf8Bytes([...listedEvents(scenario, wholeRun(scenario))].join(""));
+  const eventLog = utf8Bytes([...streamEventLog(scenario, wholeRun(scenario))].join(""));
   const { report } = await reportEventLog({ subject: long, runLog: eventLog, diagnoses: false });
   expect(report).toContain("heartbeat interval is 40");
 });

@@ -3,13 +3,13 @@ import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { firstLabsOf } from "../../src/report/exam/first_labs.ts";
-import { labRunBy, runCommandIn } from "../../src/web/model/run_command.ts";
+import { labPreviews } from "../../src/report/exam/first_labs.ts";
+import { labOfCommand, parseRunCommand } from "../../src/web/model/run_command.ts";
 
 const read = (text: string, lab: Lab = raft) => {
   const parameters = Object.entries(lab.parameters).map(([name, { flag }]) => ({ name, flag }));
   const scenarios = lab.suites.flatMap((suite) => suite.scenarios);
-  return runCommandIn(text, { id: lab.id, program: lab.program, parameters, scenarios });
+  return parseRunCommand(text, { id: lab.id, program: lab.program, parameters, scenarios });
 };
 const own = { seed: "5", nodes: "5", rounds: "1200", proposals: "8" };
 const flags = "--seed 5 --nodes 5 --rounds 1200 --proposals 8";
@@ -64,7 +64,7 @@ test("each invalid part of a command gets an error", () => {
 });
 
 test("the lab is recognised by the name of the program", () => {
-  const labs = firstLabsOf(LABS);
-  expect(labRunBy("C:\\bin\\raftctl.exe --seed 5", labs)?.id).toBe("raft");
-  expect(labRunBy("./mine --seed 5", labs)).toBeUndefined();
+  const labs = labPreviews(LABS);
+  expect(labOfCommand("C:\\bin\\raftctl.exe --seed 5", labs)?.id).toBe("raft");
+  expect(labOfCommand("./mine --seed 5", labs)).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { wholeRun } from "../../src/diagnose/digests/digests_comparator.ts";
-import { listedEvents } from "../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import { runOf } from "../../src/labs/expected.ts";
 import { raft } from "../../src/labs/raft/index.ts";
@@ -14,7 +14,7 @@ import { labSummary } from "../../src/web/engine/summaries.ts";
 import { dumpScript } from "../../src/web/model/dump_script.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { violations } from "./axe.ts";
-import { copiedBy, recorded, settled } from "./page_clock.ts";
+import { copiedBy, recordTexts, settled } from "./page_clock.ts";
 import { open, openUrl } from "./pages.ts";
 import { dropFiles } from "./support.ts";
 
@@ -76,7 +76,7 @@ test("several dumps narrow the causes to the one that gives them all, and a link
 
 function eventsOf(id: string, isWrong = false): Buffer {
   const run = scenarioById(raft, id);
-  const events = [...listedEvents(run, wholeRun(run))].join("");
+  const events = [...streamEventLog(run, wholeRun(run))].join("");
   return Buffer.from(isWrong ? events.replace('"term":1', '"term":7') : events);
 }
 
@@ -109,7 +109,7 @@ test("correct dumps get no match if the events that came with them are wrong", {
   tags: "deep",
 }, async () => {
   const page = await open();
-  const results = await recorded(page, ".result");
+  const results = await recordTexts(page, ".result");
   const files = {
     "raft-A.bin": dumpOf("A"),
     "raft-A.events": eventsOf("A"),

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { shapeOf } from "../../src/web/model/shape.ts";
+import { choosePaneShape } from "../../src/web/model/shape.ts";
 
 test.each([
   [1400, true, { bytes: 16, is_stacked: false, has_text: true }],
@@ -10,5 +10,5 @@ test.each([
   [260, true, { bytes: 8, is_stacked: true, has_text: false }],
   [900, false, { bytes: 16, is_stacked: false, has_text: true }],
 ] as const)("in %i pixels, two dumps %s: %j", (width, isPair, shape) => {
-  expect(shapeOf(width, isPair, 4)).toMatchObject(shape);
+  expect(choosePaneShape(width, isPair, 4)).toMatchObject(shape);
 });

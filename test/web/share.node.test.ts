@@ -9,7 +9,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { dumpWith } from "../support/bugs.ts";
 import { testRows } from "../support/deep.ts";
-import { isWide } from "./axe.ts";
+import { overflowsWindow } from "./axe.ts";
 import { copiedBy, paste, settled } from "./page_clock.ts";
 import { context, ORACLE, open, openUrl } from "./pages.ts";
 import { dropFiles, openPage } from "./support.ts";
@@ -85,7 +85,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
     const other = await openPage({ context: others }, link);
     await expect.poll(() => verdict(other.page)).toContain(said);
     await other.page.getByText(holds).waitFor();
-    expect(await isWide(other.page)).toBe(false);
+    expect(await overflowsWindow(other.page)).toBe(false);
     expect({ complaints: other.complaints, elsewhere: other.elsewhere }).toEqual(CALM);
     await others.close();
 
@@ -98,7 +98,7 @@ testRows<[string, string, () => Promise<Files>, string]>(1, [
     const report = await openUrl(pathToFileURL(file).href);
     await report.setViewportSize({ width: 390, height: 844 });
     await expect.poll(() => verdict(report)).toContain("MISMATCH: ");
-    expect(await isWide(report)).toBe(false);
+    expect(await overflowsWindow(report)).toBe(false);
     const paper = await report.evaluate(() => getComputedStyle(document.body).maxWidth);
     expect(paper).toBe("1000px");
     // Other people can't open addresses of this computer.

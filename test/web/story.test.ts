@@ -6,9 +6,9 @@ import { describeLog, drawnLogs } from "../../src/web/model/drawn_logs.ts";
 import {
   cutStep,
   describeChanges,
-  drawnAt,
-  pressedOf,
-  shownOf,
+  momentAfterEvent,
+  nodeAppearance,
+  pressedState,
   votesAt,
 } from "../../src/web/model/story.ts";
 import { timelineOf, valueAt } from "../../src/web/model/timeline.ts";
@@ -44,20 +44,23 @@ test("a leader that steps down is drawn as a follower as soon as the message arr
     other: "Follower",
   });
   const timeline = timelineOf(scenario);
-  expect(shownOf(timeline, scenario.lab, 1, drawnAt(events, 0, scope)).state).toBe("Follower");
+  expect(nodeAppearance(timeline, scenario.lab, 1, momentAfterEvent(events, 0, scope)).state).toBe(
+    "Follower",
+  );
 });
 
 test("a button is half pressed if only one direction is cut", () => {
   const [toNode2, none] = [new Set(["0 2", "1 2"]), new Set<number>()];
-  const pressed = (node: number, other: number | null) => pressedOf(toNode2, none, 3, node, other);
+  const pressed = (node: number, other: number | null) =>
+    pressedState(toNode2, none, 3, node, other);
   expect([0, 1, 2].map((node) => pressed(node, null))).toEqual([false, false, "mixed"]);
   expect([pressed(0, 2), pressed(0, 1)]).toEqual(["mixed", false]);
-  expect(pressedOf(new Set(["0 2", "2 0"]), none, 3, 0, 2)).toBe(true);
+  expect(pressedState(new Set(["0 2", "2 0"]), none, 3, 0, 2)).toBe(true);
 });
 
 test("a node isn't shown as unplugged just because all others are", () => {
   const cut = new Set(["0 1", "1 0", "0 2", "2 0", "1 2", "2 1"]);
-  const pressed = [0, 1, 2].map((node) => pressedOf(cut, new Set([1, 2]), 3, node, null));
+  const pressed = [0, 1, 2].map((node) => pressedState(cut, new Set([1, 2]), 3, node, null));
   expect(pressed).toEqual([false, true, true]);
 });
 
@@ -73,7 +76,7 @@ test.each(["raft", "paxos", "zab"])(
     const voters = support?.tracks[node] ?? { steps: [], values: [] };
     const votes = events
       .slice(0, won + 1)
-      .map((_, at) => votesAt(voters, node, drawnAt(events, at, scope)));
+      .map((_, at) => votesAt(voters, node, momentAfterEvent(events, at, scope)));
     expect(votes).toEqual(votes.toSorted());
     expect(votes).toContain(1);
     expect(votes.at(-1)).toBeGreaterThan(tracks.length / 2);
@@ -139,7 +142,7 @@ test("a candidate's votes are stale once most nodes are in a later term", () => 
   const scenario = scenarioById(findLab("raft"), "K02");
   const timeline = timelineOf(scenario);
   const labels = Array.from({ length: scenario.steps }, (_, step) =>
-    timeline.tracks.map((_, node) => shownOf(timeline, scenario.lab, node, { step })),
+    timeline.tracks.map((_, node) => nodeAppearance(timeline, scenario.lab, node, { step })),
   );
   const all = labels.find((nodes) => nodes.some(({ isStale }) => isStale)) ?? [];
   expect(all.map(({ reign, votes }) => `${reign} ${votes}`.trim())).toEqual([

@@ -1,6 +1,6 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { isWide, violations } from "./axe.ts";
+import { overflowsWindow, violations } from "./axe.ts";
 import { open as openPage } from "./pages.ts";
 
 /** The Suites tab in a real browser. */
@@ -57,7 +57,7 @@ test.each([390, 1280])(
       .poll(() => page.getByRole("link", { name: /^Explore / }).count())
       .toBeGreaterThan(40);
     expect(await scrolling(page)).toEqual([]);
-    expect(await isWide(page)).toBe(false);
+    expect(await overflowsWindow(page)).toBe(false);
     const right = await page
       .locator(".suites a")
       .evaluateAll((links) => Math.max(...links.map((one) => one.getBoundingClientRect().right)));

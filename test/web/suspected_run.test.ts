@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { mutationsOf } from "../../src/labs/mutations/index.ts";
 import { bugsOf } from "../../src/labs/parts/bug.ts";
-import { failingOf, isKnownTo } from "../../src/labs/parts/suite.ts";
-import { comparedStep, departureOfBug } from "../../src/web/engine/suspected_run.ts";
+import { failingScenariosOf, isKnownTo } from "../../src/labs/parts/suite.ts";
+import { compareStep, compareWithBug } from "../../src/web/engine/suspected_run.ts";
 import type { DrawnEntry } from "../../src/web/model/drawn_logs.ts";
 
 const subjectOf = (lab: string, scenario: string) => ({
@@ -13,20 +13,22 @@ const subjectOf = (lab: string, scenario: string) => ({
   after: null,
 });
 
-function departure(lab: string, scenario: string, bug: string) {
-  return departureOfBug({ subject: subjectOf(lab, scenario), bug, sha256: null });
+function compareRuns(lab: string, scenario: string, bug: string) {
+  return compareWithBug({ subject: subjectOf(lab, scenario), bug, sha256: null });
 }
 
 /** Both runs at their divergence, each with its description. */
 async function divergence(lab: string, scenario: string, bug: string) {
-  const { divergence } = await departure(lab, scenario, bug);
+  const { divergence } = await compareRuns(lab, scenario, bug);
   if (divergence === null) throw new Error(`${bug} doesn't show`);
   return { ...divergence, said: divergence.sides.map(({ sentence }) => sentence) };
 }
 
 /** A scenario that every variant of a bug fails. */
 const failedBy = ({ suites }, bug: string) =>
-  suites.flatMap((suite) => (isKnownTo(suite, bug) ? failingOf(suite, bug).always : []))[0];
+  suites.flatMap((suite) =>
+    isKnownTo(suite, bug) ? failingScenariosOf(suite, bug).always : [],
+  )[0];
 
 describe("where two runs diverge", () => {
   test.each([
@@ -69,7 +71,7 @@ describe("where two runs diverge", () => {
 
   test("a later tick marks what still differs, and has no sentence about it", async () => {
     const asked = { subject: subjectOf("raft", "A"), bug: "heartbeat-no-commit", step: 300 };
-    const { sides, section } = await comparedStep(asked);
+    const { sides, section } = await compareStep(asked);
     expect([section, sides[1].sentence]).toEqual([null, "No new difference."]);
     expect(sides[1].values).toEqual(
       [0, 2].map((node) => ({ node, name: "commit_index", value: 0 })),
@@ -115,9 +117,9 @@ describe("where two runs diverge", () => {
 describe("the harm of a bug", () => {
   /** Follows the link to the run where the bug does harm, and checks that it violates an invariant. */
   async function harmfulRun(lab: string, scenario: string, id: string) {
-    const { harm, bug } = await departure(lab, scenario, id);
+    const { harm, bug } = await compareRuns(lab, scenario, id);
     if (harm === null) return null;
-    const shown = await departureOfBug({ subject: harm.subject, bug, sha256: null });
+    const shown = await compareWithBug({ subject: harm.subject, bug, sha256: null });
     expect(shown.harm, id).toMatchObject({ isHere: true, tick: harm.tick });
     return harm.subject.scenario ?? "own";
   }
@@ -144,7 +146,7 @@ describe("the harm of a bug", () => {
   });
 
   test("is in this run if the final dump is impossible", async () => {
-    const { harm } = await departure("paxos", "K06", "recovery-without-own");
+    const { harm } = await compareRuns("paxos", "K06", "recovery-without-own");
     expect(harm).toMatchObject({
       isHere: true,
       sentence: expect.stringContaining("in the final dump"),
@@ -182,6 +184,6 @@ describe("a mutation that gives values impossible in a real program", () => {
     ["paxos", "E", "cluster.Cluster.send:arithmetic:1sqdxe6"],
     ["raft", "A", "log.LogTree.append:update:08dv2pz"],
   ])("is refused in plain words if it can't be read at all: %s %s %s", async (lab, id, bug) => {
-    await expect(departure(lab, id, bug)).rejects.toThrow("simulation crashes or takes too long");
+    await expect(compareRuns(lab, id, bug)).rejects.toThrow("simulation crashes or takes too long");
   });
 });

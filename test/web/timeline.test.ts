@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { thinned, timelineOf, valueAt } from "../../src/web/model/timeline.ts";
+import { thinOut, timelineOf, valueAt } from "../../src/web/model/timeline.ts";
 
 const SUBJECTS = LABS.flatMap((lab) =>
   lab.scenarios.map(({ id }) => ({ name: `${lab.id} ${id}`, scenario: scenarioById(lab, id) })),
@@ -30,5 +30,5 @@ test.each(["raft", "paxos", "zab"])(
 );
 
 test("marks are thinned to a minimum distance", () => {
-  expect(thinned([0, 1, 99, 100, 500, 501, 999], 100)).toEqual([0, 100, 500, 999]);
+  expect(thinOut([0, 1, 99, 100, 500, 501, 999], 100)).toEqual([0, 100, 500, 999]);
 });

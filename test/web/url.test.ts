@@ -7,7 +7,7 @@ import {
   EMPTY_STATE,
   fragmentOf,
   type PageState,
-  stateOf,
+  parseFragment,
   subjectOf,
   TABS,
 } from "../../src/report/page_url.ts";
@@ -90,21 +90,21 @@ describe("the URL", () => {
       fc.property(state, (given) => {
         const fragment = fragmentOf(given);
         expect(fragment).toMatch(/^#[!-~]*$/);
-        expect(stateOf(fragment)).toEqual(given);
+        expect(parseFragment(fragment)).toEqual(given);
       }),
     );
   });
 
   test("of a released link may name parts that the web UI no longer has", () => {
     const run = "#explore?lab=raft&seed=1&tick=5";
-    expect(stateOf(`${run}&play=1&open=messages,dump&follow=3`)).toEqual(stateOf(run));
+    expect(parseFragment(`${run}&play=1&open=messages,dump&follow=3`)).toEqual(parseFragment(run));
   });
 
   test("can be any text", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary" }), (fragment) => {
-        const state = { ...stateOf(fragment), parseErrors: [] };
-        expect(stateOf(fragmentOf(state))).toEqual(state);
+        const state = { ...parseFragment(fragment), parseErrors: [] };
+        expect(parseFragment(fragmentOf(state))).toEqual(state);
       }),
     );
   });
@@ -116,25 +116,27 @@ describe("the URL", () => {
     ["#verify?sha256=xyz&at=-1&tick=1e9&dump=%", { parseErrors: UNREADABLE }],
     [`#verify?sha256=${HASH.toUpperCase()}`, { sha256: HASH }],
   ])("%j is read, with an error for each invalid part", (fragment, expected) => {
-    expect(stateOf(fragment)).toEqual({ ...EMPTY_STATE, ...expected });
+    expect(parseFragment(fragment)).toEqual({ ...EMPTY_STATE, ...expected });
   });
 
   test("that is cut short anywhere in its dump says so, and gives no dump", () => {
     const whole = fragmentOf({ ...EMPTY_STATE, dump: new Uint8Array(20).fill(7) });
     for (let end = whole.indexOf("="); end < whole.length; end++) {
-      const { dump, parseErrors: faults } = stateOf(whole.slice(0, end));
+      const { dump, parseErrors: faults } = parseFragment(whole.slice(0, end));
       expect([dump, ...faults]).toEqual([null, expect.stringContaining("it was cut short")]);
     }
-    expect(stateOf(`${whole}AA`).parseErrors).toEqual([expect.stringContaining("it was changed")]);
+    expect(parseFragment(`${whole}AA`).parseErrors).toEqual([
+      expect.stringContaining("it was changed"),
+    ]);
   });
 
   test("marks a guess only with its scenario", () => {
     const fragment = "#verify?lab=raft&scenario=K02&guess=K02,T17";
-    const guessed = stateOf(fragment);
+    const guessed = parseFragment(fragment);
     expect(guessed.guess).toEqual({ id: "K02", others: ["T17"] });
     expect(fragmentOf(guessed)).toBe(fragment);
     expect(fragmentOf({ ...guessed, subject: published })).not.toContain("guess");
-    expect(stateOf("#verify?lab=raft&scenario=A&guess=K02").guess).toBeNull();
+    expect(parseFragment("#verify?lab=raft&scenario=A&guess=K02").guess).toBeNull();
   });
 
   test("uses no name that is also a parameter of a lab", () => {
@@ -166,12 +168,12 @@ describe("the URL", () => {
     expect(large).toBe(
       `/#verify?lab=zab&scenario=D&sha256=${HASH}&finding=29:nodes%5B0%5D.counter:%22a%253Ab%2525%22:%22${"x".repeat(79)}%E2%80%A6&at=29`,
     );
-    expect(stateOf(large.slice(1)).finding).toEqual({
+    expect(parseFragment(large.slice(1)).finding).toEqual({
       ...found,
       actual: `${actual.slice(0, 80)}…`,
     });
     const small = pageUrl("", published, { ...given, dump: Uint8Array.of(1) });
-    expect(stateOf(small.slice(1)).finding).toBeNull();
+    expect(parseFragment(small.slice(1)).finding).toBeNull();
   });
 
   test.each([

@@ -6,7 +6,7 @@ import {
   type ExplainAnswer,
   explainAnswerSchema,
 } from "../../src/report/explain/explain_schema.ts";
-import { finalOf, seenOf } from "../support/evidence.ts";
+import { finalHashOf, hashRun } from "../support/evidence.ts";
 import { type ProblemBody, post } from "./client.ts";
 
 const JSON_TYPE = { "Content-Type": "application/json" };
@@ -32,7 +32,7 @@ async function conversation(labId: string, options: RunOptions): Promise<Explain
         dump_sha256,
         digests_sha256: listing_sha256,
         digests,
-      } = await seenOf(scenario.start(options));
+      } = await hashRun(scenario.start(options));
       seen.set(scenario.flags, {
         ...(id === null ? { parameters: query } : { scenario: id }),
         sha256: dump_sha256,
@@ -74,7 +74,7 @@ describe("explain", () => {
     const bugs = [{ bug: "kind-two-deletes", variant: 0 }];
     const saved = suite?.scenarios.slice(0, suite.earlier?.at(-1)?.size).map(async (one) => {
       const run = scenarioOfSuite(kv, one).start({ bugs });
-      return { scenario: one.id, sha256: await finalOf(run) };
+      return { scenario: one.id, sha256: await finalHashOf(run) };
     });
     const { explanations } = await explained("kv", await Promise.all(saved ?? []));
     expect(explanations[0]?.changes[0]?.bug).toBe("kind-two-deletes");
@@ -85,7 +85,7 @@ describe("explain", () => {
     const misreading = "timers-50-200-200";
     const seen = listedScenarios(raft).map(async (one) => {
       const run = scenarioOfSuite(raft, one).start({ misreading });
-      return { scenario: one.id, sha256: await finalOf(run) };
+      return { scenario: one.id, sha256: await finalHashOf(run) };
     });
     const timer_fits = ["timers-50-200-150", misreading];
     const body = JSON.stringify({ observations: await Promise.all(seen), timer_fits });

@@ -40,7 +40,7 @@ export async function readBody(
   sink: Take,
 ): Promise<void> {
   const digests = declaredDigests.map(({ algorithm }) => new StreamedDigest(algorithm));
-  const inflater = isGzip ? await inflationInto(new Intake(INFLATED, limit, sink)) : null;
+  const inflater = isGzip ? await createInflater(new Intake(INFLATED, limit, sink)) : null;
   const wire = new Intake(WIRE, limit, async (chunk) => {
     for (const digest of digests) await digest.write(chunk);
     await (inflater === null ? sink(chunk) : inflater.push(chunk));
@@ -57,7 +57,7 @@ export async function readBody(
 }
 
 /** Decompresses a body while it arrives. */
-async function inflationInto(intake: Intake) {
+async function createInflater(intake: Intake) {
   const { Decompressor } = await import("../../base/decompressor.ts");
   const decompressor = new Decompressor("gzip");
   return {

@@ -15,7 +15,7 @@ const CACHE_CONTROL = "public, max-age=3600, must-revalidate";
 export const DOCUMENT_CACHE = { "Cache-Control": CACHE_CONTROL };
 
 /** A response varies by Accept unless the query has `format`. With `format`, all clients share one cache entry. */
-export function variesBy({ req }: Context): Readonly<Record<string, string>> {
+export function varyHeader({ req }: Context): Readonly<Record<string, string>> {
   // The query has been checked already, so the parameter belongs to the endpoint.
   return /[?&]format=/.test(req.url) ? {} : { Vary: "Accept" };
 }
@@ -29,7 +29,7 @@ export function deploymentOf(c: Context): string {
  * Returns the response of `make`, or 304 without simulating if the client's ETag matches. The ETag is derived from the versions and
  * `parts`, which must cover everything else that the response depends on.
  */
-export async function conditional(
+export async function conditionalResponse(
   c: Context,
   lab: Lab,
   parts: unknown,
@@ -37,11 +37,11 @@ export async function conditional(
 ): Promise<Response> {
   const versions = await versionsOf(lab);
   const facts = [lab.id, JSON.stringify([parts, versions])];
-  return revalidated(c, facts, DOCUMENT_CACHE, () => make(versions));
+  return respondWithEtag(c, facts, DOCUMENT_CACHE, () => make(versions));
 }
 
 /** Like {@link conditionalResponse}, with the ETag derived from `facts`. `cache` has the Cache-Control header. */
-export async function revalidated(
+export async function respondWithEtag(
   c: Context,
   facts: readonly string[],
   cache: typeof DOCUMENT_CACHE,
@@ -50,11 +50,11 @@ export async function revalidated(
   if (c.req.method === "POST") {
     // The response depends on the request body, so it can't be cached by URL.
     const response = await make();
-    setHeaders(response, { "Cache-Control": "no-store", ...variesBy(c) });
+    setHeaders(response, { "Cache-Control": "no-store", ...varyHeader(c) });
     return response;
   }
   const etag = await strongEtag([...facts, deploymentOf(c)]);
-  const headers = { ETag: etag, ...cache, ...variesBy(c) };
+  const headers = { ETag: etag, ...cache, ...varyHeader(c) };
   const condition = c.req.header("If-None-Match");
   if (isNoneMatchHit(condition, etag)) return new Response(null, { status: 304, headers });
   const response = await make();

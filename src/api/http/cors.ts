@@ -60,7 +60,10 @@ export function preflight({ methods, isForOwnPages }: PathAccess) {
 }
 
 /** Records which origin may read the response to a POST, including an error response. */
-export function allowReaders({ req }: Context, { methods, isForOwnPages }: PathAccess): void {
+export function recordAllowedOrigin(
+  { req }: Context,
+  { methods, isForOwnPages }: PathAccess,
+): void {
   if (methods.includes("GET")) {
     allowedOrigins.set(req.raw, ORIGIN);
     return;
@@ -71,12 +74,12 @@ export function allowReaders({ req }: Context, { methods, isForOwnPages }: PathA
   }
 }
 
-export function isRead({ req }: Context): boolean {
+export function isGetOrHead({ req }: Context): boolean {
   return req.method === "GET" || req.method === "HEAD";
 }
 
 export function setCorsHeaders(c: Context, { headers }: Response): void {
-  const allowedOrigin = isRead(c) ? ORIGIN : allowedOrigins.get(c.req.raw);
+  const allowedOrigin = isGetOrHead(c) ? ORIGIN : allowedOrigins.get(c.req.raw);
   if (allowedOrigin === undefined) return;
   headers.set("Access-Control-Allow-Origin", allowedOrigin);
   headers.set("access-control-expose-headers", EXPOSED_TEXT);

@@ -12,7 +12,7 @@ import { exampleDiffRequest, MULTIPART_TYPE } from "./diff_url.ts";
 import { type FormPart, readParts } from "./multipart.ts";
 import { originOf } from "./origin.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
-import { readWhole } from "./whole_body.ts";
+import { readWholeBody } from "./whole_body.ts";
 
 /** How many parts of a name are allowed, and their maximum size. */
 interface PartLimits {
@@ -55,7 +55,7 @@ export async function readDiffForm(
     throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
   }
   const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER}`;
-  const body = await readWhole(request, LIMITS.diff_body_bytes, runContext, remedy);
+  const body = await readWholeBody(request, LIMITS.diff_body_bytes, runContext, remedy);
   const parts = readParts(type, body, LIMITS.diff_parts);
   const given = Map.groupBy(parts, ({ name }) => name);
   const problems = [...given].flatMap(([name, all]) => validateParts(name, all));
@@ -133,14 +133,14 @@ function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] 
     if (part.filename === "" && length === 0) {
       return [partIssue(name, missing(name))];
     }
-    const sent = part.filename === null ? wordIn(part.bytes) : null;
+    const sent = part.filename === null ? asFileName(part.bytes) : null;
     const remedy = `expected a file, with its name: -F ${name}=@${sent}`;
     return sent === null ? [] : [partIssue(name, `is the text ${JSON.stringify(sent)}; ${remedy}`)];
   });
 }
 
 /** The content if it looks like a file name that was sent instead of the file; otherwise null. */
-function wordIn(bytes: Uint8Array): string | null {
+function asFileName(bytes: Uint8Array): string | null {
   const text = bytes.length > 255 ? "" : new TextDecoder().decode(bytes);
   return /^[^\p{C}\ufffd]+$/u.test(text) ? text : null;
 }

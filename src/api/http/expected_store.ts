@@ -5,7 +5,7 @@ import { release } from "../../base/memory.ts";
 import { runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
-import { type Expected, sealed, simulateInSlices } from "../../labs/expected.ts";
+import { type Expected, simulateInSlices, toExpectedWithHash } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
@@ -41,7 +41,7 @@ export async function expectedOf(
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
   const shared = liveDumps.get(key)?.deref();
   if (shared !== undefined) {
-    warm(key, shared);
+    markRecentlyUsed(key, shared);
     return { expected: shared, origin: "cached" };
   }
 
@@ -50,9 +50,9 @@ export async function expectedOf(
   if (dump.length > LIMITS.cached_dump_bytes) {
     // No other request shares this dump, so free it after the response.
     runContext.onEnd(() => release(dump));
-    return { expected: sealed(scenario, dump, sha256), origin: "computed" };
+    return { expected: toExpectedWithHash(scenario, dump, sha256), origin: "computed" };
   }
-  const expected = hold(key, sealed(scenario, dump, sha256));
+  const expected = cacheDump(key, toExpectedWithHash(scenario, dump, sha256));
   return { expected, origin: "computed" };
 }
 
@@ -72,18 +72,18 @@ async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promis
 }
 
 /** Caches a dump. If another request has computed it first, returns that copy, so that both share its diagnosis results. */
-function hold(key: string, made: Expected): Expected {
+function cacheDump(key: string, made: Expected): Expected {
   const expected = liveDumps.get(key)?.deref() ?? made;
   if (liveDumps.size >= HELD_ENTRIES) {
     for (const [other, reference] of liveDumps)
       if (reference.deref() === undefined) liveDumps.delete(other);
   }
   liveDumps.set(key, new WeakRef(expected));
-  warm(key, expected);
+  markRecentlyUsed(key, expected);
   return expected;
 }
 
-function warm(key: string, expected: Expected): void {
+function markRecentlyUsed(key: string, expected: Expected): void {
   const bytes = expected.dump.byteLength + ENTRY_BYTES;
   if (bytes <= LARGEST_HOT) recentDumps.use(key, expected, bytes);
 }

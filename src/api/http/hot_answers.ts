@@ -129,7 +129,7 @@ function keyOf({ method, url, headers }: Request): string {
 const byRegistry = new WeakMap<object, HotAnswers>();
 
 /** The response cache of the app with this lab registry. */
-export function hotAnswersOf(labs: object): HotAnswers {
+export function responseCacheOf(labs: object): HotAnswers {
   const known = byRegistry.get(labs) ?? new HotAnswers();
   byRegistry.set(labs, known);
   return known;

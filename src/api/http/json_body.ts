@@ -18,7 +18,7 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
       { pointer: "", detail: `the body is not JSON; expected ${expected}` },
     ]);
   }
-  const unclear = unclearMembers(text, expected);
+  const unclear = findAmbiguousMembers(text, expected);
   if (unclear.length > 0) throw new Problem("invalid-body", unclear);
   const issues: ValidationIssue[] = [];
   const read = shape(json, [], issues);
@@ -27,7 +27,7 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
     "invalid-body",
     issues.map((issue) => ({
       pointer: pointerTo(issue.path),
-      detail: `${whatIsWrong(json, issue)}; expected ${expected}`,
+      detail: `${describeIssue(json, issue)}; expected ${expected}`,
     })),
   );
 }
@@ -56,7 +56,7 @@ interface Level {
  * Finds members that JSON.parse hides. If a name occurs twice, it keeps the last value, but we can't know which one was meant.
  * `__proto__` would vanish without an error. Also rejects too many levels.
  */
-function unclearMembers(text: string, expected: string): ProblemItem[] {
+function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
   const problems: ProblemItem[] = [];
   const open: Level[] = [];
   const refuse = (what: string): void => {
@@ -94,7 +94,7 @@ function unclearMembers(text: string, expected: string): ProblemItem[] {
   return problems;
 }
 
-function whatIsWrong(json: unknown, { path, what }: ValidationIssue): string {
+function describeIssue(json: unknown, { path, what }: ValidationIssue): string {
   const name = nameOf(path);
   if (what !== null && "unknown" in what) {
     const keys = what.unknown.map((key) => JSON.stringify(key.slice(0, SHOWN_NAME)));

@@ -22,7 +22,7 @@ export type BodyShape<T> = (value: unknown, path: Path, issues: ValidationIssue[
 /** Accepts every value. */
 export const anything: BodyShape<unknown> = (value) => value;
 
-function holds<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
+function fromPredicate<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
   return (value, path, issues) => {
     if (!isValid(value)) issues.push({ path, what: null });
     return value as T;
@@ -30,16 +30,16 @@ function holds<T>(isValid: (value: unknown) => boolean): BodyShape<T> {
 }
 
 export function text(pattern = /^/): BodyShape<string> {
-  return holds((value) => typeof value === "string" && pattern.test(value));
+  return fromPredicate((value) => typeof value === "string" && pattern.test(value));
 }
 
 /** Accepts a safe integer of at least `min`. */
 export function integer(min = Number.MIN_SAFE_INTEGER): BodyShape<number> {
-  return holds((value) => Number.isSafeInteger(value) && (value as number) >= min);
+  return fromPredicate((value) => Number.isSafeInteger(value) && (value as number) >= min);
 }
 
 export function choiceOf<const T extends string | null>(...values: readonly T[]): BodyShape<T> {
-  return holds((value) => (values as readonly unknown[]).includes(value));
+  return fromPredicate((value) => (values as readonly unknown[]).includes(value));
 }
 
 export function either<A, B>(one: BodyShape<A>, other: BodyShape<B>): BodyShape<A | B> {

@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import { CLIENT_GONE, Problem } from "../../base/errors.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
-import { isRead, setCorsHeaders } from "./cors.ts";
+import { isGetOrHead, setCorsHeaders } from "./cors.ts";
 import { API_HEADERS, DRAWING_HEADERS, PAGE_HEADERS, setHeaders } from "./headers.ts";
 import { requireUrl } from "./origin.ts";
 import { PAGE_FILES } from "./page.ts";
@@ -12,7 +12,7 @@ import { problemResponse } from "./respond.ts";
 /** Middleware as plain functions, because Hono's `app.use` would take longer than building a small response. */
 
 /** Wraps a handler: checks the URL first, and adds the common headers to the response. */
-export function complete(handle: (c: Context) => Response | Promise<Response>) {
+export function withMiddleware(handle: (c: Context) => Response | Promise<Response>) {
   return async (c: Context): Promise<Response> => {
     requireUrl(c.req.url);
     return withHeaders(c, await handle(c));
@@ -23,7 +23,7 @@ export function complete(handle: (c: Context) => Response | Promise<Response>) {
 export function withHeaders(c: Context, response: Response): Response {
   setHeaders(response, headersOf(c.req.path));
   // Without this header, Cloudflare would cache the response for two hours, across all host names.
-  if (isRead(c) && !response.headers.has("Cache-Control")) {
+  if (isGetOrHead(c) && !response.headers.has("Cache-Control")) {
     response.headers.set("Cache-Control", "no-store");
   }
   setCorsHeaders(c, response);
@@ -36,7 +36,7 @@ function headersOf(path: string) {
   return path.endsWith(".svg") ? DRAWING_HEADERS : API_HEADERS;
 }
 
-export function failed(error: Error, c: Context): Response {
+export function errorResponse(error: Error, c: Context): Response {
   if (error instanceof Problem) return withHeaders(c, problemResponse(error));
   // A client disconnect isn't a server error, so don't log it.
   if (c.req.raw.signal.aborted) return new Response(null, { status: CLIENT_GONE });
@@ -48,7 +48,7 @@ export function failed(error: Error, c: Context): Response {
 }
 
 /** Wraps a handler to log each request, if logging is enabled. */
-export function logged(
+export function withLogging(
   operation: string,
   registry: Registry,
   handle: (c: Context) => Promise<Response>,
@@ -64,7 +64,7 @@ export function logged(
       return response;
     } catch (error) {
       const code = error instanceof Problem ? error.code : "internal-error";
-      const response = failed(error as Error, c);
+      const response = errorResponse(error as Error, c);
       logRequest(c, { operation, lab, status: response.status, code }, response.headers);
       return response;
     }

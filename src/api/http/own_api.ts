@@ -24,7 +24,7 @@ export function apiOf(registry: Registry): Api {
 export const VERSION_02 = "/0.2";
 
 /** Forwards a request under {@link VERSION_02} to the API, and converts a JSON response to that version's format. */
-export async function answerAsVersion02(
+export async function respondAsVersion02(
   request: Request,
   env: unknown,
   api: Api,

@@ -15,7 +15,7 @@ export function specificationFile(path: string): string {
 }
 
 /** Whether this server has the web UI's assets. */
-export function hasPage(c: Context): boolean {
+export function hasWebUi(c: Context): boolean {
   return bindingsOf(c).ASSETS !== undefined;
 }
 

@@ -1,5 +1,5 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
-import { choice, type ParameterType, unacceptable } from "../../labs/parts/parameter_types.ts";
+import { choice, invalidParameter, type ParameterType } from "../../labs/parts/parameter_types.ts";
 import type { Offers } from "./negotiate.ts";
 
 /** Query parameters that an endpoint declares in addition to the lab's. */
@@ -50,7 +50,7 @@ export function readQuery<D extends QueryDeclaration>(
   declaration: D,
   others: readonly string[],
 ): Query<D> {
-  const given = namedTexts(url);
+  const given = valuesByName(url);
   const problems: ProblemItem[] = [];
   const values: Record<string, unknown> = {};
   const rest = new Map<string, string>();
@@ -85,7 +85,7 @@ export function readQuery<D extends QueryDeclaration>(
     } else {
       const { type } = declaration[declared] as QueryParameter;
       const value = type.parse(text);
-      if (value === null) problems.push(unacceptable(name, text, type.expected));
+      if (value === null) problems.push(invalidParameter(name, text, type.expected));
       else values[declared] = value;
     }
   }
@@ -97,7 +97,7 @@ export function readQuery<D extends QueryDeclaration>(
 const PLAIN_QUERY = /^[^?#]*\?([A-Za-z0-9_.,:;~*&=-]*)$/;
 
 /** All values of each parameter, in order. */
-function namedTexts(url: string): Map<string, string[]> {
+function valuesByName(url: string): Map<string, string[]> {
   const given = new Map<string, string[]>();
   const plain = PLAIN_QUERY.exec(url)?.[1];
   const pairs = plain === undefined ? new URL(url).searchParams : plainPairs(plain);

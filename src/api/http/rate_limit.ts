@@ -7,11 +7,11 @@ import { bindingsOf } from "./bindings.ts";
  * Throws `too-many-requests` if the client's IP address is over the rate limit, if one is configured. Cloudflare counts
  * approximately, and separately in each location (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
  */
-export async function admit(c: Context): Promise<void> {
+export async function enforceRateLimit(c: Context): Promise<void> {
   const limit = bindingsOf(c).RATE_LIMIT;
   const address = c.req.header("CF-Connecting-IP");
   if (limit === undefined || address === undefined) return;
-  const { success } = await limit.limit({ key: clientOf(address) });
+  const { success } = await limit.limit({ key: rateLimitKey(address) });
   if (success) return;
   throw new Problem(
     "too-many-requests",
@@ -25,7 +25,7 @@ export async function admit(c: Context): Promise<void> {
 }
 
 /** The key for an address. An IPv6 client has a whole /64 network, so that is the key. */
-export function clientOf(address: string): string {
+export function rateLimitKey(address: string): string {
   if (!address.includes(":")) return address;
   const [head = "", tail] = address.toLowerCase().split("::", 2);
   const groups = head === "" ? [] : head.split(":");

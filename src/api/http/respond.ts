@@ -31,7 +31,7 @@ export function textResponse(
 const ENCODER = new TextEncoder();
 
 /** Generates the whole text, pausing between chunks, then streams it. Buffers bytes, which take less memory than strings. */
-export async function textInChunks(
+export async function streamText(
   chunks: Iterable<string>,
   runContext: RequestRunContext,
 ): Promise<ReadableStream<Uint8Array>> {
@@ -46,7 +46,7 @@ export async function textInChunks(
   }
   if (text !== "") buffered.push(ENCODER.encode(text));
   const size = buffered.reduce((sum, { length }) => sum + length, 0);
-  return streamed(() => buffered.shift() ?? null, size, runContext);
+  return createStream(() => buffered.shift() ?? null, size, runContext);
 }
 
 /** For responses that depend on the request body. */
@@ -76,7 +76,7 @@ export function jsonOrText(
 export const LARGE_BODY = 1024 * 1024;
 
 /** A large body, sent in chunks. The bytes must stay in memory until the last chunk is sent. */
-export function inChunks(
+export function streamBytes(
   bytes: Uint8Array,
   runContext: RequestRunContext,
 ): ReadableStream<Uint8Array> {
@@ -86,11 +86,11 @@ export function inChunks(
     offset += CHUNK_BYTES;
     return bytes.slice(offset - CHUNK_BYTES, offset);
   };
-  return streamed(next, bytes.length, runContext);
+  return createStream(next, bytes.length, runContext);
 }
 
 /** Sends `size` bytes in chunks; `next` returns null after the last. The request keeps its memory while a large body is sent. */
-function streamed(
+function createStream(
   next: () => Uint8Array | null,
   size: number,
   runContext: RequestRunContext,

@@ -15,7 +15,7 @@ const FIRST_BYTES = 16 * 1024;
  * Reads a whole body into memory, waiting for capacity if needed. The buffer is freed when the request ends. `remedy` is the advice
  * for a body that is too large. Throws like {@link readBody}.
  */
-export async function readWhole(
+export async function readWholeBody(
   request: Request,
   max: number,
   runContext: RequestRunContext,
@@ -54,7 +54,7 @@ export async function readText(
   max: number,
   runContext: RequestRunContext,
 ): Promise<GivenText> {
-  const given = new GivenText(await readWhole(request, max, runContext));
+  const given = new GivenText(await readWholeBody(request, max, runContext));
   if (given.isUnicode) return given;
   throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
 }

@@ -30,7 +30,7 @@ const TYPES = {
 
 /** Throws an ArgumentError that names the first value that doesn't fit. `path` is the name of the value; empty for all arguments. */
 export function checkArgument(schema: ArgumentSchema, value: unknown, path = ""): void {
-  const expected = missedBy(schema, value);
+  const expected = violatedConstraint(schema, value);
   if (expected !== null) {
     throw new ArgumentError(
       `${path} is ${shorten(JSON.stringify(value), 80)}; expected ${expected}`,
@@ -55,12 +55,12 @@ export function checkArgument(schema: ArgumentSchema, value: unknown, path = "")
 }
 
 /** Describes the first constraint that the value violates; null if it is valid. Doesn't check nested values. */
-function missedBy(schema: ArgumentSchema, value: unknown): string | null {
+function violatedConstraint(schema: ArgumentSchema, value: unknown): string | null {
   const { type, anyOf, enum: choices, pattern, minimum } = schema;
   if (type !== undefined && !TYPES[type](value)) return `the type ${type}`;
   if (choices?.includes(value as string) === false) return `one of ${choices.join(", ")}`;
   if (pattern !== undefined && !new RegExp(pattern).test(`${value}`)) return `the form ${pattern}`;
   if (minimum !== undefined && Number(value) < minimum) return `at least ${minimum}`;
-  const missed = anyOf?.map((one) => missedBy(one, value));
+  const missed = anyOf?.map((one) => violatedConstraint(one, value));
   return missed === undefined || missed.includes(null) ? null : missed.join(" or ");
 }

@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from "../../labs/version.ts";
 import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type Ask, type Tool, toolsOf } from "./tools.ts";
 import {
-  answerBody,
+  handleRpcBody,
   LEGACY,
   META,
   MODERN,
@@ -35,13 +35,13 @@ const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
 type Content = { content: { type: "text"; text: string }[]; isError?: true };
 
 /** Answers a request. Its body has been read already and is passed as `body`. */
-export function answerMcp(
+export function handleMcp(
   { headers }: Request,
   body: RpcBody,
   labs: readonly string[],
   callApi: AskApi,
 ): Promise<Response> {
-  return answerBody(headers, body, async (request) => {
+  return handleRpcBody(headers, body, async (request) => {
     const result = await resultOf(request, toolsOf(labs), callApi);
     if (!request.isModern) return result;
     return { ...result, resultType: "complete", _meta: { [`${META}serverInfo`]: SERVER } };
@@ -62,7 +62,7 @@ async function resultOf(
   if (method === "tools/call") {
     const { name, arguments: given = {} } = params;
     const tool = tools.find((one) => one.name === name);
-    if (tool !== undefined && isObject(given)) return answered(tool, given, callApi);
+    if (tool !== undefined && isObject(given)) return callTool(tool, given, callApi);
     const names = tools.map((one) => one.name).join(", ");
     throw new RpcError("params", `expected a name, one of ${names}, and arguments as an object`);
   }
@@ -81,7 +81,7 @@ async function resultOf(
   throw new RpcError("method", "Method not found");
 }
 
-async function answered(tool: Tool, given: Arguments, callApi: AskApi): Promise<Content> {
+async function callTool(tool: Tool, given: Arguments, callApi: AskApi): Promise<Content> {
   try {
     checkArgument(tool.input, given);
     const response = await callApi(tool.toRequest(given));

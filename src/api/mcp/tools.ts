@@ -106,7 +106,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["lab"],
       ),
-      toRequest: verifying,
+      toRequest: verifyRequest,
     },
     {
       name: "diff",
@@ -122,7 +122,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         },
         ["expected_base64", "actual_base64"],
       ),
-      toRequest: comparing,
+      toRequest: diffRequest,
     },
     {
       name: "explain",
@@ -222,7 +222,7 @@ function textsOf(parameters: unknown): [string, string][] {
 
 const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests", "events"];
 
-function verifying(given: Arguments): Ask {
+function verifyRequest(given: Arguments): Ask {
   const sent = SUBMISSIONS.filter((name) => given[name] !== undefined);
   const [name] = sent;
   if (name === undefined || sent.length > 1) {
@@ -264,7 +264,7 @@ function argumentOf(option: CompareOption): ArgumentSchema {
   }
 }
 
-function comparing(given: Arguments): Ask {
+function diffRequest(given: Arguments): Ask {
   const body = new FormData();
   for (const name of ["expected", "actual"]) {
     const argument = `${name}_base64`;

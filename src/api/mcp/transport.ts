@@ -58,7 +58,7 @@ interface RpcResponse {
 }
 
 /** Answers the requests in a body, one after another. If a message of a batch is invalid, none is answered. */
-export async function answerBody(
+export async function handleRpcBody(
   headers: Headers,
   body: RpcBody,
   resultOf: ResultOf,
@@ -68,15 +68,15 @@ export async function answerBody(
     requests = requestsOf(headers, body);
   } catch (error) {
     const id = !Array.isArray(body) && isId(body["id"]) ? body["id"] : null;
-    return asJson(refusal(error, id));
+    return asJson(rpcErrorResponse(error, id));
   }
   const [first] = requests;
   if (first === undefined) return new Response(null, { status: 202 });
-  if (first.isModern) return asJson(await answerOf(first, resultOf));
+  if (first.isModern) return asJson(await handleRpcRequest(first, resultOf));
   // Legacy revisions get the response to a valid request as a server-sent event, even if it is an error.
   let events = "";
   for (const request of requests) {
-    const { message } = await answerOf(request, resultOf);
+    const { message } = await handleRpcRequest(request, resultOf);
     events += `event: message\ndata: ${JSON.stringify(message)}\n\n`;
   }
   return new Response(events, {
@@ -84,17 +84,17 @@ export async function answerBody(
   });
 }
 
-async function answerOf(request: RpcRequest, resultOf: ResultOf): Promise<RpcResponse> {
+async function handleRpcRequest(request: RpcRequest, resultOf: ResultOf): Promise<RpcResponse> {
   const { id } = request;
   try {
     return { message: { result: await resultOf(request), jsonrpc: "2.0", id }, status: 200 };
   } catch (error) {
-    return refusal(error, id);
+    return rpcErrorResponse(error, id);
   }
 }
 
 /** Converts an RpcError to a response. Rethrows any other error. */
-function refusal(error: unknown, id: RpcRequest["id"] | null): RpcResponse {
+function rpcErrorResponse(error: unknown, id: RpcRequest["id"] | null): RpcResponse {
   if (!(error instanceof RpcError)) throw error;
   const [code, status] = ERRORS[error.kind];
   const { message, data } = error;

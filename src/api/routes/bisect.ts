@@ -2,14 +2,14 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { GivenText } from "../../base/text/given_text.ts";
-import { hashLine, isDigestsHeading } from "../../diagnose/digests/digest_line.ts";
+import { isDigestsHeading, parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { choice, withArticle } from "../../labs/parts/parameter_types.ts";
 import {
   bisectAnswerSchema,
   bisectRequestSchema,
-  renderBisectAnswer,
+  renderBisectResponse,
 } from "../../report/runs/bisect_answer.ts";
 import { parseJson } from "../http/json_body.ts";
 import { choiceOf, integer, listOf, membersOf, text as textOf } from "../http/json_shape.ts";
@@ -18,9 +18,9 @@ import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { BODY_HEADERS, DETAILS, formatOf, json, plain } from "./declarations.ts";
+import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { refused } from "./range.ts";
+import { invalidParameter } from "./range.ts";
 
 /** Locates a member of the i-th state in the body, for a Problem about it. */
 type StatePointer = (index: number, member: "step" | "sha256") => Omit<ProblemItem, "detail">;
@@ -65,7 +65,7 @@ function knownLines(given: GivenText): KnownLine[] {
   const known: KnownLine[] = [];
   const problems: ProblemItem[] = [];
   for (const { number, offset, text } of given.lines()) {
-    const line = hashLine(text);
+    const line = parseHashLine(text);
     if (line !== null) {
       known.push({ ...line, offset });
       continue;
@@ -110,7 +110,7 @@ export const bisect = defineEndpoint({
       description:
         "The kind of hashes in a body of lines: dump (default) for hashes of the output of --dump-after, digest for those that --digests prints",
     },
-    format: formatOf(JSON_OR_TEXT),
+    format: formatParameter(JSON_OR_TEXT),
     details: DETAILS,
   },
   takes: "run",
@@ -152,7 +152,7 @@ export const bisect = defineEndpoint({
     const { bisect: bisectStates } = await import("../../front_door/bisect.ts");
     const answer = await bisectStates(scenario, known, of, { runContext, origin });
     return jsonOrText(query.format, answer, () =>
-      renderBisectAnswer(scenario, answer, query.details === true),
+      renderBisectResponse(scenario, answer, query.details === true),
     );
   },
 });
@@ -164,7 +164,10 @@ function readObject(
   kindInQuery: StateKind | undefined,
 ): { known: KnownState[]; of: StateKind } {
   if (kindInQuery !== undefined) {
-    throw refused("of", "of is given in the query; with JSON, expected it as a member of the body");
+    throw invalidParameter(
+      "of",
+      "of is given in the query; with JSON, expected it as a member of the body",
+    );
   }
   const { digests, of } = parseJson(text, bisectRequestShape, EXPECTED);
   const known = knownStates(scenario, digests, (index, member) => ({

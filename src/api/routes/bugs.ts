@@ -5,7 +5,7 @@ import { withOlderIds } from "../../labs/parts/suite.ts";
 import { bugDocument, bugDocumentSchema } from "../../report/diagnosis/bug_document.ts";
 import { DOCUMENT_CACHE } from "../http/conditional.ts";
 import { jsonResponse } from "../http/respond.ts";
-import { find, json } from "./declarations.ts";
+import { findOrThrow, json } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const bugSchema = bugDocumentSchema.extend({ href: z.string() }).meta({ id: "Bug" });
@@ -14,7 +14,7 @@ const bugsSchema = z
   .strictObject({ lab: z.string(), bugs: z.array(bugSchema) })
   .meta({ id: "BugList" });
 
-function linked(lab: Lab, bug: Bug): z.infer<typeof bugSchema> {
+function bugWithHref(lab: Lab, bug: Bug): z.infer<typeof bugSchema> {
   return {
     ...bugDocument(withOlderIds(lab.suites), bug),
     href: `/v1/labs/${lab.id}/bugs/${bug.id}`,
@@ -32,7 +32,7 @@ export const listBugs = defineEndpoint({
   responses: { 200: { description: "The bugs", content: json(bugsSchema) } },
   async handle({ lab }) {
     const { catalogueOf } = await import("../../diagnose/transports.ts");
-    const bugs = catalogueOf(lab).map((bug) => linked(lab, bug));
+    const bugs = catalogueOf(lab).map((bug) => bugWithHref(lab, bug));
     return jsonResponse({ lab: lab.id, bugs }, 200, DOCUMENT_CACHE);
   },
 });
@@ -50,7 +50,7 @@ export const getBug = defineEndpoint({
     const { catalogueOf } = await import("../../diagnose/transports.ts");
     const id = c.req.param("bug") ?? "";
     const known = `one of those in /v1/labs/${lab.id}/bugs`;
-    const bug = find(catalogueOf(lab), id, "bug", `${lab.id} has no known bug`, known);
-    return jsonResponse(linked(lab, bug), 200, DOCUMENT_CACHE);
+    const bug = findOrThrow(catalogueOf(lab), id, "bug", `${lab.id} has no known bug`, known);
+    return jsonResponse(bugWithHref(lab, bug), 200, DOCUMENT_CACHE);
   },
 });

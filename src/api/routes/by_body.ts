@@ -25,7 +25,7 @@ const CONTENT = {
  * The POST variant of a GET endpoint. It takes the scenario as the body, because some are too long for a URL. The endpoint's own
  * parameters stay in the query.
  */
-export function byBody(endpoint: Endpoint): Endpoint {
+export function postVariantOf(endpoint: Endpoint): Endpoint {
   const { path, operationId, summary, query, responses, isForAnyLab } = endpoint;
   const doc: EndpointDoc = {
     method: "POST",
@@ -44,7 +44,7 @@ export function byBody(endpoint: Endpoint): Endpoint {
     },
     headers: { "Content-Encoding": "gzip, if the body is compressed" },
     // `responses` is undefined in the built Worker: build_worker.ts strips properties that only document an endpoint.
-    responses: responses === undefined ? {} : { 200: withoutTag(responses[200] as ResponseDoc) },
+    responses: responses === undefined ? {} : { 200: withoutEtag(responses[200] as ResponseDoc) },
   };
   return {
     ...doc,
@@ -52,17 +52,17 @@ export function byBody(endpoint: Endpoint): Endpoint {
       endpoint.respond(c, registry, async (runContext) => {
         const bodyType = requireMediaType(c.req.header("Content-Type"), CONTENT);
         const { text } = await readText(c.req.raw, LIMITS.scenario_body_bytes, runContext);
-        return bodyType === JSON_TYPE ? ofJson(text) : new URLSearchParams(text.trim());
+        return bodyType === JSON_TYPE ? parseJsonScenario(text) : new URLSearchParams(text.trim());
       }),
   };
 }
 
-function withoutTag({ headers = {}, ...response }: ResponseDoc): ResponseDoc {
+function withoutEtag({ headers = {}, ...response }: ResponseDoc): ResponseDoc {
   const { ETag: _, ...others } = headers;
   return { ...response, headers: others };
 }
 
-function ofJson(text: string): URLSearchParams {
+function parseJsonScenario(text: string): URLSearchParams {
   const object = parseJson(text, scenarioShape, EXPECTED);
   if (Object.keys(object).length === 0) {
     throw new Problem("invalid-body", [

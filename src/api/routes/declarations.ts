@@ -15,7 +15,7 @@ export const BODY_HEADERS = {
 };
 
 /** The query parameter that chooses one of `offers`. */
-export function formatOf<Name extends string>(offers: Offers<Name>, what = "answer") {
+export function formatParameter<Name extends string>(offers: Offers<Name>, what = "answer") {
   return {
     type: choice(...offers.map(({ name }) => name)),
     description: `The ${what}'s format; overrides Accept`,
@@ -74,7 +74,7 @@ export function json(schema: z.ZodType, ...others: readonly string[]): Record<st
 }
 
 /** Documents the 200 and 304 responses of an endpoint with ETags. */
-export function revalidated(description: string, content: Record<string, Content>) {
+export function cacheableResponses(description: string, content: Record<string, Content>) {
   return { 200: { description, content, headers: ETAG }, 304: NOT_MODIFIED };
 }
 
@@ -82,7 +82,7 @@ export function revalidated(description: string, content: Record<string, Content
  * Finds the element with the id that the path's `parameter` gives. Throws `not-found` if there is none: `lacking` begins the
  * message, for example `zab has no suite`, and `known` ends it with the valid ids or where to find them.
  */
-export function find<T extends { readonly id: string }>(
+export function findOrThrow<T extends { readonly id: string }>(
   all: readonly T[],
   id: string,
   parameter: string,

@@ -26,7 +26,7 @@ export const diff = defineEndpoint({
   async handle({ c, registry, query, runContext }) {
     const origin = originOf(c.req.url);
     // Few requests need this code. It includes the layout language.
-    const { reportOnTwo } = await import("./diff_report.ts");
+    const { compareUploads: reportOnTwo } = await import("./diff_report.ts");
     const { report, isDetailed } = await reportOnTwo(c.req.raw, registry, origin, runContext);
     const name = `${report.lab}/diff`;
     return reportResponse(report, query, [name, report.reproduce.program], isDetailed);

@@ -14,7 +14,7 @@ import type { RequestRunContext } from "../http/request_run_context.ts";
 const HELD_BY_A_BYTE = 16;
 
 /** Compares the two dumps of a request. Throws a Problem that names the part that can't be used. */
-export async function reportOnTwo(
+export async function compareUploads(
   request: Request,
   registry: Registry,
   origin: string,

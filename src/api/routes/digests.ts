@@ -7,13 +7,13 @@ import { SWITCH } from "../http/query.ts";
 import { jsonOrText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
+  cacheableResponses,
   DETAILS,
   FAIL,
-  formatOf,
+  formatParameter,
   json,
   plain,
   REVALIDATION,
-  revalidated,
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -41,12 +41,12 @@ export const getDigests = defineEndpoint({
     from: FROM,
     until: UNTIL,
     stride: STRIDE,
-    format: formatOf(TEXT_OR_NDJSON),
+    format: formatParameter(TEXT_OR_NDJSON),
   },
   takes: "run",
   isForAnyLab: true,
   headers: REVALIDATION,
-  responses: revalidated("The digests", {
+  responses: cacheableResponses("The digests", {
     "text/plain": {
       example: "0 9f92230dd14d4df4d93c508b64a078ebe277d8df3f033d3b6f4f665d1ac61044\n",
     },
@@ -85,7 +85,7 @@ export const verifyDigests = defineEndpoint({
     from: FROM,
     until: UNTIL,
     stride: STRIDE,
-    format: formatOf(JSON_OR_TEXT, "report"),
+    format: formatParameter(JSON_OR_TEXT, "report"),
     diagnosis: {
       type: SWITCH,
       description: "With 0, the answer comes sooner but names no cause",

@@ -11,7 +11,7 @@ import {
   subjectFields,
   versionsSchema,
 } from "../../report/schema.ts";
-import { find } from "./declarations.ts";
+import { findOrThrow } from "./declarations.ts";
 
 /** The JSON documents that describe labs, suites and scenarios, with their schemas. */
 
@@ -211,7 +211,7 @@ export async function suiteSummary(lab: Lab, suite: Suite): Promise<SuiteDocumen
 
 /** Finds a suite by its id or an older one. Throws a Problem that names the valid ids. */
 export function findSuite({ id: lab, suites }: Lab, id: string): Suite {
-  return suiteById(suites, id) ?? find(suites, id, "suite", `${lab} has no suite`);
+  return suiteById(suites, id) ?? findOrThrow(suites, id, "suite", `${lab} has no suite`);
 }
 
 /** The rows of a lab's layout table. */

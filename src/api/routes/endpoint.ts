@@ -101,7 +101,7 @@ export function defineEndpoint<
         await runContext.waitForFirstTurn();
         const lab = doc.takes === "nothing" ? null : await offeredLab(c, registry, runContext);
         if (!isForAnyLab && lab?.simulation === null) throw needsSimulation(lab, doc);
-        const { run, ...given } = await read(c, lab, doc, runContext, readScenario);
+        const { run, ...given } = await parseRequest(c, lab, doc, runContext, readScenario);
         const subject = isForAnyLab
           ? { lab, scenario: run }
           : { lab: lab?.simulation ?? null, scenario: run?.simulation ?? null };
@@ -145,7 +145,7 @@ function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Prob
 }
 
 /** Parses the scenario, query and media types. Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
-async function read(
+async function parseRequest(
   c: Context,
   lab: OfferedLab | null,
   { takes, query: declaration, requestBody }: EndpointDoc,

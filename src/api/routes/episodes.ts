@@ -2,14 +2,14 @@ import { LIMITS } from "../../base/limits.ts";
 import { runInSlices } from "../../base/run_context.ts";
 import { narrate } from "../../labs/trace/episodes.ts";
 import {
-  episodesAnswer,
   episodesAsText,
+  episodesResponse,
   episodesSchema,
 } from "../../report/runs/episodes_answer.ts";
-import { conditional } from "../http/conditional.ts";
+import { conditionalResponse } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { jsonResponse, textResponse } from "../http/respond.ts";
-import { formatOf, json, REVALIDATION, revalidated } from "./declarations.ts";
+import { cacheableResponses, formatParameter, json, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 export const getEpisodes = defineEndpoint({
@@ -19,17 +19,17 @@ export const getEpisodes = defineEndpoint({
   summary: "A right run in sentences: elections, leaders, cut links",
   description: `What happens in the run, in the lab's own words. Lists at most ${LIMITS.listed_episodes} episodes and counts all.`,
   query: {
-    format: formatOf(JSON_OR_TEXT),
+    format: formatParameter(JSON_OR_TEXT),
   },
   takes: "run",
   headers: REVALIDATION,
-  responses: revalidated("The episodes", json(episodesSchema, "text/plain")),
+  responses: cacheableResponses("The episodes", json(episodesSchema, "text/plain")),
   async handle({ c, lab, scenario, query: { format }, runContext }) {
-    return conditional(c, lab, ["episodes", format, scenario.query], async (versions) => {
+    return conditionalResponse(c, lab, ["episodes", format, scenario.query], async (versions) => {
       const episodes = await runInSlices(narrate(scenario), runContext);
       return format === "text"
         ? textResponse(episodesAsText(lab, episodes))
-        : jsonResponse(episodesAnswer(scenario, episodes, versions));
+        : jsonResponse(episodesResponse(scenario, episodes, versions));
     });
   },
 });

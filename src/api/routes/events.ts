@@ -1,22 +1,22 @@
 import { LIMITS } from "../../base/limits.ts";
-import { listedEvents } from "../../diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { eventsReportSchema, renderEventsReport } from "../../report/runs/events_report.ts";
 import { eventLineSchema } from "../../report/runs/events_schema.ts";
 import { planBody, readBody } from "../http/body.ts";
-import { conditional } from "../http/conditional.ts";
+import { conditionalResponse } from "../http/conditional.ts";
 import { FORM_TYPE } from "../http/media_type.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
-import { jsonOrText, textInChunks, textResponse, verdictStatus } from "../http/respond.ts";
+import { jsonOrText, streamText, textResponse, verdictStatus } from "../http/respond.ts";
 import {
   BODY_HEADERS,
+  cacheableResponses,
   DETAILS,
   FAIL,
-  formatOf,
+  formatParameter,
   json,
   plain,
   REVALIDATION,
-  revalidated,
   verdictResponses,
 } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -31,18 +31,18 @@ export const getEvents = defineEndpoint({
   query: { from: FROM, until: UNTIL },
   takes: "run",
   headers: REVALIDATION,
-  responses: revalidated("The events. The schema describes one line", {
+  responses: cacheableResponses("The events. The schema describes one line", {
     "application/x-ndjson": { schema: eventLineSchema },
   }),
   async handle({ c, lab, scenario, query, runContext }) {
     const range = rangeOf(scenario, query);
-    return conditional(c, lab, ["events", scenario.query, range], async () => {
+    return conditionalResponse(c, lab, ["events", scenario.query, range], async () => {
       await runContext.begin();
       // Make all lines before sending the first, so that an exceeded limit can still be an error.
       const limits = { max: LIMITS.event_lines, maxInStep: LIMITS.step_events };
-      const lines = listedEvents(scenario, range, limits);
+      const lines = streamEventLog(scenario, range, limits);
       const type = { "Content-Type": "application/x-ndjson" };
-      return textResponse(await textInChunks(lines, runContext), 200, type);
+      return textResponse(await streamText(lines, runContext), 200, type);
     });
   },
 });
@@ -59,7 +59,7 @@ export const verifyEvents = defineEndpoint({
   query: {
     from: FROM,
     until: UNTIL,
-    format: formatOf(JSON_OR_TEXT, "report"),
+    format: formatParameter(JSON_OR_TEXT, "report"),
     fail: FAIL,
     details: DETAILS,
   },

@@ -5,9 +5,9 @@ import type { RightDump } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import { reprDigest } from "../http/digest.ts";
-import { hotAnswersOf } from "../http/hot_answers.ts";
+import { responseCacheOf } from "../http/hot_answers.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { inChunks, jsonResponse, LARGE_BODY, textResponse } from "../http/respond.ts";
+import { jsonResponse, LARGE_BODY, streamBytes, textResponse } from "../http/respond.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
 import { type AboutCase, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -59,7 +59,7 @@ export const getExpected = defineEndpoint({
     const { scenario, query, runContext } = call;
     const format = OTHER_NAMES[query.format] ?? (query.format as Format);
     const metadata = await scenario.metadata();
-    return answer(call, format, (expected) =>
+    return respondWithDump(call, format, (expected) =>
       expectedResponse(format, metadata, expected, runContext),
     );
   },
@@ -93,7 +93,7 @@ export const getAnnotated = defineEndpoint({
       const detail = `${call.lab.id} has no layout.ksy, which names the fields`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
-    return answer(call, "annotated", ({ dump }) => {
+    return respondWithDump(call, "annotated", ({ dump }) => {
       const max = LIMITS.annotated_dump_bytes;
       if (dump.length > max) {
         throw new WorkLimitError("bytes of annotated dump", max, `a dump of ${dump.length} bytes`);
@@ -107,7 +107,7 @@ export const getAnnotated = defineEndpoint({
 const HOT_DUMP_BYTES = 16 * 1024;
 
 /** Responds with the expected dump as formatted by `render`, and adds the provenance and caching headers. */
-function answer(
+function respondWithDump(
   { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
   variant: string,
   render: (expected: RightDump) => Response,
@@ -122,7 +122,7 @@ function answer(
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
     const isCacheable = origin === "cached" && expected.dump.length <= HOT_DUMP_BYTES;
-    if (isCacheable && c.req.method !== "POST") hotAnswersOf(registry).markCacheable(response);
+    if (isCacheable && c.req.method !== "POST") responseCacheOf(registry).markCacheable(response);
     return response;
   });
 }
@@ -140,7 +140,7 @@ function expectedResponse(
   }
   const { lab, scenario, after } = metadata;
   const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
-  const body = dump.length > LARGE_BODY ? inChunks(dump, runContext) : dump;
+  const body = dump.length > LARGE_BODY ? streamBytes(dump, runContext) : dump;
   return new Response(body as BodyInit, {
     headers: {
       "Content-Type": "application/octet-stream",

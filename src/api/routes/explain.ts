@@ -18,7 +18,7 @@ import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
 import { jsonOrText, NOT_STORED, textResponse } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { BODY_HEADERS, DETAILS, formatOf, json, plain } from "./declarations.ts";
+import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
 const EXPECTED =
@@ -64,7 +64,7 @@ export const explainProgram = defineEndpoint({
     "Send all hashes that one program printed; start with none. The answer names the scenarios to run next, or what it found: " +
     "where the program goes wrong first, the rules involved, and the known bugs or mutations that explain all hashes. " +
     "Nothing is remembered between requests. `assay explain --endpoint` does all of this for you.",
-  query: { details: DETAILS, format: formatOf(FORMATS) },
+  query: { details: DETAILS, format: formatParameter(FORMATS) },
   takes: "lab",
   requestBody: {
     description: `All observations as JSON: at most ${LIMITS.explain_body_bytes} bytes and ${LIMITS.evidence_cases} scenarios.`,
@@ -91,7 +91,11 @@ export const explainProgram = defineEndpoint({
       bytes: LIMITS.observed_bytes,
     };
     // Imported on demand: these modules are large, and no other endpoint needs them.
-    const [{ explain }, { renderAnswerText }, { renderAnswerMarkdown }] = await Promise.all([
+    const [
+      { explain },
+      { renderResponseText: renderAnswerText },
+      { renderResponseMarkdown: renderAnswerMarkdown },
+    ] = await Promise.all([
       import("../../front_door/explain.ts"),
       import("../../report/explain/explain_text.ts"),
       import("../../report/explain/explain_markdown.ts"),

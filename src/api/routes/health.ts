@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { scenarioOfSuite } from "../../labs/define.ts";
-import { seal, simulate } from "../../labs/expected.ts";
+import { simulate, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
@@ -40,7 +40,7 @@ export const healthz = defineEndpoint({
     const derived = checkedByRegistry.get(registry) ?? [];
     checkedByRegistry.set(registry, derived);
     const next = registry[derived.length];
-    if (next !== undefined) derived.push(await derive(await next.load()));
+    if (next !== undefined) derived.push(await checkLab(await next.load()));
     return jsonResponse({ status: "ok", engine: ENGINE_VERSION, derived }, 200, {
       "Cache-Control": "no-store",
     });
@@ -53,11 +53,11 @@ type Derived = z.infer<typeof healthSchema>["derived"];
 const checkedByRegistry = new WeakMap<Registry, Derived>();
 
 /** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
-async function derive(lab: Lab): Promise<Derived[number]> {
+async function checkLab(lab: Lab): Promise<Derived[number]> {
   const all = lab.suites.flatMap(({ id, scenarios }) => scenarios.map((one) => ({ id, one })));
   const [smallest] = all.toSorted((a, b) => a.one.size_bytes - b.one.size_bytes);
   if (smallest === undefined) throw new Error(`${lab.id} has no scenario`);
   const scenario = scenarioOfSuite(lab, smallest.one);
-  const { sha256 } = await seal(scenario, simulate(scenario));
+  const { sha256 } = await toExpected(scenario, simulate(scenario));
   return { lab: lab.id, suite: smallest.id, scenario: smallest.one.id, sha256 };
 }

@@ -4,7 +4,7 @@ import { type Labs, loadLabs } from "../../labs/lab_entry.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { originOf } from "../http/origin.ts";
-import { hasPage, pageFile } from "../http/page.ts";
+import { hasWebUi, pageFile } from "../http/page.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { textResponse } from "../http/respond.ts";
 import { plain } from "./declarations.ts";
@@ -26,21 +26,21 @@ export const home = defineEndpoint({
   responses: { 200: { description: "The page", content: plain("text/plain", "text/html") } },
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };
-    if (hasPage(c) && negotiate(c.req.header("Accept"), OFFERS) === "html") {
+    if (hasWebUi(c) && negotiate(c.req.header("Accept"), OFFERS) === "html") {
       const page = await pageFile(c, "/index.html", headers);
       if (page !== null) return page;
     }
     // The text contains the request's host name. A cache in front of the Worker would return it for all hosts.
     const own = { ...headers, "Cache-Control": "no-store" };
     return textResponse(
-      firstPage(await loadLabs(registry), await servedLabs(c), originOf(c.req.url)),
+      renderHomeText(await loadLabs(registry), await servedLabs(c), originOf(c.req.url)),
       200,
       own,
     );
   },
 });
 
-function firstPage(labs: Labs, served: readonly ServedLab[], origin: string): string {
+function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string): string {
   const list = [
     ...labs.map(
       ({ id, title, scenarios }) =>

@@ -1,6 +1,6 @@
 import { bisect } from "./bisect.ts";
 import { getBug, listBugs } from "./bugs.ts";
-import { byBody } from "./by_body.ts";
+import { postVariantOf } from "./by_body.ts";
 import { diff } from "./diff.ts";
 import { getDigests, verifyDigests } from "./digests.ts";
 import type { Endpoint } from "./endpoint.ts";
@@ -58,5 +58,5 @@ const DECLARED: readonly Endpoint[] = [
 export const ENDPOINTS: readonly Endpoint[] = DECLARED.flatMap((endpoint) => {
   const { method, takes } = endpoint;
   const takesScenario = takes === "run" || takes === "state";
-  return method === "GET" && takesScenario ? [endpoint, byBody(endpoint)] : [endpoint];
+  return method === "GET" && takesScenario ? [endpoint, postVariantOf(endpoint)] : [endpoint];
 });

@@ -4,7 +4,7 @@ import { parseJson } from "../http/json_body.ts";
 import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
 import { apiOf } from "../http/own_api.ts";
-import { admit } from "../http/rate_limit.ts";
+import { enforceRateLimit } from "../http/rate_limit.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { readText } from "../http/whole_body.ts";
 import { plain } from "./declarations.ts";
@@ -51,13 +51,13 @@ export const mcp = defineEndpoint({
     const { text } = await readText(c.req.raw, LIMITS.mcp_body_bytes, runContext);
     const messages = withExactIntegers(parseJson(text, BODY, EXPECTED), text);
     // Each message counts for the rate limit. The first was counted with the request.
-    if (Array.isArray(messages)) for (const _ of messages.slice(1)) await admit(c);
+    if (Array.isArray(messages)) for (const _ of messages.slice(1)) await enforceRateLimit(c);
     // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
     runContext.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = apiOf(registry);
     // Only agents need this code.
-    const { answerMcp } = await import("../mcp/server.ts");
+    const { handleMcp: answerMcp } = await import("../mcp/server.ts");
     return answerMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
       const method = body === undefined ? "GET" : "POST";
       const headers = type === undefined ? {} : { "Content-Type": type };

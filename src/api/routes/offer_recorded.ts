@@ -13,13 +13,13 @@ import {
 import { MANIFEST } from "../../diagnose/recorded/manifest.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
-  annotating,
   CASES,
-  goldenDigestsOf,
+  createAnnotator,
   goldenFile,
-  goldenOf,
   inputError,
   type RecordedLab,
+  readGoldenDigests,
+  readGoldenDump,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import {
@@ -28,17 +28,17 @@ import {
   recordedVersions,
 } from "../../front_door/check_recorded.ts";
 import { recordedDigestsReport } from "../../front_door/digests_of_recorded.ts";
-import { labIgnoring } from "../../front_door/lab_ignoring.ts";
+import { labSettings } from "../../front_door/lab_ignoring.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../../labs/parts/dumping_line.ts";
 import { recordedDigestsText } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
-import { revalidated } from "../http/conditional.ts";
+import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
-import { readHash, readText, readWhole } from "../http/whole_body.ts";
-import { find } from "./declarations.ts";
+import { readHash, readText, readWholeBody } from "../http/whole_body.ts";
+import { findOrThrow } from "./declarations.ts";
 import type { ScenarioDocument } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
 import {
@@ -51,7 +51,7 @@ import {
 } from "./recorded_documents.ts";
 
 /** The entries of `GET /v1/labs` for recorded labs. If a lab's files are invalid, its summary says so. */
-export function summariesOfRecorded(c: Context, served: readonly ServedLab[]) {
+export function recordedLabSummaries(c: Context, served: readonly ServedLab[]) {
   return Promise.all(
     served.map(async (one) => {
       try {
@@ -65,13 +65,12 @@ export function summariesOfRecorded(c: Context, served: readonly ServedLab[]) {
 }
 
 /** A file of the lab. Other files in its folder stay private. */
-export async function fileOfRecorded(
-  c: Context,
-  served: ServedLab,
-  path: string,
-): Promise<Response> {
+export async function serveLabFile(c: Context, served: ServedLab, path: string): Promise<Response> {
   const { id } = served;
-  const { cases, layout, options, hasInputs } = await usable(id, openServedLab(c, served));
+  const { cases, layout, options, hasInputs } = await withLabFileErrors(
+    id,
+    openServedLab(c, served),
+  );
   const isLabFile =
     [CASES, MANIFEST, CONFIG_FILE].includes(path) ||
     (hasInputs && path === FILE_LIST) ||
@@ -89,7 +88,7 @@ export async function fileOfRecorded(
 }
 
 /** Awaits `work`, and converts a LabFileError to a Problem. */
-function usable<T>(id: string, work: Promise<T>): Promise<T> {
+function withLabFileErrors<T>(id: string, work: Promise<T>): Promise<T> {
   return work.catch((error) => {
     if (!(error instanceof LabFileError)) throw error;
     throw new Problem("lab-file", [{ detail: `${id}/${error.message}` }]);
@@ -103,19 +102,20 @@ export async function offerRecorded(
   runContext: RequestRunContext,
 ): Promise<OfferedLab> {
   const { id } = served;
-  const opened = await usable(id, openServedLab(c, served));
+  const opened = await withLabFileErrors(id, openServedLab(c, served));
   const layout = opened.layout && { ...opened.layout, max_steps: LIMITS.served_layout_steps };
   const lab = { ...opened, layout };
   return {
     id,
     simulation: null,
-    withCaching: (facts, make) => tagged(c, lab, facts, make),
-    document: () => usable(id, recordedLabDocument(lab)),
+    withCaching: (facts, make) => withCaching(c, lab, facts, make),
+    document: () => withLabFileErrors(id, recordedLabDocument(lab)),
     scenarios: () => allScenarios(lab),
-    scenario: (name) => find(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
+    scenario: (name) =>
+      findOrThrow(recordedScenarios(lab), name, "id", `${id} has no recorded scenario`),
     suites: async () => [recordedSuite(lab)],
     suite: async (name) => ({
-      summary: find([recordedSuite(lab)], name, "suite", `${id} has no suite`),
+      summary: findOrThrow([recordedSuite(lab)], name, "suite", `${id} has no suite`),
       scenarios: allScenarios(lab),
     }),
     ...(lab.hasInputs && { inputs: lab.cases }),
@@ -162,14 +162,14 @@ function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedC
 }
 
 /** Uses `no-cache`, because recording the lab again may change the response. */
-function tagged(
+function withCaching(
   c: Context,
   lab: RecordedLab,
   facts: readonly unknown[],
   make: () => Promise<Response>,
 ): Promise<Response> {
   const all = [lab.id, JSON.stringify([facts, recordedVersions(lab)])];
-  return revalidated(c, all, { "Cache-Control": "no-cache" }, make);
+  return respondWithEtag(c, all, { "Cache-Control": "no-cache" }, make);
 }
 
 function recordedRun(
@@ -182,18 +182,18 @@ function recordedRun(
   const command = commandOf(one);
   const urlOf = (path: string, format: string): string =>
     `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${queryValue(one.name)}&format=${format}'`;
-  const dump = () => usable(id, goldenOf(lab, one));
+  const dump = () => withLabFileErrors(id, readGoldenDump(lab, one));
   const expectedDigests = async (): Promise<DigestList> => {
-    const digests = await usable(id, goldenDigestsOf(lab, one));
+    const digests = await withLabFileErrors(id, readGoldenDigests(lab, one));
     if (digests !== null) return digests;
     const detail = `${id} has no recorded digests for ${one.name}`;
     throw new Problem("not-found", [{ parameter: "scenario", detail }]);
   };
   return {
     simulation: null,
-    annotate: annotating(lab.layout),
+    annotate: createAnnotator(lab.layout),
     ignored,
-    withCaching: (facts, make) => tagged(c, lab, [...facts, one.name], make),
+    withCaching: (facts, make) => withCaching(c, lab, [...facts, one.name], make),
     metadata: async () => ({
       ...{ lab: id, scenario: one.name, parameters: {}, after: null },
       ...(ignored.length > 0 && { ignored: [...ignored] }),
@@ -210,7 +210,7 @@ function recordedRun(
       const reproduce = {
         program: one.input
           ? `curl -fsS -o ${copyName(one.input)} '${originOf(c.req.url)}${inputHref(id, one.input)}' && ${command} > dump.bin`
-          : dumpFileLine(command),
+          : dumpToFileCommand(command),
         curl: `curl -sS --data-binary @dump.bin ${urlOf("verify", "text")}`,
         expected_dump: `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
         page: null,
@@ -225,9 +225,9 @@ function recordedRun(
         return answer(checkRecordedHash(lab, one, await dump(), sha256, reproduce));
       }
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
-      const body = await readWhole(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
+      const body = await readWholeBody(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
       await runContext.queue();
-      const settings = await usable(id, labIgnoring(lab, runContext));
+      const settings = await withLabFileErrors(id, labSettings(lab, runContext));
       return answer(
         await checkRecorded(
           lab,
@@ -244,17 +244,23 @@ function recordedRun(
     async checkDigests() {
       const expected = await expectedDigests();
       const { text } = await readText(c.req.raw, LIMITS.recorded_body_bytes, runContext);
-      const report = recordedDigestsReport(lab, one, expected, stepsOfRun(text, expected), {
-        program: `${command} --digests > digests.txt`,
-        curl: `curl -sS --data-binary @digests.txt ${urlOf("digests/verify", "text")}`,
-      });
+      const report = recordedDigestsReport(
+        lab,
+        one,
+        expected,
+        parseSubmittedDigests(text, expected),
+        {
+          program: `${command} --digests > digests.txt`,
+          curl: `curl -sS --data-binary @digests.txt ${urlOf("digests/verify", "text")}`,
+        },
+      );
       return { report, text: () => recordedDigestsText(report) };
     },
   };
 }
 
 /** Parses submitted digests. Throws a Problem if they are invalid or cover no step of the run. */
-function stepsOfRun(text: string, { first, words }: DigestList): DigestList {
+function parseSubmittedDigests(text: string, { first, words }: DigestList): DigestList {
   const actual = readDigests(text);
   if (!("words" in actual)) throw new Problem("invalid-body", [{ detail: actual.parseError }]);
   const last = first + words.length - 1;

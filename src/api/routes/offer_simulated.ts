@@ -12,17 +12,17 @@ import { versionsOf } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import { renderDigestsReport } from "../../report/runs/digests_report.ts";
 import { planBody, readBody } from "../http/body.ts";
-import { conditional, DOCUMENT_CACHE } from "../http/conditional.ts";
+import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
 import { expectedOf } from "../http/expected_store.ts";
 import { originOf } from "../http/origin.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { scenarioOf, scenarioParameters } from "../http/scenario_query.ts";
 import { readHash } from "../http/whole_body.ts";
-import { find } from "./declarations.ts";
+import { findOrThrow } from "./declarations.ts";
 import { findSuite, labDocument, scenarioDocument, suiteSummary } from "./documents.ts";
 import type { OfferedLab, OfferedRun } from "./offered_lab.ts";
-import { type RangeQuery, rangeOf, refused } from "./range.ts";
+import { invalidParameter, type RangeQuery, rangeOf } from "./range.ts";
 
 /** A simulated lab, for one request. */
 export function offerSimulated(
@@ -32,7 +32,8 @@ export function offerSimulated(
   runContext: RequestRunContext,
 ): OfferedLab {
   const documentOf = (one: SuiteScenario) => scenarioDocument(lab, one);
-  const listed = (id: string) => find(listedScenarios(lab), id, "id", `${lab.id} has no scenario`);
+  const listed = (id: string) =>
+    findOrThrow(listedScenarios(lab), id, "id", `${lab.id} has no scenario`);
   return {
     id: lab.id,
     simulation: lab,
@@ -75,7 +76,8 @@ function simulatedRun(
     simulation: scenario,
     annotate: (dump) => [annotate(lab.field_map, dump)],
     ignored: [],
-    withCaching: (facts, make) => conditional(c, lab, [...facts, scenario.query, after], make),
+    withCaching: (facts, make) =>
+      conditionalResponse(c, lab, [...facts, scenario.query, after], make),
     async metadata() {
       const subject = { lab: lab.id, scenario: listed?.id ?? null, parameters: { ...parameters } };
       return { ...subject, after, command, versions: await versionsOf(lab) };
@@ -124,7 +126,7 @@ function limitedRange(scenario: Scenario, query: RangeQuery): StepRange {
   const range = rangeOf(scenario, query);
   const { from, until, stride } = range;
   if (Math.ceil((until - from) / stride) > LIMITS.digest_lines) {
-    throw refused(
+    throw invalidParameter(
       "until",
       `the range from ${from} until ${until} has more than ${LIMITS.digest_lines} digests; expected a smaller range or a larger stride`,
     );

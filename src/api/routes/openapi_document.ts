@@ -56,7 +56,7 @@ function labsOf({ takes, isForAnyLab }: Endpoint, labs: Labs): readonly (Lab | n
   return isForAnyLab ? [...labs, null] : labs;
 }
 
-function isOfAnyLab({ takes }: Endpoint, lab: Lab | null): boolean {
+function hasLabParameter({ takes }: Endpoint, lab: Lab | null): boolean {
   return lab === null && takes !== "nothing";
 }
 
@@ -102,7 +102,7 @@ function pathParameters(endpoint: Endpoint, lab: Lab | null): Json[] {
     const schema = { type: "string", ...(lab !== null && { enum: valuesOf(lab) }) };
     return [{ name, in: "path", required: true, schema }];
   });
-  return isOfAnyLab(endpoint, lab) ? [ANY_LAB, ...others] : others;
+  return hasLabParameter(endpoint, lab) ? [ANY_LAB, ...others] : others;
 }
 
 const ANY_LAB = {
@@ -184,7 +184,7 @@ function requestContents(endpoint: Endpoint, lab: Lab | null): Json {
   const content = contents(endpoint.requestBody?.content ?? {}, lab);
   // OpenAPI Generator's Go client labels even a dump as JSON if exactly that type is listed. The per-lab paths keep the exact type,
   // because other generators name their methods after it.
-  const isJsonRespelled = BYTES_TYPE in content && isOfAnyLab(endpoint, lab);
+  const isJsonRespelled = BYTES_TYPE in content && hasLabParameter(endpoint, lab);
   const spell = (type: string) =>
     isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
   const rank = (type: string) => ("schema" in (content[type] as Json) ? 0 : 1);
@@ -237,7 +237,7 @@ function componentsOf(paths: Readonly<Record<string, Json>>): Json {
   for (let id = open.pop(); id !== undefined; id = open.pop()) {
     if (Object.hasOwn(components, id)) continue;
     const { $id: _id, $schema: _dialect, ...schema } = schemas[id] as Json;
-    components[id] = forGenerators(requests.has(id) ? schema : openSchema(schema));
+    components[id] = adaptForClientGenerators(requests.has(id) ? schema : openSchema(schema));
     open.push(...referencesOf(schema));
   }
   return Object.fromEntries(Object.entries(components).toSorted(([a], [b]) => (a < b ? -1 : 1)));
@@ -260,7 +260,7 @@ function openSchema(schema: object): Json {
  * Rewrites a schema into an equivalent form that generated Rust clients can use. They treat a constant `number` as a string, and a
  * list of types as an empty struct.
  */
-function forGenerators(schema: Json): Json {
+function adaptForClientGenerators(schema: Json): Json {
   return JSON.parse(JSON.stringify(schema), (_, value) => {
     if (Number.isInteger(value?.const)) return { ...value, type: "integer" };
     if (!Array.isArray(value?.type)) return value;

@@ -36,17 +36,17 @@ export function rangeOf(
   const until = query.until ?? fallback.until ?? steps;
   const stride = query.stride ?? 1;
   if (until > steps) {
-    throw refused(
+    throw invalidParameter(
       "until",
       `until is ${until}; expected at most ${steps}, the number of ${lab.step_name}s`,
     );
   }
   if (from > until) {
-    throw refused("from", `from is ${from}; expected at most until, which is ${until}`);
+    throw invalidParameter("from", `from is ${from}; expected at most until, which is ${until}`);
   }
   return { from, until, stride };
 }
 
-export function refused(parameter: string, detail: string): Problem {
+export function invalidParameter(parameter: string, detail: string): Problem {
   return new Problem("invalid-parameters", [{ parameter, detail }]);
 }

@@ -2,7 +2,7 @@ import type * as z from "zod";
 import { plural } from "../../base/text/plural.ts";
 import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import { goldenOf, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
+import { type RecordedLab, readGoldenDump } from "../../diagnose/recorded/recorded_lab.ts";
 import { readDump } from "../../formats/kaitai/read_dump.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
@@ -116,6 +116,6 @@ async function leavesOf(lab: RecordedLab) {
   const [first] = recordedScenarios(lab);
   const one = lab.cases.find(({ name }) => name === first?.id);
   if (lab.layout === null || one === undefined) return [];
-  const { dump } = await goldenOf(lab, one);
+  const { dump } = await readGoldenDump(lab, one);
   return readDump(lab.layout, dump).kinds.leaves.slice(1);
 }

@@ -24,7 +24,7 @@ import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import { jsonOrText } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
-import { BODY_HEADERS, formatOf, json, plain } from "./declarations.ts";
+import { BODY_HEADERS, formatParameter, json, plain } from "./declarations.ts";
 import { findSuite } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 
@@ -83,7 +83,7 @@ export const scoreSuite = defineEndpoint({
     "scenario's --digests, both must be right. If you send the scenarios of an earlier version of the suite, that version is " +
     "scored. With fail=1 the status is 422 unless every scenario passes.",
   query: {
-    format: formatOf(JSON_OR_TEXT),
+    format: formatParameter(JSON_OR_TEXT),
     fail: {
       type: SWITCH,
       description: "With 1, the status is 422 unless every scenario passes",
@@ -114,7 +114,7 @@ export const scoreSuite = defineEndpoint({
     const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
     const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
     const status = query.fail === true && !isPassed ? 422 : 200;
-    const { concludingLines } = await loadConclusion();
+    const { conclusionLines: concludingLines } = await loadConclusion();
     const { score, conclusion } = answer;
     const text = () =>
       renderScored(answer, concludingLines({ score, conclusion }), isPassed, latest);
@@ -147,7 +147,7 @@ async function scoredDocument(
     outcome: verdict === "missing" ? ("trouble" as const) : verdict,
     report: { scenario, diagnosis },
   }));
-  const { conclusionOf, diagnosisUnder } = await loadConclusion();
+  const { conclusionOf, diagnosisForCase: diagnosisUnder } = await loadConclusion();
   const conclusion = conclusionOf(lab, cases, checked.diagnosis);
   return {
     lab: lab.id,

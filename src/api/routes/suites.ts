@@ -1,11 +1,11 @@
 import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
-import { variesBy } from "../http/conditional.ts";
+import { varyHeader } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { SWITCH } from "../http/query.ts";
 import { jsonResponse, textResponse } from "../http/respond.ts";
-import { formatOf, json } from "./declarations.ts";
+import { formatParameter, json } from "./declarations.ts";
 import { scenarioSchema, suiteSummarySchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { renderJob } from "./suite_job.ts";
@@ -52,7 +52,7 @@ export const getSuite = defineEndpoint({
     "A lab with input files has no text form, and its lines are `accept` or `reject`, then `ID :NAME :INPUT_PATH :FILE_NAME`. Skip other lines. " +
     "A suite with a case that isn't recorded is an error.",
   query: {
-    format: { ...formatOf(JSON_OR_TEXT), type: choice("json", "text", "job") },
+    format: { ...formatParameter(JSON_OR_TEXT), type: choice("json", "text", "job") },
     digests: {
       type: SWITCH,
       description: "With 1, the text has a fifth column: the SHA-256 of the output of --digests",
@@ -69,7 +69,7 @@ export const getSuite = defineEndpoint({
       const detail = `the cases of ${lab.id} are input files, which this format can't list; update post_dumps.sh, or use format=json`;
       throw new Problem("invalid-parameters", [{ parameter: "format", detail }]);
     }
-    const headers = variesBy(c);
+    const headers = varyHeader(c);
     return lab.withCaching([summary.id, format], async () => {
       if (format === "json")
         return jsonResponse({ lab: lab.id, ...summary, scenarios }, 200, headers);

@@ -5,15 +5,15 @@ import { choice, u32, withArticle } from "../../labs/parts/parameter_types.ts";
 import { traceLines } from "../../labs/trace/lines.ts";
 import { defaultWindow, traceWindow } from "../../labs/trace/window.ts";
 import { traceLineSchema } from "../../report/runs/trace_schema.ts";
-import { traceAsNdjson, traceInChunks } from "../../report/runs/trace_text.ts";
-import { conditional } from "../http/conditional.ts";
+import { renderTraceChunks, traceAsNdjson } from "../../report/runs/trace_text.ts";
+import { conditionalResponse } from "../http/conditional.ts";
 import { TEXT_OR_NDJSON } from "../http/negotiate.ts";
 import { builtDocument } from "../http/page.ts";
 import { SWITCH } from "../http/query.ts";
-import { textInChunks, textResponse } from "../http/respond.ts";
-import { formatOf, plain, REVALIDATION, revalidated } from "./declarations.ts";
+import { streamText, textResponse } from "../http/respond.ts";
+import { cacheableResponses, formatParameter, plain, REVALIDATION } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { FROM, rangeOf, refused, STRIDE, UNTIL } from "./range.ts";
+import { FROM, invalidParameter, rangeOf, STRIDE, UNTIL } from "./range.ts";
 
 export const getTrace = defineEndpoint({
   method: "GET",
@@ -40,11 +40,11 @@ export const getTrace = defineEndpoint({
       description:
         "With all, also fields that aren't in the dump: votes, deadlines, acknowledgements, waiting messages",
     },
-    format: formatOf(TEXT_OR_NDJSON),
+    format: formatParameter(TEXT_OR_NDJSON),
   },
   takes: "run",
   headers: REVALIDATION,
-  responses: revalidated("The trace. The schema describes one line of NDJSON", {
+  responses: cacheableResponses("The trace. The schema describes one line of NDJSON", {
     "text/plain": { example: null },
     "application/x-ndjson": { schema: traceLineSchema },
   }),
@@ -52,14 +52,19 @@ export const getTrace = defineEndpoint({
     const range = rangeOf(scenario, query);
     const { format, changes = false, events = false, fields = "scope" } = query;
     const selection = { changes, events, fields };
-    return conditional(c, lab, ["trace", format, scenario.query, range, selection], async () => {
-      // Make all lines before sending the first, so that an exceeded limit can still be an error.
-      const lines = await runInSlices(traceLines(scenario, range, selection), runContext);
-      if (format === "text")
-        return textResponse(await textInChunks(traceInChunks(lab, lines), runContext));
-      const ndjson = await textInChunks(traceAsNdjson(lab, lines), runContext);
-      return textResponse(ndjson, 200, { "Content-Type": "application/x-ndjson" });
-    });
+    return conditionalResponse(
+      c,
+      lab,
+      ["trace", format, scenario.query, range, selection],
+      async () => {
+        // Make all lines before sending the first, so that an exceeded limit can still be an error.
+        const lines = await runInSlices(traceLines(scenario, range, selection), runContext);
+        if (format === "text")
+          return textResponse(await streamText(renderTraceChunks(lab, lines), runContext));
+        const ndjson = await streamText(traceAsNdjson(lab, lines), runContext);
+        return textResponse(ndjson, 200, { "Content-Type": "application/x-ndjson" });
+      },
+    );
   },
 });
 
@@ -102,15 +107,15 @@ export const getDiagram = defineEndpoint({
   },
   takes: "run",
   headers: REVALIDATION,
-  responses: revalidated("The diagram", plain("image/svg+xml")),
+  responses: cacheableResponses("The diagram", plain("image/svg+xml")),
   async handle({ c, lab, scenario, query, runContext }) {
     const { mark = null, from = null, until = null } = query;
     if (mark !== null && mark >= scenario.steps) {
       const expected = `${withArticle(lab.step_name)} below ${scenario.steps}`;
-      throw refused("mark", `mark is ${mark}; expected ${expected}`);
+      throw invalidParameter("mark", `mark is ${mark}; expected ${expected}`);
     }
     const range = rangeOf(scenario, query, defaultWindow(scenario, { from, until }, mark));
-    return conditional(c, lab, ["diagram", scenario.query, range, mark], async () => {
+    return conditionalResponse(c, lab, ["diagram", scenario.query, range, mark], async () => {
       const window = await runInSlices(traceWindow(scenario, range.from, range.until), runContext);
       const type = { "Content-Type": "image/svg+xml; charset=utf-8" };
       // Few requests need this code, so the Worker starts without it.

@@ -6,12 +6,16 @@ import type { Recognised } from "../../diagnose/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
-import { describeAmbiguity, describeShown, guessOf } from "../../report/runs/asked_run.ts";
+import {
+  describeAmbiguity,
+  describeShownParameters,
+  guessOf,
+} from "../../report/runs/asked_run.ts";
 import { expectedOf } from "../http/expected_store.ts";
-import { hotAnswersOf } from "../http/hot_answers.ts";
+import { responseCacheOf } from "../http/hot_answers.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
-import { readHash, readWhole } from "../http/whole_body.ts";
+import { readHash, readWholeBody } from "../http/whole_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
@@ -66,7 +70,7 @@ export const verify = defineEndpoint({
     const { report, command, cacheableDump } = await scenario.check(bodyType === JSON_TYPE, until);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
-    if (cacheableDump !== null) hotAnswersOf(registry).markCacheable(response, cacheableDump);
+    if (cacheableDump !== null) responseCacheOf(registry).markCacheable(response, cacheableDump);
     return response;
   },
 });
@@ -88,14 +92,16 @@ export const verifyAny = defineEndpoint({
     const origin = originOf(c.req.url);
     const sha256 = bodyType === JSON_TYPE ? await readHash(c.req.raw, runContext) : null;
     const dump =
-      sha256 === null ? await readWhole(c.req.raw, LIMITS.kept_submission_bytes, runContext) : null;
+      sha256 === null
+        ? await readWholeBody(c.req.raw, LIMITS.kept_submission_bytes, runContext)
+        : null;
     // Imported on demand, because few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
     const found =
       dump === null
         ? await recogniseHash(sha256 ?? "", registry)
         : await recognise(dump, registry, runContext);
-    const { lab, scenario, guess } = known(found, dump);
+    const { lab, scenario, guess } = requireRecognised(found, dump);
     runContext.declareCost(scenario.weight, scenario.steps);
     const { expected } = await expectedOf(c, scenario, runContext);
     runContext.release();
@@ -110,7 +116,7 @@ export const verifyAny = defineEndpoint({
 });
 
 /** The recognised lab and scenario. Throws a Problem if there are none. */
-function known(found: Recognised | null, dump: Uint8Array | null) {
+function requireRecognised(found: Recognised | null, dump: Uint8Array | null) {
   if (found !== null && found.scenario !== null) {
     return {
       lab: found.lab,
@@ -126,7 +132,7 @@ function known(found: Recognised | null, dump: Uint8Array | null) {
   } else if (dump === null) detail = `no listed scenario has this hash; ${advice}`;
   else if (found !== null) {
     const { lab, shown } = found;
-    const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${describeShown(shown)}`;
+    const what = `a dump of ${lab.id}, but of no listed scenario: it shows ${describeShownParameters(shown)}`;
     detail = `the body is ${what}; give your parameters to POST /v1/labs/${lab.id}/verify`;
   }
   throw new Problem("invalid-body", [{ detail }]);

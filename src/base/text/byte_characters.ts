@@ -3,7 +3,7 @@ const DECODER = new TextDecoder("latin1");
 const CODES = Array.from({ length: 32 }, (_, length) => Array.from({ length }, () => 0));
 
 /** Decodes one character per byte, so that string indexes are byte offsets. Only ASCII characters are meaningful. */
-export function charactersOf(bytes: Uint8Array, start: number, end: number): string {
+export function byteString(bytes: Uint8Array, start: number, end: number): string {
   const codes = CODES[end - start];
   if (codes === undefined) return DECODER.decode(bytes.subarray(start, end));
   for (let i = 0; i < codes.length; i++) codes[i] = bytes[start + i] as number;

@@ -34,10 +34,10 @@ export function readFlagTable(
   const [, declared] = SEPARATOR.exec(given) ?? [];
   const separator = (declared as Separator | undefined) ?? separatorOf(text);
   const rows = rowsOf(text, separator ?? "\t");
-  const at = rows.findIndex(({ cells }) => orderOf(cells) !== null);
+  const at = rows.findIndex(({ cells }) => columnOrder(cells) !== null);
   const hasHeading = at >= 0 && rows.slice(0, at).every(isTitle);
   const heading = hasHeading ? (rows[at]?.cells ?? []) : null;
-  const found = heading && orderOf(heading);
+  const found = heading && columnOrder(heading);
   // Names may be aligned with several tabs, so their column index can differ from the heading's.
   const order = separator === "\t" && found?.join() === "0,1" ? null : found;
   return rows.slice(hasHeading ? at + 1 : 0).map(({ line, cells }) => {
@@ -65,7 +65,7 @@ function isTitle({ cells }: Row): boolean {
 }
 
 /** The column indexes in the order of {@link FlagRow.cells}; null if the cells aren't a heading. */
-function orderOf(cells: readonly string[]): number[] | null {
+function columnOrder(cells: readonly string[]): number[] | null {
   const [flags, name, size, hash] = [COLUMNS.flags, COLUMNS.name, COLUMNS.size, COLUMNS.hash].map(
     (names) => cells.findIndex((cell) => names.test(cell)),
   ) as [number, number, number, number];
@@ -81,7 +81,8 @@ function separatorOf(text: string): Separator | null {
   const lines = text.split("\n").filter((line) => !/^\s*("?#|$)/.test(line));
   for (const separator of ["\t", ";", ","] as const) {
     const isHeading = (line: string): boolean =>
-      orderOf(line.split(separator).map((cell) => cell.trim().replace(/^"(.*)"$/, "$1"))) !== null;
+      columnOrder(line.split(separator).map((cell) => cell.trim().replace(/^"(.*)"$/, "$1"))) !==
+      null;
     if (lines.some(isHeading)) return separator;
   }
   if (lines.some((line) => line.trim().includes("\t"))) return "\t";

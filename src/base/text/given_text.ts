@@ -1,6 +1,6 @@
 import { viewOf } from "../bytes.ts";
 import { utf8Length } from "../utf8_bytes.ts";
-import { isSilent } from "./line_cells.ts";
+import { isIgnorableLine } from "./line_cells.ts";
 
 export type TextEncoding = "utf-8" | "utf-16le" | "utf-16be";
 
@@ -43,7 +43,7 @@ export class GivenText {
 
   constructor(bytes: Uint8Array) {
     this.encoding = encodingOf(bytes);
-    const whole = decoded(bytes, this.encoding);
+    const whole = tryDecode(bytes, this.encoding);
     this.isUnicode = whole !== null;
     const fallback = this.encoding === "utf-8" ? "windows-1252" : this.encoding;
     const read = whole ?? new TextDecoder(fallback).decode(bytes);
@@ -63,7 +63,7 @@ export class GivenText {
     for (const line of this.whole.split("\n")) {
       // trim() also removes a byte-order mark.
       const text = line.trim();
-      if (!isSilent(text)) yield { number, offset, text };
+      if (!isIgnorableLine(text)) yield { number, offset, text };
       number++;
       offset += sizeOf(`${line}\n`);
     }
@@ -71,7 +71,7 @@ export class GivenText {
 }
 
 /** The text; null if the bytes are invalid in that encoding. */
-function decoded(bytes: Uint8Array, encoding: TextEncoding): string | null {
+function tryDecode(bytes: Uint8Array, encoding: TextEncoding): string | null {
   try {
     return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -80,7 +80,7 @@ function decoded(bytes: Uint8Array, encoding: TextEncoding): string | null {
 }
 
 /** The length of a text in UTF-16 units. */
-export function charactersOf(utf8: Uint8Array): number {
+export function utf16Length(utf8: Uint8Array): number {
   let units = 0;
   for (const byte of utf8) {
     if ((byte & 0xc0) !== 0x80) units += byte >= 0xf0 ? 2 : 1;
@@ -89,7 +89,7 @@ export function charactersOf(utf8: Uint8Array): number {
 }
 
 /** Whether a text begins with the three bytes of a byte order mark, which editors on Windows may write. */
-export function hasUtf8Mark(bytes: Uint8Array): boolean {
+export function hasUtf8Bom(bytes: Uint8Array): boolean {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
 }
 
@@ -106,13 +106,13 @@ export function countLines(bytes: Uint8Array, from = 0, until = bytes.length): n
   // Four bytes at a time: `indexOf` would take longer for short lines.
   if (Math.min(until, bytes.length) - from >= 1024) {
     at += (Math.min(until, bytes.length) - from) & ~3;
-    lines = describeFeeds(viewOf(bytes), from, at);
+    lines = countLineFeeds(viewOf(bytes), from, at);
   }
   for (; at < until; at++) if (bytes[at] === LINE_FEED) lines++;
   return lines;
 }
 
-function describeFeeds(view: DataView, from: number, until: number): number {
+function countLineFeeds(view: DataView, from: number, until: number): number {
   let count = 0;
   for (let at = from; at < until; at += 4) {
     // XOR turns each line feed into a zero byte. `feeds` has the high bit set in exactly those bytes.

@@ -16,7 +16,7 @@ export const FORMULA_END = String.raw`(?:¿?\p{Lu}+\?|(?:REF|VALUE|NUM|NULL|DIV/
 export const FORMULA_ERROR = new RegExp(String.raw`^(?:#${FORMULA_END}|Err:\d+)$`, "u");
 
 /** Whether a line is empty, a comment, or spreadsheet filler (only separators, or `sep=`). */
-export function isSilent(line: string): boolean {
+export function isIgnorableLine(line: string): boolean {
   if (line.startsWith("#")) return !FORMULA_ERROR.test(cellsOf(line)[0] ?? "");
   return /^[\s,;]*$|^sep=.$/i.test(line);
 }

@@ -7,7 +7,7 @@ function nearNames(text: string, names: readonly string[]): string[] {
   return names
     .map((name) => {
       const known = name.toLowerCase();
-      return { name, far: known.includes(wanted) ? 0 : distance(wanted, known) };
+      return { name, far: known.includes(wanted) ? 0 : editDistance(wanted, known) };
     })
     .filter(({ name, far }) => far <= Math.max(wanted.length, name.length) / 3)
     .toSorted((a, b) => a.far - b.far)
@@ -27,7 +27,7 @@ export function didYouMean(
 }
 
 /** How many letters to insert, delete, replace or swap with the next one to turn one text into the other. */
-export function distance(from: string, to: string): number {
+export function editDistance(from: string, to: string): number {
   let before: number[] = [];
   let row = Array.from({ length: to.length + 1 }, (_, i) => i);
   for (const [i, letter] of [...from].entries()) {

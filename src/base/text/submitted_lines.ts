@@ -2,8 +2,8 @@ import { concatenated } from "../bytes.ts";
 import { Problem } from "../errors.ts";
 import { LIMITS } from "../limits.ts";
 import { utf8Bytes } from "../utf8_bytes.ts";
-import { charactersOf, ENCODING_BYTES, encodingOf, hasUtf8Mark } from "./given_text.ts";
-import { isSilent } from "./line_cells.ts";
+import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "./given_text.ts";
+import { isIgnorableLine } from "./line_cells.ts";
 
 const LINE_FEED = 0x0a;
 const CARRIAGE_RETURN = 0x0d;
@@ -103,7 +103,7 @@ export class SubmittedLines {
     const line = this.pending.subarray(0, this.length);
     if (this.isExact && line.at(-1) === CARRIAGE_RETURN) throw this.malformed("ends with CR LF");
     const content = this.isExact ? line : trimmed(line);
-    if (!this.isExact && saysNothing(content)) {
+    if (!this.isExact && isIgnorable(content)) {
       if (this.number - this.count <= LIMITS.silent_lines) return null;
       const others = `like ${LIMITS.silent_lines} lines before it`;
       throw this.malformed(`is empty or a comment, ${others}`);
@@ -115,7 +115,7 @@ export class SubmittedLines {
   private endLine(): void {
     const line = this.pending.subarray(0, this.length);
     this.number++;
-    this.offset += this.decoder === null ? line.length + 1 : 2 * (charactersOf(line) + 1);
+    this.offset += this.decoder === null ? line.length + 1 : 2 * (utf16Length(line) + 1);
     this.length = 0;
   }
 }
@@ -123,14 +123,16 @@ export class SubmittedLines {
 /** The bytes that an ignorable line can start with: `#`, `,`, `;` and the `s` of `sep=`. */
 const SILENT = new Set([0x23, 0x2c, 0x3b, 0x73, 0x53]);
 
-function saysNothing(content: Uint8Array): boolean {
+function isIgnorable(content: Uint8Array): boolean {
   const [first] = content;
-  return first === undefined || (SILENT.has(first) && isSilent(new TextDecoder().decode(content)));
+  return (
+    first === undefined || (SILENT.has(first) && isIgnorableLine(new TextDecoder().decode(content)))
+  );
 }
 
 /** A line without surrounding white space and byte-order mark. */
 function trimmed(line: Uint8Array): Uint8Array {
-  const hasMark = hasUtf8Mark(line);
+  const hasMark = hasUtf8Bom(line);
   let [start, end] = [hasMark ? 3 : 0, line.length];
   while (start < end && SPACES.includes(line[start])) start++;
   while (start < end && SPACES.includes(line[end - 1])) end--;

@@ -10,21 +10,21 @@ import { block, textOf } from "../../report/words/block.ts";
 import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
-import { type FolderLine, folderOf, ignoresNothing } from "../lab_folder/folder_line.ts";
+import { type FolderLine, folderInfoOf, ignoresNothing } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
-import { wholeNumber } from "../options.ts";
+import { integerOption } from "../options.ts";
 import { type OwnProgram, outputFlag } from "../program/own_program.ts";
 import { badOutput, failureWithFlag, ProgramFailure } from "../program/program_feed.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
-  allRight,
   bisect,
+  matchResult,
+  mismatchResult,
   type ReportedCase,
   type SteppedCase,
   type Steps,
   searchDumps,
-  wrongState,
 } from "./bisection.ts";
 import { linesBefore } from "./lines_before.ts";
 
@@ -34,14 +34,14 @@ export function bisectRecordedLab(
   program: OwnProgram,
   one: RecordedCase,
 ): Promise<ReportedCase> {
-  const steps = wholeNumber(context.line, "steps", null, 1, 2 ** 40);
+  const steps = integerOption(context.line, "steps", null, 1, 2 ** 40);
   return context.expectedDumps.reference === null
-    ? byRecordedDigests(context, program, one)
+    ? bisectByRecordedDigests(context, program, one)
     : bisect(new StepsOfReference(context, program, one, steps));
 }
 
 /** Only final dumps are recorded, so there is nothing to search. A normal exam of the case finds the first wrong digest. */
-async function byRecordedDigests(
+async function bisectByRecordedDigests(
   context: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
@@ -69,7 +69,7 @@ async function byRecordedDigests(
     );
   }
   if (result.outcome === "passed") {
-    return allRight(result, `all ${expected.words.length} steps are right, by --digests`);
+    return matchResult(result, `all ${expected.words.length} steps are right, by --digests`);
   }
   const { report, listing } = result;
   const step = listing?.first_step ?? null;
@@ -77,7 +77,7 @@ async function byRecordedDigests(
   const again = listing?.agrees_again ?? null;
   const called = { assay: line.assay, program: program.command };
   const reference = known || "REFERENCE";
-  const next = folderCommand("bisect", called, folderOf(context), one.name, { reference });
+  const next = folderCommand("bisect", called, folderInfoOf(context), one.name, { reference });
   const isFinalDumpCorrect = isDigestsFailure(result);
   const sentence = [
     `the first wrong step is ${step}, by --digests`,
@@ -212,7 +212,7 @@ class StepsOfReference implements SteppedCase {
     const report = await checkRecordedDump({ ...context, settings }, program, one, expected, dump);
     const before = line === null ? [] : linesBefore(dump, line);
     const more = textOf([[block("before", ...before)]]);
-    return wrongState(program.dumpCommand(one, step), note, report, more);
+    return mismatchResult(program.dumpCommand(one, step), note, report, more);
   }
 
   /**

@@ -9,18 +9,28 @@ import type { StepSummary } from "../../labs/trace/account.ts";
 import { bugOf, isReproduced, reproducingFindings } from "../../report/diagnosis/findings.ts";
 import { hasMoved } from "../../report/diagnosis/shift_words.ts";
 import { type DigestsReport, describeShift } from "../../report/runs/digests_report.ts";
-import { accountLines } from "../../report/runs/trace_words.ts";
+import { stepSummaryLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
 import { failedRunVerdict } from "../exam/examine.ts";
-import { commandOf, ofProgram } from "../exam/examine_scenario.ts";
+import { commandOf, withProgramCommand } from "../exam/examine_scenario.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
 import type { Checker } from "../oracles/oracles.ts";
 import { COMPARED_RUNS, findDifferingDigests } from "../program/differing_runs.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
-import { badOutput, failureWithFlag, fedBy, ProgramFailure } from "../program/program_feed.ts";
+import {
+  badOutput,
+  failureWithFlag,
+  ProgramFailure,
+  streamOutput,
+} from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
-import { type ReportedCase, type SearchedStep, type SteppedCase, wrongState } from "./bisection.ts";
+import {
+  mismatchResult,
+  type ReportedCase,
+  type SearchedStep,
+  type SteppedCase,
+} from "./bisection.ts";
 
 /** The program under test, and the oracles that check it. */
 interface Examined extends TimedProgram {
@@ -103,7 +113,7 @@ export class SimulatedSteps implements SteppedCase {
       };
     }
     const report = await this.reportOnWrongDigest(step, wrong, dumped);
-    const diagnosis = diagnosedBy(wrong.diagnosis, report, await this.reportOnHash());
+    const diagnosis = mergeDiagnoses(wrong.diagnosis, report, await this.reportOnHash());
     const remark = isComplete
       ? wrong.remark
       : "; earlier ones may be wrong too. To be sure, give your program --digests";
@@ -111,8 +121,8 @@ export class SimulatedSteps implements SteppedCase {
     // If the layout is wrong, the step's events are irrelevant.
     const account = hasMoved(report)
       ? ""
-      : `${accountLines(scenario.lab, wrong.account).join("\n")}\n`;
-    return wrongState(command, note, { ...report, diagnosis }, account);
+      : `${stepSummaryLines(scenario.lab, wrong.account).join("\n")}\n`;
+    return mismatchResult(command, note, { ...report, diagnosis }, account);
   }
 
   /** The final hash may be wrong although all states are correct, if the program hashes something else. */
@@ -142,7 +152,11 @@ export class SimulatedSteps implements SteppedCase {
     let report: DigestsReport;
     try {
       this.runs++;
-      report = await target.oracle.onDigests(scenario, fedBy(target, `${flags} --digests`), true);
+      report = await target.oracle.onDigests(
+        scenario,
+        streamOutput(target, `${flags} --digests`),
+        true,
+      );
     } catch (error) {
       if (error instanceof ProgramFailure) {
         if (error.trouble.kind === "refused") return null;
@@ -189,7 +203,7 @@ export class SimulatedSteps implements SteppedCase {
     const dumped = await runProgram(this.target, flags);
     if (dumped.kind === "trouble") throw new ProgramFailure(dumped.trouble);
     const report = await checker.onDump(afterStep(scenario, String(step)), dumped.stdout, "bugs");
-    return ofProgram(report, commandOf(program, scenario));
+    return withProgramCommand(report, commandOf(program, scenario));
   }
 
   /**
@@ -226,7 +240,7 @@ function refuse(message: string): never {
  * instead: partial explanations, and pairs of bugs that also give the program's final hash. Single bugs are left out then, as they
  * don't explain the other states.
  */
-function diagnosedBy(
+function mergeDiagnoses(
   runDiagnosis: DiagnosisDocument | null,
   { diagnosis: stateDiagnosis }: Report,
   final: Report,

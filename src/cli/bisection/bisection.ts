@@ -60,7 +60,8 @@ export async function bisect(stepped: SteppedCase): Promise<ReportedCase> {
     const { step, isComplete } = byDigests ?? (await searchDumps(stepped, run));
     if (step !== null) return await stepped.divergence(step, isComplete);
     return (
-      (await stepped.findFormatDifference?.(run)) ?? (await agreement(stepped, run, isComplete))
+      (await stepped.findFormatDifference?.(run)) ??
+      (await checkFinalOutput(stepped, run, isComplete))
     );
   } catch (error) {
     return failedRunVerdict(stepped.command, runFailureOf(error));
@@ -86,7 +87,7 @@ export async function searchDumps(
 }
 
 /** The result if no wrong state was found. Its note says which states were compared. */
-async function agreement(
+async function checkFinalOutput(
   stepped: SteppedCase,
   { steps }: Steps,
   isComplete: boolean,
@@ -97,20 +98,30 @@ async function agreement(
     ? `the states after all ${steps} ${step_name}s are right${remark}`
     : `the state after the last ${step_name} is right; without --digests no other was compared${remark}`;
   if (end.report.verdict !== "match") {
-    return { ...wrongState(command, `${note}, but the final output is wrong`, end.report), ...end };
+    return {
+      ...mismatchResult(command, `${note}, but the final output is wrong`, end.report),
+      ...end,
+    };
   }
   const found = { outcome: "failed", command, trouble: null, note, ...end } as const;
-  return wrong_digests === undefined ? allRight(found, note) : { ...found, command: wrong_digests };
+  return wrong_digests === undefined
+    ? matchResult(found, note)
+    : { ...found, command: wrong_digests };
 }
 
 /** `note` says what was found; `more` is text that follows the report. */
-export function wrongState(command: string, note: string, report: Report, more = ""): ReportedCase {
+export function mismatchResult(
+  command: string,
+  note: string,
+  report: Report,
+  more = "",
+): ReportedCase {
   const text = (paint: Paint, isDetailed?: boolean) =>
     `${note}\n\n${renderText(report, paint, isDetailed)}${more && `\n${more}`}`;
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 
-export function allRight(found: CaseVerdict, note: string): ReportedCase {
+export function matchResult(found: CaseVerdict, note: string): ReportedCase {
   const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
   return { ...found, outcome: "passed", note, text };
 }

@@ -4,14 +4,14 @@ import { renderExamText } from "../../report/exam/exam_text.ts";
 import { artifactOf } from "../artifact.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
 import { bisect, type ReportedCase } from "../bisection/bisection.ts";
-import { versionsBehind } from "../exam/examine_scenario.ts";
+import { oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
   labOf,
   OF_REPORTS,
-  readScenarioLine,
+  readScenarioCommandLine,
   scenarioOf,
   timeoutOf,
 } from "../options.ts";
@@ -43,8 +43,12 @@ In dumps that are JSON, it looks past members in another order, to the first wro
 
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
-  if (folder === null) return ofSimulated(call);
-  const { caseOfLine, OF_DUMPS, readFolderLine } = await import("../lab_folder/folder_line.ts");
+  if (folder === null) return bisectSimulatedLab(call);
+  const {
+    selectedCase: caseOfLine,
+    OF_DUMPS,
+    readLabContext: readFolderLine,
+  } = await import("../lab_folder/folder_line.ts");
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
   const { recordedVersions } = await import("../../front_door/check_recorded.ts");
   const context = await readFolderLine(folder, call, [
@@ -65,8 +69,13 @@ export async function run(call: Invocation): Promise<number> {
   return write(line, lab.id, one.name, recordedVersions(lab), found);
 }
 
-async function ofSimulated(call: Invocation): Promise<number> {
-  const line = await readScenarioLine(call, ["program", "timeout", "endpoint", ...OF_REPORTS]);
+async function bisectSimulatedLab(call: Invocation): Promise<number> {
+  const line = await readScenarioCommandLine(call, [
+    "program",
+    "timeout",
+    "endpoint",
+    ...OF_REPORTS,
+  ]);
   checkOutputs(line);
   const lab = await labOf(line);
   const program = programOf(line);
@@ -80,7 +89,7 @@ async function ofSimulated(call: Invocation): Promise<number> {
   };
   const found = await bisect(new SimulatedSteps(target, scenario));
   const name = scenario.listed?.id ?? "scenario";
-  return write(line, lab.id, name, await versionsBehind([found], lab), found);
+  return write(line, lab.id, name, await oracleVersions([found], lab), found);
 }
 
 /** Writes the result as an exam of one case. Returns the exit code. */

@@ -1,9 +1,15 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";
-import { labOf, namesScenario, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
+import {
+  labOf,
+  namesScenario,
+  readScenarioCommandLine,
+  scenarioOf,
+  timeoutOf,
+} from "../options.ts";
 import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
-import { contractChecks } from "../program/contract_checks.ts";
+import { runContractChecks } from "../program/contract_checks.ts";
 import { programOf } from "../program/program_word.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
@@ -27,7 +33,7 @@ const RENDERINGS: Renderings<[Contract]> = {
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = await readScenarioLine(call, ["program", "timeout", "format", "output"]);
+  const line = await readScenarioCommandLine(call, ["program", "timeout", "format", "output"]);
   checkOutputs(line, RENDERINGS);
   const lab = await labOf(line);
   const program = programOf(line);
@@ -41,7 +47,10 @@ export async function run(call: Invocation): Promise<number> {
       `the run has no ${lab.step_name}; expected one at least, to ask for states`,
     );
   }
-  const checks = await contractChecks({ program, timeoutMilliseconds: timeoutOf(line) }, scenario);
+  const checks = await runContractChecks(
+    { program, timeoutMilliseconds: timeoutOf(line) },
+    scenario,
+  );
   const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
   writeFormats(line, RENDERINGS, contract);
   const { trouble, broken } = contract.totals;

@@ -1,8 +1,14 @@
-import { type EventRange, listedEvents } from "../../diagnose/events/events_of_run.ts";
+import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { type EventsReport, renderEventsReport } from "../../report/runs/events_report.ts";
 import { checkProgramEvents } from "../exam/first_event.ts";
-import { type CommandLine, labOf, readScenarioLine, scenarioOf, timeoutOf } from "../options.ts";
+import {
+  type CommandLine,
+  labOf,
+  readScenarioCommandLine,
+  scenarioOf,
+  timeoutOf,
+} from "../options.ts";
 import { checkOutputs, type Renderings, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_word.ts";
@@ -31,7 +37,7 @@ const RENDERINGS: Renderings<[Scenario, EventsReport, isDetailed: boolean]> = {
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = await readScenarioLine(call, [
+  const line = await readScenarioCommandLine(call, [
     "program",
     "from",
     "until",
@@ -43,12 +49,16 @@ export async function run(call: Invocation): Promise<number> {
   checkOutputs(line, RENDERINGS);
   const scenario = scenarioOf(line, await labOf(line));
   const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
-  if (line.text("program") !== undefined) return compared(line, scenario, range);
-  writeAll(line, () => listedEvents(scenario, range));
+  if (line.text("program") !== undefined) return compareProgramEvents(line, scenario, range);
+  writeAll(line, () => streamEventLog(scenario, range));
   return EXIT.match;
 }
 
-async function compared(line: CommandLine, scenario: Scenario, range: EventRange): Promise<number> {
+async function compareProgramEvents(
+  line: CommandLine,
+  scenario: Scenario,
+  range: EventRange,
+): Promise<number> {
   const timed = { program: programOf(line), timeoutMilliseconds: timeoutOf(line) };
   const report = await checkProgramEvents(timed, scenario, range);
   if ("trouble" in report) {

@@ -1,9 +1,9 @@
 import { digestText } from "../../diagnose/recorded/digest_list.ts";
-import { mayDiffer } from "../../front_door/check_recorded.ts";
+import { describeIgnoredFields } from "../../front_door/check_recorded.ts";
 import { simulatedLab } from "../../front_door/local_checker.ts";
 import type { AnyLab } from "../../labs/any_lab.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
-import { type CommandLine, labOf, readScenarioLine, scenarioOf } from "../options.ts";
+import { type CommandLine, labOf, readScenarioCommandLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
@@ -22,13 +22,17 @@ export async function run(call: Invocation): Promise<number> {
   const optionNames = ["after", "format", "output"] as const;
   const syntax = { format: "hash" };
   if (folder === null) {
-    const line = await readScenarioLine(call, optionNames, syntax);
+    const line = await readScenarioCommandLine(call, optionNames, syntax);
     checkOutputs(line, FORMATS);
     const lab = await labOf(line);
     const { after, ...scenario } = scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
-  const { caseOfLine, readFolderLine, stepOfLine } = await import("../lab_folder/folder_line.ts");
+  const {
+    selectedCase: caseOfLine,
+    readLabContext: readFolderLine,
+    selectedStep: stepOfLine,
+  } = await import("../lab_folder/folder_line.ts");
   const context = await readFolderLine(folder, call, optionNames, syntax);
   checkOutputs(context.line, FORMATS);
   return print(context.line, context.expectedDumps, caseOfLine(context), stepOfLine(context.line));
@@ -60,7 +64,9 @@ async function print<Case>(
     return file === null && process.stdout.isTTY === true ? `${sha256}\n` : sha256;
   });
   if (isAskedFor("hash") && lab.ignored.length > 0) {
-    notice(`assay expected: ${mayDiffer(lab)}, so compare dumps, not hashes: assay verify does`);
+    notice(
+      `assay expected: ${describeIgnoredFields(lab)}, so compare dumps, not hashes: assay verify does`,
+    );
   }
   return EXIT.match;
 }

@@ -49,12 +49,12 @@ export async function run(call: Invocation): Promise<number> {
 function fromProgram(program: string, name: string): ProgramStruct | null {
   const ask = (fullName: string): ProgramStruct | null => {
     const struct = structFromPython(program, fullName);
-    return struct === "no Python" ? withoutPython(program, fullName) : struct;
+    return struct === "no Python" ? fromGdbText(program, fullName) : struct;
   };
   return ask(name) ?? ask(findStruct(program, name));
 }
 
-function withoutPython(program: string, name: string): ProgramStruct | null {
+function fromGdbText(program: string, name: string): ProgramStruct | null {
   let names: readonly string[] = [`struct ${name}`, name];
   let text = "";
   for (let round = 0; round < ROUNDS; round++) {

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { type EventRange, listedEvents } from "../../diagnose/events/events_of_run.ts";
+import { type EventRange, streamEventLog } from "../../diagnose/events/events_of_run.ts";
 import { afterStep, parameterOfFlag, scenarioOfFlags } from "../../labs/define.ts";
 import { digestsOf } from "../../labs/digests/digests.ts";
 import { runOf } from "../../labs/expected.ts";
@@ -36,9 +36,9 @@ export async function run({ args }: Invocation): Promise<number> {
     throw new UsageError("a lab and a bug are expected: LAB BUG FLAGS…");
   }
   const lab = await builtInLab(labId);
-  const injected = changeOf(lab, bugId);
+  const injected = parseBugs(lab, bugId);
   const { words: others, from, until } = withoutRange(words);
-  const { flags, output, step } = split(others);
+  const { flags, output, step } = splitOutputFlag(others);
   const scenario = scenarioIn(lab, flags);
   if (output !== "--events" && (from ?? until) !== undefined) {
     throw new UsageError("--events-from or --events-until is given; expected --events beside it");
@@ -69,7 +69,7 @@ export async function run({ args }: Invocation): Promise<number> {
 function scenarioIn(lab: Lab, flags: string): Scenario {
   const [, id] = /^--scenario[ =](\S+)$/.exec(flags) ?? [];
   if (id !== undefined) return scenarioCalled(lab, id);
-  refuseOthers(lab, flags);
+  rejectMisusedFlags(lab, flags);
   try {
     return scenarioOfFlags(lab, flags);
   } catch (error) {
@@ -78,7 +78,7 @@ function scenarioIn(lab: Lab, flags: string): Scenario {
 }
 
 /** Gives specific errors for --format and --scenario, where the generic unknown-flag error would mislead. */
-function refuseOthers(lab: Lab, flags: string): void {
+function rejectMisusedFlags(lab: Lab, flags: string): void {
   const names: readonly string[] = flags.match(/(?<=^|\s)--[^\s=]+/g) ?? [];
   if (names.includes("--format")) throw new UsageError("--format is unknown; use --dump");
   if (parameterOfFlag(lab, "--scenario") !== null || !names.includes("--scenario")) return;
@@ -93,7 +93,7 @@ function refuseOthers(lab: Lab, flags: string): void {
   );
 }
 
-function changeOf(lab: Lab, text: string): Change {
+function parseBugs(lab: Lab, text: string): Change {
   if (text === "none") return { options: {}, encoding: undefined };
   if (lab.timer_constants?.misreading(text))
     return { options: { misreading: text }, encoding: undefined };
@@ -126,7 +126,11 @@ function parseBugVariant(
 }
 
 /** Separates the scenario's flags from the flag for the output. */
-function split(words: readonly string[]): { flags: string; output: string; step: string } {
+function splitOutputFlag(words: readonly string[]): {
+  flags: string;
+  output: string;
+  step: string;
+} {
   const at = words.findIndex((word) =>
     ["--dump", "--dump-after", "--digests", "--events"].includes(word),
   );
@@ -153,7 +157,7 @@ function withoutRange(words: readonly string[]): {
 }
 
 function printEvents(scenario: Scenario, range: EventRange, { options }: Change): void {
-  for (const chunk of listedEvents(scenario, range, { options })) {
+  for (const chunk of streamEventLog(scenario, range, { options })) {
     if (process.stdout.errored) return;
     process.stdout.write(chunk);
   }

@@ -9,7 +9,7 @@ import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
-import { folderCase, folderLineOf } from "../lab_folder/folder_line.ts";
+import { createLabContext, folderCase } from "../lab_folder/folder_line.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
@@ -24,7 +24,7 @@ import {
   requireText,
   timeoutOf,
 } from "../options.ts";
-import { checkOutputs, progress } from "../output.ts";
+import { checkOutputs, showProgress } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { programOf } from "../program/program_word.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
@@ -84,7 +84,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   }
   const all = lab.cases.map((one) => folderCase(lab, one));
   const updated = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
-  const context = await folderLineOf(line, folder, lab);
+  const context = await createLabContext(line, folder, lab);
   const golden = new GoldenFolder(folder, lab);
   const mayChange = (other: RecordedCase) => updated.some(({ one }) => one === other);
   const recorder = { context, golden, program, mayChange };
@@ -92,7 +92,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   let done = 0;
   const recorded = await inParallel(selected, jobsOf(line), async ({ one, name }) => {
     const recording = await recordCase(recorder, one);
-    progress(++done, selected.length);
+    showProgress(++done, selected.length);
     return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
   });
   const regeneratedFiles =
@@ -101,7 +101,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
   const exam = examOfFolder(context, program, "recording", cases);
   tellOrphans("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
-    textOf(recorded, regeneratedFiles, folder, paint, isDetailed),
+    renderRecordingText(recorded, regeneratedFiles, folder, paint, isDetailed),
   );
   return exitCodeOf(exam);
 }
@@ -131,7 +131,7 @@ function caseOf(name: string, program: OwnProgram, one: RecordedCase, recording:
 }
 
 /** Says how digests changed although the dump is the same. */
-function digestWords({ first_step, extra_lines, agrees_again }: DigestsCheck): string {
+function describeDigestChange({ first_step, extra_lines, agrees_again }: DigestsCheck): string {
   if (first_step === null) {
     const lines = `${plural(Math.abs(extra_lines), "line")} ${extra_lines > 0 ? "more" : "less"}`;
     return `The dump is the same, but --digests has ${lines}.`;
@@ -140,7 +140,7 @@ function digestWords({ first_step, extra_lines, agrees_again }: DigestsCheck): s
   return `The dump is the same, but the digest of step ${first_step} changed.${again}`;
 }
 
-function textOf(
+function renderRecordingText(
   recorded: readonly Recorded[],
   regeneratedFiles: number,
   folder: string,
@@ -159,7 +159,7 @@ function textOf(
       `${paint("bad", recording.kind.toUpperCase())}  ${name}`,
       ...(result.listing === undefined
         ? caseLines(result, { paint, isDetailed })
-        : [digestWords(result.listing)]),
+        : [describeDigestChange(result.listing)]),
     ]);
   if (bad.length > FULL_REPORTS) {
     blocks.push([`and ${bad.length - FULL_REPORTS} more: --format json has all of them`]);

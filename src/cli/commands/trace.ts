@@ -3,7 +3,13 @@ import { traceOf } from "../../labs/trace/lines.ts";
 import { defaultWindow, windowOf } from "../../labs/trace/window.ts";
 import { diagram } from "../../report/runs/diagram.ts";
 import { traceAsText, traceLineAsJson } from "../../report/runs/trace_text.ts";
-import { type CommandLine, labOf, readScenarioLine, scenarioOf, wholeNumber } from "../options.ts";
+import {
+  type CommandLine,
+  integerOption,
+  labOf,
+  readScenarioCommandLine,
+  scenarioOf,
+} from "../options.ts";
 import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
@@ -29,7 +35,7 @@ const RENDERINGS: Renderings<[Scenario, CommandLine]> = {
       .map((one) => `${traceLineAsJson(scenario.lab, one)}\n`)
       .join(""),
   svg: (scenario, line) => {
-    const mark = wholeNumber(line, "mark", null, 0, scenario.steps - 1);
+    const mark = integerOption(line, "mark", null, 0, scenario.steps - 1);
     const { from, until } = eventRangeOf(
       scenario,
       line.text("from"),
@@ -43,7 +49,7 @@ const RENDERINGS: Renderings<[Scenario, CommandLine]> = {
 
 export async function run(call: Invocation): Promise<number> {
   const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
-  const line = await readScenarioLine(call, [...optionNames, "format", "output"]);
+  const line = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
   checkOutputs(line, RENDERINGS);
   writeFormats(line, RENDERINGS, scenarioOf(line, await labOf(line)), line);
   return EXIT.match;
@@ -51,7 +57,7 @@ export async function run(call: Invocation): Promise<number> {
 
 function linesOf(scenario: Scenario, line: CommandLine) {
   const bounds = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
-  const range = { ...bounds, stride: wholeNumber(line, "step", 1, 1, 0xffff_ffff) };
+  const range = { ...bounds, stride: integerOption(line, "step", 1, 1, 0xffff_ffff) };
   const fields = line.text("fields") ?? "scope";
   if (fields !== "scope" && fields !== "all") {
     throw new UsageError(`--fields is ${JSON.stringify(fields)}; expected scope or all`);

@@ -1,4 +1,4 @@
-import { listed } from "../../labs/parts/narration.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
@@ -6,7 +6,7 @@ import { isBad } from "../../report/exam/summary.ts";
 import { artifactOf } from "../artifact.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import type { ExaminedLab, Row } from "../exam/examine.ts";
-import { knownFailingIn } from "../exam/known_failing.ts";
+import { readKnownFailing } from "../exam/known_failing.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
@@ -23,7 +23,7 @@ export async function runCrossExam<One extends NamedCase>(
   const examiner = new CrossExaminer(await lab.crossLab(), line);
   const names = examiner.programs.map(({ name }) => name);
   const all = [...lab.cases, ...(large ? [large] : [])];
-  const known = knownFailingIn(line.text("known-failing"), all, names);
+  const known = readKnownFailing(line.text("known-failing"), all, names);
   const rowOf = (result: Case): Row => names.map(() => result);
   const check = (result: Case) => (known ? mergeJudged(known.check(rowOf(result)), names) : result);
 
@@ -34,7 +34,7 @@ export async function runCrossExam<One extends NamedCase>(
   if (large && lab.cases.every((one) => results.get(one)?.outcome === "passed")) {
     const result = await examiner.examine(large, () => interruption.isOver);
     // As in any exam, a program may be too slow for the large run.
-    if (result !== null && isOnlySlow(result))
+    if (result !== null && hasOnlyTimeouts(result))
       notes.push(`${large.name} is left out: it took too long`);
     else if (result !== null) results.set(large, result);
   }
@@ -52,7 +52,7 @@ export async function runCrossExam<One extends NamedCase>(
   return code;
 }
 
-function isOnlySlow({ outcome, cross }: Case): boolean {
+function hasOnlyTimeouts({ outcome, cross }: Case): boolean {
   if (outcome !== "trouble" || cross?.differences.length !== 0) return false;
   return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "timed-out");
 }
@@ -82,7 +82,7 @@ export function writeCrossExam<One extends NamedCase>(
   { suite, cases, not_run, notes = [], stale_entries, isRandom = false }: CrossResults,
   interruption: Interruption,
 ): number {
-  const program = listed(programs.map(({ name }) => name));
+  const program = joinList(programs.map(({ name }) => name));
   const facts = { program, lab: lab.id, suite, versions: lab.versions, assay: line.assay };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
   const alerted = programs.find(({ name }) => name === differing) ?? programs[0];

@@ -6,7 +6,7 @@ import { inParallel, joinedNotes, type Pacing } from "../exam/examine.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
-import { progress } from "../output.ts";
+import { showProgress } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_lab.ts";
@@ -48,7 +48,7 @@ export class CrossExaminer<One extends NamedCase> {
       if (result === null) return;
       results.set(one, result);
       isStopped ||= isLast?.([result]) === true;
-      progress(results.size, cases.length);
+      showProgress(results.size, cases.length);
     };
     await inParallel(cases, jobs, async (one) => (isStopped ? undefined : examine(one)));
     // Missing digests only count as a failure once the program has printed some in another case, so such cases run again.
@@ -59,7 +59,7 @@ export class CrossExaminer<One extends NamedCase> {
       return isAsked && this.programs.some(lacksDigests) ? [one] : [];
     });
     await inParallel(doubtful, jobs, examine);
-    progress(cases.length, cases.length);
+    showProgress(cases.length, cases.length);
     return new Map(
       cases.flatMap((one) => (results.has(one) ? [[one, results.get(one) as Case]] : [])),
     );

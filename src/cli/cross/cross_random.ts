@@ -7,9 +7,9 @@ import { SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/folder_line.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
-import { lastWords } from "../program/program_failure.ts";
+import { errorSummary } from "../program/program_failure.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
-import { BATCH, newFlags, type RandomPlan } from "../random_flags/random_runs.ts";
+import { BATCH, drawNewFlags, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { folderCrossLab } from "./cross_recorded_lab.ts";
@@ -59,7 +59,7 @@ export async function crossRandomFlags(
   const results = new Map<DrawnCase, Case>();
   const refused: Case[] = [];
   while (tried.size < count && !plan.isOver()) {
-    const batch = newFlags(plan, tried, Math.min(BATCH, count - tried.size)).map(caseOf);
+    const batch = drawNewFlags(plan, tried, Math.min(BATCH, count - tried.size)).map(caseOf);
     const found = await examiner.examineAll(batch, { jobs, interruption, isLast });
     for (const [one, result] of found) {
       if (isRefusedByAll(result)) refused.push(result);
@@ -70,7 +70,7 @@ export async function crossRandomFlags(
   const cases = await shrinkFailures(examiner, results, interruption, async ({ drawn }, fails) =>
     caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
   );
-  const reason = lastWords(refused[0]?.trouble?.stderr ?? "");
+  const reason = errorSummary(refused[0]?.trouble?.stderr ?? "");
   const note = `every program refused the flags of ${plural(refused.length, "run")}${reason && ` (${reason})`}`;
   const suite = `random --seed ${context.line.text("seed") ?? "1"}`;
   const notes = refused.length === 0 ? [] : [note];

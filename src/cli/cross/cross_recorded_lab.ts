@@ -67,7 +67,7 @@ export function folderCrossLab(context: FolderLine): CrossLab<FolderCase> {
       const recorded =
         context.isAdHocCase || one.isRejected
           ? null
-          : await context.expectedDumps.of(one).catch(unlessUnrecorded);
+          : await context.expectedDumps.of(one).catch(nullIfUnrecorded);
       if (recorded === null) return undefined;
       const { dump, digests } = recorded;
       const agrees = async (output: ProgramOutput): Promise<boolean> => {
@@ -91,7 +91,7 @@ function dumpOf({ dump }: ProgramOutput): Uint8Array {
   return dump as Uint8Array;
 }
 
-function unlessUnrecorded(error: unknown): null {
+function nullIfUnrecorded(error: unknown): null {
   if (error instanceof UsageError) return null;
   throw error;
 }

@@ -19,7 +19,7 @@ export interface Beyond {
  * Tests a program that has passed every suite: first on one scenario with large numbers, then on random ones, until some fail or
  * `shouldContinue` returns false. The seed is fixed.
  */
-export async function lookBeyondSuites(
+export async function runExtraScenarios(
   lab: Lab,
   observer: Pick<ProgramObserver, "observe" | "fullObservation">,
   jobs: number,

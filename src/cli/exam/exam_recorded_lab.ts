@@ -4,20 +4,24 @@ import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
-import { randomIn } from "../lab_folder/changing_dumps.ts";
+import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
 import {
   type FolderCase,
   type FolderLine,
   folderCase,
-  folderOf,
+  folderInfoOf,
   ignoresNothing,
   OF_DUMPS,
-  readFolderLine,
+  readLabContext,
 } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
 import { tellOrphans } from "../lab_folder/open_folder.ts";
-import { digestsOfProgram, ProgramDigests, uncompared } from "../lab_folder/program_digests.ts";
+import {
+  digestsOfProgram,
+  ProgramDigests,
+  skippedComparison,
+} from "../lab_folder/program_digests.ts";
 import type { RightCase } from "../lab_folder/right_dumps.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
@@ -39,7 +43,7 @@ export async function examRecordedLab(
   call: Invocation,
   optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<FolderCase>> {
-  const context = await readFolderLine(folder, call, [...optionNames, ...OF_DUMPS], {
+  const context = await readLabContext(folder, call, [...optionNames, ...OF_DUMPS], {
     repeated: ["program"],
   });
   const { line, lab, expectedDumps } = context;
@@ -66,14 +70,14 @@ export async function examRecordedLab(
       const isAll = !context.isAdHocCase && suite === "published";
       if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
-      const expectedOf = keeping(jobsOf(line), (one) => expectedDumps.of(one));
+      const expectedOf = cacheRecent(jobsOf(line), (one) => expectedDumps.of(one));
       return programs.map((program) => new RecordedLabProgram(context, own(program), expectedOf));
     },
   };
 }
 
 /** Caches the results of the latest `cases` cases. That is enough, because all programs run a case before the next one begins. */
-function keeping<T>(
+function cacheRecent<T>(
   cases: number,
   make: (one: RecordedCase) => Promise<T>,
 ): (one: RecordedCase) => Promise<T> {
@@ -134,7 +138,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
       const compared =
         obstacle === null
           ? await this.digests.compare(one, expected.digests, dump)
-          : uncompared(obstacle);
+          : skippedComparison(obstacle);
       return { ...compared, command: program.digestsCommand(one) };
     };
     return { command, report, dump, seconds, compareDigests };
@@ -154,11 +158,11 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   ): Promise<ExamFindings> {
     const { context, program } = this;
     const facts = { versions: recordedVersions(context.lab), lacks: this.digests.lacks };
-    const folder = (lacks_steps: boolean) => ({ ...folderOf(context), lacks_steps });
+    const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
     if (failed === undefined || interruption.isOver) return { ...facts, folder: folder(false) };
     const { one } = failed.one;
-    const nondeterminism = await randomIn(context, program, one, failed.result);
+    const nondeterminism = await detectNondeterminism(context, program, one, failed.result);
     const isCounted =
       interruption.isOver ||
       (await context.expectedDumps.digestsOf(one)) !== null ||

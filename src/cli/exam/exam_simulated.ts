@@ -1,8 +1,8 @@
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import { withEffectsIn } from "../../diagnose/check/check_program.ts";
+import { withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
-import { type CaseEvidence, type Evidence, isSuiteSeen } from "../../diagnose/evidence.ts";
+import { type CaseEvidence, coversAllSuites, type Evidence } from "../../diagnose/evidence.ts";
 import {
   type AskedProgram,
   diagnoseAndConfirm,
@@ -18,7 +18,7 @@ import { jobsOf, labOf, type OptionName, readCommandLine } from "../options.ts";
 import { LOCAL_BUDGET } from "../oracles/explain_oracle.ts";
 import { checkerOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
-import { differingHashes, findDifferingDigests } from "../program/differing_runs.ts";
+import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { type Invocation, notice } from "../usage.ts";
@@ -29,7 +29,7 @@ import {
   type Examination,
   examinationOf,
   examinerOf,
-  versionsBehind,
+  oracleVersions,
 } from "./examine_scenario.ts";
 import { DivergenceFinder, type WrongRun } from "./faults.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
@@ -59,7 +59,7 @@ export async function simulatedExam(
         return {
           ...examinerOf(examination),
           conclude: (results, interruption) =>
-            findingsOf({ lab, suite, examination, jobs: jobsOf(line), interruption }, results),
+            concludeExam({ lab, suite, examination, jobs: jobsOf(line), interruption }, results),
         };
       });
     },
@@ -84,18 +84,18 @@ interface Asked {
 type Results = readonly Examined<SuiteCase>[];
 
 /** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
-export async function findingsOf(context: Asked, results: Results): Promise<ExamFindings> {
+export async function concludeExam(context: Asked, results: Results): Promise<ExamFindings> {
   const { lab, suite } = context;
   const cases = results.map(({ result }) => result);
-  const versions = await versionsBehind(cases, lab);
+  const versions = await oracleVersions(cases, lab);
   const score = await scoreOfExam(lab, suite, cases);
   const nondeterminism = await differingRunsIn(context, results);
-  const lacks = await lackedFlags(context, results);
+  const lacks = await findUnsupportedFlags(context, results);
   const refused = scenariosOf(results, ({ trouble }) => trouble?.kind === "refused");
   const accepted = scenariosOf(results, ({ trouble }) => trouble?.kind !== "refused");
   const found = { versions, score, lacks, ...findRefusedFlags(lab, refused, accepted) };
   if (nondeterminism !== null) return { ...found, differing_runs: nondeterminism };
-  return { ...found, conclusion: await causeOfFailures(context, results, lacks) };
+  return { ...found, conclusion: await findCommonCause(context, results, lacks) };
 }
 
 /** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
@@ -113,7 +113,7 @@ const DIVERGENCE_SEARCH_SECONDS = 20;
 const LONGEST_SECONDS = 10;
 
 /** Looks for a common cause of all failures, and for the first divergence. May rerun the program, also on new scenarios. */
-async function causeOfFailures(
+async function findCommonCause(
   { lab, examination, jobs, interruption }: Asked,
   results: Results,
   lacks: readonly string[],
@@ -143,7 +143,7 @@ async function causeOfFailures(
   const diagnose = (evidence: Evidence) =>
     interruption.unlessInterrupted(async () => {
       const found = await diagnoseAndConfirm(evidence, program, options);
-      return found && withEffectsIn(evidence, found, interruption.runContext);
+      return found && withFirstFailureEffects(evidence, found, interruption.runContext);
     });
   let diagnosis = await diagnose(seen);
   if (diagnosis === null && interruption.isOver) return null;
@@ -155,7 +155,7 @@ async function causeOfFailures(
   }
   // Only event logs show the values of timer constants, so the first diagnosis couldn't try them.
   const { timer_fits } = finder;
-  const isSettled = isSuiteSeen(seen) && diagnosis?.findings.some(isReproducing);
+  const isSettled = coversAllSuites(seen) && diagnosis?.findings.some(isReproducing);
   if (timer_fits.length > 0 && !isSettled) {
     observer = observer.fork();
     resetDeadline(SECONDS);
@@ -207,7 +207,7 @@ function evidenceOfExam(lab: Lab, results: Results): Evidence {
  * The optional flags that the program refuses. If support for --digests is still unknown, tries it on the shortest scenario that has
  * a report.
  */
-async function lackedFlags(
+async function findUnsupportedFlags(
   { examination, interruption }: Asked,
   results: Results,
 ): Promise<string[]> {
@@ -235,7 +235,7 @@ async function differingRunsIn(
   // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely
   // to agree by chance.
   const unconfirmed = scenariosOf(results, ({ dump_fault }) => dump_fault !== undefined).at(-1);
-  return unconfirmed === undefined ? null : differingHashes(examination, unconfirmed);
+  return unconfirmed === undefined ? null : findDifferingHashes(examination, unconfirmed);
 }
 
 /** The scenarios of some results, the shortest first. */

@@ -44,12 +44,12 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
   return {
     async run({ scenario, stated_sha256, is_large }) {
       const command = commandOf(exam.program, scenario);
-      const answer = await ask(is_large ? hurried(exam) : exam, scenario);
+      const answer = await runAndCheck(is_large ? withLargeRunTimeout(exam) : exam, scenario);
       if ("trouble" in answer) return { command, trouble: answer.trouble };
       return {
         ...answer,
         command,
-        report: ofProgram(answer.report, command),
+        report: withProgramCommand(answer.report, command),
         note: joinedNotes(answer.note, noteOnStatedHash(answer.report, stated_sha256)),
         async compareDigests() {
           const compared = is_large ? undefined : await exam.digestChecker?.compare(scenario);
@@ -63,13 +63,13 @@ export function examinerOf(exam: Examination): Examiner<SuiteCase> {
         dump === null
           ? await exam.checker.onHash(scenario, report.actual.sha256, "bugs")
           : await exam.checker.onDump(scenario, dump, "bugs");
-      return ofProgram(checked, command);
+      return withProgramCommand(checked, command);
     },
   };
 }
 
 /** Shortens the time for the large run, which a slow program may skip. */
-function hurried(exam: Examination): Examination {
+function withLargeRunTimeout(exam: Examination): Examination {
   const max = 1000 * LIMITS.large_run_seconds;
   return { ...exam, timeoutMilliseconds: Math.min(exam.timeoutMilliseconds, max) };
 }
@@ -94,7 +94,7 @@ function noteOnStatedHash({ expected, actual }: Report, stated: string | undefin
 }
 
 /** Replaces the contract's example in a report with the program's own command line. */
-export function ofProgram(report: Report, command: string): Report {
+export function withProgramCommand(report: Report, command: string): Report {
   return { ...report, reproduce: { ...report.reproduce, ...programLines(command, report.after) } };
 }
 
@@ -108,7 +108,7 @@ type RunOutcome =
   | { readonly trouble: RunFailure };
 
 /** Asks for the hash first, as the contract prescribes, and for the dump only if the hash is wrong, to find the first wrong field. */
-async function ask(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
+async function runAndCheck(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
   const { checker } = exam;
   const { flags } = scenario;
   const printed = await runProgram(exam, flags);
@@ -116,12 +116,12 @@ async function ask(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
   try {
     const read = await readPrintedHash(scenario, printed.stdout);
     if (read.kind === "bad-output") {
-      const message = await misprinted(checker, scenario, read);
+      const message = await describeMalformedHash(checker, scenario, read);
       return { trouble: badOutput(message, printed.stderr) };
     }
     const byHash = await checker.onHash(scenario, read.sha256, "place");
     if (byHash.verdict === "match") return { report: byHash, note: null, dump: null };
-    return await askForDump(exam, scenario, byHash);
+    return await fetchAndCheckDump(exam, scenario, byHash);
   } catch (error) {
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
     const { message } = error;
@@ -135,7 +135,7 @@ async function ask(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
  * Fetches and checks the dump after a wrong hash. A wrong dump is reported even if it doesn't match that hash. After a correct dump
  * the program runs again, because a nondeterministic program may be correct by chance.
  */
-async function askForDump(
+async function fetchAndCheckDump(
   exam: Examination,
   scenario: Scenario,
   byHash: Report,
@@ -172,13 +172,13 @@ async function askForDump(
   if (String(again.stdout) !== hash) {
     return withoutDump("the program was right, but its hash changes between runs", "other-hash");
   }
-  if (triesLeft > 1) return askForDump(exam, scenario, byHash, triesLeft - 1);
+  if (triesLeft > 1) return fetchAndCheckDump(exam, scenario, byHash, triesLeft - 1);
   const message = `the program printed the hash ${hash}, but its --dump has ${report.actual.sha256}, which is right: ${why}`;
   return { trouble: badOutput(message, dumped.stderr) };
 }
 
 /** Says what is wrong with output that isn't a plain hash, and whether the hash or dump in it is correct. */
-async function misprinted(
+async function describeMalformedHash(
   checker: Checker,
   scenario: Scenario,
   { message, intended }: Exclude<PrintedHash, { kind: "hash" }>,
@@ -190,7 +190,7 @@ async function misprinted(
 }
 
 /** The versions that checked the cases. A remote oracle's may differ from the local ones. */
-export async function versionsBehind(
+export async function oracleVersions(
   cases: readonly Pick<Case, "report">[],
   lab: Lab,
 ): Promise<Versions> {

@@ -6,21 +6,21 @@ import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
-import { answerSeenInDump } from "../../report/exam/advice.ts";
+import { summarizeDumpCause } from "../../report/exam/advice.ts";
 import type { ExplainAnswer, ExplainReport } from "../../report/explain/explain_schema.ts";
 import type { Interruption } from "../interruption.ts";
 import { type Asking, type ExplainOracle, explainOracleOf } from "../oracles/explain_oracle.ts";
-import { contractChecks } from "../program/contract_checks.ts";
-import { differingRunsAmong } from "../program/differing_runs.ts";
+import { runContractChecks } from "../program/contract_checks.ts";
+import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { NoAnswerError, notice, UsageError } from "../usage.ts";
-import { isWrong, lookBeyondSuites } from "./beyond_suites.ts";
+import { isWrong, runExtraScenarios } from "./beyond_suites.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
-import { crashOf, DivergenceFinder, isCrash, wrongRunOf } from "./faults.ts";
-import { firstLook, isWrongBySuite } from "./first_look.ts";
+import { DivergenceFinder, isCrash, summariseCrashes, wrongRunOf } from "./faults.ts";
+import { differsFromSuite, findEarlyDivergence } from "./first_look.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
-import { shrunkScenario } from "./shrink.ts";
+import { shrinkFailure } from "./shrink.ts";
 
 /** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
 const MAX_QUESTIONS = 12;
@@ -83,13 +83,13 @@ export class Explaining {
     const newObserver = (): ProgramObserver =>
       new ProgramObserver(examination, false, () => this.isOver);
     const first = newObserver();
-    say("looks for the first wrong scenario");
-    const lines = await firstLook(this.input, first);
-    if (lines.length > 0) say(["found what goes wrong first:", ...lines].join("\n  "));
+    logProgress("looks for the first wrong scenario");
+    const lines = await findEarlyDivergence(this.input, first);
+    if (lines.length > 0) logProgress(["found what goes wrong first:", ...lines].join("\n  "));
     // After a run failure, a new observer runs all scenarios again in their usual order.
     const observer = first.trouble.length === 0 ? first : newObserver();
-    say(`checks the contract of ${lab.program}`);
-    const checks = await contractChecks(examination, contractScenario(lab));
+    logProgress(`checks the contract of ${lab.program}`);
+    const checks = await runContractChecks(examination, contractScenario(lab));
     const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
     const hash = checks.find(({ id }) => id === "hash");
     const lacks = checks.flatMap(({ id, outcome }) => {
@@ -148,7 +148,7 @@ export class Explaining {
     return {
       ...facts,
       ...findRefusedFlags(lab, refused, accepted),
-      ...((hasOtherHash || answerSeenInDump(dumpFindings.dump) !== null) && dumpFindings),
+      ...((hasOtherHash || summarizeDumpCause(dumpFindings.dump) !== null) && dumpFindings),
       is_ended,
       spent_budget: is_ended && !interruption.isOver ? this.input.seconds : null,
       trouble,
@@ -173,19 +173,19 @@ export class Explaining {
   ): Promise<void> {
     if (scenarios.length === 0) return;
     const { interruption, seconds, jobs } = this.input;
-    say("looks for what goes wrong first");
+    logProgress("looks for what goes wrong first");
     const shouldContinue = interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR);
     const wrong = scenarios
       .map((one) => observer.fullObservation(one))
       .filter((one) => one !== null);
-    const onNew = (sentence: string): void => say(`wrong: ${sentence}`);
+    const onNew = (sentence: string): void => logProgress(`wrong: ${sentence}`);
     await this.faults?.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
   }
 
   /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
   private async isNondeterministic(wrong: readonly Scenario[]): Promise<boolean> {
     const { examination, interruption } = this.input;
-    this.differing_runs = await differingRunsAmong(examination, wrong, REPEATED, interruption);
+    this.differing_runs = await findDifferingRunsAmong(examination, wrong, REPEATED, interruption);
     return this.differing_runs !== null;
   }
 
@@ -224,8 +224,8 @@ export class Explaining {
   private async reportCrashes(observer: ProgramObserver): Promise<ExplainReport["crash"]> {
     const { examination, interruption, seconds } = this.input;
     if (!observer.trouble.some(isCrash)) return null;
-    say("looks for the smallest scenario in which the program crashes");
-    return crashOf(
+    logProgress("looks for the smallest scenario in which the program crashes");
+    return summariseCrashes(
       examination,
       observer,
       interruption.startTimeLimit(seconds / EXTRA_TIME_DIVISOR),
@@ -241,9 +241,9 @@ export class Explaining {
     try {
       return await (this.fallback ?? oracle).ask(lab, observations, this.queryOptions());
     } catch (error) {
-      if (!(error instanceof NoAnswerError && observer.observations.some(isWrongBySuite)))
+      if (!(error instanceof NoAnswerError && observer.observations.some(differsFromSuite)))
         throw error;
-      say(`goes on with the built-in engine: ${error.message}`);
+      logProgress(`goes on with the built-in engine: ${error.message}`);
       this.fallback = explainOracleOf(undefined);
       return this.fallback.ask(lab, observations, this.queryOptions());
     }
@@ -267,7 +267,7 @@ export class Explaining {
       const scenarios = next.scenarios.map(({ query }) =>
         lab.scenario(new Map(Object.entries(query))),
       );
-      say(`runs the program on ${next.why}`);
+      logProgress(`runs the program on ${next.why}`);
       // findEarlyDivergence() has already run some of the first scenarios.
       const before = i === 0 ? 0 : observer.observations.length;
       const isOfSuites = scenarios.some(({ listed }) => listed !== null);
@@ -276,7 +276,7 @@ export class Explaining {
       const hasShown = next.ask === "listings" && observer.includeDigests(scenarios);
       if (observer.observations.length === before && !hasShown) break;
       if (this.deadline === Number.POSITIVE_INFINITY) {
-        const wrong = observer.observations.filter(isWrongBySuite).map((one) => one.scenario);
+        const wrong = observer.observations.filter(differsFromSuite).map((one) => one.scenario);
         wrong.push(...(await this.failingUserScenario(observer)));
         if (await this.isNondeterministic(wrong)) break;
         await this.findDivergences(observer, wrong);
@@ -289,10 +289,12 @@ export class Explaining {
         observer.includeDigests(cheapest.slice(0, oracle.maxDigestLists));
       }
       const limitText = i === 0 ? `, for up to ${this.input.seconds} s` : "";
-      say(`looks for the cause in ${plural(observer.observations.length, "scenario")}${limitText}`);
+      logProgress(
+        `looks for the cause in ${plural(observer.observations.length, "scenario")}${limitText}`,
+      );
       const later = await this.ask(observer, observer.observations);
       if (later === null && answer.explanations.length === 0) {
-        return { ...answer, seen: extentSeen(observer.observations) };
+        return { ...answer, seen: countObservations(observer.observations) };
       }
       // An interrupted search may find less than the previous one. Keep that answer, and count the scenarios that it doesn't cover.
       if (later === null || (isOver() && later.explanations.length < answer.explanations.length)) {
@@ -308,7 +310,7 @@ export class Explaining {
   private async failingUserScenario(observer: ProgramObserver): Promise<Scenario[]> {
     const { own, jobs } = this.input;
     if (own === null || observer.fullObservation(own) !== null) return [];
-    say(`runs the program with ${own.flags}`);
+    logProgress(`runs the program with ${own.flags}`);
     await observer.observe([own], jobs);
     const seen = observer.fullObservation(own);
     if (seen !== null && (await isWrong(seen))) return [own];
@@ -317,8 +319,8 @@ export class Explaining {
       const more = isLong
         ? " by its hash; the run is too long to compare every state here, so use assay bisect"
         : "";
-      const isRight = await hasRightEvents(seen);
-      say(
+      const isRight = await hasExpectedEvents(seen);
+      logProgress(
         isRight
           ? `the program is right in that scenario${more}`
           : "every state is right in that scenario, but not every event",
@@ -335,7 +337,7 @@ export class Explaining {
       (a, b) => a.scenario.steps - b.scenario.steps,
     )) {
       if (!shouldContinue()) return;
-      if (await hasRightEvents(seen)) continue;
+      if (await hasExpectedEvents(seen)) continue;
       await this.findDivergences(observer, [seen.scenario]);
       return;
     }
@@ -349,7 +351,7 @@ export class Explaining {
       onSeveral: () => {
         const seconds = Math.ceil((this.deadline - performance.now()) / 1000);
         const limitText = Number.isFinite(seconds) ? ` for up to ${seconds} s` : "";
-        say(
+        logProgress(
           `no single mistake fits: tries two and three at once${limitText}. Press Ctrl-C to see what is known`,
         );
       },
@@ -387,11 +389,11 @@ export class Explaining {
     // A program with a run failure hasn't passed all suites.
     if (this.extraScenarioCount !== null || observer.trouble.length > 0) return false;
     const { lab, interruption, jobs, seconds } = this.input;
-    say("all suites pass: tries random scenarios");
+    logProgress("all suites pass: tries random scenarios");
     const isInTime = interruption.startTimeLimit(seconds / 2);
     const other = observer.fork();
     const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
-    const { scenarios, wrong } = await lookBeyondSuites(lab, other, jobs, shouldContinue);
+    const { scenarios, wrong } = await runExtraScenarios(lab, other, jobs, shouldContinue);
     this.extraScenarioCount = scenarios;
     if (wrong.length === 0 || (await this.isNondeterministic(wrong))) return false;
     await observer.observe(wrong, jobs);
@@ -410,7 +412,7 @@ export class Explaining {
     // Comparing the digests of a long run would hash millions of states per attempt.
     const isLong = scenario.steps > LIMITS.kept_lines;
     const examination = isLong || digestChecker === undefined ? others : this.input.examination;
-    say("shrinks the smallest failing scenario");
+    logProgress("shrinks the smallest failing scenario");
     const isInTime = interruption.startTimeLimit(seconds / 4);
     // A run without steps has no first wrong step.
     const mayTry = ({ steps }: Scenario): boolean => steps > 0 && isInTime();
@@ -418,7 +420,7 @@ export class Explaining {
     const failed = await examine(examination, original);
     const found =
       failed.outcome === "failed"
-        ? await shrunkScenario(examination, original, failed, mayTry)
+        ? await shrinkFailure(examination, original, failed, mayTry)
         : original;
     const command = commandOf(examination.program, found.scenario);
     const from = commandOf(examination.program, scenario);
@@ -439,20 +441,20 @@ export class Explaining {
 /** The wrong runs in the suites, the shortest first. */
 function wrongObservations({ observations }: ProgramObserver): Observation[] {
   return observations
-    .filter(isWrongBySuite)
+    .filter(differsFromSuite)
     .toSorted((a, b) => a.scenario.steps - b.scenario.steps);
 }
 
 /** Whether the program printed the expected events, or none. */
-async function hasRightEvents({ scenario, events_sha256: events = null }: Observation) {
+async function hasExpectedEvents({ scenario, events_sha256: events = null }: Observation) {
   return (
     events === null || events === (await eventsSha256(scenario.lab, scenario.start(), undefined))
   );
 }
 
 /** Counts the observed scenarios, for a report without a diagnosis. */
-function extentSeen(observations: readonly Observation[]): ExplainAnswer["seen"] {
-  const wrong_scenarios = observations.filter(isWrongBySuite).length;
+function countObservations(observations: readonly Observation[]): ExplainAnswer["seen"] {
+  const wrong_scenarios = observations.filter(differsFromSuite).length;
   const whole = observations.filter((one) => one.digests_sha256 !== null).length;
   return { scenarios: observations.length, wrong_scenarios, whole };
 }
@@ -466,6 +468,6 @@ function contractScenario(lab: Lab): Scenario {
 }
 
 /** Prints a progress message to standard error. */
-function say(what: string): void {
+function logProgress(what: string): void {
   notice(`assay explain: ${what}`);
 }

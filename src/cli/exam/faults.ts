@@ -3,10 +3,10 @@ import { LIMITS } from "../../base/limits.ts";
 import { type Observation, Observing, UNLIMITED } from "../../diagnose/explain/observations.ts";
 import { likeliestRules } from "../../diagnose/rules/suspect.ts";
 import {
-  behindState,
+  causeFieldFilter,
   type FieldTest,
-  fieldBehind,
-  intervalBehind,
+  findStateContext,
+  intervalBeforeEvent,
   reportOnField,
 } from "../../front_door/fault_context.ts";
 import { afterStep } from "../../labs/define.ts";
@@ -15,8 +15,8 @@ import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import {
   type BehindState,
   type DivergenceDescription,
+  describeWhyQuoted,
   eventDivergence,
-  leftAlone,
   stateDivergence,
 } from "../../report/exam/fault_words.ts";
 import { valuesOfRule } from "../../report/exam/rule_values.ts";
@@ -25,7 +25,7 @@ import type { EventDifferenceDocument } from "../../report/runs/events_report.ts
 import type { Report } from "../../report/schema.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram } from "../program/program.ts";
-import { lastWords } from "../program/program_failure.ts";
+import { errorSummary } from "../program/program_failure.ts";
 import type { NoAnswer, ProgramObserver } from "../program/program_observer.ts";
 import { OracleError } from "../usage.ts";
 import { inParallel } from "./examine.ts";
@@ -108,7 +108,7 @@ export class DivergenceFinder {
       )
       .map((found) => ({ ...found, quoted: quoteOf(found.path) }))
       .map(({ quoted, ...found }) => ({
-        sentence: `${(found.isCertain ? found.confirmed : null) ?? found.sentence}${leftAlone(found.rule, quoted, found.support)}`,
+        sentence: `${(found.isCertain ? found.confirmed : null) ?? found.sentence}${describeWhyQuoted(found.rule, quoted, found.support)}`,
         section: found.section,
         rule: quoted,
         values:
@@ -174,7 +174,7 @@ export class DivergenceFinder {
         scenario.lab,
         event,
         areStatesRight,
-        intervalBehind(scenario, event),
+        intervalBeforeEvent(scenario, event),
       );
       shown.push({ divergence, command: `${commandOf(program, scenario)} --events` });
     }
@@ -195,7 +195,7 @@ export class DivergenceFinder {
     scenario: Scenario,
     event: EventDifferenceDocument,
   ): Promise<Shown | null> {
-    const field = fieldBehind(scenario, event);
+    const field = causeFieldFilter(scenario, event);
     if (field === null || this.lacks.has("--dump-after")) return null;
     const step = String(event.tick);
     return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
@@ -203,7 +203,7 @@ export class DivergenceFinder {
 
   /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
   private stateContext(scenario: Scenario, report: Report): BehindState {
-    return behindState(scenario, report, this.lacks.has("--events"));
+    return findStateContext(scenario, report, this.lacks.has("--events"));
   }
 
   private finalState(scenario: Scenario, report: Report): Shown | null {
@@ -274,7 +274,7 @@ interface Shown {
  * Describes the crashes of a program; null if there were none. Looks for the smallest command that crashes as long as `mayTry`
  * allows.
  */
-export async function crashOf(
+export async function summariseCrashes(
   examination: Examination,
   { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
   mayTry: () => boolean,
@@ -299,7 +299,7 @@ export async function crashOf(
     scenarios: new Set(crashes.map(({ scenario }) => scenario.flags)).size,
     of: run.size,
     message,
-    last_words: lastWords(stderr),
+    last_words: errorSummary(stderr),
     stderr,
     command: `${commandOf(examination.program, smallest.scenario)}${output}`,
   };

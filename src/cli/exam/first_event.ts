@@ -6,7 +6,7 @@ import type { RunFailure } from "../../report/exam/exam.ts";
 import type { EventDifferenceDocument, EventsReport } from "../../report/runs/events_report.ts";
 import { eventFlags } from "../program/event_range.ts";
 import type { TimedProgram } from "../program/program.ts";
-import { fedBy, ProgramFailure } from "../program/program_feed.ts";
+import { ProgramFailure, streamOutput } from "../program/program_feed.ts";
 
 /** Compares a program's --events with the correct run while they are printed. Throws a Problem for a line that isn't an event. */
 export async function checkProgramEvents(
@@ -16,7 +16,7 @@ export async function checkProgramEvents(
   diagnoses = true,
 ): Promise<EventsReport | { readonly trouble: RunFailure }> {
   const flags = `${scenario.flags} ${eventFlags(scenario, range)}`;
-  const feed = fedBy(timed, flags);
+  const feed = streamOutput(timed, flags);
   const limits = { maxLines: Number.POSITIVE_INFINITY, maxInStep: Number.POSITIVE_INFINITY };
   try {
     return await verifyEvents(scenario, range, feed, {

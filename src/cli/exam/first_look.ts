@@ -3,7 +3,7 @@ import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { block, linesOf } from "../../report/words/block.ts";
 import type { Interruption } from "../interruption.ts";
-import { differingRunsAmong } from "../program/differing_runs.ts";
+import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 import type { Examination } from "./examine_scenario.ts";
 import { DivergenceFinder, wrongRunOf } from "./faults.ts";
@@ -22,7 +22,7 @@ interface Looking {
  * Finds the first divergence in a small scenario within seconds, and returns lines to print. Returns none if the program is slow,
  * nondeterministic, or passes every scenario. The results stay in `observer`.
  */
-export async function firstLook(
+export async function findEarlyDivergence(
   { lab, examination, interruption, jobs }: Looking,
   observer: ProgramObserver,
 ): Promise<string[]> {
@@ -36,9 +36,9 @@ export async function firstLook(
     await observer.observe(batch, jobs);
     const wrong = batch
       .map((one) => observer.fullObservation(one))
-      .find((one) => one !== null && isWrongBySuite(one));
+      .find((one) => one !== null && differsFromSuite(one));
     if (!wrong) continue;
-    if ((await differingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
+    if ((await findDifferingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
       return [];
     const finder = new DivergenceFinder(examination, []);
     await finder.search([wrongRunOf(wrong)], {
@@ -58,7 +58,7 @@ export async function firstLook(
 }
 
 /** Whether a result differs from the hashes in the suite. */
-export function isWrongBySuite({
+export function differsFromSuite({
   scenario: { listed },
   sha256,
   digests_sha256,

@@ -13,7 +13,7 @@ import { simulatedLab } from "../../front_door/local_checker.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { suiteCases } from "../exam/cases.ts";
-import { ATTRIBUTES, ATTRIBUTES_TEXT, shownDump } from "../lab_folder/golden_folder.ts";
+import { ATTRIBUTES, ATTRIBUTES_TEXT, renderDumpForReview } from "../lab_folder/golden_folder.ts";
 import type { NewFiles } from "./new_files.ts";
 import { runbookHints } from "./runbook_hints.ts";
 
@@ -44,7 +44,8 @@ export async function exportLab(lab: Lab, suite: string, id: string): Promise<Ex
     const { dump, sha256 } = await simulated.dumpOf(scenario);
     cases.set(name, { flags: scenario.flags, size_bytes: dump.length, sha256 });
     files.set(goldenFile(name), dump);
-    const fields = dump.length > LIMITS.reviewed_dump_bytes ? null : shownDump(layout, dump);
+    const fields =
+      dump.length > LIMITS.reviewed_dump_bytes ? null : renderDumpForReview(layout, dump);
     if (fields !== null) files.set(goldenFile(name, "txt"), fields);
     const hasDigests = scenario.steps > 0 && scenario.steps <= LIMITS.digest_lines;
     const digests = hasDigests ? await simulated.digestsOf(scenario) : null;

@@ -17,7 +17,7 @@ export function writeNewFiles(files: NewFiles): void {
     const isSame = isFile(path) && readFileSync(path).equals(Buffer.from(content));
     if (isSame && missing.length > 0) continue;
     throw new UsageError(
-      `${inTheWay(path)} exists already, so nothing was written; remove it to export it again`,
+      `${blockingPath(path)} exists already, so nothing was written; remove it to export it again`,
     );
   }
   for (const [path, content] of missing) {
@@ -31,7 +31,7 @@ export function writeNewFiles(files: NewFiles): void {
 }
 
 /** The path itself, or the file that stands where one of its folders should be. */
-function inTheWay(path: string): string {
+function blockingPath(path: string): string {
   for (let above = path; above !== dirname(above); above = dirname(above)) {
     if (isFile(above)) return above;
   }

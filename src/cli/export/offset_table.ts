@@ -18,16 +18,16 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
   CASES,
   goldenFile,
-  goldenOf,
   ignoredBy,
   needsRecording,
   type RecordedLab,
+  readGoldenDump,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import { isDecoding } from "../../front_door/decoded_files.ts";
 import { simulatedLab } from "../../front_door/local_checker.ts";
 import { scenarioOfFlags } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { labBegunIn } from "../../labs/lab_entry.ts";
+import { findLabByMagic } from "../../labs/lab_entry.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { DEFAULT_PORT } from "../../report/words/local_commands.ts";
 import type { GoldenFolder } from "../lab_folder/golden_folder.ts";
@@ -60,7 +60,10 @@ export async function offsetTable(lab: RecordedLab): Promise<string> {
     return ["field", start, end, type, path, hintRow];
   };
   const caseRows = cases.flatMap((one, i) => [
-    caseRow(one, builtIn?.[i] ?? `${inUrl(lab.id)}/verify?scenario=${inUrl(one.name)}`),
+    caseRow(
+      one,
+      builtIn?.[i] ?? `${encodeForUrl(lab.id)}/verify?scenario=${encodeForUrl(one.name)}`,
+    ),
     ...(one.isRejected ? [] : fieldSpans(lab.layout, one.dump).map(fieldRow)),
   ]);
   const rows = [
@@ -98,7 +101,7 @@ function requireExactBytes({ ignored, options }: RecordedLab): void {
 
 async function testCase(lab: RecordedLab, one: RecordedCase): Promise<TestCase> {
   if (one.isRejected) return { ...one, dump: new Uint8Array(0), file: "" };
-  const { dump } = await goldenOf(lab, one);
+  const { dump } = await readGoldenDump(lab, one);
   return { ...one, dump, file: one.expected?.path ?? goldenFile(one.name) };
 }
 
@@ -116,7 +119,7 @@ function caseRow({ name, flags, file, input }: TestCase, request: string): Row {
 }
 
 /** The URL is pasted into a shell, which expands `!` inside double quotes. */
-function inUrl(text: string): string {
+function encodeForUrl(text: string): string {
   return encodeURIComponent(text).replaceAll("!", "%21");
 }
 
@@ -124,7 +127,7 @@ function inUrl(text: string): string {
 async function builtInRequests(cases: readonly TestCase[]): Promise<string[] | null> {
   const requests: string[] = [];
   for (const { flags, dump } of cases) {
-    const lab = await labBegunIn(REGISTRY, dump)?.load();
+    const lab = await findLabByMagic(REGISTRY, dump)?.load();
     const scenario = lab && knownScenario(lab, flags);
     if (!scenario || !areEqual(dump, (await simulatedLab(lab).dumpOf(scenario)).dump)) return null;
     const query = scenario.query.map(([name, text]) => `${name}=${text}`).join("&");

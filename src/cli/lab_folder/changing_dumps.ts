@@ -11,7 +11,7 @@ import { digestsOfProgram } from "./program_digests.ts";
  * Checks whether the program or the reference is nondeterministic, which would make the reported differences meaningless. `result`
  * is the program's failed case.
  */
-export async function randomIn(
+export async function detectNondeterminism(
   { lab, expectedDumps, settings }: FolderLine,
   program: OwnProgram,
   one: RecordedCase,
@@ -24,19 +24,24 @@ export async function randomIn(
     const again = await suspect.dump(one);
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
     const changed = await changedBetween(lab.layout, dump, again, settings);
-    if (changed !== null) return randomBy(who, changed.what, suspect.dumpCommand(one));
+    if (changed !== null)
+      return describeNondeterminism(who, changed.what, suspect.dumpCommand(one));
     if (!isDigestsFailure(result)) continue;
     const digests = await digestsOfProgram(suspect, one);
     const others = await digestsOfProgram(suspect, one);
     if (digests === null || others === null) continue;
     const { first_step: step } = await compareDigests(digests, others);
     if (step !== null)
-      return randomBy(who, `the digest of step ${step}`, suspect.digestsCommand(one));
+      return describeNondeterminism(who, `the digest of step ${step}`, suspect.digestsCommand(one));
   }
   return null;
 }
 
-function randomBy(who: string, changed: string, command: string): Exam["differing_runs"] {
+function describeNondeterminism(
+  who: string,
+  changed: string,
+  command: string,
+): Exam["differing_runs"] {
   const message = `${who} is random: ${changed} changed between two runs of the same command`;
   return { message, command };
 }

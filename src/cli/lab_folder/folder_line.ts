@@ -9,20 +9,20 @@ import {
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { CompareSettings } from "../../diff/files/files_findings.ts";
 import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
-import { checkLabOptions, ignoringWith } from "../../front_door/lab_ignoring.ts";
+import { checkLabOptions, labSettingsWith } from "../../front_door/lab_ignoring.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { compareOptionsIn } from "../compare_flags.ts";
 import { readText } from "../files.ts";
 import {
   type CommandLine,
+  integerOption,
   type LineSyntax,
   type OptionName,
   readCommandLine,
   timeoutOf,
-  wholeNumber,
 } from "../options.ts";
 import { OwnProgram } from "../program/own_program.ts";
-import { programWord } from "../program/program_word.ts";
+import { quoteProgram } from "../program/program_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { inFolder, openLabFolder, tellWarnings } from "./open_folder.ts";
@@ -59,7 +59,7 @@ export function dumpOptionsIn(line: CommandLine): [option: string, value: string
 }
 
 /** Applies `--reference` and the comparison options to an opened lab. */
-export async function folderLineOf(
+export async function createLabContext(
   line: CommandLine,
   folder: string,
   lab: RecordedLab,
@@ -67,18 +67,22 @@ export async function folderLineOf(
 ): Promise<FolderLine> {
   const timeout = timeoutOf(line);
   const typed = line.text("reference");
-  const reference = typed === undefined ? null : new OwnProgram(programWord(typed), timeout);
+  const reference = typed === undefined ? null : new OwnProgram(quoteProgram(typed), timeout);
   tellWarnings(folder, lab);
   const expectedDumps = new RightDumps(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
   await inFolder(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
-  const settings = await ignoringWith(lab, { ...compareOptionsIn(line), ...lists, lab: undefined });
+  const settings = await labSettingsWith(lab, {
+    ...compareOptionsIn(line),
+    ...lists,
+    lab: undefined,
+  });
   return { line, folder, isAdHocCase, lab, expectedDumps, settings };
 }
 
 /** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
-export async function readFolderLine(
+export async function readLabContext(
   folder: string,
   call: Invocation,
   optionNames: readonly OptionName[],
@@ -109,9 +113,9 @@ export async function readFolderLine(
   }
   const lab = await openLabFolder(
     folder,
-    isAdHocCase ? () => [caseOfFlags(flags)] : suiteOfLine(line),
+    isAdHocCase ? () => [caseOfFlags(flags)] : selectedSuite(line),
   );
-  return folderLineOf(line, folder, lab, isAdHocCase);
+  return createLabContext(line, folder, lab, isAdHocCase);
 }
 
 /** A case with the name by which it is selected and reported: `orchard/spring`. */
@@ -140,7 +144,7 @@ export function ignoresNothing({
 }
 
 /** The lab's path and options, from which reports build follow-up commands. */
-export function folderOf({
+export function folderInfoOf({
   folder,
   isAdHocCase,
   lab,
@@ -160,7 +164,7 @@ export function folderOf({
 }
 
 /** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
-function suiteOfLine(line: CommandLine): OtherCases | undefined {
+function selectedSuite(line: CommandLine): OtherCases | undefined {
   const suite = line.text("suite");
   if (suite === undefined || suite === "published") return undefined;
   const text = readText("--suite", suite, "expected published, for all cases, or a file of cases");
@@ -174,7 +178,7 @@ function suiteOfLine(line: CommandLine): OtherCases | undefined {
 }
 
 /** The case that a command line names. */
-export function caseOfLine({ line, lab }: FolderLine): RecordedCase {
+export function selectedCase({ line, lab }: FolderLine): RecordedCase {
   const name = line.text("scenario");
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases as readonly [RecordedCase, ...RecordedCase[]];
@@ -183,6 +187,6 @@ export function caseOfLine({ line, lab }: FolderLine): RecordedCase {
 }
 
 /** The step of `--after`; null for the final state. */
-export function stepOfLine(line: CommandLine): number | null {
-  return wholeNumber(line, "after", null, 0, Number.MAX_SAFE_INTEGER);
+export function selectedStep(line: CommandLine): number | null {
+  return integerOption(line, "after", null, 0, Number.MAX_SAFE_INTEGER);
 }

@@ -25,7 +25,7 @@ export async function withFolderLock<T>(
     const created = create(file, own);
     if (created === "unwritable") return work();
     if (created === "new") break;
-    const owner = ownerIn(file);
+    const owner = readLock(file);
     if (owner === null) continue;
     if (owner.heartbeat !== known.heartbeat)
       known = { ...known, heartbeat: owner.heartbeat, since: performance.now() };
@@ -70,7 +70,7 @@ function create(file: string, text: string): "new" | "known" | "unwritable" {
 }
 
 /** The lock file's content, and a value that changes with each heartbeat; null if there is no file. */
-function ownerIn(file: string): { readonly text: string; readonly heartbeat: string } | null {
+function readLock(file: string): { readonly text: string; readonly heartbeat: string } | null {
   try {
     const text = readFileSync(file, "utf8");
     return { text, heartbeat: `${text} ${statSync(file).mtimeMs}` };
@@ -97,7 +97,7 @@ interface Owner {
   readonly host: string;
 }
 
-function parsed(text: string): Owner | null {
+function parseOwner(text: string): Owner | null {
   try {
     return JSON.parse(text);
   } catch {
@@ -107,7 +107,7 @@ function parsed(text: string): Owner | null {
 
 /** Whether the owner ran on this machine and has ended. */
 function isDead(text: string): boolean {
-  const owner = parsed(text);
+  const owner = parseOwner(text);
   if (owner?.host !== hostname()) return false;
   try {
     process.kill(owner.pid, 0);
@@ -118,7 +118,7 @@ function isDead(text: string): boolean {
 }
 
 function nameOf(text: string): string {
-  const owner = parsed(text);
+  const owner = parseOwner(text);
   if (owner === null) return "another process";
   return `process ${owner.pid}${owner.host === hostname() ? "" : ` on ${owner.host}`}`;
 }

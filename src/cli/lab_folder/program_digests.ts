@@ -53,13 +53,15 @@ export class ProgramDigests {
       const { kind, message } = actual;
       return kind === "bad-output"
         ? { check: null, note: message, defect: message }
-        : uncompared(`with --digests, ${message}`);
+        : skippedComparison(`with --digests, ${message}`);
     }
     const check = await compareDigests(expected, actual);
     if (areComparable(expected, actual, check)) return { check, note: null };
     const defect = describeStepMismatch(expected, actual);
     return defect === null
-      ? uncompared("no digest is like the reference's, so the program may compute them differently")
+      ? skippedComparison(
+          "no digest is like the reference's, so the program may compute them differently",
+        )
       : { check: null, note: defect, defect };
   }
 
@@ -102,7 +104,7 @@ export class ProgramDigests {
   }
 }
 
-export function uncompared(why: string): ComparedDigests {
+export function skippedComparison(why: string): ComparedDigests {
   return { check: null, note: `only the final dump was compared: ${why}` };
 }
 

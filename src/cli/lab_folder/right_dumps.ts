@@ -1,15 +1,15 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
-  annotating,
-  goldenDigestsOf,
-  goldenOf,
+  createAnnotator,
   type RecordedLab,
+  readGoldenDigests,
+  readGoldenDump,
 } from "../../diagnose/recorded/recorded_lab.ts";
 import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import type { OwnProgram } from "../program/own_program.ts";
-import { lastWords } from "../program/program_failure.ts";
+import { errorSummary } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import { inFolder } from "./open_folder.ts";
 import { ProgramDigests } from "./program_digests.ts";
@@ -35,7 +35,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
     this.lab = lab;
     this.reference = reference;
     this.digests = reference && new ProgramDigests(reference);
-    this.annotate = annotating(lab.layout);
+    this.annotate = createAnnotator(lab.layout);
     this.ignored = lab.ignored;
   }
 
@@ -46,17 +46,17 @@ export class RightDumps implements AnyLab<RecordedCase> {
   /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
   async digestsOf(one: RecordedCase): Promise<DigestList | null> {
     if (one.input !== undefined) return null;
-    if (this.digests === null) return inFolder(this.folder, goldenDigestsOf(this.lab, one));
+    if (this.digests === null) return inFolder(this.folder, readGoldenDigests(this.lab, one));
     const digests = await this.digests.of(one);
     if (digests === null || "words" in digests) return digests;
-    if (digests.kind === "bad-output") throw new UsageError(ofReference(digests));
+    if (digests.kind === "bad-output") throw new UsageError(describeReferenceFailure(digests));
     return null;
   }
 
   /** Why the reference gave no digests for a case; null if it did, or has no --digests at all. */
   digestsFailure(one: RecordedCase): string | null {
     const failure = this.digests?.lacks.length === 0 ? this.digests.failureOf(one) : null;
-    return failure && ofReference(failure);
+    return failure && describeReferenceFailure(failure);
   }
 
   /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
@@ -65,15 +65,15 @@ export class RightDumps implements AnyLab<RecordedCase> {
       if (after !== null) {
         throw new UsageError("--after needs --reference CMD: only final dumps are recorded");
       }
-      return inFolder(this.folder, goldenOf(this.lab, one));
+      return inFolder(this.folder, readGoldenDump(this.lab, one));
     }
     const dump = await this.reference.dump(one, after);
-    if (!Buffer.isBuffer(dump)) throw new UsageError(ofReference(dump));
+    if (!Buffer.isBuffer(dump)) throw new UsageError(describeReferenceFailure(dump));
     return { dump, sha256: await sha256Hex(dump), provenance: "reference", after };
   }
 }
 
-function ofReference({ message, stderr }: RunFailure): string {
-  const words = lastWords(stderr);
+function describeReferenceFailure({ message, stderr }: RunFailure): string {
+  const words = errorSummary(stderr);
   return `--reference: ${message}${words === "" ? "" : ` (${words})`}`;
 }

@@ -3,21 +3,21 @@ import { ignoredBy } from "../../diagnose/recorded/recorded_lab.ts";
 import { checkRecordedHash } from "../../front_door/check_recorded.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
-import { givenIn } from "../recognised_scenario.ts";
+import { readDumpOrHash } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
-import { caseOfLine, OF_DUMPS, readFolderLine, stepOfLine } from "./folder_line.ts";
+import { OF_DUMPS, readLabContext, selectedCase, selectedStep } from "./folder_line.ts";
 import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 
 /** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
   const optionNames = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
-  const context = await readFolderLine(folder, call, optionNames, { positionals: 1 });
+  const context = await readLabContext(folder, call, optionNames, { positionals: 1 });
   const { line, lab, expectedDumps } = context;
   checkOutputs(line);
-  const one = caseOfLine(context);
-  const after = stepOfLine(line);
-  const input = givenIn(line, LIMITS.file_bytes);
+  const one = selectedCase(context);
+  const after = selectedStep(line);
+  const input = readDumpOrHash(line, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
   const program = new OwnProgram("PROGRAM", 0);
   const reproduce = recordedLabCommands(context, program, one, after);

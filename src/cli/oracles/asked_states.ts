@@ -10,7 +10,7 @@ import { queryOf } from "../../report/build.ts";
 import { type BisectAnswer, bisectAnswerSchema } from "../../report/runs/bisect_answer.ts";
 import { type DigestsReport, digestsReportSchema } from "../../report/runs/digests_report.ts";
 import { DIAGNOSIS } from "./http_oracle.ts";
-import { askOnScenario } from "./remote_checker.ts";
+import { postForScenario } from "./remote_checker.ts";
 
 /** A server's limits don't apply: this is the user's own machine. */
 const UNLIMITED = Number.POSITIVE_INFINITY;
@@ -49,7 +49,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
       if (reports.some(({ first_divergence }) => first_divergence !== null)) return;
       const path = `digests/verify?${queryOf(scenario)}${options}`;
       const request = { path, body, type: "text/plain" };
-      reports.push(await askOnScenario(endpoint, scenario, request, digestsReportSchema));
+      reports.push(await postForScenario(endpoint, scenario, request, digestsReportSchema));
     };
     const take = async (line: Uint8Array): Promise<void> => {
       lines.push(`${Buffer.from(line).toString("latin1")}\n`);
@@ -60,18 +60,18 @@ export const remoteStates = (endpoint: string): StateOracle => ({
     await feed((chunk) => submitted.push(chunk));
     await submitted.finish();
     await send(steps);
-    return joined(reports);
+    return mergeReports(reports);
   },
 
   onDumps(scenario, known) {
     const body = JSON.stringify({ digests: known, of: "dump" });
     const request = { path: `bisect?${queryOf(scenario)}`, body, type: "application/json" };
-    return askOnScenario(endpoint, scenario, request, bisectAnswerSchema);
+    return postForScenario(endpoint, scenario, request, bisectAnswerSchema);
   },
 });
 
 /** Merges the reports of all batches into one. */
-function joined(reports: readonly DigestsReport[]): DigestsReport {
+function mergeReports(reports: readonly DigestsReport[]): DigestsReport {
   const wrong = reports.find(({ verdict }) => verdict !== "match");
   const report = wrong ?? (reports.at(-1) as DigestsReport);
   const { first_step } = (reports[0] as DigestsReport).listing;

@@ -8,7 +8,7 @@ import type { Lab } from "../../labs/lab.ts";
 import { type ExplainAnswer, explainAnswerSchema } from "../../report/explain/explain_schema.ts";
 import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
-import { askOnLab } from "./remote_checker.ts";
+import { postToLab } from "./remote_checker.ts";
 
 /** Diagnoses a program from its observed output, with the built-in engine or a remote oracle. */
 export interface ExplainOracle {
@@ -95,11 +95,11 @@ class RemoteExplainOracle implements ExplainOracle {
   ): Promise<ExplainAnswer> {
     const hasTimers = this.takesTimers && timer_fits.length > 0;
     const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
-    const sent = observations.map((one) => asSent(one, hasEvents));
+    const sent = observations.map((one) => serialiseObservation(one, hasEvents));
     const body = JSON.stringify({ observations: sent, ...(hasTimers && { timer_fits }) });
     const request = { path: "explain", body, type: "application/json" };
     try {
-      return await askOnLab(this.endpoint, lab, request, explainAnswerSchema);
+      return await postToLab(this.endpoint, lab, request, explainAnswerSchema);
     } catch (error) {
       if (!(error instanceof RefusedError) || !(hasTimers || hasEvents)) throw error;
       if (hasTimers) this.takesTimers = false;
@@ -109,7 +109,10 @@ class RemoteExplainOracle implements ExplainOracle {
   }
 }
 
-function asSent({ scenario, events_sha256, ...others }: Observation, takesEvents: boolean) {
+function serialiseObservation(
+  { scenario, events_sha256, ...others }: Observation,
+  takesEvents: boolean,
+) {
   const printed = takesEvents && events_sha256 ? { ...others, events_sha256 } : others;
   const { listed, query } = scenario;
   const which =

@@ -3,7 +3,7 @@ import type * as z from "zod";
 import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
-import { readAnswer } from "../../report/read_answer.ts";
+import { parseResponse } from "../../report/read_answer.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
 import { asJson, DIAGNOSIS, postTo, readEndpoint } from "./http_oracle.ts";
@@ -38,7 +38,7 @@ export class RemoteChecker {
   ): Promise<Report> {
     const query = `${queryOf(scenario)}${DIAGNOSIS}${ASKED[until]}`;
     const sent = { path: `verify?${query}`, body, type };
-    const report = await askOnScenario(this.endpoint, scenario, sent, reportSchema);
+    const report = await postForScenario(this.endpoint, scenario, sent, reportSchema);
     // Older oracles leave out `step_name`.
     return { ...report, step_name: scenario.lab.step_name };
   }
@@ -52,7 +52,7 @@ interface Posted {
 }
 
 /** Posts to a lab's endpoint and parses the response. Throws an OracleError if the request fails or the response doesn't fit `schema`. */
-export async function askOnLab<T>(
+export async function postToLab<T>(
   endpoint: string,
   lab: Lab,
   { path, body, type }: Posted,
@@ -60,7 +60,7 @@ export async function askOnLab<T>(
 ): Promise<T> {
   const headers = { "Content-Type": type, Accept: "application/json" };
   const text = await postTo(endpoint, `${endpoint}/v1/labs/${lab.id}/${path}`, { body, headers });
-  const parsed = readAnswer(schema, asJson(text));
+  const parsed = parseResponse(schema, asJson(text));
   if (parsed.isRead) return parsed.value;
   const shown = JSON.stringify(text.slice(0, 80));
   throw new OracleError(
@@ -71,19 +71,19 @@ export async function askOnLab<T>(
 type Subject = Pick<Report, "lab" | "scenario" | "parameters">;
 
 /** Like {@link postToLab}, but also checks that the response is for this scenario. */
-export async function askOnScenario<T extends Subject>(
+export async function postForScenario<T extends Subject>(
   endpoint: string,
   scenario: Scenario,
   request: Posted,
   schema: z.ZodType<T>,
 ): Promise<T> {
-  const response = await askOnLab(endpoint, scenario.lab, request, schema);
-  if (isOnScenario(response, scenario)) return response;
+  const response = await postToLab(endpoint, scenario.lab, request, schema);
+  if (isForScenario(response, scenario)) return response;
   throw new OracleError(`${endpoint} answered for another scenario`);
 }
 
 /** Listed scenarios are compared by id, as their parameters may come in another order. */
-function isOnScenario(response: Subject, { lab, listed, parameters }: Scenario): boolean {
+function isForScenario(response: Subject, { lab, listed, parameters }: Scenario): boolean {
   if (response.lab !== lab.id) return false;
   if (listed !== null) return response.scenario === listed.id;
   return isDeepStrictEqual(response.parameters, { ...parameters });

@@ -5,13 +5,13 @@ const VARIABLE = "ASSAY_HEADERS";
 let userHeaders = "";
 
 /** Removes the user's headers from the environment, so that programs under test don't inherit them: they may be secrets. */
-export function takeHeaders(environment: NodeJS.ProcessEnv): void {
+export function extractUserHeaders(environment: NodeJS.ProcessEnv): void {
   userHeaders = environment[VARIABLE] ?? "";
   delete environment[VARIABLE];
 }
 
 /** Adds the user's headers to those of a request. Throws a UsageError that doesn't quote any value. */
-export function withSentHeaders(own: RequestInit["headers"]): Headers {
+export function withUserHeaders(own: RequestInit["headers"]): Headers {
   const headers = new Headers(own);
   for (const [i, line] of userHeaders.split("\n").entries()) {
     if (line.trim() === "") continue;
@@ -36,6 +36,6 @@ export function loginAdvice(): string {
 }
 
 /** Whether requests carry the user's headers, which no other host may see. */
-export function hasSentHeaders(): boolean {
+export function hasUserHeaders(): boolean {
   return userHeaders.trim() !== "";
 }

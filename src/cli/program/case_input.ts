@@ -12,19 +12,21 @@ export function takesPath(command: string): boolean {
 }
 
 /** Whether a part is just the placeholder, with or without quotes. */
-function isPlace(part: string): boolean {
+function isPlaceholder(part: string): boolean {
   return part === PLACE || part.slice(1, -1) === PLACE;
 }
 
 /** Whether a path can safely replace the placeholder. Inside a longer quote, as in `sh -c 'cat {input}'`, it can't be escaped reliably. */
-export function fitsIn(command: string, path: string): boolean {
-  return shellWord(path) === path || (command.match(PARTS) ?? []).filter(takesPath).every(isPlace);
+export function canSubstitutePath(command: string, path: string): boolean {
+  return (
+    shellWord(path) === path || (command.match(PARTS) ?? []).filter(takesPath).every(isPlaceholder)
+  );
 }
 
 export function withPath(command: string, path: string): string {
   const word = fileWord(path);
   return command.replace(PARTS, (part) =>
-    isPlace(part) ? word : part.replaceAll(PLACE, () => word),
+    isPlaceholder(part) ? word : part.replaceAll(PLACE, () => word),
   );
 }
 
@@ -34,7 +36,7 @@ export function commandWithInput(command: string, input: CaseInput): string {
   const copy = copyName(input);
   if (download)
     return `curl -fsS -o ${copy} ${shellWord(download.url)} && ${withInputFile(command, copy)}`;
-  if (fitsIn(command, file)) return withInputFile(command, file);
+  if (canSubstitutePath(command, file)) return withInputFile(command, file);
   return `cp ${fileWord(file)} ${copy} && ${withInputFile(command, copy)}`;
 }
 

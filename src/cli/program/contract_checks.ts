@@ -4,13 +4,13 @@ import { afterStep } from "../../labs/define.ts";
 import { simulate } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ContractCheck } from "../../report/contract.ts";
-import { differingRuns } from "./differing_runs.ts";
+import { findDifferingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";
 import { eventFlags } from "./event_range.ts";
 import { DigestsValidator, EventsForm, lengthError } from "./listing_form.ts";
 import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
-import { otherEnd } from "./program_failure.ts";
+import { describeUnexpectedExit } from "./program_failure.ts";
 
 type Finding = Pick<ContractCheck, "outcome" | "message">;
 
@@ -21,7 +21,7 @@ const broken = (message: string): Finding => ({ outcome: "broken", message });
  * Checks on one scenario that a program follows the contract: its output is well-formed and consistent, and it refuses invalid
  * flags. Doesn't check whether the results are correct. The scenario must have a step.
  */
-export async function contractChecks(
+export async function runContractChecks(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<ContractCheck[]> {
@@ -36,8 +36,8 @@ export async function contractChecks(
     await checkDigests(runner, hasDumpAfter);
     await checkEvents(runner);
   }
-  for (const { id, promise, args } of refusals(scenario)) {
-    runner.addCheck(id, promise, args, refused(await runner.run(args)));
+  for (const { id, promise, args } of invalidCommandLines(scenario)) {
+    runner.addCheck(id, promise, args, checkRefusal(await runner.run(args)));
   }
   return runner.checks;
 }
@@ -88,7 +88,7 @@ async function checkHash(runner: Examined): Promise<Printed | null> {
 /** Checks that several runs print the same. If they don't, that is reported first. */
 async function checkRuns(runner: Examined): Promise<boolean> {
   const { timed, scenario, checks } = runner;
-  const differing = await differingRuns(timed, scenario);
+  const differing = await findDifferingRuns(timed, scenario);
   const [id, promise] = ["deterministic", "several runs of a command print the same"];
   if (differing === null) runner.addCheck(id, promise, scenario.flags, PASSED);
   else checks.unshift({ id, promise, outcome: "broken", ...differing });
@@ -96,7 +96,7 @@ async function checkRuns(runner: Examined): Promise<boolean> {
 }
 
 async function checkOrder(runner: Examined, plain: Buffer): Promise<void> {
-  const reversed = turnedFlags(runner.scenario);
+  const reversed = reversedFlags(runner.scenario);
   const result = await runner.run(reversed);
   const isSame = result.kind === "output" && Buffer.compare(result.stdout, plain) === 0;
   const finding = isSame ? PASSED : broken("standard output differs");
@@ -140,7 +140,7 @@ async function checkDumps(
   if (!hasDumpAfter) return false;
   const beyond = `${flags} --dump-after ${steps}`;
   const promise = `--dump-after ${steps} is refused: the ${lab.step_name}s are 0 .. ${steps - 1}`;
-  runner.addCheck("dump-after-range", promise, beyond, refused(await runner.run(beyond)));
+  runner.addCheck("dump-after-range", promise, beyond, checkRefusal(await runner.run(beyond)));
   return true;
 }
 
@@ -236,10 +236,10 @@ function absent(flag: string): Finding {
 }
 
 /** Checks for a refusal: exit code 2, and a message on standard error. */
-function refused(result: ProgramResult): Finding {
+function checkRefusal(result: ProgramResult): Finding {
   if (result.kind === "output") return broken("the program ended with exit code 0; expected 2");
   const { kind, stderr } = result.trouble;
-  if (kind === "crashed" && result.ending) return broken(otherEnd(result.ending, 2));
+  if (kind === "crashed" && result.ending) return broken(describeUnexpectedExit(result.ending, 2));
   if (kind !== "refused") return failureFinding(result);
   return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : PASSED;
 }
@@ -271,14 +271,17 @@ async function agreesWithDigest(
 }
 
 /** The flags in the opposite order, each with its value. */
-function turnedFlags({ flags }: Scenario): string {
+function reversedFlags({ flags }: Scenario): string {
   const words = flags.split(" ");
   const pairs = words.flatMap((word, i) => (i % 2 === 0 ? [`${word} ${words[i + 1]}`] : []));
   return pairs.toReversed().join(" ");
 }
 
 /** Command lines that a program must refuse, each for one reason. */
-function refusals({ flags, lab }: Scenario): { id: string; promise: string; args: string }[] {
+function invalidCommandLines({
+  flags,
+  lab,
+}: Scenario): { id: string; promise: string; args: string }[] {
   const words = flags.split(" ");
   const [flag = "", value = ""] = words;
   const required = Object.values(lab.parameters).filter((parameter) => parameter.required);

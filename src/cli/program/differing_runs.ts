@@ -17,15 +17,15 @@ export interface DifferingRuns {
  * Detects nondeterminism; null if repeated runs agree. Digests are compared before final hashes, because runs that differ may still
  * end in the same state.
  */
-export async function differingRuns(
+export async function findDifferingRuns(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<DifferingRuns | null> {
-  return (await findDifferingDigests(timed, scenario)) ?? differingHashes(timed, scenario);
+  return (await findDifferingDigests(timed, scenario)) ?? findDifferingHashes(timed, scenario);
 }
 
 /** Detects nondeterminism by comparing the final hashes of repeated runs. */
-export async function differingHashes(
+export async function findDifferingHashes(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<DifferingRuns | null> {
@@ -36,7 +36,7 @@ export async function differingHashes(
 }
 
 /** Checks the `max` shortest scenarios for differing runs, and returns the first that are found; null if there are none. */
-export async function differingRunsAmong(
+export async function findDifferingRunsAmong(
   timed: TimedProgram,
   scenarios: readonly Scenario[],
   max: number,
@@ -44,7 +44,7 @@ export async function differingRunsAmong(
 ): Promise<DifferingRuns | null> {
   for (const scenario of scenarios.toSorted((a, b) => a.steps - b.steps).slice(0, max)) {
     if (interruption.isOver) return null;
-    const found = await differingRuns(timed, scenario);
+    const found = await findDifferingRuns(timed, scenario);
     if (found !== null) return found;
   }
   return null;

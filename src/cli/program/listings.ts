@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { hashLine } from "../../diagnose/digests/digest_line.ts";
+import { parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { StepCount } from "../../diagnose/recorded/digest_list.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -10,7 +10,7 @@ import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
 import { NoAnswerError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
-import { fedBy, PrintedLines, ProgramFailure } from "./program_feed.ts";
+import { PrintedLines, ProgramFailure, streamOutput } from "./program_feed.ts";
 
 /** All members are null if the program has no --digests. */
 export interface DigestCheckResult extends ComparedDigests {
@@ -42,7 +42,7 @@ export class DigestChecker {
     const { steps, flags, listed } = scenario;
     if (this.isRefused === true || steps === 0) return NOTHING;
     const expected_sha256 = listed?.digests_sha256 || null;
-    const print = fedBy(this.timed, `${flags} --digests`);
+    const print = streamOutput(this.timed, `${flags} --digests`);
     const digests = new PrintedDigests(print, steps);
     try {
       // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
@@ -135,7 +135,7 @@ class PrintedDigests {
     const text = index === 0 ? whole.replace(BYTE_ORDER_MARK, "") : whole;
     if (text.trim() === "") return;
     this.count.take(text);
-    const line = hashLine(text);
+    const line = parseHashLine(text);
     if (line !== null) this.lines++;
     if (this.parseError !== null) return;
     const next = line === null ? this.lines : this.lines - 1;

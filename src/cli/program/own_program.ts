@@ -14,9 +14,9 @@ import { copyName } from "../../diagnose/recorded/input_cases.ts";
 import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
-import { commandWithInput, fitsIn, takesPath, withPath } from "./case_input.ts";
+import { canSubstitutePath, commandWithInput, takesPath, withPath } from "./case_input.ts";
 import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
-import { isErrorExit, otherEnd } from "./program_failure.ts";
+import { describeUnexpectedExit, isErrorExit } from "./program_failure.ts";
 import { badOutput } from "./program_feed.ts";
 
 /** The placeholder in a command for the file that the program writes its dump to. */
@@ -42,7 +42,7 @@ export class OwnProgram {
 
   /** Runs a case and returns the dump: the final one, or that after a step. An empty dump is a failure, unless the case has an input. */
   async dump(one: Flags, after: number | null = null): Promise<Buffer | RunFailure> {
-    const dump = await this.run(one, this.dumpFlags(one, after), writtenDump);
+    const dump = await this.run(one, this.dumpFlags(one, after), readWrittenDump);
     if (!Buffer.isBuffer(dump) || dump.length > 0 || one.input) return dump;
     return badOutput(
       this.writesFile
@@ -53,30 +53,35 @@ export class OwnProgram {
 
   /** Runs a case with --digests and returns the output. */
   digests(one: Flags): Promise<Buffer | RunFailure> {
-    return this.run(one, words(one.flags, "--digests"));
+    return this.run(one, joinWords(one.flags, "--digests"));
   }
 
   /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(one: Flags, after: number | null = null): string {
-    const command = words(this.command.replaceAll(PLACE, SHOWN_FILE), this.dumpFlags(one, after));
+    const command = joinWords(
+      this.command.replaceAll(PLACE, SHOWN_FILE),
+      this.dumpFlags(one, after),
+    );
     return one.input ? commandWithInput(command, one.input) : command;
   }
 
   /** A command that the user can paste to reproduce {@link digests}. */
   digestsCommand({ flags }: Flags): string {
-    return words(this.command, flags, "--digests");
+    return joinWords(this.command, flags, "--digests");
   }
 
   /** `--dump` is implied, and not added, if the command has `{dump}` or the case has an input. */
   private dumpFlags({ flags, input }: Flags, after: number | null): string {
-    return (this.writesFile || input) && after === null ? flags : words(flags, outputFlag(after));
+    return (this.writesFile || input) && after === null
+      ? flags
+      : joinWords(flags, outputFlag(after));
   }
 
   /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
   private async run(
     one: Flags,
     args: string,
-    read?: typeof writtenDump,
+    read?: typeof readWrittenDump,
   ): Promise<Buffer | RunFailure> {
     let folder: string | undefined;
     const temporary = (name: string): string => {
@@ -86,7 +91,7 @@ export class OwnProgram {
     try {
       const path = this.writesFile ? temporary(SHOWN_FILE) : "";
       const program = this.command.replaceAll(PLACE, path);
-      const fed = one.input && (await feed(program, one.input, temporary));
+      const fed = one.input && (await provideInput(program, one.input, temporary));
       const { timeoutMilliseconds, environment } = this;
       const timed = { program, timeoutMilliseconds, environment, ...fed };
       const ended = await runProgram(timed, args, LIMITS.file_bytes);
@@ -102,12 +107,16 @@ export class OwnProgram {
 }
 
 /** Passes the input to a command: the original file if possible, else a temporary copy. */
-async function feed(program: string, input: CaseInput, temporary: (name: string) => string) {
+async function provideInput(
+  program: string,
+  input: CaseInput,
+  temporary: (name: string) => string,
+) {
   // Absolute, because the command may change its working directory.
   let file = resolve(input.file ?? input.path);
   // The program would fail, and that would count as a rejection.
   if (!input.download && !existsSync(file)) throw new UsageError(`${file}: the input is gone`);
-  if (input.download || !fitsIn(program, file)) {
+  if (input.download || !canSubstitutePath(program, file)) {
     const bytes = (await input.download?.read()) ?? readFileSync(file);
     file = temporary(copyName(input));
     writeFileSync(file, bytes);
@@ -122,7 +131,7 @@ function runFailureIn(
 ): RunFailure {
   if (input === undefined || ending === undefined || trouble.kind === "not-started") return trouble;
   if (!isErrorExit(ending))
-    return { ...trouble, message: otherEnd(ending, isRejected ? "a rejection" : 0) };
+    return { ...trouble, message: describeUnexpectedExit(ending, isRejected ? "a rejection" : 0) };
   const what = isRejected ? "the input" : "a valid input";
   return {
     ...trouble,
@@ -135,12 +144,12 @@ export function outputFlag(after: number | null): string {
   return after === null ? "--dump" : `--dump-after ${after}`;
 }
 
-function words(...parts: readonly string[]): string {
+function joinWords(...parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" ");
 }
 
 /** The dump that a program wrote: a file, or the files of a folder, each after a line with its name and size. */
-function writtenDump(path: string): Buffer | RunFailure {
+function readWrittenDump(path: string): Buffer | RunFailure {
   const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) {

@@ -1,7 +1,7 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { dumpParseError } from "../../formats/dump/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { labBegunIn, registryOf } from "../../labs/lab_entry.ts";
+import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
 
 /** The result of parsing a program's output as a hash. */
 export type PrintedHash =
@@ -67,6 +67,6 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
 function isDump(scenario: Scenario, bytes: Uint8Array): boolean {
   if (bytes.length === 0) return false;
   const { lab } = scenario;
-  const hasMagic = labBegunIn(registryOf([lab]), bytes) !== null;
+  const hasMagic = findLabByMagic(registryOf([lab]), bytes) !== null;
   return hasMagic || dumpParseError(lab.field_map, bytes) === null;
 }

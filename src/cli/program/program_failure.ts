@@ -1,6 +1,6 @@
 import { constants } from "node:os";
 import type { RunFailure } from "../../report/exam/exam.ts";
-import { remedyOfMissing, remedyOfRefused, shellSyntaxError } from "./program_word.ts";
+import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_word.ts";
 
 /** The exit code with which a program refuses a flag (conformance/README.md). */
 const REFUSED = 2;
@@ -23,7 +23,7 @@ export function failureOf(
   stderr: string,
 ): Pick<RunFailure, "kind" | "message"> {
   if (code === SHELL.notFound || code === SHELL.notExecutable) {
-    const remedy = code === SHELL.notFound ? remedyOfMissing(command) : remedyOfRefused(command);
+    const remedy = code === SHELL.notFound ? notFoundHint(command) : notExecutableHint(command);
     const hint = remedy === null ? "" : `; ${remedy}`;
     const message = `the shell could not start the program (exit code ${code})${hint}`;
     return { kind: "not-started", message };
@@ -38,7 +38,7 @@ export function failureOf(
       return { kind: "refused", message: "the program refused its flags (exit code 2)" };
     }
   }
-  return { kind: "crashed", message: otherEnd({ code, signal }, 0) };
+  return { kind: "crashed", message: describeUnexpectedExit({ code, signal }, 0) };
 }
 
 /** The exit code of the `timeout` command. */
@@ -59,7 +59,10 @@ export function checkRejection(ended: Buffer | RunFailure): RunFailure | null {
 }
 
 /** Says that a program didn't end with the `expected` exit code. */
-export function otherEnd({ code, signal }: ProcessEnd, expected: number | "a rejection"): string {
+export function describeUnexpectedExit(
+  { code, signal }: ProcessEnd,
+  expected: number | "a rejection",
+): string {
   const name = signal ?? signalName((code ?? 0) - SHELL.signal);
   const how = name === null ? `ended with exit code ${code}` : `was killed by ${name}`;
   return `the program ${how}; expected ${typeof expected === "number" ? "exit code " : ""}${expected}`;
@@ -88,7 +91,7 @@ const REASON = /^(panic: |fatal error: |thread '.*' panicked at |Exception in th
  * The reason why a program ended, in one line: the runtime's reason if there is one, else the last line. Empty if it printed
  * nothing.
  */
-export function lastWords(stderr: string): string {
+export function errorSummary(stderr: string): string {
   const lines = stderr
     .replaceAll("\t", " ")
     .split(/\r?\n/)

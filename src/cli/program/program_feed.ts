@@ -24,7 +24,7 @@ export function failureWithFlag(flag: string, failure: RunFailure): ProgramFailu
 }
 
 /** Passes on a program's output of any length while it runs. Throws a ProgramFailure if the program fails. */
-export function fedBy(timed: TimedProgram, args: string): Feed {
+export function streamOutput(timed: TimedProgram, args: string): Feed {
   return async (push) => {
     const result = await runProgram(timed, args, push);
     if (result.kind === "trouble") throw new ProgramFailure(result.trouble);

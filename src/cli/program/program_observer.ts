@@ -134,7 +134,7 @@ export class ProgramObserver {
 
   private async eventsOf(scenario: Scenario): Promise<string | null> {
     if (this.lacksEvents) return null;
-    const found = await printedEvents(this.timed, scenario);
+    const found = await hashProgramEvents(this.timed, scenario);
     if (found !== "none") return found;
     this.lacksEvents = true;
     return null;
@@ -150,7 +150,7 @@ export class ProgramObserver {
  * The SHA-256 of a program's --events, normalised to the contract's format. `none` if the program refuses the flag or a line isn't
  * an event; null if it fails or prints too much.
  */
-async function printedEvents(
+async function hashProgramEvents(
   timed: TimedProgram,
   { lab, flags }: Scenario,
 ): Promise<string | "none" | null> {

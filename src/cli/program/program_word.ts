@@ -6,7 +6,7 @@ import { type CommandLine, requireText } from "../options.ts";
 
 /** The command of `--program`, quoted for a shell if needed. Throws a UsageError if it is missing. */
 export function programOf(line: CommandLine): string {
-  return programWord(
+  return quoteProgram(
     requireText(line, "program", "the command that starts the program under exam"),
   );
 }
@@ -15,7 +15,7 @@ export function programOf(line: CommandLine): string {
  * Quotes a command that begins with the path of a file, even if the path has spaces or quotes. Flags may follow. Any other
  * command is left to the shell.
  */
-export function programWord(command: string): string {
+export function quoteProgram(command: string): string {
   const ends = [...command.matchAll(/ |$/g)].map(({ index }) => index);
   const end = ends.find((one) => isFile(command.slice(0, one)));
   return end === undefined ? command : shellWord(command.slice(0, end)) + command.slice(end);
@@ -39,8 +39,8 @@ export function shellSyntaxError(commandLine: string): string | null {
 }
 
 /** Advice on a command that the shell doesn't find. */
-export function remedyOfMissing(command: string): string | null {
-  const name = nameIn(command);
+export function notFoundHint(command: string): string | null {
+  const name = executableOf(command);
   if (!name.includes("/")) {
     return isFile(name) ? `expected ./${name}, a file of this folder` : null;
   }
@@ -49,8 +49,8 @@ export function remedyOfMissing(command: string): string | null {
 }
 
 /** Advice on a command that the shell finds, but may not run. */
-export function remedyOfRefused(command: string): string | null {
-  const name = nameIn(command);
+export function notExecutableHint(command: string): string | null {
+  const name = executableOf(command);
   if (isFolder(name)) {
     return `${name} is a folder; expected the program in it`;
   }
@@ -58,7 +58,7 @@ export function remedyOfRefused(command: string): string | null {
 }
 
 /** The file that a command starts, without quotes. */
-function nameIn(command: string): string {
+function executableOf(command: string): string {
   const [, quoted, plain = ""] = /^(?:'([^']*)'|(\S*))/.exec(command) ?? [];
   return quoted ?? plain;
 }

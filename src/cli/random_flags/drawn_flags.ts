@@ -76,16 +76,18 @@ function drawNumber(
   draws: Draws,
 ): bigint {
   const kind = draws.below(4);
-  if (kind < 2) return from + belowBig(to - from + 1n, draws);
+  if (kind < 2) return from + drawBigIntBelow(to - from + 1n, draws);
   const power = draws.pick(POWERS) + BigInt(draws.between(-1, 1));
   const boundary =
     kind === 2
       ? draws.pick([0n, 1n, -1n, from, from + 1n, to, to - 1n])
       : draws.pick([power, -power]);
-  return boundary >= from && boundary <= to ? boundary : from + belowBig(to - from + 1n, draws);
+  return boundary >= from && boundary <= to
+    ? boundary
+    : from + drawBigIntBelow(to - from + 1n, draws);
 }
 
-function belowBig(bound: bigint, draws: Draws): bigint {
+function drawBigIntBelow(bound: bigint, draws: Draws): bigint {
   let drawn = 0n;
   // More bits than the bound has, so that all numbers are about equally likely.
   for (let size = bound << 16n; size > 0n; size >>= 16n) {
@@ -110,16 +112,16 @@ function wordText(word: DrawnWord): string {
 }
 
 /** Yields every one-step simplification, the largest first: dropping a flag, then simplifying a value. */
-export function* simplerFlags(flags: DrawnFlags): Generator<DrawnFlags> {
+export function* simplifyFlags(flags: DrawnFlags): Generator<DrawnFlags> {
   for (let i = flags.length - 1; i >= 0; i--) yield flags.toSpliced(i, 1);
   for (const [i, words] of flags.entries()) {
     for (const [j, word] of words.entries()) {
-      for (const simpler of simplerWords(word)) yield flags.with(i, words.with(j, simpler));
+      for (const simpler of simplifyWord(word)) yield flags.with(i, words.with(j, simpler));
     }
   }
 }
 
-function* simplerWords(word: DrawnWord): Generator<DrawnWord> {
+function* simplifyWord(word: DrawnWord): Generator<DrawnWord> {
   for (const [i, drawn] of word.entries()) {
     for (const simpler of simplifySegment(drawn)) yield word.with(i, simpler);
   }
@@ -127,19 +129,19 @@ function* simplerWords(word: DrawnWord): Generator<DrawnWord> {
 
 function* simplifySegment(drawn: DrawnSegment): Generator<DrawnSegment> {
   if (drawn.kind === "number") {
-    for (const value of simplerNumbers(drawn)) yield { ...drawn, value };
+    for (const value of simplifyNumber(drawn)) yield { ...drawn, value };
   } else if (drawn.kind === "text") {
-    for (const characters of simplerTexts(drawn)) yield { ...drawn, characters };
+    for (const characters of simplifyText(drawn)) yield { ...drawn, characters };
   } else if (drawn.kind === "choice") {
     for (const [option, word] of drawn.segment.options.slice(0, drawn.option).entries()) {
       yield { ...drawn, option, word: simplestWord(word) };
     }
-    for (const word of simplerWords(drawn.word)) yield { ...drawn, word };
+    for (const word of simplifyWord(drawn.word)) yield { ...drawn, word };
   }
 }
 
 /** Yields the number in range that is nearest to 0, then numbers that halve the remaining distance to `value`. */
-function* simplerNumbers({
+function* simplifyNumber({
   segment: { from, to },
   value,
 }: Extract<DrawnSegment, { kind: "number" }>) {
@@ -152,7 +154,7 @@ function nearestToZero(from: bigint, to: bigint): bigint {
   return to < 0n ? to : 0n;
 }
 
-function* simplerTexts({ segment, characters }: Extract<DrawnSegment, { kind: "text" }>) {
+function* simplifyText({ segment, characters }: Extract<DrawnSegment, { kind: "text" }>) {
   for (let size = characters.length - segment.from; size > 0; size = Math.floor(size / 2)) {
     for (let i = 0; i + size <= characters.length; i += size) yield characters.toSpliced(i, size);
   }
@@ -194,9 +196,9 @@ export async function shrinkFlags(
   let [simplest, runs] = [flags, 0];
   for (;;) {
     let better: DrawnFlags | undefined;
-    const candidates = simplerFlags(simplest);
+    const candidates = simplifyFlags(simplest);
     while (better === undefined && runs < MAX_RUNS) {
-      const batch = nextOf(candidates, jobs);
+      const batch = takeBatch(candidates, jobs);
       if (batch.length === 0) return simplest;
       const failing = await Promise.all(batch.map(fails));
       runs += batch.length;
@@ -208,7 +210,7 @@ export async function shrinkFlags(
 }
 
 /** Up to `count` items. `take` would close the generator. */
-function nextOf<T>(items: Generator<T>, count: number): T[] {
+function takeBatch<T>(items: Generator<T>, count: number): T[] {
   const taken: T[] = [];
   while (taken.length < count) {
     const { done, value } = items.next();

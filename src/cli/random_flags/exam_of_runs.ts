@@ -1,8 +1,8 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
-import { randomIn } from "../lab_folder/changing_dumps.ts";
-import { caseOfFlags, folderOf } from "../lab_folder/folder_line.ts";
+import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
+import { caseOfFlags, folderInfoOf } from "../lab_folder/folder_line.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import type { OwnProgram } from "../program/own_program.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
@@ -32,7 +32,7 @@ export async function examOfRuns(
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of groups.slice(0, REPORTED_WAYS)) {
     const one = caseOfFlags(flagText(flags));
-    differing ??= await randomIn(context, program, one, await examined.examine(one));
+    differing ??= await detectNondeterminism(context, program, one, await examined.examine(one));
   }
   const cases: Case[] = [];
   const found: NonNullable<Exam["random"]>["found"] = [];
@@ -50,7 +50,7 @@ export async function examOfRuns(
   const differed = groups.reduce((sum, group) => sum + group.runs, 0);
   return {
     ...examOfFolder(context, program, "random", cases, {
-      folder: folderOf({ ...context, lab }),
+      folder: folderInfoOf({ ...context, lab }),
       ...(differing && { differing_runs: differing }),
     }),
     random: {

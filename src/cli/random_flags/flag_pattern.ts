@@ -46,7 +46,7 @@ export function readPatternOf(folder: string, words: readonly string[]): FlagPat
 export function readPattern(given: readonly string[]): FlagPattern {
   const groups: { words: PatternWord[]; isOptional: boolean }[] = [];
   let bracket: string | null = null;
-  for (const typed of given.flatMap(dividedBrackets)) {
+  for (const typed of given.flatMap(splitBracketed)) {
     if (typed === "[]")
       throw new UsageError("[] is empty; expected an optional flag, such as [--snow]");
     let text = typed;
@@ -76,7 +76,7 @@ export function readPattern(given: readonly string[]): FlagPattern {
 }
 
 /** Divides `[--snow 1..5]`, which a shell passes on as one word if it was quoted. */
-function dividedBrackets(word: string): string[] {
+function splitBracketed(word: string): string[] {
   return word.startsWith("[") && word.endsWith("]") ? word.split(/\s+/) : [word];
 }
 

@@ -7,18 +7,18 @@ import { programsOf } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
-import { folderLineOf, OF_DUMPS } from "../lab_folder/folder_line.ts";
+import { createLabContext, OF_DUMPS } from "../lab_folder/folder_line.ts";
 import { endOfOptions } from "../lab_folder/lab_option.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import {
   type CommandLine,
+  integerOption,
   jobsOf,
   OF_REPORTS,
   readCommandLine,
   requireText,
   seedOf,
   timeoutOf,
-  wholeNumber,
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { OwnProgram } from "../program/own_program.ts";
@@ -27,7 +27,7 @@ import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
 import { keepFindings } from "./keep_findings.ts";
-import { randomRuns } from "./random_runs.ts";
+import { runRandomFlags } from "./random_runs.ts";
 
 const OPTIONS = [
   ...(["program", "lab", "jobs", "timeout", "names", "reference"] as const),
@@ -51,7 +51,7 @@ export async function randomRecordedLab(
   const draws = new Draws(seedOf(line));
   if (line.has("list")) return list(line, pattern, draws);
   const programs = programsOf(line);
-  const context = await askedOf(folder, line);
+  const context = await openLabContext(folder, line);
   const plan = {
     context,
     reference: context.expectedDumps.reference as OwnProgram,
@@ -67,7 +67,7 @@ export async function randomRecordedLab(
     const { crossRandomFlags } = await import("../cross/cross_random.ts");
     return crossRandomFlags(plan, interruption);
   }
-  const found = await randomRuns(plan);
+  const found = await runRandomFlags(plan);
   const exams: Exam[] = [];
   for (const i of programs.keys()) {
     exams.push(await examOfRuns(plan, found, i, line.text("seed") ?? "1"));
@@ -87,25 +87,25 @@ function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
 
 /** Prints the flags of the runs that `--list` asks for. */
 function list(line: CommandLine, pattern: FlagPattern, draws: Draws): number {
-  const count = wholeNumber(line, "count", 20, 1, LIMITS.random_scenarios);
+  const count = integerOption(line, "count", 20, 1, LIMITS.random_scenarios);
   for (let i = 0; i < count; i++) process.stdout.write(`${flagText(drawFlags(pattern, draws))}\n`);
   return EXIT.match;
 }
 
 /** Reads `--count` and `--minutes`. With minutes alone, the count defaults to its maximum. */
 function boundsOf(line: CommandLine, interruption: Interruption) {
-  const minutes = wholeNumber(line, "minutes", null, 1, 1_440);
+  const minutes = integerOption(line, "minutes", null, 1, 1_440);
   const usual = minutes === null ? 1_000 : LIMITS.random_scenarios;
   const until = minutes === null ? Number.POSITIVE_INFINITY : performance.now() + minutes * 60_000;
   return {
-    count: wholeNumber(line, "count", usual, 1, LIMITS.random_scenarios),
+    count: integerOption(line, "count", usual, 1, LIMITS.random_scenarios),
     isOver: () => interruption.isOver || performance.now() > until,
     isInterrupted: () => interruption.isOver,
   };
 }
 
 /** Opens the lab for its layout. Its cases play no part. */
-async function askedOf(folder: string, line: CommandLine): Promise<FolderLine> {
+async function openLabContext(folder: string, line: CommandLine): Promise<FolderLine> {
   const lab = await openLabFolder(folder, () => []);
   const recordedBy = lab.manifest?.program;
   const hint = recordedBy
@@ -113,5 +113,5 @@ async function askedOf(folder: string, line: CommandLine): Promise<FolderLine> {
     : "";
   const expected = `the program that is right in ${basename(resolve(folder))}${hint}`;
   if (!line.has("cross")) requireText(line, "reference", expected);
-  return folderLineOf(line, folder, lab, true);
+  return createLabContext(line, folder, lab, true);
 }

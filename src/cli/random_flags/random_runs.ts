@@ -7,9 +7,9 @@ import { inParallel } from "../exam/examine.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
 import { caseOfFlags } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
-import { progress } from "../output.ts";
+import { showProgress } from "../output.ts";
 import type { OwnProgram } from "../program/own_program.ts";
-import { lastWords } from "../program/program_failure.ts";
+import { errorSummary } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import { type DrawnFlags, drawFlags, flagText } from "./drawn_flags.ts";
 import type { FlagPattern } from "./flag_pattern.ts";
@@ -59,7 +59,7 @@ export const BATCH = 64;
 const MAX_REPEATS = 1_000;
 
 /** Runs the reference and the programs with random flags, `jobs` runs at a time. */
-export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
+export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
   const { programs, count, jobs, isOver } = plan;
   const results = programs.map(
     (): ProgramRuns => ({ groups: [], agreed: 0, both_failed: 0, failure: null }),
@@ -69,20 +69,20 @@ export async function randomRuns(plan: RandomPlan): Promise<RandomRuns> {
   let isWhole = false;
   while (runs < count && !isWhole && !isOver()) {
     const size = Math.min(BATCH, count - runs);
-    const batch = newFlags(plan, known, size);
+    const batch = drawNewFlags(plan, known, size);
     isWhole = batch.length < size;
     const compared = await inParallel(batch, jobs, (flags) => compareRun(plan, programs, flags));
     // Ctrl-C has ended the running programs, too.
     if (plan.isInterrupted()) break;
     for (const [i, comparisons] of compared.entries()) {
       for (const [program, comparison] of comparisons.entries()) {
-        enter(results[program] as ProgramRuns, comparison, batch[i] as DrawnFlags);
+        tallyRun(results[program] as ProgramRuns, comparison, batch[i] as DrawnFlags);
       }
     }
     runs += batch.length;
-    progress(Math.min(runs, count - 1), count);
+    showProgress(Math.min(runs, count - 1), count);
   }
-  progress(count, count);
+  showProgress(count, count);
   return {
     runs,
     isWhole,
@@ -103,7 +103,7 @@ function mergePlaces(groups: readonly FoundWay[]): FoundWay[] {
 }
 
 /** Draws flags that weren't tried yet. There are fewer than `count` if the pattern seems to have no others. */
-export function newFlags(
+export function drawNewFlags(
   { pattern, draws }: Pick<RandomPlan, "pattern" | "draws">,
   known: Set<string>,
   count: number,
@@ -127,22 +127,22 @@ export async function compareRun(
   drawn: DrawnFlags,
 ): Promise<ComparedRun[]> {
   const one = caseOfFlags(flagText(drawn));
-  const expected = await endingOf(reference, one);
+  const expected = await runForDump(reference, one);
   const comparisons: ComparedRun[] = [];
   for (const program of programs) {
     comparisons.push(
-      await compareEndings(context, program, one, expected, await endingOf(program, one)),
+      await compareOutcomes(context, program, one, expected, await runForDump(program, one)),
     );
   }
   return comparisons;
 }
 
-function enter(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags): void {
+function tallyRun(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags): void {
   if (comparison.kind === "agree") result.agreed++;
   else if (comparison.kind === "both-failed") {
     const { message, stderr } = comparison.trouble;
     result.both_failed++;
-    result.failure ??= lastWords(stderr) || message;
+    result.failure ??= errorSummary(stderr) || message;
   } else {
     const { signature, place } = comparison;
     const known = result.groups.find((one) => one.signature === signature && one.place === place);
@@ -165,7 +165,7 @@ type ComparedRun =
 const AGREE: ComparedRun = { kind: "agree" };
 
 /** Runs a program with the given flags. Throws a UsageError if the shell can't start it: no other flags would help. */
-async function endingOf(program: OwnProgram, one: RecordedCase): Promise<DumpOrFailure> {
+async function runForDump(program: OwnProgram, one: RecordedCase): Promise<DumpOrFailure> {
   const outcome = await program.dump(one);
   if (!Buffer.isBuffer(outcome) && outcome.kind === "not-started") {
     throw new UsageError(`${program.command}: ${outcome.message}`);
@@ -173,7 +173,7 @@ async function endingOf(program: OwnProgram, one: RecordedCase): Promise<DumpOrF
   return outcome;
 }
 
-async function compareEndings(
+async function compareOutcomes(
   context: FolderLine,
   program: OwnProgram,
   one: RecordedCase,

@@ -1,5 +1,5 @@
 import type { DataType } from "./data_type.ts";
-import { listed } from "./type_text.ts";
+import { splitList } from "./type_text.ts";
 
 /** The name and type of a member. */
 export interface Declared {
@@ -19,7 +19,7 @@ export function readInnerName(text: string): Declared {
 
 /** A type without a member's name: `unsigned char`, `int [4]`, `void (*)(int)`. */
 export function readTypeName(text: string): Declared {
-  return ofC(text.replace(/((?:\s*\[\d*\])*)$/, " x$1"));
+  return readCDeclaration(text.replace(/((?:\s*\[\d*\])*)$/, " x$1"));
 }
 
 function countsOf(text: string): number[] {
@@ -30,10 +30,10 @@ function countsOf(text: string): number[] {
 export function readDeclaration(text: string): Declared {
   const rust = /^(?:(\w+): )?(.*)$/.exec(text);
   const isRust = rust?.[1] !== undefined || /^[\w:<>]+$/.test(text);
-  return isRust ? ofRust(rust?.[1] ?? "", rust?.[2] ?? "") : ofC(text);
+  return isRust ? readRustDeclaration(rust?.[1] ?? "", rust?.[2] ?? "") : readCDeclaration(text);
 }
 
-function ofRust(name: string, text: string): Declared {
+function readRustDeclaration(name: string, text: string): Declared {
   const counts: number[] = [];
   let type = text;
   for (;;) {
@@ -47,7 +47,7 @@ function ofRust(name: string, text: string): Declared {
   return { name, type, counts, isPointer };
 }
 
-function ofC(text: string): Declared {
+function readCDeclaration(text: string): Declared {
   // A function pointer among a template's arguments doesn't make the member a pointer.
   const outside = text.replace(/<.*>/, "");
   const [, target] = /\(\s*(?:[\w:]+::)?[*&]+\s*(?:const\s+)?(\w*)[^)]*\)/.exec(outside) ?? [];
@@ -68,7 +68,7 @@ export function bitsOf(text: string): number | null {
 /** `std::array<short, 3>` is an array of short. */
 export function arrayOf(type: string): Declared | null {
   const [, inside] = /^std::array<(.*)>$/.exec(type) ?? [];
-  const [element, count = ""] = inside === undefined ? [] : listed(inside);
+  const [element, count = ""] = inside === undefined ? [] : splitList(inside);
   if (element === undefined) return null;
   const inner = readTypeName(element);
   return { ...inner, counts: [Number.parseInt(count, 10), ...inner.counts] };
@@ -96,7 +96,7 @@ const WORDS =
   /^(?:(?:un)?signed|char|short|int|long)(?: (?:unsigned|signed|char|short|int|long))*$/;
 
 /** A built-in number of C, C++ or Rust; null for other types. */
-export function numberOf(type: string, size: number): DataType | null {
+export function numericTypeOf(type: string, size: number): DataType | null {
   if (LARGE.test(type)) return { kind: "opaque", size, what: `of type ${type}` };
   if (![1, 2, 4, 8].includes(size)) return null;
   if (/^(?:float|double|f32|f64)$/.test(type)) return { kind: "float", size };

@@ -5,7 +5,7 @@ import {
   bitsOf,
   type Declared,
   isLibraryPointer,
-  numberOf,
+  numericTypeOf,
   readDeclaration,
   readInnerName,
   readTypeName,
@@ -46,7 +46,7 @@ export function structFromText(text: string, name: string): TextAnswer {
     );
   }
   const isStruct = root?.kind === "struct" && root.declarator === "";
-  const type = isStruct ? reader.structOf(root, name, wayInto(root, name), 0, true) : null;
+  const type = isStruct ? reader.structOf(root, name, memberPrefix(root, name), 0, true) : null;
   return {
     struct: type && { type, isLittleEndian: !/\bbig endian/.test(text) },
     missing: [...reader.missing],
@@ -114,7 +114,7 @@ class TextReader {
     if (base === undefined || base.isVirtual || others.length > 0) return unplaced;
     const text = this.lookUp(base.name, false);
     if (text?.kind !== "struct" || text.size === null || this.open.has(text)) return unplaced;
-    const type = this.structOf(text, base.name, wayInto(text, base.name), 0, false);
+    const type = this.structOf(text, base.name, memberPrefix(text, base.name), 0, false);
     const parts = partsOf(type) ?? [];
     const end = parts.findLast((part) => part.kind !== "padding")?.to ?? 0;
     const availableBits = Math.min(8 * own.size, ...own.members.map((member) => member.offsetBits));
@@ -134,7 +134,7 @@ class TextReader {
     isNeeded: boolean,
   ): Member {
     const { inner, size, bit } = member;
-    const declaration = withGivenTypes(member.declaration, owner);
+    const declaration = withTemplateArguments(member.declaration, owner);
     const declared = inner === null ? readDeclaration(declaration) : readInnerName(declaration);
     const { name, counts } = declared;
     const expression =
@@ -142,7 +142,7 @@ class TextReader {
         ? outerExpression.replace(/\.$/, "")
         : `${outerExpression}${name}${"[0]".repeat(counts.length)}`;
     const use = { expression, isNeeded: isNeeded && bit === null && size > 0, typedefs: 0 };
-    const type = shaped(declared, size, (one) => {
+    const type = applyDeclarator(declared, size, (one) => {
       if (inner === null) return this.resolveName(declared.type, one, use);
       return this.resolveStruct(
         inner,
@@ -158,7 +158,7 @@ class TextReader {
 
   private resolveName(name: string, size: number, use: Use): DataType {
     const plain = plainName(name);
-    const known = numberOf(plain, size) ?? this.libraryType(plain, size, use);
+    const known = numericTypeOf(plain, size) ?? this.libraryType(plain, size, use);
     if (known !== null) return known;
     // gdb can't look up Rust's tuples and slices, or pointers to members.
     if (/^[(&*]|::\*$/.test(plain)) return { kind: "opaque", size, what: `of type ${plain}` };
@@ -174,12 +174,12 @@ class TextReader {
       const other = readTypeName(text.text);
       if (plainName(other.type) === plain && !other.isPointer)
         return { kind: "opaque", size, what: `of type ${plain}` };
-      return shaped(other, size, (one) =>
+      return applyDeclarator(other, size, (one) =>
         this.resolveName(other.type, one, { ...use, typedefs: use.typedefs + 1 }),
       );
     }
     // A typedef of a pointer or an array: `struct unit {...} *`.
-    return shaped(readInnerName(text.declarator), size, (one) =>
+    return applyDeclarator(readInnerName(text.declarator), size, (one) =>
       this.resolveStruct(text, isUnnamed ? "" : plain, one, use, 0),
     );
   }
@@ -209,18 +209,24 @@ class TextReader {
     }
     const outer = use.expression.endsWith("->") ? use.expression : `${use.expression}.`;
     const isNeeded = use.isNeeded && !LIBRARY.test(known);
-    return this.structOf(text, name, known === "" ? outer : wayInto(text, name), start, isNeeded);
+    return this.structOf(
+      text,
+      name,
+      known === "" ? outer : memberPrefix(text, name),
+      start,
+      isNeeded,
+    );
   }
 
   /** gdb can't look up the members of these types. */
   private libraryType(name: string, size: number, use: Use): DataType | null {
     if (isLibraryPointer(name, size)) return { kind: "pointer", size };
     const array = arrayOf(name);
-    return array && shaped(array, size, (one) => this.resolveName(array.type, one, use));
+    return array && applyDeclarator(array, size, (one) => this.resolveName(array.type, one, use));
   }
 
   private enumOf(text: EnumText, name: string, size: number, { isNeeded }: Use): DataType {
-    if (numberOf("int", size)?.kind !== "signed")
+    if (numericTypeOf("int", size)?.kind !== "signed")
       return { kind: "opaque", size, what: `of type ${name}` };
     const values = text.members.flatMap((member): EnumType["values"] => {
       if (member.value !== null) return [{ name: member.name, value: `${member.value}` }];
@@ -256,7 +262,7 @@ function unplacedIn(
 }
 
 /** Applies the pointers and arrays of a declaration. `element` gets the size of one element. */
-function shaped(
+function applyDeclarator(
   { counts, isPointer }: Omit<Declared, "name">,
   size: number,
   element: (size: number) => DataType,
@@ -267,7 +273,7 @@ function shaped(
   if (size === 0) return { kind: "array", size, count: 0, element: { kind: "unsigned", size: 1 } };
   if (size % count !== 0)
     return { kind: "opaque", size, what: "an array whose length doesn't fit its size" };
-  const one = shaped({ type: "", counts: inner, isPointer }, size / count, element);
+  const one = applyDeclarator({ type: "", counts: inner, isPointer }, size / count, element);
   return { kind: "array", size, count, element: one };
 }
 
@@ -294,11 +300,11 @@ function startInArray({ members, size, paddingBits }: StructText): number {
 }
 
 /** The prefix of gdb expressions for a named type's members. In C, a struct's only name may be that of a typedef. */
-function wayInto({ name }: StructText, other: string): string {
+function memberPrefix({ name }: StructText, other: string): string {
   return `((${name === "" ? other : `struct ${name}`} *)0)->`;
 }
 
 /** Replaces a template parameter with its argument. */
-function withGivenTypes(declaration: string, { templateArguments }: StructText): string {
+function withTemplateArguments(declaration: string, { templateArguments }: StructText): string {
   return declaration.replace(/^\w+(?=[\s*&])/, (name) => templateArguments.get(name) ?? name);
 }

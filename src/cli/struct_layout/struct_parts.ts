@@ -35,13 +35,13 @@ export function partsOf(type: StructType): Part[] | null {
     const [from, to] = [member.offsetBits, endOf(member)];
     if (from < at && to > from) {
       if (type.kind === "union") return null;
-      throw refusal(
+      throw sizeError(
         type,
         `${nameOf(member)} begins at byte ${Math.floor(from / 8)}, inside another member`,
       );
     }
     if (to > 8 * type.size)
-      throw refusal(type, `${nameOf(member)} ends at byte ${Math.ceil(to / 8)}`);
+      throw sizeError(type, `${nameOf(member)} ends at byte ${Math.ceil(to / 8)}`);
     gapUntil(from);
     if (to > from) parts.push({ kind: "member", from, to, member });
     at = Math.max(at, to);
@@ -52,7 +52,7 @@ export function partsOf(type: StructType): Part[] | null {
   return parts;
 }
 
-function refusal({ name, size }: StructType, issue: string): UsageError {
+function sizeError({ name, size }: StructType, issue: string): UsageError {
   return new UsageError(
     `the members of ${name || "a struct"} don't add up to its ${size} bytes: ${issue}`,
   );

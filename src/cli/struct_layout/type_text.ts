@@ -106,7 +106,7 @@ function readEnum(text: string): EnumText | null {
   const [, inside] = /^(?:(?:const|volatile) )*enum\b[^{]*\{([^{}]*)\}$/.exec(text) ?? [];
   if (inside === undefined) return null;
   const members: { name: string; value: bigint }[] = [];
-  for (const part of listed(inside)) {
+  for (const part of splitList(inside)) {
     const [, name, given] = /^(?:.*::)?(\w+)(?: = \(?(-?\d+)\)?)?$/.exec(part) ?? [];
     if (name === undefined) return null;
     members.push({
@@ -159,11 +159,13 @@ function readStruct(start: string, lines: Lines): ReadStruct {
   const type: StructText = {
     kind: keyword === "union" || keyword === "enum" ? "union" : "struct",
     name: name.trim(),
-    bases: listed(bases).map((base) => ({
+    bases: splitList(bases).map((base) => ({
       name: base.replace(/^(?:(?:public|private|protected|virtual)\s+)+/, ""),
       isVirtual: /^(?:\w+ )?virtual /.test(base),
     })),
-    templateArguments: new Map(listed(given).map((part) => part.split(" = ") as [string, string])),
+    templateArguments: new Map(
+      splitList(given).map((part) => part.split(" = ") as [string, string]),
+    ),
     members,
     size,
     holeBits: gapBits.hole,
@@ -174,7 +176,7 @@ function readStruct(start: string, lines: Lines): ReadStruct {
 }
 
 /** Splits a list at its commas, but not at those inside brackets. */
-export function listed(text: string): string[] {
+export function splitList(text: string): string[] {
   const parts: string[] = [];
   let depth = 0;
   let from = 0;

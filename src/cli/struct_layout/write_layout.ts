@@ -42,7 +42,7 @@ class LayoutWriter {
   fieldsOf(parts: readonly Part[], path: string): string[] {
     const ids = new Set<string>();
     const idFor = (name: string): string => {
-      const id = unused(identifier(name), ids);
+      const id = uniqueId(identifier(name), ids);
       ids.add(id);
       return id;
     };
@@ -147,7 +147,7 @@ class LayoutWriter {
       );
       const read = (signed ? BigInt.asIntN : BigInt.asUintN)(width, BigInt(value));
       if (fits && !names.has(read))
-        names.set(read, unused(identifier(name), new Set(names.values())));
+        names.set(read, uniqueId(identifier(name), new Set(names.values())));
     }
     if (names.size === 0) return {};
     const body = [...names].map(([value, name]) => `${value}: ${name}`);
@@ -167,7 +167,7 @@ class Definitions {
 
   idOf(name: string, body: readonly string[]): string {
     const key = [name, ...body].join("\n");
-    const id = this.ids.get(key) ?? unused(typeId(name), this.bodies);
+    const id = this.ids.get(key) ?? uniqueId(typeId(name), this.bodies);
     this.ids.set(key, id);
     this.bodies.set(id, body);
     return id;
@@ -217,7 +217,7 @@ function typeId(name: string): string {
   return /^(?:[usfb]\d+(?:le|be)?|strz?)$/.test(id) ? `${id}_type` : id;
 }
 
-function unused(id: string, taken: { has(id: string): boolean }): string {
+function uniqueId(id: string, taken: { has(id: string): boolean }): string {
   let free = id;
   for (let i = 2; taken.has(free); i++) free = `${id}_${i}`;
   return free;

@@ -7,7 +7,7 @@ import {
   type DigestsComparison,
   type DigestsLimits,
 } from "../digests/digests_comparator.ts";
-import { comparisonBy, type Feed } from "../digests/feed.ts";
+import { type Feed, runComparator } from "../digests/feed.ts";
 import type { SeenState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
@@ -46,7 +46,7 @@ export async function checkDigests(
   { limits, runContext, isExact, diagnoses = true }: DigestsOptions = {},
 ): Promise<DigestsFindings> {
   const comparator = new DigestsComparator(scenario, part, limits, runContext, isExact);
-  const comparison = await comparisonBy(comparator, feed);
+  const comparison = await runComparator(comparator, feed);
   const { divergence } = comparison;
   const is_exact =
     divergence !== null && (divergence.last_agreeing_step ?? -1) === divergence.step - 1;

@@ -3,7 +3,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import {
   type Alignment,
-  aligningDumps,
+  alignDumps,
   alignmentLimits,
   type NoAlignment,
 } from "../../diff/align/align.ts";
@@ -13,8 +13,8 @@ import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import { dumpParseError } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { type LabEntry, labBegunIn, type Registry } from "../../labs/lab_entry.ts";
-import { kindsOf, type RunbookRows, rowsOf } from "./runbook_row.ts";
+import { findLabByMagic, type LabEntry, type Registry } from "../../labs/lab_entry.ts";
+import { differencesByKind, findRunbookRows, type RunbookRows } from "./runbook_row.ts";
 
 /** The findings about two dumps, without a scenario. */
 export interface GivenFindings extends RunbookRows {
@@ -59,7 +59,7 @@ export async function checkDumps(
   isOrdered = false,
   runContext?: RunContext,
 ): Promise<GivenFindings> {
-  const [first, second] = [await given(a), await given(b)];
+  const [first, second] = [await withHash(a), await withHash(b)];
   const parseErrors = [dumpParseError(lab.field_map, a), dumpParseError(lab.field_map, b)] as const;
   if (parseErrors[0] !== null && parseErrors[1] !== null) {
     throw new UnreadableDumps(lab, parseErrors as readonly [string, string]);
@@ -78,7 +78,7 @@ export async function checkDumps(
   const limits = alignmentLimits(runContext?.diagnosis_work);
   const dumps = { map: lab.field_map, expected: expected.bytes, actual: actual.bytes, comparison };
   const alignment = await runInSlices(
-    aligningDumps(dumps.map, dumps.expected, dumps.actual, limits),
+    alignDumps(dumps.map, dumps.expected, dumps.actual, limits),
     runContext,
   );
   return {
@@ -88,7 +88,12 @@ export async function checkDumps(
     swapped,
     right_in: (swapped === null ? right : otherRight) ?? null,
     comparison,
-    ...rowsOf(lab, expected.bytes, comparison, kindsOf(lab, expected.bytes, actual.bytes)),
+    ...findRunbookRows(
+      lab,
+      expected.bytes,
+      comparison,
+      differencesByKind(lab, expected.bytes, actual.bytes),
+    ),
     alignment,
     shift:
       (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext)) ??
@@ -96,7 +101,7 @@ export async function checkDumps(
   };
 }
 
-async function given(bytes: Uint8Array): Promise<GivenDump> {
+async function withHash(bytes: Uint8Array): Promise<GivenDump> {
   return { bytes, sha256: await sha256Hex(bytes) };
 }
 
@@ -105,11 +110,11 @@ function rightIn(lab: Lab, sha256: string): string | null {
 }
 
 /** The labs of two dumps that begin like dumps of different labs; otherwise null. */
-export function labsApart(
+export function differingLabs(
   registry: Registry,
   [a, b]: readonly [Uint8Array, Uint8Array],
 ): readonly [LabEntry, LabEntry] | null {
-  const [one, other] = [labBegunIn(registry, a), labBegunIn(registry, b)];
+  const [one, other] = [findLabByMagic(registry, a), findLabByMagic(registry, b)];
   return one === null || other === null || one === other ? null : [one, other];
 }
 
@@ -119,7 +124,9 @@ export async function labOfDumps(
   dumps: readonly Uint8Array[],
 ): Promise<Lab | null> {
   if (dumps.some(({ length }) => length > LIMITS.body_bytes)) return null;
-  const magicLab = dumps.map((dump) => labBegunIn(registry, dump)).find((entry) => entry !== null);
+  const magicLab = dumps
+    .map((dump) => findLabByMagic(registry, dump))
+    .find((entry) => entry !== null);
   const lab = (await magicLab?.load()) ?? null;
   return lab !== null && dumps.some((dump) => isDumpOf(lab, dump)) ? lab : null;
 }

@@ -5,7 +5,7 @@ import type { FoundationDefect } from "../../labs/parts/events.ts";
 import { tracedRows } from "../../labs/trace/lines.ts";
 import { withEffects } from "../bug_effects.ts";
 import { diagnoseEvents } from "../diagnose_events.ts";
-import { comparisonBy, type Feed } from "../digests/feed.ts";
+import { type Feed, runComparator } from "../digests/feed.ts";
 import { BufferedEvents } from "../events/buffered_events.ts";
 import {
   type ComparatorOptions,
@@ -18,9 +18,9 @@ import type { EventRange } from "../events/events_of_run.ts";
 import { fitTimers } from "../events/fit_timers.ts";
 import {
   type DeadlineSetting,
-  lastSetting,
+  findLastDeadlineSetting,
+  findTimerCause,
   type TimerCause,
-  timerCause,
   type WrongTimer,
   withConstants,
 } from "../events/timer_cause.ts";
@@ -81,7 +81,7 @@ async function checkAndBuffer(
     if (options.diagnoses || scenario.lab.timer_constants) events.add(event);
   };
   const comparator = new EventComparator(scenario, range, { ...options, onEvent });
-  const comparison = await comparisonBy(comparator, feed);
+  const comparison = await runComparator(comparator, feed);
   const { difference } = comparison;
   const state =
     difference === null
@@ -92,14 +92,15 @@ async function checkAndBuffer(
   const isMismatch = comparison.verdict === "mismatch";
   const seen = difference && { events, from: range.from, wrong: difference.tick };
   const wrong = difference && wrongTimer(difference);
-  const cause = wrong && (await runInSlices(timerCause(scenario, wrong), options.runContext));
+  const cause = wrong && (await runInSlices(findTimerCause(scenario, wrong), options.runContext));
   const mayFit = seen && wrong && comparison.verdict !== "truncated" && foundation === null;
   const fitted = mayFit ? await runInSlices(fitTimers(scenario, seen), options.runContext) : null;
   const timer = fitted === null ? cause : withConstants(cause, fitted, isWhole);
   const isEarly = difference?.kind === "additional" && timer?.constants === undefined;
   const additional = isEarly ? timerOf(difference.actual) : null;
   const put_off =
-    additional && (await runInSlices(lastSetting(scenario, additional), options.runContext));
+    additional &&
+    (await runInSlices(findLastDeadlineSetting(scenario, additional), options.runContext));
   const shouldDiagnose = seen && options.diagnoses && isWhole && (isMismatch || fitted !== null);
   const found = shouldDiagnose
     ? await diagnoseEvents(scenario, seen, fitted, options.runContext)

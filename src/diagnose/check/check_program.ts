@@ -14,7 +14,11 @@ export async function diagnoseStates(
   const { diagnoseEvidence } = await import("../diagnose_evidence.ts");
   const seen = { scenario, final: null, digestsHash: null, states };
   const evidence = { lab: scenario.lab, cases: [seen] };
-  return withEffectsIn(evidence, await diagnoseEvidence(evidence, { runContext }), runContext);
+  return withFirstFailureEffects(
+    evidence,
+    await diagnoseEvidence(evidence, { runContext }),
+    runContext,
+  );
 }
 
 /** Finds bugs that explain a program's behaviour in several scenarios, including passed ones; null if nothing is wrong. */
@@ -28,7 +32,7 @@ export async function checkProgram(
 }
 
 /** Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the program fails. */
-export async function withEffectsIn<D extends Diagnosis>(
+export async function withFirstFailureEffects<D extends Diagnosis>(
   { cases }: Pick<Evidence, "cases">,
   diagnosis: D,
   runContext?: RunContext,

@@ -9,16 +9,21 @@ import {
 import type { Comparison, Verdict } from "../../diff/stream/comparator.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
-import { labBegunIn, type Registry } from "../../labs/lab_entry.ts";
+import { findLabByMagic, type Registry } from "../../labs/lab_entry.ts";
 import {
   type DifferenceShape,
-  otherKeyOrder,
-  otherOrder,
-  otherParameter,
+  detectKeyReordering,
+  detectReordering,
+  detectWrongParameter,
   shapeOf,
 } from "../difference_shape.ts";
 import type { Diagnosis } from "../findings.ts";
-import { kindsOf, type RunbookRows, rowOfForeign, rowsOf } from "./runbook_row.ts";
+import {
+  differencesByKind,
+  findRunbookRows,
+  type RunbookRows,
+  wrongLabRow,
+} from "./runbook_row.ts";
 import type { Submission } from "./submission.ts";
 import { type Violation, violationsOf } from "./violations.ts";
 
@@ -66,7 +71,7 @@ export async function checkSubmission(
   registry: Registry,
   runContext?: RunContext,
 ): Promise<Findings> {
-  const findings = located(expected, submission, registry);
+  const findings = locateDifference(expected, submission, registry);
   const dumps = comparedDumps(findings);
   const shift =
     dumps && (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext));
@@ -82,24 +87,28 @@ export async function checkFurther(
 ): Promise<Findings> {
   let reached = findings;
   for (const stage of STAGES.slice(STAGES.indexOf(findings.stage) + 1, STAGES.indexOf(until) + 1)) {
-    if (stage === "alignment") reached = await aligned(reached, runContext);
+    if (stage === "alignment") reached = await addAlignment(reached, runContext);
     // The last stage also tries the known bugs, so skip the stage "bugs".
-    else if (stage === until) reached = await diagnosed(reached, stage, registry, runContext);
+    else if (stage === until) reached = await addDiagnosis(reached, stage, registry, runContext);
   }
   return reached;
 }
 
-function located(expected: Expected, submission: Submission, registry: Registry): Findings {
+function locateDifference(
+  expected: Expected,
+  submission: Submission,
+  registry: Registry,
+): Findings {
   const { scenario, dump } = expected;
   const comparison = submission.kind === "dump" ? submission.comparison : null;
   const isEqualHash = submission.sha256 === expected.sha256;
   const verdict = comparison?.verdict ?? (isEqualHash ? "match" : "mismatch");
   const bytes = submission.kind === "dump" && verdict !== "match" ? submission.bytes : null;
-  const kinds = kindsOf(scenario.lab, dump, bytes);
-  const other = bytes && labBegunIn(registry, bytes);
+  const kinds = differencesByKind(scenario.lab, dump, bytes);
+  const other = bytes && findLabByMagic(registry, bytes);
   const isForeign = other !== null && other.id !== scenario.lab.id;
-  const rows = rowsOf(scenario.lab, dump, comparison, kinds);
-  const row = isForeign ? rowOfForeign(other) : rows.row;
+  const rows = findRunbookRows(scenario.lab, dump, comparison, kinds);
+  const row = isForeign ? wrongLabRow(other) : rows.row;
   return {
     expected,
     submission,
@@ -109,7 +118,8 @@ function located(expected: Expected, submission: Submission, registry: Registry)
     published_row: rows.published_row,
     shape: isForeign
       ? null
-      : comparison && (otherParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
+      : comparison &&
+        (detectWrongParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
     violations: isForeign ? [] : violationsOf(scenario.lab, bytes),
     shift: null,
     stage: "place",
@@ -131,13 +141,16 @@ function withShift(findings: Findings, shift: Shift | null): Findings {
 }
 
 /** Loads the aligner on demand, because the web UI's first view doesn't need it. */
-async function aligned(findings: Findings, runContext: RunContext | undefined): Promise<Findings> {
+async function addAlignment(
+  findings: Findings,
+  runContext: RunContext | undefined,
+): Promise<Findings> {
   const { expected, submission, verdict } = findings;
   const stage = "alignment";
   if (verdict === "match" || submission.kind === "hash") return { ...findings, stage };
   const { bytes } = submission;
   if (bytes === null) return { ...findings, stage, alignment: { skipped: "not-kept" } };
-  const { aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
+  const { alignDumps: aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
   const work = aligningDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
   const alignment = await runInSlices(work, runContext);
@@ -148,13 +161,13 @@ async function aligned(findings: Findings, runContext: RunContext | undefined): 
   const map = expected.scenario.lab.field_map;
   // Unsorted keys always violate an invariant, and a violation also proves that the dump parses.
   const shape =
-    ("skipped" in alignment ? null : otherOrder(alignment)) ??
-    (findings.violations.length > 0 ? otherKeyOrder(map, expected.dump, bytes) : null) ??
+    ("skipped" in alignment ? null : detectReordering(alignment)) ??
+    (findings.violations.length > 0 ? detectKeyReordering(map, expected.dump, bytes) : null) ??
     findings.shape;
   return { ...findings, stage, alignment, shape };
 }
 
-async function diagnosed(
+async function addDiagnosis(
   findings: Findings,
   stage: Stage,
   registry: Registry,

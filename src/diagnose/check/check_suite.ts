@@ -1,14 +1,14 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
-import { seal, simulateInSlices } from "../../labs/expected.ts";
+import { simulateInSlices, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import type { Bug, BugKind } from "../../labs/parts/bug.ts";
 import { isKnownTo, isRuledOut, type Suite, type SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Evidence } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
-import { checkProgram, withEffectsIn } from "./check_program.ts";
+import { checkProgram, withFirstFailureEffects } from "./check_program.ts";
 import { checkSubmission, type Findings } from "./check_submission.ts";
 
 /** The verdict on a scenario of a suite. `missing` means that the program gave no answer. */
@@ -117,7 +117,7 @@ export async function checkHashes(
   const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
   const evidence = scoredEvidence(lab, scenarios);
   const found = await checkProgram(evidence, { runContext });
-  const diagnosis = found && (await withEffectsIn(evidence, found, runContext));
+  const diagnosis = found && (await withFirstFailureEffects(evidence, found, runContext));
   return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
 }
 
@@ -157,6 +157,9 @@ async function findingsOfHash(
   runContext: RunContext | undefined,
 ): Promise<Findings> {
   const scenario = scenarioOfSuite(lab, of);
-  const expected = await seal(scenario, await runInSlices(simulateInSlices(scenario), runContext));
+  const expected = await toExpected(
+    scenario,
+    await runInSlices(simulateInSlices(scenario), runContext),
+  );
   return checkSubmission(expected, { kind: "hash", sha256 }, "bugs", registry, runContext);
 }

@@ -7,7 +7,7 @@ import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { eventLine } from "../events/event_lines.ts";
 import { observeAll } from "../events/events_of_run.ts";
 import type { Recognised } from "../recognise.ts";
-import { shownByDigests } from "../shown_parameters.ts";
+import { inferParametersFromDigests } from "../shown_parameters.ts";
 
 /** Digests and event logs are recognised by this many leading lines. */
 const LINES = 200;
@@ -26,14 +26,16 @@ interface Candidate {
  * the user looked at last, even if no line fits: a wrong encoding changes every digest. Scenarios with the same number of nodes
  * begin alike, so digests must also have the expected length or be truncated.
  */
-export async function recogniseDigests(
+export async function recogniseRunLog(
   runLog: Uint8Array,
   of: "digests" | "events",
   registry: Registry,
   likely: Scenario | null = null,
 ): Promise<Recognised | null> {
   const lines = [...new GivenText(runLog.subarray(0, MAX_BYTES)).lines()];
-  const given = new Set(lines.map(({ text }) => (of === "digests" ? digestIn(text) : text)));
+  const given = new Set(
+    lines.map(({ text }) => (of === "digests" ? normaliseDigestLine(text) : text)),
+  );
   const linesOf = of === "digests" ? digestLines : eventLines;
   const candidates = await candidatesFor(registry, given, linesOf);
   const isLikely = ({ scenario }: Candidate): number => (scenario === likely?.listed ? 1 : 0);
@@ -44,7 +46,7 @@ export async function recogniseDigests(
   const guessed = before && { ...before, is_right: false, is_guess: true, shown: [] };
   if (of === "events") {
     if (best === undefined && guessed) return { ...guessed, is_certain: false };
-    if (best === undefined) return likeInOtherTicks(registry, given);
+    if (best === undefined) return recogniseIgnoringTicks(registry, given);
     // Users often submit the event log after the dump of the same scenario. A wrong log only agrees in its first lines.
     const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, LINES);
     return { ...found, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
@@ -61,13 +63,13 @@ export async function recogniseDigests(
     const isAsLong = hasLength(run);
     const mayBeTruncated = !isAsLong && last !== null && isAllRight;
     if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
-      const shown = shownByDigests(lab, scenario, steps);
+      const shown = inferParametersFromDigests(lab, scenario, steps);
       return { ...found, lab, scenario, is_guess: isAsLong, shown };
     }
   }
   if (fallback !== null) return { ...fallback, is_certain: false };
   if (best === undefined) return null;
-  const shown = shownByDigests(best.lab, best.scenario, steps);
+  const shown = inferParametersFromDigests(best.lab, best.scenario, steps);
   return { ...found, lab: best.lab, scenario: null, is_guess: true, shown };
 }
 
@@ -88,7 +90,7 @@ async function candidatesFor(
 }
 
 /** The scenario that begins with the most of these events, whatever their ticks: a wrong timer moves even the first one. */
-async function likeInOtherTicks(
+async function recogniseIgnoringTicks(
   registry: Registry,
   given: ReadonlySet<string>,
 ): Promise<Recognised | null> {
@@ -107,7 +109,9 @@ async function likeInOtherTicks(
 /** The last line of the digests; null if it is invalid. */
 function lastDigest(digests: Uint8Array): StepDigest | null {
   const end = new GivenText(digests.subarray(-LONGEST_LINE)).text.trimEnd();
-  const [step = "", sha256] = digestIn(end.slice(end.lastIndexOf("\n") + 1).trim()).split(" ");
+  const [step = "", sha256] = normaliseDigestLine(
+    end.slice(end.lastIndexOf("\n") + 1).trim(),
+  ).split(" ");
   return /^\d+$/.test(step) && sha256 !== undefined ? { step: Number(step), sha256 } : null;
 }
 
@@ -155,7 +159,7 @@ function* eventLines(scenario: Scenario): Generator<string> {
 }
 
 /** Normalises a digest line: converts JSON to plain text, in lower case. */
-function digestIn(line: string): string {
+function normaliseDigestLine(line: string): string {
   const [, step, sha256] = /^\{\s*"step"\s*:\s*(\d+).*"sha256"\s*:\s*"(\w+)"/.exec(line) ?? [];
   return (step === undefined ? line : `${step} ${sha256}`).toLowerCase();
 }

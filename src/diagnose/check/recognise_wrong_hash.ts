@@ -1,5 +1,5 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
-import { seal, simulate } from "../../labs/expected.ts";
+import { simulate, toExpected } from "../../labs/expected.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { isReproducing } from "../findings.ts";
 import type { Recognised } from "../recognise.ts";
@@ -16,7 +16,7 @@ export async function recogniseWrongHash(
   for (const lab of await loadLabs(registry)) {
     for (const listed of lab.scenarios) {
       const scenario = scenarioOfSuite(lab, listed);
-      const expected = await seal(scenario, simulate(scenario));
+      const expected = await toExpected(scenario, simulate(scenario));
       const submission = { kind: "hash" as const, sha256 };
       const { diagnosis } = await checkSubmission(expected, submission, "bugs", registry);
       const isFound = diagnosis?.findings.some(isReproducing);

@@ -11,7 +11,7 @@ import type { LabEntry } from "../../labs/lab_entry.ts";
  * Counts the differing fields per kind (such as `nodes[].role`), comparing at equal offsets; null if the dumps have different sizes or
  * are too large.
  */
-export function kindsOf(
+export function differencesByKind(
   { field_map }: Lab,
   expected: Uint8Array,
   actual: Uint8Array | null,
@@ -47,7 +47,7 @@ export interface RunbookRows {
 const NO_ROWS: RunbookRows = { row: null, published_row: null };
 
 /** `comparison` is null for a hash. `kinds` has all differing fields if they are known; some rows depend on them. */
-export function rowsOf(
+export function findRunbookRows(
   lab: Lab,
   expected: Uint8Array,
   comparison: Comparison | null,
@@ -65,7 +65,7 @@ export function rowsOf(
     head: first.head,
     expected_size_bytes: expected.length,
     actual_size_bytes,
-    is_named: leaf && isNamed(leaf, first.actual),
+    is_named: leaf && isEnumMember(leaf, first.actual),
     kinds,
   };
   const matching = lab.runbook
@@ -78,7 +78,7 @@ export function rowsOf(
 }
 
 /** The advice for a dump that was sent to the wrong lab. */
-export function rowOfForeign({ id, name }: LabEntry): RunbookRow {
+export function wrongLabRow({ id, name }: LabEntry): RunbookRow {
   return {
     id: "other-lab",
     where: "the magic",
@@ -89,7 +89,7 @@ export function rowOfForeign({ id, name }: LabEntry): RunbookRow {
 }
 
 /** Whether a value is a member of the field's enumeration; null for other fields and for a truncated value. */
-function isNamed({ names, type, size }: Leaf, actual: Uint8Array): boolean | null {
+function isEnumMember({ names, type, size }: Leaf, actual: Uint8Array): boolean | null {
   if (names === null || !isIntegerType(type) || actual.length !== size) return null;
   const view = new DataView(actual.buffer, actual.byteOffset, actual.byteLength);
   return names[readInteger(type, view, 0)] !== undefined;

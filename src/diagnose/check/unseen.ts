@@ -1,5 +1,5 @@
 import type { Scenario } from "../../labs/lab.ts";
-import { failingOf, isKnownTo, type Suite } from "../../labs/parts/suite.ts";
+import { failingScenariosOf, isKnownTo, type Suite } from "../../labs/parts/suite.ts";
 
 /** The bugs that a program may have although it passes a scenario. */
 export interface Unseen {
@@ -14,33 +14,33 @@ export interface Unseen {
 }
 
 /** Returns null for a scenario that isn't in a suite and for a state within a run, because the effects of bugs on them are unknown. */
-export function unseenBy({ lab, listed, after }: Scenario): Unseen | null {
+export function bugsUndetectedBy({ lab, listed, after }: Scenario): Unseen | null {
   if (listed === null || after !== null) return null;
   const suite = lab.suites.find(({ scenarios }) => scenarios.includes(listed));
   if (suite === undefined) return null;
   const known = lab.bugs.filter(({ id, is_observable }) => is_observable && isKnownTo(suite, id));
   const bugs = known
-    .filter(({ id }) => !failingOf(suite, id).always.includes(listed.id))
+    .filter(({ id }) => !failingScenariosOf(suite, id).always.includes(listed.id))
     .map(({ id }) => id);
   return {
     bugs,
     of: known.length,
-    changes: changesBy(suite, listed.id),
-    next: bestOf(lab.suites, bugs),
+    changes: countSurvivingMutations(suite, listed.id),
+    next: bestNextScenario(lab.suites, bugs),
   };
 }
 
-function changesBy({ mutation }: Suite, id: string): Unseen["changes"] {
+function countSurvivingMutations({ mutation }: Suite, id: string): Unseen["changes"] {
   const shown = mutation?.by_scenario[id];
   return mutation === null || shown === undefined
     ? null
     : { passed: mutation.seen - shown, of: mutation.seen };
 }
 
-function bestOf(suites: readonly Suite[], bugs: readonly string[]): Unseen["next"] {
+function bestNextScenario(suites: readonly Suite[], bugs: readonly string[]): Unseen["next"] {
   let best: Unseen["next"] = null;
   for (const suite of suites) {
-    const failing = bugs.map((bug) => new Set(failingOf(suite, bug).always));
+    const failing = bugs.map((bug) => new Set(failingScenariosOf(suite, bug).always));
     for (const { id: scenario } of suite.scenarios) {
       const sees = failing.filter((ids) => ids.has(scenario)).length;
       if (sees > (best?.sees ?? 0)) best = { scenario, sees };

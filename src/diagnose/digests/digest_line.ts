@@ -17,16 +17,16 @@ const STEP = /^(step|tick|operation|op)$/i;
  * Parses a digest line in plain text, JSON or spreadsheet form; null if it is invalid. The digest stays a string, because it may be
  * a number too large for a double.
  */
-export function digestLine(text: string): DigestLine | null {
+export function parseDigestLine(text: string): DigestLine | null {
   const [, step, word] = PLAIN.exec(text) ?? [];
   if (step !== undefined && word !== undefined) return { step: Number(step), word };
-  if (text.trimStart().startsWith("{")) return ofObject(text);
+  if (text.trimStart().startsWith("{")) return parseJsonLine(text);
   const [number = "", cell = "", ...others] = cellsOf(text);
   const isRead = /^\d{1,15}$/.test(number) && /^\S+$/.test(cell) && others.length === 0;
   return isRead ? { step: Number(number), word: cell } : null;
 }
 
-function ofObject(text: string): DigestLine | null {
+function parseJsonLine(text: string): DigestLine | null {
   const found = OBJECT.exec(text);
   if (found === null) return null;
   const members = [found.slice(1, 4), found.slice(4, 7)].map(([name = "", quoted, plain]) => ({
@@ -42,8 +42,10 @@ function ofObject(text: string): DigestLine | null {
 }
 
 /** Like {@link parseDigestLine}, for built-in labs: the digest must be a SHA-256, and is returned in lower case. */
-export function hashLine(text: string): { readonly step: number; readonly sha256: string } | null {
-  const line = digestLine(text) ?? digestLine(cellsOf(text).toReversed().join(" "));
+export function parseHashLine(
+  text: string,
+): { readonly step: number; readonly sha256: string } | null {
+  const line = parseDigestLine(text) ?? parseDigestLine(cellsOf(text).toReversed().join(" "));
   const isHash = line !== null && line.step < 1e10 && /^[0-9A-Fa-f]{64}$/.test(line.word);
   return isHash ? { step: line.step, sha256: line.word.toLowerCase() } : null;
 }

@@ -8,7 +8,7 @@ import type { StepRange } from "../../labs/digests/digests.ts";
 import { StateHashes } from "../../labs/digests/state_hashes.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { withArticle } from "../../labs/parts/parameter_types.ts";
-import { hashLine, isDigestsHeading } from "./digest_line.ts";
+import { isDigestsHeading, parseHashLine } from "./digest_line.ts";
 
 /**
  * With --digests, a program prints one line per step: `33 <64 hex digits>`. JSON and spreadsheet rows are accepted too. The lines
@@ -229,7 +229,7 @@ export class DigestsComparator {
 
   private parse(text: string): Line {
     const { submitted, count } = this;
-    const line = hashLine(text);
+    const line = parseHashLine(text);
     if (line === null) {
       throw submitted.malformed(`is ${JSON.stringify(ascii(utf8Bytes(text)).slice(0, 80))}`);
     }

@@ -9,7 +9,7 @@ interface Comparator<T> {
 }
 
 /** The result of comparing everything that `feed` passes on. Always ends the comparator. */
-export async function comparisonBy<T>(comparator: Comparator<T>, feed: Feed): Promise<T> {
+export async function runComparator<T>(comparator: Comparator<T>, feed: Feed): Promise<T> {
   try {
     await feed((chunk) => comparator.push(chunk));
     return await comparator.finish();

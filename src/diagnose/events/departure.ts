@@ -24,12 +24,12 @@ const QUIET_STEPS = 4;
 const UNITS_OF_A_NODE = 10;
 
 /** Null if events and dumps are equal until either run ends, or until `max` units of work are spent. */
-export function* findDeparture(
+export function* findRunDivergence(
   right: Scenario,
   changed: Scenario,
   max: number = LIMITS.changed_work,
 ): Work<Departure | null> {
-  const { first, lasting } = yield* differingSteps(right, changed, max);
+  const { first, lasting } = yield* findDifferingSteps(right, changed, max);
   if (first === null) return null;
   const step = lasting ?? first;
   const difference = (yield* differenceInStep(right, changed, step)) ?? {
@@ -44,7 +44,7 @@ export function* findDeparture(
 }
 
 /** Finds the first step with a visible difference, and the step from which the runs stay different, hidden state included. */
-function* differingSteps(right: Scenario, changed: Scenario, max: number) {
+function* findDifferingSteps(right: Scenario, changed: Scenario, max: number) {
   const [own, other] = [new Side(right), new Side(changed)];
   try {
     const steps = Math.min(right.steps, changed.steps, (right.after ?? right.steps) + 1);

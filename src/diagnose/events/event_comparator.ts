@@ -6,7 +6,7 @@ import { ascii } from "../../formats/dump/value.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { CauseFollower, type EventCause, isArrival } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
-import { type DifferingMember, differingMembers, withoutNumber } from "./event_lines.ts";
+import { type DifferingMember, differingMembers, keyWithoutSeq } from "./event_lines.ts";
 import type { EventRange } from "./events_of_run.ts";
 import { LineParseError, readEvent } from "./read_event.ts";
 import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";
@@ -137,7 +137,9 @@ export class EventComparator {
       lines: this.submitted.count,
       agreeing_lines: this.agreeingLines,
       difference:
-        divergence === null || after === undefined ? null : { ...described(divergence), ...after },
+        divergence === null || after === undefined
+          ? null
+          : { ...toEventDifference(divergence), ...after },
     };
   }
 
@@ -220,7 +222,7 @@ export class EventComparator {
     const record = expected?.record ?? null;
     const isSameStep = record !== null && record["tick"] === actual?.["tick"];
     const later = isSameStep ? this.right.events.slice(this.at + 1) : [];
-    const key = actual === null ? "" : withoutNumber(actual);
+    const key = actual === null ? "" : keyWithoutSeq(actual);
     const members = record === null || actual === null ? [] : differingMembers(record, actual);
     const divergence: Divergence = {
       line: actual === null ? null : this.submitted.number,
@@ -232,19 +234,19 @@ export class EventComparator {
         actual: actual && this.causes.causeOf(actual),
       },
       agreeing: [...this.agreeing],
-      isActualLater: later.some((one) => withoutNumber(one.record) === key),
+      isActualLater: later.some((one) => keyWithoutSeq(one.record) === key),
       isExpectedLater: false,
       late_timer: null,
     };
     this.divergence = divergence;
     if (actual !== null) this.lookForTimer(JSON.stringify(actual));
-    const wanted = isSameStep ? withoutNumber(record) : null;
+    const wanted = isSameStep ? keyWithoutSeq(record) : null;
     // A message may be sent twice: an expected event that comes later doesn't count as the missing one.
     const others = new Set(later.map(({ line }) => line));
     this.rest = new RemainingEvents(this.right, this.at, (line, event) => {
       if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;
       if (event["tick"] === record?.["tick"] && !others.has(JSON.stringify(event))) {
-        divergence.isExpectedLater = withoutNumber(event) === wanted;
+        divergence.isExpectedLater = keyWithoutSeq(event) === wanted;
       }
     });
   }
@@ -272,10 +274,10 @@ function verdictOf(divergence: Divergence | null): EventsVerdict {
   return divergence.expected === null ? "trailing-lines" : "mismatch";
 }
 
-function described(divergence: Divergence): EventDifference {
+function toEventDifference(divergence: Divergence): EventDifference {
   const { expected, actual, causes, members, agreeing, line, late_timer } = divergence;
   const kind = kindOfDifference(divergence);
-  const isOwn = isOfActual(divergence, kind);
+  const isOwn = blamesActual(divergence, kind);
   const event = (isOwn ? actual : expected) as EventRecord;
   return {
     kind,
@@ -291,7 +293,7 @@ function described(divergence: Divergence): EventDifference {
 }
 
 /** Whether the submitted event is to blame: it was added, or a node acts before a message has arrived. */
-function isOfActual({ expected, actual }: Divergence, kind: EventDifference["kind"]): boolean {
+function blamesActual({ expected, actual }: Divergence, kind: EventDifference["kind"]): boolean {
   if (expected === null || kind === "additional") return true;
   return kind === "reordered" && isArrival(expected) && !isArrival(actual as EventRecord);
 }
@@ -302,10 +304,10 @@ function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
   if (expected === null) return "additional";
   const apart = (actual["tick"] as number) - (expected["tick"] as number);
   if (apart !== 0) return apart > 0 ? "missing" : "additional";
-  if (withoutNumber(expected) === withoutNumber(actual)) return "different";
+  if (keyWithoutSeq(expected) === keyWithoutSeq(actual)) return "different";
   if (isActualLater) return isExpectedLater ? "reordered" : "missing";
   // If type, sender and receiver match, and the message isn't expected later in this step, it has a wrong value.
-  if (isOneMessage(expected, actual)) return "different";
+  if (hasSameEnvelope(expected, actual)) return "different";
   if (isExpectedLater || isArrival(expected) === isArrival(actual)) {
     return isExpectedLater ? "additional" : "different";
   }
@@ -314,7 +316,7 @@ function kindOfDifference(divergence: Divergence): EventDifference["kind"] {
   return isArrival(expected) && isOfTick ? "missing" : "additional";
 }
 
-function isOneMessage(expected: EventRecord, actual: EventRecord): boolean {
+function hasSameEnvelope(expected: EventRecord, actual: EventRecord): boolean {
   const isSame = (name: string): boolean => expected[name] === actual[name];
   return expected["kind"] === "sent" && ["kind", "from", "to", "type"].every(isSame);
 }

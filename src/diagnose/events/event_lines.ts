@@ -79,7 +79,7 @@ function leaves(record: EventRecord, withContents: boolean): Map<string, unknown
 }
 
 /** An event as text without its message number, since one missing message changes the numbers of all later ones. */
-export function withoutNumber(record: EventRecord): string {
+export function keyWithoutSeq(record: EventRecord): string {
   const { seq: _, ...rest } = record;
   return JSON.stringify(rest);
 }

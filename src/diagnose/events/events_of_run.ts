@@ -29,7 +29,7 @@ export const UNITS_OF_AN_EVENT = 4;
  * in the step that exceeds `max` events or a limit of the simulation. The run is always released, even if the caller stops
  * early.
  */
-export function* listedEvents(
+export function* streamEventLog(
   scenario: Scenario,
   { from, until }: EventRange,
   {

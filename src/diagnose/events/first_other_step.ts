@@ -1,7 +1,7 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
-import { DEARER, isEnded } from "../../labs/mutations/run.ts";
+import { DEARER, isRunAborted } from "../../labs/mutations/run.ts";
 import type { BufferedEvents } from "./buffered_events.ts";
 import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
@@ -15,17 +15,17 @@ export interface SeenEvents {
 }
 
 /** Does some work on a changed run; returns null if the run fails or never ends. */
-export function unlessEnded<T>(work: () => T): T | null {
+export function tryChangedRun<T>(work: () => T): T | null {
   try {
     return work();
   } catch (error) {
-    if (isEnded(error)) return null;
+    if (isRunAborted(error)) return null;
     throw error;
   }
 }
 
 /** The first step, starting at `from`, in which a run differs from the event log; infinite if it reproduces every line. */
-export function* firstOtherStep(
+export function* findDivergentStep(
   { lab }: Scenario,
   run: Run,
   { events }: SeenEvents,
@@ -41,7 +41,7 @@ export function* firstOtherStep(
         isSame &&= at === events.count || events.isAt(at++, eventRecord(lab, event));
       });
     }
-    const didStep = unlessEnded(() => run.step() ?? true) !== null;
+    const didStep = tryChangedRun(() => run.step() ?? true) !== null;
     const isMissing = step >= from && events.stepAt(at) <= step;
     if (
       counter.shouldYieldAfter(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))

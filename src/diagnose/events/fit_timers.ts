@@ -3,7 +3,7 @@ import { type Work, YieldCounter } from "../../base/work.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import type { RunOptions, Scenario } from "../../labs/lab.ts";
 import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
-import { firstOtherStep, type SeenEvents } from "./first_other_step.ts";
+import { findDivergentStep, type SeenEvents } from "./first_other_step.ts";
 
 /** The wrong timer constants that give most of an event log, its first wrong step included. */
 export interface FittedTimers {
@@ -25,7 +25,7 @@ export function* fitTimers(scenario: Scenario, seen: SeenEvents): Work<FittedTim
   function* reachWith(options: RunOptions): Work<number> {
     const run = scenario.start(options);
     try {
-      return yield* firstOtherStep(scenario, run, seen, seen.from, counter);
+      return yield* findDivergentStep(scenario, run, seen, seen.from, counter);
     } finally {
       run.release?.();
     }

@@ -31,7 +31,7 @@ const MAX_ACTIONS = 20_000;
  * A node's actions from step `from` on; empty if the run is too large. The first entry is a placeholder with the initial value.
  * `onSent` gets each message that the node sends, and the actions so far.
  */
-export function* actionsOf(
+export function* collectActions(
   scenario: Scenario,
   watched: Watched,
   from = 0,
@@ -98,7 +98,7 @@ export function* intervalBefore(
   const watched = { node: Number(message["from"]), column, step: Number(message["tick"]) };
   let found: Interval | null = null;
   let [since, last]: [number | null, Action | undefined] = [null, undefined];
-  yield* actionsOf(scenario, watched, 0, (sent, actions) => {
+  yield* collectActions(scenario, watched, 0, (sent, actions) => {
     if (sent["to"] !== message["to"] || sent["type"] !== message["type"]) return;
     if (sent["seq"] === message["seq"]) {
       found = { since, actions: actions.slice(actions.lastIndexOf(last as Action) + 1) };

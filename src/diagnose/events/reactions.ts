@@ -31,7 +31,7 @@ export interface DifferingValue {
 }
 
 /** The current values of all nodes in a run. */
-export function valuesIn(run: Run, { scope }: Lab, withHidden = true): NodeValues[] {
+export function readNodeValues(run: Run, { scope }: Lab, withHidden = true): NodeValues[] {
   const names = [...scope.columns, ...(scope.hidden ?? [])].map(({ name }) => name);
   const hidden = (withHidden && run.hidden?.()) || [];
   return run.scope().map((row, node) => {
@@ -73,7 +73,7 @@ export function reactionsOfStep(
   const step = run.step_index;
   const hasMessages = lab.scope.message_types.length > 0;
   const isWatched = !hasMessages || run.scope().length <= WATCHED_NODES;
-  const read = () => (isWatched ? valuesIn(run, lab, withHidden) : []);
+  const read = () => (isWatched ? readNodeValues(run, lab, withHidden) : []);
   const all: Reaction[] = [];
   let events: ListedEvent[] = [];
   let open: Pick<Reaction, "node" | "trigger" | "before"> = {

@@ -33,10 +33,10 @@ export function readEvent(lab: Lab, line: string): EventRecord {
   try {
     value = JSON.parse(line);
   } catch {
-    throw new LineParseError(`is ${shown(line)}`, "an event as one JSON object");
+    throw new LineParseError(`is ${quote(line)}`, "an event as one JSON object");
   }
   if (!isObject(value))
-    throw new LineParseError(`is ${shown(line)}`, "an event as one JSON object");
+    throw new LineParseError(`is ${quote(line)}`, "an event as one JSON object");
   const members = membersOf(lab, value);
   return readMembers(members, value, "");
 }
@@ -49,7 +49,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
     const form = messages.find(({ name }) => name === value["type"]);
     if (form === undefined) {
       const known = messages.map(({ name }) => name).join(", ");
-      throw new LineParseError(`has the type ${valueShown(value["type"])}`, `one of ${known}`);
+      throw new LineParseError(`has the type ${quoteValue(value["type"])}`, `one of ${known}`);
     }
     const { name, contents } = form;
     return { ...base, seq: "id", from: "id", to: "id", type: [name], contents };
@@ -62,7 +62,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
     const shared = messages.length > 0 ? LISTED_MESSAGES : [];
     const timer = timers.length > 0 ? ["timer"] : [];
     const known = [...shared, ...timer, ...events.map((one) => one.kind)].join(", ");
-    throw new LineParseError(`is of the kind ${valueShown(kind)}`, `one of ${known}`);
+    throw new LineParseError(`is of the kind ${quoteValue(kind)}`, `one of ${known}`);
   }
   return { ...base, node: "id", ...Object.fromEntries(own.members.map(formOfMember)) };
 }
@@ -74,13 +74,14 @@ function formOfMember({ name, type, isNullable = false }: EventMember) {
 function readMembers(members: Members, value: EventRecord, path: string): EventRecord {
   const read: Record<string, unknown> = {};
   for (const [name, form] of Object.entries(members)) {
-    if (!Object.hasOwn(value, name)) throw new LineParseError(`has no ${path}${name}`, words(form));
+    if (!Object.hasOwn(value, name))
+      throw new LineParseError(`has no ${path}${name}`, describeForm(form));
     read[name] = readValue(form, value[name], path + name);
   }
   for (const name of Object.keys(value)) {
     if (!Object.hasOwn(members, name)) {
       const known = Object.keys(members).join(", ");
-      throw new LineParseError(`has a member ${shown(path + name)}`, `${known} and no other`);
+      throw new LineParseError(`has a member ${quote(path + name)}`, `${known} and no other`);
     }
   }
   return read;
@@ -91,11 +92,11 @@ function readValue(form: Members[string], value: unknown, path: string): unknown
     if (isObject(value)) return readMembers(form as Members, value, `${path}.`);
   } else if (Array.isArray(form)) {
     if (form.includes(value)) return value;
-  } else if (isOf(form as string, value)) return value;
-  throw new LineParseError(`has ${path} ${valueShown(value)}`, words(form));
+  } else if (matchesForm(form as string, value)) return value;
+  throw new LineParseError(`has ${path} ${quoteValue(value)}`, describeForm(form));
 }
 
-function isOf(form: string, value: unknown): boolean {
+function matchesForm(form: string, value: unknown): boolean {
   switch (form) {
     case "id":
       return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= ID_LIMIT;
@@ -111,7 +112,7 @@ function isOf(form: string, value: unknown): boolean {
   }
 }
 
-function words(form: Members[string]): string {
+function describeForm(form: Members[string]): string {
   if (Array.isArray(form)) return form.map((one) => JSON.stringify(one)).join(" or ");
   switch (form) {
     case "id":
@@ -129,10 +130,10 @@ function words(form: Members[string]): string {
   }
 }
 
-function valueShown(value: unknown): string {
+function quoteValue(value: unknown): string {
   return value === undefined ? "(none)" : JSON.stringify(value).slice(0, SHOWN);
 }
 
-function shown(text: string): string {
+function quote(text: string): string {
   return JSON.stringify(text.slice(0, SHOWN));
 }

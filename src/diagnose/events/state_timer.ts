@@ -2,7 +2,7 @@ import type { Work } from "../../base/work.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EventRecord } from "./event_lines.ts";
 import type { StateCause } from "./state_cause.ts";
-import { type TimerCause, timerCause } from "./timer_cause.ts";
+import { findTimerCause, type TimerCause } from "./timer_cause.ts";
 
 /** The timer behind a wrong state, for a program that doesn't print events. */
 export interface StateTimer {
@@ -22,7 +22,7 @@ interface WrongState {
  * Infers from a wrong state that a timer expired in the wrong tick. Either a timer changes the state in the correct run but not in
  * the program, or the program changes an idle node in a tick that an earlier event explains as a deadline.
  */
-export function* timerBehind(
+export function* inferWrongTimer(
   scenario: Scenario,
   { step, node, isUnchanged }: WrongState,
   causes: readonly StateCause[],
@@ -30,13 +30,13 @@ export function* timerBehind(
   const expired = causes.find(({ isChanging, cause }) => isChanging && cause.by === "timer");
   if (expired?.cause.event && isUnchanged) {
     const { event } = expired.cause;
-    const cause = yield* timerCause(scenario, { event, isMissing: true, next: null });
+    const cause = yield* findTimerCause(scenario, { event, isMissing: true, next: null });
     return cause && { event, isMissing: true, cause };
   }
   if (causes.length > 0) return null;
   for (const { name } of scenario.lab.timers ?? []) {
     const event = { kind: "timer", tick: step, node, timer: name };
-    const cause = yield* timerCause(scenario, { event, isMissing: false, next: null });
+    const cause = yield* findTimerCause(scenario, { event, isMissing: false, next: null });
     if (cause?.cause) return { event, isMissing: false, cause };
   }
   return null;

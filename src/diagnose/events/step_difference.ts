@@ -6,7 +6,7 @@ import { advance } from "../../labs/expected.ts";
 import type { DigestPart, Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { changesBetween } from "../../labs/trace/changes.ts";
 import type { EventCause } from "./event_cause.ts";
-import { type EventRecord, eventRecord, type ListedEvent, withoutNumber } from "./event_lines.ts";
+import { type EventRecord, eventRecord, keyWithoutSeq, type ListedEvent } from "./event_lines.ts";
 import {
   causeOfReaction,
   type DifferingValue,
@@ -46,10 +46,10 @@ export function* differenceInStep(
   step: number,
 ): Work<StepDifference | null> {
   const { lab } = right;
-  const [own, other] = [yield* madeStep(right, step), yield* madeStep(changed, step)];
+  const [own, other] = [yield* runStep(right, step), yield* runStep(changed, step)];
   // One missing message changes the numbers of all later ones, so numbers only count if nothing else differs.
   const found =
-    differingReaction(lab, own.reactions, other.reactions, withoutNumber) ??
+    differingReaction(lab, own.reactions, other.reactions, keyWithoutSeq) ??
     differingReaction(lab, own.reactions, other.reactions, JSON.stringify);
   if (found !== null) return found;
   const [start] = own.reactions;
@@ -66,7 +66,7 @@ export function* differenceInStep(
   return { step, cause, right: null, wrong: null, fields, reactions };
 }
 
-function* madeStep(scenario: Scenario, step: number) {
+function* runStep(scenario: Scenario, step: number) {
   const run = scenario.start();
   try {
     yield* advance(run, Math.min(step, run.steps));

@@ -5,7 +5,7 @@ import type { WrongConstant } from "../../labs/parts/timer_constants.ts";
 import type { EventCause } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
 import type { FittedTimers } from "./fit_timers.ts";
-import { type Action, actionsOf, isChanging } from "./node_actions.ts";
+import { type Action, collectActions, isChanging } from "./node_actions.ts";
 
 /** Why a timer expires in another tick than in the correct run. */
 export interface TimerCause {
@@ -40,10 +40,10 @@ const LONGEST_TIMER = 1000;
  * Finds the mistake that made a timer expire in the wrong tick. Until then both runs have the same events, so the deadline tells
  * when the program set the timer. Null if the run is too large or the event log doesn't tell.
  */
-export function* timerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCause | null> {
+export function* findTimerCause(scenario: Scenario, wrong: WrongTimer): Work<TimerCause | null> {
   const form = formOf(scenario, wrong.event);
   const actions = yield* actionsBefore(scenario, wrong.event);
-  const found = form && actions.length > 0 ? causeAmong(scenario, form, actions, wrong) : null;
+  const found = form && actions.length > 0 ? inferCause(scenario, form, actions, wrong) : null;
   return found && { ...found, is_certain: !wrong.isMissing || wrong.next !== null };
 }
 
@@ -72,7 +72,7 @@ export function withConstants(
   };
 }
 
-function causeAmong(
+function inferCause(
   scenario: Scenario,
   { due }: TimerForm,
   actions: readonly Action[],
@@ -141,7 +141,7 @@ export function* actionsBefore(scenario: Scenario, event: EventRecord): Work<Act
   const { node, tick: step } = event;
   const column = formOf(scenario, event)?.deadline;
   if (column === undefined || typeof node !== "number" || typeof step !== "number") return [];
-  const actions = yield* actionsOf(scenario, { node, column, step });
+  const actions = yield* collectActions(scenario, { node, column, step });
   // In the last tick the wrong timer itself sets the next deadline.
   return actions.filter(({ tick, cause: { by } }) => tick < step || by === "message");
 }
@@ -157,7 +157,10 @@ export interface DeadlineSetting {
  * For a timer that expires in an event log but shouldn't: the last time that the correct run sets its deadline. The program fails to
  * do that, perhaps hundreds of ticks earlier. Null if the run never sets the deadline after its start, or is too large.
  */
-export function* lastSetting(scenario: Scenario, event: EventRecord): Work<DeadlineSetting | null> {
+export function* findLastDeadlineSetting(
+  scenario: Scenario,
+  event: EventRecord,
+): Work<DeadlineSetting | null> {
   // Skip the placeholder for the initial value.
   const last = (yield* actionsBefore(scenario, event)).slice(1).findLast(isChanging);
   return last ? { tick: last.tick, cause: last.cause, deadline: Number(last.value) } : null;

@@ -43,7 +43,7 @@ export function valueClues(
     const carried = [...receivedValues].filter(isEqual);
     const inState = Object.entries(state)
       .filter(([column]) => !timers.some(({ deadline }) => deadline === column))
-      .map(([column, one]) => ofPeer(column, String(one), expected["to"]))
+      .map(([column, one]) => peerEntry(column, String(one), expected["to"]))
       .filter(isEqual);
     return [
       ...carried.map(([name]) => ({ kind: "message", name, value }) as const),
@@ -61,7 +61,7 @@ export function valueClues(
 }
 
 /** Picks one peer's name and value from a column such as `0:22 2:53`. Returns other columns as they are. */
-export function ofPeer(column: string, value: string, peer: unknown): [string, string] {
+export function peerEntry(column: string, value: string, peer: unknown): [string, string] {
   const own = value.split(" ").find((one) => one.startsWith(`${peer}:`));
   return own === undefined ? [column, value] : [`${column}[${peer}]`, own.split(":")[1] ?? ""];
 }

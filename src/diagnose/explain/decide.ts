@@ -4,7 +4,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { ChangedRuns } from "../changed_runs.ts";
 import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
-import { type Candidate, outcomeOf } from "../outcome.ts";
+import { type Candidate, hashRun } from "../outcome.ts";
 
 /** A scenario that tells candidates apart. */
 export interface Deciding {
@@ -28,7 +28,7 @@ const SCENARIOS = 40;
 const WORK = 30_000;
 
 /** Looks for a random scenario in which the candidates differ, preferably all of them. Returns null if there is none. */
-export async function decidingScenario(
+export async function findDecidingScenario(
   runs: ChangedRuns,
   candidates: readonly Candidate[],
   { seen, of, work = WORK }: Asked,
@@ -47,7 +47,7 @@ export async function decidingScenario(
       const parts = one.map(({ part }) => part);
       const start = () => runs.start(parts, scenario, { message_limit: work });
       const every = of === "end" ? Number.POSITIVE_INFINITY : 1;
-      outcomes.add(await runInSlices(outcomeOf(start, { every }), runContext));
+      outcomes.add(await runInSlices(hashRun(start, { every }), runContext));
       await runContext?.pause();
     }
     if (outcomes.has(null) || outcomes.size <= (best?.parts ?? 1)) continue;
@@ -67,7 +67,7 @@ const ALIKE_WORK = 4000;
  * for a random scenario in which it differs from its equivalents, so that the correct one is reported. Returns null if there is
  * none.
  */
-export async function tellingAlikeApart(
+export async function distinguishEquivalents(
   runs: ChangedRuns,
   { candidates: [candidate, ...others], findings: [finding] }: EvidenceDiagnosis,
   options: Asked,
@@ -77,13 +77,13 @@ export async function tellingAlikeApart(
   const { changes } = await hypothesesOf(runs.lab);
   const each = changes.flatMap((one) => one.members?.each ?? [one]);
   const alike = finding.changes
-    .map(({ id }): Hypothesis | undefined => each.find((one) => isOfChange(one, id)))
+    .map(({ id }): Hypothesis | undefined => each.find((one) => hasMutationId(one, id)))
     .filter((one) => one !== undefined)
     .filter(({ id }) => candidate[0]?.id !== id)
     .map((one): Candidate => [one]);
   return alike.length === 0
     ? null
-    : decidingScenario(
+    : findDecidingScenario(
         runs,
         [candidate, ...alike.slice(0, MAX)],
         { ...options, work: ALIKE_WORK },
@@ -92,6 +92,6 @@ export async function tellingAlikeApart(
 }
 
 /** Whether the hypothesis is the mutation with this id. */
-function isOfChange({ id, part }: Hypothesis, change: string): boolean {
+function hasMutationId({ id, part }: Hypothesis, change: string): boolean {
   return id === change || id === `${part.of}:${change}`;
 }

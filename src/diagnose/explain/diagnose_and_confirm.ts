@@ -4,15 +4,15 @@ import { checkProgram } from "../check/check_program.ts";
 import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
 import {
   type CaseEvidence,
+  coversAllSuites,
   type Evidence,
-  isSeenWhole,
-  isSuiteSeen,
-  isWhole,
+  hasAllStates,
+  isFullyObserved,
   isWrong,
 } from "../evidence.ts";
 import { freshScenarios } from "../fresh.ts";
 import type { ReproductionOptions } from "../reproduction.ts";
-import { tellingAlikeApart } from "./decide.ts";
+import { distinguishEquivalents } from "./decide.ts";
 import { type Observation, Observing, UNLIMITED } from "./observations.ts";
 
 /** A program that can be run again. */
@@ -59,15 +59,15 @@ class Confirmation {
     if (diagnosis === null || diagnosis.candidates.length === 0 || program.isOver()) {
       return diagnosis;
     }
-    const isProvable = isSuiteSeen(evidence);
+    const isProvable = coversAllSuites(evidence);
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();
     if (!isProvable) return diagnosis;
     const runs = await ChangedRuns.of(evidence.lab);
     const asked = new Set<string>();
     while (diagnosis !== null && diagnosis.candidates.length > 0 && !program.isOver()) {
       const { candidates } = diagnosis;
-      const of = [...this.cases.values()].some(isWhole) ? "states" : "end";
-      const deciding = await tellingAlikeApart(runs, diagnosis, { seen: asked, of });
+      const of = [...this.cases.values()].some(hasAllStates) ? "states" : "end";
+      const deciding = await distinguishEquivalents(runs, diagnosis, { seen: asked, of });
       const drawn = await freshScenarios(this.seen, candidates, runs, { asked });
       const fresh = deciding === null ? drawn : [deciding.scenario, ...drawn];
       if (fresh.length === 0 || !(await this.observe(fresh))) break;
@@ -99,15 +99,16 @@ class Confirmation {
    * first rerun shows whether the program prints more at all.
    */
   private async completeEvidence(isAll: boolean): Promise<boolean> {
-    const rank = (one: CaseEvidence): number => (isWhole(one) ? 2 : 0) + (isWrong(one) ? 0 : 1);
+    const rank = (one: CaseEvidence): number =>
+      (hasAllStates(one) ? 2 : 0) + (isWrong(one) ? 0 : 1);
     const [first, ...others] = [...this.cases.values()]
-      .filter((one) => !isSeenWhole(one) && one.scenario.steps > 0)
+      .filter((one) => !isFullyObserved(one) && one.scenario.steps > 0)
       .toSorted((a, b) => rank(a) - rank(b) || a.scenario.steps - b.scenario.steps);
     if (first === undefined || !(await this.observe([first.scenario]))) return false;
     const now = this.cases.get(first.scenario.flags) as CaseEvidence;
     const hasEvents = (now.events ?? null) !== null;
-    if (!hasEvents && isWhole(now) === isWhole(first)) return false;
-    const incomplete = hasEvents ? others : others.filter((one) => !isWhole(one));
+    if (!hasEvents && hasAllStates(now) === hasAllStates(first)) return false;
+    const incomplete = hasEvents ? others : others.filter((one) => !hasAllStates(one));
     const more = incomplete.slice(0, isAll ? undefined : LISTED).map(({ scenario }) => scenario);
     if (more.length > 0) await this.observe(more);
     return true;

@@ -149,9 +149,9 @@ export class Observing {
 const FEWER = { expected: "fewer observations of scenarios that aren't in a suite" };
 
 export function evidenceOf(lab: Lab, observed: readonly Observed[]): Evidence {
-  return { lab, cases: observed.map(({ seen }) => seen).filter(isSeen) };
+  return { lab, cases: observed.map(({ seen }) => seen).filter(hasAnyHash) };
 }
 
-function isSeen({ final, digestsHash, states }: CaseEvidence): boolean {
+function hasAnyHash({ final, digestsHash, states }: CaseEvidence): boolean {
   return final !== null || digestsHash !== null || states.length > 0;
 }

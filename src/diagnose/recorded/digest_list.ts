@@ -1,7 +1,7 @@
 import { textSha256 } from "../../base/sha256.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { digestLine } from "../digests/digest_line.ts";
+import { parseDigestLine } from "../digests/digest_line.ts";
 
 /** How two lists of digests compare. An exam reports it as its `DigestsCheck`, whose schema describes the members. */
 export interface DigestComparison {
@@ -49,7 +49,7 @@ export function readDigests(text: string, steps: number | null = null): DigestLi
   for (const [index, whole] of text.split(/\r*\n|\r/).entries()) {
     if (whole.trim() === "") continue;
     count.take(whole);
-    const line = digestLine(whole);
+    const line = parseDigestLine(whole);
     if (line !== null) read++;
     if (parseError !== null) continue;
     if (words.length === 0 && line !== null) first = line.step;

@@ -74,7 +74,7 @@ function importedFile(path: string, from: string): string {
  * Parses a layout and its imports from texts; null if there are none. Throws a LabFileError if two have the same name, or if the
  * main layout is ambiguous because a second file isn't imported.
  */
-export function* layoutAmong(texts: readonly LayoutText[]): Work<LayoutFile | null> {
+export function* parseLayoutTexts(texts: readonly LayoutText[]): Work<LayoutFile | null> {
   const byName = new Map(texts.map((one) => [one.file, one]));
   if (byName.size < texts.length) {
     throw new LabFileError(

@@ -44,7 +44,7 @@ export function manifestText({ program, revision, layout_sha256, cases }: Manife
 }
 
 export function readManifest(text: string): Manifest {
-  const document = parsed(text);
+  const document = parseJsonObject(text);
   const { assay, program, revision, layout_sha256, cases } = document;
   if (assay !== FORMAT) {
     const version = JSON.stringify(assay) ?? "missing";
@@ -66,7 +66,7 @@ export function readManifest(text: string): Manifest {
   };
 }
 
-function parsed(text: string): Record<string, unknown> {
+function parseJsonObject(text: string): Record<string, unknown> {
   let document: unknown;
   try {
     document = JSON.parse(text);

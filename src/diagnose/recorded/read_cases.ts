@@ -60,7 +60,7 @@ export function readCases(
     const recordedFlags = recorded?.get(name)?.flags;
     const quoted = quotedFlags(flags, recordedFlags, (why) => refuse(line, why));
     if (recordedFlags !== quoted) {
-      const ambiguity = doubtIn(row, rows);
+      const ambiguity = findAmbiguity(row, rows);
       if (ambiguity !== null) refuse(line, ambiguity);
       if (!isUnicode && /[^\0-\x7f]/.test(flags)) {
         refuse(
@@ -107,7 +107,7 @@ function quotedFlags(
 }
 
 /** Explains why a line may be a heading or have mistyped flags; null if it is unambiguous. */
-function doubtIn(row: FlagRow, rows: readonly FlagRow[]): string | null {
+function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | null {
   const [flags = ""] = row.cells;
   const [, sign = "", after = ""] = OTHER_TAB.exec(row.isDivided ? "" : flags) ?? [];
   if (sign.startsWith(",")) {

@@ -4,7 +4,7 @@ import { GivenText } from "../../base/text/given_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import type { CompareOptions } from "../../diff/compare_options.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { annotatedText } from "../../formats/kaitai/naming/annotate_dump.ts";
+import { annotateAsText } from "../../formats/kaitai/naming/annotate_dump.ts";
 import { ignoredNames } from "../../formats/kaitai/naming/ignored_fields.ts";
 import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
@@ -148,7 +148,7 @@ export function inputError({ manifest }: RecordedLab, one: RecordedCase): string
 }
 
 /** Reads an input or an expected output. Throws a LabFileError if it has changed since the lab was opened. */
-export async function readListed(
+export async function readListedFile(
   files: LabFiles,
   { path, sha256 }: ListedFile,
 ): Promise<Uint8Array> {
@@ -158,7 +158,7 @@ export async function readListed(
 }
 
 /** Reads the expected dump of a case. Throws a LabFileError if it is missing or has changed, and a Problem if the case has none. */
-export async function goldenOf(lab: RecordedLab, one: RecordedCase): Promise<RightDump> {
+export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promise<RightDump> {
   const { manifest, files } = lab;
   const { name, flags, expected } = one;
   if (one.isRejected) {
@@ -167,7 +167,7 @@ export async function goldenOf(lab: RecordedLab, one: RecordedCase): Promise<Rig
   }
   if (expected !== undefined) {
     return {
-      dump: await readListed(files, expected),
+      dump: await readListedFile(files, expected),
       sha256: expected.sha256,
       provenance: "recorded",
     };
@@ -196,7 +196,7 @@ export async function goldenOf(lab: RecordedLab, one: RecordedCase): Promise<Rig
 }
 
 /** The reference's digest of each step; null if none were recorded. Throws a LabFileError if they can't be read. */
-export async function goldenDigestsOf(
+export async function readGoldenDigests(
   { files }: RecordedLab,
   { name }: RecordedCase,
 ): Promise<DigestList | null> {
@@ -210,9 +210,9 @@ export async function goldenDigestsOf(
 }
 
 /** Returns a function that lists a dump's fields; null without a layout. */
-export function annotating(layout: LayoutFile | null): AnyLab<unknown>["annotate"] {
+export function createAnnotator(layout: LayoutFile | null): AnyLab<unknown>["annotate"] {
   return (
-    layout && ((dump) => annotatedText(layout, dump, { parseError: null, end: 0, breaches: [] }))
+    layout && ((dump) => annotateAsText(layout, dump, { parseError: null, end: 0, breaches: [] }))
   );
 }
 

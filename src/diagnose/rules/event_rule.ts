@@ -7,7 +7,14 @@ import type { EventRecord } from "../events/event_lines.ts";
 import { type Action, type Interval, isChanging } from "../events/node_actions.ts";
 import type { TimerCause } from "../events/timer_cause.ts";
 import { isTooEarly, wrongEvent } from "../events/wrong_event.ts";
-import { lastOf, pathOf, type RulePath, upToCall, upToCondition, withSteps } from "./rule_paths.ts";
+import {
+  lastRuleOf,
+  pathOf,
+  type RulePath,
+  upToCall,
+  upToCondition,
+  withSteps,
+} from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf } from "./rule_table.ts";
 import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
 
@@ -47,7 +54,7 @@ export function ruleOfEvent(
   const own = timer && ruleOfTimer(lab, timer, String(event["timer"]));
   if (event["kind"] === "timer" && interval !== null && !timer?.constants) {
     const sections = sinceLastChange(interval.actions).map(({ cause }) => cause.section);
-    const earlier = timerSetIn(lab, sections, String(event["timer"]), "set");
+    const earlier = timerRulesIn(lab, sections, String(event["timer"]), "set");
     return own === null || timer?.kind === "reckoned" ? earlier : { ...own, rivals: earlier.paths };
   }
   if (own !== null) return own;
@@ -100,8 +107,8 @@ function pathsOfSending(lab: Lab, first: WrongEvent, message: EventRecord): Rule
   const paths = pathsToEffect(lab, [cause.section], [sending], roleInTick(lab, first, message));
   return paths.map((path) => {
     if (kind === "additional") return withInputs(lab, upToCondition(path));
-    const own = instead.filter((id) => ruleOfStep(id) === lastOf(path));
-    return withInputs(lab, withSteps(path, [...own, ...stepsForNewer(lab, first)]));
+    const own = instead.filter((id) => ruleOfStep(id) === lastRuleOf(path));
+    return withInputs(lab, withSteps(path, [...own, ...stepsForNewerTerm(lab, first)]));
   });
 }
 
@@ -131,7 +138,7 @@ function ruleOfContents(
     // A flag is the result of the rule's conditions.
     if (typeof right[name] === "boolean")
       return { paths: sending.map((one) => withInputs(lab, one)) };
-    const newer = name === lab.scope.reign?.word ? stepsForNewer(lab, first) : [];
+    const newer = name === lab.scope.reign?.word ? stepsForNewerTerm(lab, first) : [];
     const inputs = lab.scope.hidden?.some((one) => one.name === name) ? [name] : [];
     return { paths: sending.map((path) => ({ ...withSteps(path, newer), inputs })) };
   }
@@ -139,7 +146,7 @@ function ruleOfContents(
   if (column === undefined || interval === null) {
     const others = column === undefined ? [] : (sets[column] ?? []);
     const paths = pathOf([...own.steps, ...passed, ...others]);
-    const sendingIn = (path: RulePath) => steps.filter((id) => ruleOfStep(id) === lastOf(path));
+    const sendingIn = (path: RulePath) => steps.filter((id) => ruleOfStep(id) === lastRuleOf(path));
     return { paths: paths.map((path) => withSteps(withInputs(lab, path), sendingIn(path))) };
   }
   const rivals = sending.map((path) => withSteps(path, passed));
@@ -184,7 +191,10 @@ function roleInTick(
 }
 
 /** The step before the handler, if the handled message has a newer term than the node. */
-function stepsForNewer(lab: Lab, { expected, cause, state = [] }: WrongEvent): readonly RuleId[] {
+function stepsForNewerTerm(
+  lab: Lab,
+  { expected, cause, state = [] }: WrongEvent,
+): readonly RuleId[] {
   const { column = "", word = "" } = lab.scope.reign ?? {};
   const term = (cause.event?.["contents"] as EventRecord | undefined)?.[word];
   const isNewer = Number(term) > Number(state[Number(expected?.["from"])]?.[column]);
@@ -193,17 +203,18 @@ function stepsForNewer(lab: Lab, { expected, cause, state = [] }: WrongEvent): r
 
 /** The rule by which a timer is set, or compared. */
 export function ruleOfTimer(lab: Lab, { kind, cause }: WrongTimer, name: string): Suspect {
-  return timerSetIn(lab, [cause?.section ?? lab.event_rules.tick], name, kind);
+  return timerRulesIn(lab, [cause?.section ?? lab.event_rules.tick], name, kind);
 }
 
-function timerSetIn(
+function timerRulesIn(
   lab: Lab,
   sections: readonly string[],
   name: string,
   kind: WrongTimer["kind"],
 ): Suspect {
   const column = lab.timers?.find((one) => one.name === name)?.deadline ?? name;
-  if (kind === "compared") return { paths: pathsToEffect(lab, sections, [comparing(column)]) };
+  if (kind === "compared")
+    return { paths: pathsToEffect(lab, sections, [comparesDeadline(column)]) };
   const { sets = {}, loop } = ruleStepsOf(lab);
   const setting = sets[column] ?? [];
   // The lab's first timer has a reset procedure. Unless its formula is wrong, the program has a missing or extra call to it.
@@ -215,6 +226,6 @@ function timerSetIn(
 }
 
 /** The steps that compare a deadline with the time. */
-export function comparing(deadline: string): Effect {
+export function comparesDeadline(deadline: string): Effect {
   return ({ names, condition }) => condition !== undefined && names?.includes(deadline) === true;
 }

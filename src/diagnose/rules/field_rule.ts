@@ -1,8 +1,8 @@
 import type { Lab } from "../../labs/lab.ts";
 import type { EventRecord } from "../events/event_lines.ts";
 import type { StateCause } from "../events/state_cause.ts";
-import { comparing } from "./event_rule.ts";
-import { lastOf, pathOf, upToCondition } from "./rule_paths.ts";
+import { comparesDeadline } from "./event_rule.ts";
+import { lastRuleOf, pathOf, upToCondition } from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
 import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
 
@@ -56,7 +56,7 @@ export function ruleOfField(
     const [named, entered] = [mentionsField, anyOf(due)].map((effect) =>
       pathsTo(effect).find(({ rules, steps }) => rules[0] === path.rules[0] && steps.length > 0),
     );
-    if (named?.rules.length === 1 && ruleOf(lastOf(named))?.kind === "handler") return named;
+    if (named?.rules.length === 1 && ruleOf(lastRuleOf(named))?.kind === "handler") return named;
     return entered !== undefined && entered.rules.length > 1 ? entered : path;
   });
   return { paths: likelier, changed, rivals: due === undefined ? [] : paths };
@@ -87,7 +87,7 @@ function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string)
   const { resigning } = ruleStepsOf(lab);
   const isLeader = role !== undefined && lab.timers?.some((timer) => timer.role === role);
   if (name === lab.scope.state && isLeader && resigning) return { paths: pathOf(resigning) };
-  return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparing(deadline)]) };
+  return { paths: pathsToEffect(lab, [lab.event_rules.tick], [comparesDeadline(deadline)]) };
 }
 
 /** Suspects a procedure that changes a node without logging an event. The rules that the events point to become rivals. */

@@ -35,12 +35,12 @@ export function pathsFrom(lab: Lab, running: RuleId, role?: string): RulePath[] 
   const skipped = skippedBy(lab, role);
   const paths: RulePath[] = [{ rules: [running], steps: [], skipped }];
   const add = ({ rules, steps }: RulePath, next: RuleId, calling: readonly RuleId[]): void => {
-    if (rules.length > MAX_CALLS || paths.some((one) => lastOf(one) === next)) return;
+    if (rules.length > MAX_CALLS || paths.some((one) => lastRuleOf(one) === next)) return;
     paths.push({ rules: [...rules, next], steps: [...steps, ...calling], skipped });
   };
   for (const path of paths) {
     for (const { id, calls = [] } of stepsAtEnd(path)) for (const to of calls) add(path, to, [id]);
-    if (ruleOf(lastOf(path))?.kind !== "handler") continue;
+    if (ruleOf(lastRuleOf(path))?.kind !== "handler") continue;
     for (const step of newer) add(path, ruleOfStep(step), []);
   }
   return paths;
@@ -58,13 +58,13 @@ export function withSteps(path: RulePath, steps: readonly RuleId[]): RulePath {
   return { ...path, steps: [...new Set([...path.steps, ...steps])] };
 }
 
-export function lastOf({ rules }: RulePath): RuleId {
+export function lastRuleOf({ rules }: RulePath): RuleId {
   return rules.at(-1) as RuleId;
 }
 
 /** The steps of a path's last rule that the node may take. */
 export function stepsAtEnd(path: RulePath): Step[] {
-  const steps = ruleOf(lastOf(path))?.steps ?? [];
+  const steps = ruleOf(lastRuleOf(path))?.steps ?? [];
   return steps.filter(({ id }) => !withParents(id).some((one) => path.skipped?.includes(one)));
 }
 
@@ -82,7 +82,7 @@ export function upToCondition(path: RulePath): RulePath {
 /** The path to the step that calls the last rule. */
 export function upToCall(path: RulePath): RulePath {
   if (path.rules.length === 1) return path;
-  const steps = path.steps.filter((id) => ruleOfStep(id) !== lastOf(path));
+  const steps = path.steps.filter((id) => ruleOfStep(id) !== lastRuleOf(path));
   return { ...path, rules: path.rules.slice(0, -1), steps };
 }
 

@@ -1,7 +1,14 @@
 import type { Lab } from "../../labs/lab.ts";
 import { type RuleId, ruleOfSection, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { Step } from "../../labs/parts/rule_steps.ts";
-import { lastOf, pathsFrom, pathsTo, type RulePath, stepsAtEnd, withSteps } from "./rule_paths.ts";
+import {
+  lastRuleOf,
+  pathsFrom,
+  pathsTo,
+  type RulePath,
+  stepsAtEnd,
+  withSteps,
+} from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepOf } from "./rule_table.ts";
 
 /** The rules that may have caused a wrong event or field. */
@@ -84,13 +91,13 @@ export function likeliestRules(
 ): LikeliestRule[] {
   const supportOf = (path: RulePath): number => {
     const sharing = divergences.filter(({ rule: { paths, rivals = [] } }) =>
-      [...paths, ...rivals].some((one) => lastOf(one) === lastOf(path)),
+      [...paths, ...rivals].some((one) => lastRuleOf(one) === lastRuleOf(path)),
     );
     return new Set(sharing.flatMap(({ scenarios }) => [...scenarios])).size;
   };
   return divergences.map(({ rule: { paths } }) => {
     const support = Math.max(0, ...paths.map(supportOf));
     const path = paths.find((one) => supportOf(one) === support) ?? null;
-    return { path, support, suspects: new Set(paths.map(lastOf)).size };
+    return { path, support, suspects: new Set(paths.map(lastRuleOf)).size };
   });
 }

@@ -4,8 +4,8 @@ import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
-import { type Edit, type EditPattern, recurring } from "./edits.ts";
-import { type Interpretation, interpret, readChanges, type Skipped } from "./interpretation.ts";
+import { type Edit, type EditPattern, recurringPatterns } from "./edits.ts";
+import { explainChanges, type Interpretation, interpret, type Skipped } from "./interpretation.ts";
 import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
 import type { Meter } from "./wavefront.ts";
 
@@ -75,21 +75,21 @@ export function* alignFields(
     isReadable: fitsLayout,
   });
   if (typeof interpretation === "string") return { skipped: interpretation };
-  return yield* alignmentOf(interpretation, map, expected, actual);
+  return yield* buildAlignment(interpretation, map, expected, actual);
 }
 
 /** Builds an alignment from known changes, without a search. They must turn the expected dump into the actual one. */
-export function* alignBy(
+export function* alignByChanges(
   found: readonly Change[],
   map: FieldSource,
   expected: Uint8Array,
   actual: Uint8Array,
 ): Work<Alignment> {
-  const explained = yield* readChanges({ map, expected, actual }, found, true);
-  return yield* alignmentOf({ ...explained, order: null }, map, expected, actual);
+  const explained = yield* explainChanges({ map, expected, actual }, found, true);
+  return yield* buildAlignment({ ...explained, order: null }, map, expected, actual);
 }
 
-function* alignmentOf(
+function* buildAlignment(
   { table, order, changes, edits, patterns }: Interpretation,
   map: FieldSource,
   expected: Uint8Array,
@@ -107,7 +107,7 @@ function* alignmentOf(
   return {
     changes: order === null ? changes : null,
     edits,
-    patterns: recurring(patterns),
+    patterns: recurringPatterns(patterns),
     reordered: order === null ? [] : reorderingsOf(order.whole, order.repeats),
     swapped: order === null ? [] : swapsOf(order.whole, order.swaps),
     equal_bytes: expected.length - removed,
@@ -119,7 +119,7 @@ function* alignmentOf(
 }
 
 /** Aligns a dump of a lab. If the submission can be read too, each field is compared with the field of the same name. */
-export function aligningDumps(
+export function alignDumps(
   map: FieldMap,
   expected: Uint8Array,
   actual: Uint8Array,

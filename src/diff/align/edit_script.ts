@@ -1,6 +1,6 @@
 import { equalBefore, firstDifference, viewOf } from "../../base/bytes.ts";
 import type { Work } from "../../base/work.ts";
-import { type Costs, GAP_BYTE_COST, type Meter, STEP, searchWay } from "./wavefront.ts";
+import { type Costs, findEditSteps, GAP_BYTE_COST, type Meter, STEP } from "./wavefront.ts";
 
 /**
  * Limits of the alignment search: the bytes between the common prefix and suffix, the size of a dump that is searched for
@@ -55,7 +55,7 @@ export function* alignBytesInSlices(
   const changes = new ChangeList(prefix, prefix);
   if (from.length === 0 || to.length === 0) changes.exchange(from.length, to.length);
   else {
-    const steps = yield* searchWay(from, to, costs, limits, meter);
+    const steps = yield* findEditSteps(from, to, costs, limits, meter);
     if (steps === null) return null;
     changes.addSteps(steps, from, to);
   }
@@ -218,7 +218,7 @@ export interface Change extends Stretch {
 }
 
 /** Adds the equal ranges between the changes. `size` is the length of the expected dump. */
-export function tile(changes: readonly Change[], size: number): Stretch[] {
+export function withEqualRanges(changes: readonly Change[], size: number): Stretch[] {
   const ranges: Stretch[] = [];
   let [expected_offset, actual_offset] = [0, 0];
   const equal = (until: number) => {

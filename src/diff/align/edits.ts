@@ -77,18 +77,18 @@ export function editsOf(table: FieldTable, actual: Uint8Array, roots: readonly R
       expected: table.dump.subarray(expected_offset, expected_offset + expected_size),
       actual: actual.subarray(actual_offset, actual_offset + actual_size),
     };
-    return { root, ...bytes, ...described(table, root, bytes, insertions) };
+    return { root, ...bytes, ...describeChange(table, root, bytes, insertions) };
   });
 }
 
 /** Groups similar edits, in the order of their first occurrences. Most groups have a single edit. */
 export function patternsOf(edits: readonly Edit[]): EditPattern[] {
-  const alike = Map.groupBy(edits, (edit) => likeness(edit) ?? edit);
+  const alike = Map.groupBy(edits, (edit) => similarityKey(edit) ?? edit);
   return [...alike.values()].map((all) => ({ edit: all[0] as Edit, count: all.length }));
 }
 
 /** The patterns that occur more than once, the most frequent first. */
-export function recurring(patterns: readonly EditPattern[]): EditPattern[] {
+export function recurringPatterns(patterns: readonly EditPattern[]): EditPattern[] {
   return patterns.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
 }
 
@@ -96,7 +96,7 @@ export function recurring(patterns: readonly EditPattern[]): EditPattern[] {
 const COMPARED_BYTES = 8;
 
 /** A key that similar edits share; null if the edit is never similar to others. */
-export function likeness({ root, site, detail, expected, actual }: Edit): string | null {
+export function similarityKey({ root, site, detail, expected, actual }: Edit): string | null {
   const same = () => {
     switch (detail.what) {
       case "inserted-beside":
@@ -124,14 +124,14 @@ export function likeness({ root, site, detail, expected, actual }: Edit): string
 type Described = Pick<Edit, "site" | "detail">;
 type Bytes = Pick<Edit, "expected" | "actual">;
 
-function described(
+function describeChange(
   table: FieldTable,
   root: Root,
   bytes: Bytes,
   insertions: ReadonlyMap<string, number>,
 ): Described {
   const { kind, fields } = root;
-  if (fields === null) return insertionBetween(table, root, bytes.actual, insertions);
+  if (fields === null) return describeInsertion(table, root, bytes.actual, insertions);
   const site = siteOfField(table, fields.first);
   const last = pathOfByte(table, fields.last, root.expected_offset + root.expected_size - 1);
   if (isUnnamed(site.kind)) {
@@ -142,7 +142,7 @@ function described(
         : { what: "bytes", last };
     return { site: { ...site, path }, detail };
   }
-  if (kind === "removed") return removal(table, root, fields);
+  if (kind === "removed") return describeRemoval(table, root, fields);
   if (kind === "inserted") {
     const passed = root.expected_offset - table.start(fields.first);
     return { site, detail: { what: "inserted-inside", passed } };
@@ -159,7 +159,7 @@ function described(
   return { site, detail: { what: "width-changed", isSameValue } };
 }
 
-function insertionBetween(
+function describeInsertion(
   table: FieldTable,
   root: Root,
   bytes: Uint8Array,
@@ -213,7 +213,11 @@ function neighbourKeys(table: FieldTable, root: Root): [after: string, before: s
   return [`after ${kindAt(offset - 1)}`, `before ${kindAt(offset)}`];
 }
 
-function removal(table: FieldTable, root: Root, fields: NonNullable<Root["fields"]>): Described {
+function describeRemoval(
+  table: FieldTable,
+  root: Root,
+  fields: NonNullable<Root["fields"]>,
+): Described {
   const [start, end] = [root.expected_offset, root.expected_offset + root.expected_size];
   const elements = table.elements.between(start, end) ?? [];
   const [element] = elements;

@@ -1,5 +1,5 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import type { FieldSteps } from "../../formats/dump/field_source.ts";
 
 /** A list (repeated field) of a dump, with the elements that the table stores. */
@@ -92,7 +92,7 @@ export class ElementTable {
   /** The elements that start at `offset`, outermost first. */
   *at(offset: number): Generator<Element> {
     const { rows } = this;
-    let row = firstOf(rows.size, (one) => rows.get(one, START) >= offset);
+    let row = binarySearch(rows.size, (one) => rows.get(one, START) >= offset);
     for (; row < rows.size && rows.get(row, START) === offset; row++) yield this.element(row);
   }
 
@@ -101,9 +101,9 @@ export class ElementTable {
     for (const { repeat, index } of this.at(from)) {
       const { rows } = repeat;
       const cell = (i: number, column: number) => this.rows.get(rows[i] as number, column);
-      const last = firstOf(rows.length, (i) => cell(i, END) >= until);
+      const last = binarySearch(rows.length, (i) => cell(i, END) >= until);
       if (last === rows.length || cell(last, END) !== until) continue;
-      const first = firstOf(rows.length, (i) => cell(i, INDEX) >= index);
+      const first = binarySearch(rows.length, (i) => cell(i, INDEX) >= index);
       return rows.slice(first, last + 1).map((row) => this.element(row));
     }
     return null;

@@ -24,7 +24,7 @@ export function haveSameFields(
 }
 
 /** Whether every edit inserts, removes or replaces whole fields of the submission, which `actualCursor` iterates over. */
-export function isOfFields(
+export function editsCoverWholeFields(
   { table, edits }: { readonly table: FieldTable; readonly edits: readonly { root: Root }[] },
   actual: Uint8Array,
   actualCursor: FieldSteps,

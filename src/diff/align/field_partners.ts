@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { DumpTree } from "../../formats/dump/dump_tree.ts";
 import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
@@ -41,7 +41,7 @@ export function* pairFields(
     isInOrder: true,
     isByIndex: guide === "index",
     ...(guide !== null &&
-      guide !== "index" && { partnersOf: (...lists) => partnersBy(guide, trees, lists) }),
+      guide !== "index" && { partnersOf: (...lists) => pairByChanges(guide, trees, lists) }),
   });
   return yield* pairs.finish();
 }
@@ -137,7 +137,7 @@ class FieldPartners {
 }
 
 /** Finds each element's first byte that wasn't removed, and pairs the element with the one that has this byte in the other dump. */
-function partnersBy(
+function pairByChanges(
   changes: readonly Change[],
   [expected, actual]: readonly [DumpTree, DumpTree],
   [elements, others]: readonly [readonly number[], readonly number[]],
@@ -146,8 +146,9 @@ function partnersBy(
   const ends = others.map((other) => actual.end(other));
   let last = -1;
   return Int32Array.from(elements, (element) => {
-    const offset = offsetBeside(changes, expected.start(element), expected.end(element));
-    const other = offset < first ? -1 : firstOf(ends.length, (at) => (ends[at] as number) > offset);
+    const offset = actualOffsetOf(changes, expected.start(element), expected.end(element));
+    const other =
+      offset < first ? -1 : binarySearch(ends.length, (at) => (ends[at] as number) > offset);
     if (other === ends.length || other <= last) return -1;
     last = other;
     return other;
@@ -155,9 +156,9 @@ function partnersBy(
 }
 
 /** The actual offset of the first expected byte `from` .. `until` that wasn't removed; -1 if there is none. */
-function offsetBeside(changes: readonly Change[], from: number, until: number): number {
+function actualOffsetOf(changes: readonly Change[], from: number, until: number): number {
   for (let at = from; at < until; ) {
-    const after = firstOf(changes.length, (i) => (changes[i] as Change).expected_offset > at);
+    const after = binarySearch(changes.length, (i) => (changes[i] as Change).expected_offset > at);
     const last = changes[after - 1];
     if (last === undefined) return at;
     const beyond = at - last.expected_offset - last.expected_size;

@@ -1,5 +1,5 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import {
@@ -53,7 +53,7 @@ export class FieldTable {
     const table = new FieldTable(map, dump);
     const { elements, totals } = table;
     const fieldTotals = new Int32Array(map.leaves.length);
-    const ordered = merged(extents);
+    const ordered = mergeExtents(extents);
     let extent = 0;
     const counter = new YieldCounter();
     const cursor = map.cursor(dump);
@@ -173,12 +173,12 @@ export class FieldTable {
 
   /** The first field that starts after `offset`; one past the last field, if none does. */
   private firstFieldAfter(offset: number): number {
-    return firstOf(this.size, (field) => this.start(field) > offset);
+    return binarySearch(this.size, (field) => this.start(field) > offset);
   }
 }
 
 /** The extents in order, with overlapping ones merged. */
-function merged(extents: readonly Extent[]): Extent[] {
+function mergeExtents(extents: readonly Extent[]): Extent[] {
   const all: Extent[] = [];
   for (const extent of [...extents].sort((a, b) => a.from - b.from)) {
     const last = all.at(-1);

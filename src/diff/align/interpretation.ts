@@ -11,15 +11,15 @@ import {
   costOf,
   equalEnds,
   scriptByOffset,
-  tile,
+  withEqualRanges,
   withReplacements,
 } from "./edit_script.ts";
 import { type Edit, type EditPattern, editsOf, patternsOf } from "./edits.ts";
-import { haveSameFields, isOfFields } from "./field_bounds.ts";
+import { editsCoverWholeFields, haveSameFields } from "./field_bounds.ts";
 import { pairFields } from "./field_partners.ts";
 import { FieldTable } from "./field_table.ts";
-import { findOrder, type Order } from "./order.ts";
-import { rootsOf, rootsOfBytes } from "./roots.ts";
+import { findOrderChanges, type Order } from "./order.ts";
+import { toFieldChanges, toRawFieldChanges } from "./roots.ts";
 import { extentsOf, slideGaps, slideGapsRight } from "./slide.ts";
 import type { Costs, Meter } from "./wavefront.ts";
 
@@ -101,7 +101,7 @@ export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
   if (larger > limits.ordered_bytes || (typeof plain !== "string" && isOneGap(plain))) return plain;
   const whole = yield* FieldTable.of(map, expected);
   yield;
-  const order = { ...findOrder(whole, actual), whole };
+  const order = { ...findOrderChanges(whole, actual), whole };
   yield;
   const orders = order.repeats.length + order.swaps.length;
   if (orders === 0) {
@@ -110,15 +110,16 @@ export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
   }
   const inOrder = { ...input, actual: order.undone };
   const better = yield* findBestExplanation(inOrder);
-  const rest = typeof better === "string" ? yield* readByOffset(inOrder, order) : better;
+  const rest = typeof better === "string" ? yield* explainByOffset(inOrder, order) : better;
   if (rest === null) return plain;
   const isShorter =
-    typeof plain === "string" || lengthOf(rest, order.undone) + orders < lengthOf(plain, actual);
+    typeof plain === "string" ||
+    explanationLength(rest, order.undone) + orders < explanationLength(plain, actual);
   return isShorter ? { ...rest, order } : plain;
 }
 
 /** Explains changes in terms of fields. If `isPlaced`, its gaps are already at the ends of fields. */
-export function* readChanges(
+export function* explainChanges(
   { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
   found: readonly Change[],
   isPlaced = false,
@@ -126,15 +127,19 @@ export function* readChanges(
   const table = yield* FieldTable.of(map, expected, extentsOf(expected, actual, found));
   const isRaw = map.leaves.every(({ kind }) => isUnnamed(kind));
   const changes = isPlaced ? found : (isRaw ? slideGapsRight : slideGaps)(table, actual, found);
-  const edits = editsOf(table, actual, (isRaw ? rootsOfBytes : rootsOf)(table, actual, changes));
+  const edits = editsOf(
+    table,
+    actual,
+    (isRaw ? toRawFieldChanges : toFieldChanges)(table, actual, changes),
+  );
   return { table, changes, edits, patterns: patternsOf(edits) };
 }
 
 /** Compares by offset after the order of elements was restored; null if there is no such order or too much differs. */
-function* readByOffset(input: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
+function* explainByOffset(input: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
   const { expected, actual, limits } = input;
   if (repeats.length === 0 || costByOffset(expected, actual, FEW_GAPS) > limits.cost) return null;
-  return yield* readChanges(input, scriptByOffset(expected, actual));
+  return yield* explainChanges(input, scriptByOffset(expected, actual));
 }
 
 function isOneGap({ changes }: Pick<ExplainedChanges, "changes">): boolean {
@@ -146,7 +151,7 @@ function isOneGap({ changes }: Pick<ExplainedChanges, "changes">): boolean {
  * each element is one mistake, plus penalties for what is unlikely. One is for each non-zero byte that an edit adds or
  * changes. The other is for each end of a removal inside a field, because programs rarely stop in the middle of one.
  */
-function lengthOf({ table, patterns }: ExplainedChanges, actual: Uint8Array): number {
+function explanationLength({ table, patterns }: ExplainedChanges, actual: Uint8Array): number {
   let length = patterns.length;
   for (const { edit } of patterns) {
     const { expected_offset: start, expected_size, actual_offset, actual_size } = edit.root;
@@ -167,11 +172,16 @@ function isBetter(
   than: ExplainedChanges,
   actual: Uint8Array,
 ): boolean {
-  const [length, otherLength] = [lengthOf(explained, actual), lengthOf(than, actual)];
-  return length !== otherLength ? length < otherLength : unaligned(explained) < unaligned(than);
+  const [length, otherLength] = [
+    explanationLength(explained, actual),
+    explanationLength(than, actual),
+  ];
+  return length !== otherLength
+    ? length < otherLength
+    : countUnalignedBytes(explained) < countUnalignedBytes(than);
 }
 
-function unaligned({ changes }: ExplainedChanges): number {
+function countUnalignedBytes({ changes }: ExplainedChanges): number {
   return changes.reduce((sum, change) => sum + change.expected_size + change.actual_size, 0);
 }
 
@@ -188,20 +198,20 @@ function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped
   const areSameFields = isPaired && haveSameFields(map, expected, actual);
   if (isPaired && !areSameFields) {
     const { changes } = yield* pairFields([map, expected], [map, actual]);
-    return yield* readChanges(input, changes, true);
+    return yield* explainChanges(input, changes, true);
   }
   let best: ExplainedChanges | null = null;
   let reason: Skipped = areSameFields ? "by-offset-is-as-good" : "too-different";
   for (const costs of [FEW_GAPS, MANY_GAPS]) {
-    const script = yield* usefulScript(input, costs);
+    const script = yield* findUsefulScript(input, costs);
     if (typeof script === "string") {
       if (script === "by-offset-is-as-good") reason = script;
       continue;
     }
-    const found = yield* readChanges(input, withReplacements(script));
-    if (areSameFields && !isOfFields(found, actual, map.cursor(actual))) continue;
+    const found = yield* explainChanges(input, withReplacements(script));
+    if (areSameFields && !editsCoverWholeFields(found, actual, map.cursor(actual))) continue;
     if (isOneGap(found)) return found;
-    if (lengthOf(found, input.actual) * SAVING > input.expected.length) continue;
+    if (explanationLength(found, input.actual) * SAVING > input.expected.length) continue;
     if (best === null || isBetter(found, best, input.actual)) best = found;
   }
   return best ?? reason;
@@ -213,7 +223,7 @@ function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped
  * one byte in four of the shorter one may need an edit, beyond the difference in size. A script is also rejected if the
  * expected dump with the other byte order comes closer: then the zeros move within each integer, and nothing is shifted.
  */
-function* usefulScript(input: Alignable, costs: Costs): Work<Change[] | Skipped> {
+function* findUsefulScript(input: Alignable, costs: Costs): Work<Change[] | Skipped> {
   const { expected, actual, limits, meter } = input;
   const shorter = Math.min(expected.length, actual.length);
   const sizeDifference = Math.max(expected.length, actual.length) - shorter;
@@ -229,7 +239,7 @@ function* usefulScript(input: Alignable, costs: Costs): Work<Change[] | Skipped>
   }
   const cost = costOf(script, costs);
   // The search is skipped for a single gap, so its limit doesn't apply there.
-  if (cost > max || !hasInCommon(expected, script)) return "too-different";
+  if (cost > max || !hasEnoughInCommon(expected, script)) return "too-different";
   if (cost > sizeDifference + costs.gap && expected.length <= limits.ordered_bytes) {
     const otherOrder = yield* alignBytesInSlices(
       swapByteOrder(input),
@@ -244,9 +254,9 @@ function* usefulScript(input: Alignable, costs: Costs): Work<Change[] | Skipped>
 }
 
 /** Whether enough non-zero bytes agree, see COMMON_BYTES. */
-function hasInCommon(expected: Uint8Array, script: readonly Change[]): boolean {
+function hasEnoughInCommon(expected: Uint8Array, script: readonly Change[]): boolean {
   let common = 0;
-  for (const { kind, expected_offset, expected_size } of tile(script, expected.length)) {
+  for (const { kind, expected_offset, expected_size } of withEqualRanges(script, expected.length)) {
     if (kind !== "equal") continue;
     for (let i = expected_offset; i < expected_offset + expected_size; i++) {
       if (expected[i] !== 0 && ++common === COMMON_BYTES) return true;

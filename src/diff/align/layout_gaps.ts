@@ -21,7 +21,7 @@ export interface Gap {
 export const GAP_INDEX = -1;
 
 /** Every gap that a layout can have. `sizesIn` gives the sizes to try for a new field in the elements of a list. */
-export function* gapsOf(
+export function* possibleGaps(
   { program }: Walk,
   sizesIn: (list: string | null) => Iterable<number>,
 ): Iterable<Gap> {

@@ -1,5 +1,5 @@
 import { compareBytes } from "../../base/bytes.ts";
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import type { Repeat } from "./element_table.ts";
 import type { FieldTable } from "./field_table.ts";
 
@@ -45,7 +45,7 @@ export interface Order {
  * other side don't matter. No element's encoding is a prefix of another's, because lengths come first, so each element is
  * found without backtracking.
  */
-export function findOrder(table: FieldTable, actual: Uint8Array): Order {
+export function findOrderChanges(table: FieldTable, actual: Uint8Array): Order {
   // A copy: slice() of a Node Buffer would share the bytes.
   const undone = new Uint8Array(actual);
   const shifts = [...new Set([0, actual.length - table.dump.length])];
@@ -64,8 +64,8 @@ export function findOrder(table: FieldTable, actual: Uint8Array): Order {
     }
   }
   const swaps: FoundSwap[] = [];
-  const places = placesOf(table);
-  for (const siblings of neighbours(table)) {
+  const places = fieldsByLeaf(table);
+  for (const siblings of siblingPairs(table)) {
     const found = shifts
       .map((shift) => findSwap(table, places[siblings.first.from] ?? [], siblings, undone, shift))
       .find((swap) => swap !== null);
@@ -75,7 +75,7 @@ export function findOrder(table: FieldTable, actual: Uint8Array): Order {
 }
 
 /** The fields of each leaf, by its index. */
-function placesOf(table: FieldTable): number[][] {
+function fieldsByLeaf(table: FieldTable): number[][] {
   const places: number[][] = table.leaves.map(() => []);
   for (let field = 0; field < table.size; field++) places[table.leaf(field).index]?.push(field);
   return places;
@@ -105,7 +105,7 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
   const order: number[] = [];
   for (let at = 0; at < region.length; ) {
     const rest = region.subarray(at);
-    const low = firstOf(sorted.length, (i) => {
+    const low = binarySearch(sorted.length, (i) => {
       const candidate = slice(sorted[i] as number);
       return compareBytes(candidate, rest.subarray(0, candidate.length)) >= 0;
     });
@@ -127,7 +127,7 @@ function orderOf(table: FieldTable, repeat: Repeat, region: Uint8Array): number[
  * All pairs of neighbours in a group that contain no repeat. Pairs with the fewest fields come first, so that the two
  * numbers of a zxid are found swapped rather than the zxid and its neighbour.
  */
-function neighbours(table: FieldTable): Siblings[] {
+function siblingPairs(table: FieldTable): Siblings[] {
   const kinds = table.leaves.map(({ kind }) => kind);
   const groups = new Map<string, LeafRange[]>();
   for (const [leaf, kind] of kinds.entries()) {
@@ -152,7 +152,7 @@ function neighbours(table: FieldTable): Siblings[] {
     for (const [i, second] of members.entries()) {
       const first = members[i - 1];
       if (first === undefined || areRepeated[i - 1] || areRepeated[i]) continue;
-      if (isWhole(table, first.from, second.to)) pairs.push({ first, second });
+      if (alwaysOccurTogether(table, first.from, second.to)) pairs.push({ first, second });
     }
   }
   const leaves = ({ first, second }: Siblings) => second.to - first.from;
@@ -160,12 +160,17 @@ function neighbours(table: FieldTable): Siblings[] {
 }
 
 /** Whether these leaves are in the same optional part, or in none, so that they always occur together. */
-function isWhole({ leaves }: FieldTable, from: number, to: number): boolean {
+function alwaysOccurTogether({ leaves }: FieldTable, from: number, to: number): boolean {
   return leaves.slice(from, to).every(({ optional }) => optional === leaves[from]?.optional);
 }
 
 /** Whether the field exists and the submission has its bytes, `shift` bytes further on. */
-function agrees(table: FieldTable, field: number, actual: Uint8Array, shift: number): boolean {
+function matchesAtShift(
+  table: FieldTable,
+  field: number,
+  actual: Uint8Array,
+  shift: number,
+): boolean {
   if (field < 0 || field >= table.size) return false;
   const start = Math.max(0, table.start(field) + shift);
   return compareBytes(table.bytes(field), actual.subarray(start, table.end(field) + shift)) === 0;
@@ -198,7 +203,9 @@ function findSwap(
     if (!isSwapped) return null;
     if (compareBytes(expected, actual) !== 0) {
       const after = middle + second.to - second.from;
-      const isFixed = [field - 1, after].some((other) => agrees(table, other, undone, shift));
+      const isFixed = [field - 1, after].some((other) =>
+        matchesAtShift(table, other, undone, shift),
+      );
       if (!isFixed) return null;
       visibleAt.push(field);
     }

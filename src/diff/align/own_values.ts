@@ -18,10 +18,10 @@ interface Dumps {
  * Sets each listed field to the submission's value, or to null if that is unknown. The comparator reads fields at the expected
  * offsets, which are wrong after inserted or lost bytes.
  */
-export function withOwnValues(comparison: Comparison, dumps: Dumps): Comparison {
+export function withActualValues(comparison: Comparison, dumps: Dumps): Comparison {
   const listed = comparison.groups.flatMap(({ fields }) => fields);
   if (listed.length === 0) return comparison;
-  const values = ownValues(
+  const values = readActualValues(
     listed.toSorted((a, b) => a.offset - b.offset),
     dumps,
   );
@@ -34,7 +34,7 @@ export function withOwnValues(comparison: Comparison, dumps: Dumps): Comparison 
 
 type Values = Map<string, FieldValue | null>;
 
-function ownValues(listed: readonly FieldDifference[], dumps: Dumps): Values {
+function readActualValues(listed: readonly FieldDifference[], dumps: Dumps): Values {
   const { map, expected, actual, alignment } = dumps;
   if (actual === null) return new Map();
   if (isReadable(map, actual)) return valuesByPath(listed, map, actual);

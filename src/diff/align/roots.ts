@@ -19,7 +19,11 @@ export interface Root {
 }
 
 /** Groups the byte changes from {@link slideGaps} into field changes, in order. No two results share a field. */
-export function rootsOf(table: FieldTable, actual: Uint8Array, changes: readonly Change[]): Root[] {
+export function toFieldChanges(
+  table: FieldTable,
+  actual: Uint8Array,
+  changes: readonly Change[],
+): Root[] {
   const parts = changes.flatMap((change) => splitAtFields(table, change));
   const clusters: Cluster[] = [];
   for (const part of parts) {
@@ -30,11 +34,11 @@ export function rootsOf(table: FieldTable, actual: Uint8Array, changes: readonly
       cluster.fields.last = Math.max(cluster.fields.last, fields.last);
     } else clusters.push({ parts: [part], fields });
   }
-  return clusters.map((cluster) => rootOf(table, actual, cluster));
+  return clusters.map((cluster) => mergeCluster(table, actual, cluster));
 }
 
 /** The field changes of a file without a layout. Its fields are only rows of a hex dump, so they neither split nor join changes. */
-export function rootsOfBytes(
+export function toRawFieldChanges(
   table: FieldTable,
   actual: Uint8Array,
   changes: readonly Change[],
@@ -96,7 +100,7 @@ function fieldsOf(
   return isWider ? one(before) : null;
 }
 
-function rootOf(table: FieldTable, actual: Uint8Array, { parts, fields }: Cluster): Root {
+function mergeCluster(table: FieldTable, actual: Uint8Array, { parts, fields }: Cluster): Root {
   const [first, last] = [parts[0] as Change, parts.at(-1) as Change];
   if (fields === null) return { ...first, fields };
   const whole = wholeFields(table, first, last, fields);

@@ -12,7 +12,7 @@ import { isReadable } from "../../formats/dump/fields.ts";
 import type { Walk } from "../../formats/dump/walk.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { Alignment, NoAlignment } from "./align.ts";
-import { GAP_INDEX, type Gap, gapsOf, groupOf, kindAfter, withGap } from "./layout_gaps.ts";
+import { GAP_INDEX, type Gap, groupOf, kindAfter, possibleGaps, withGap } from "./layout_gaps.ts";
 import { areZeros, isExtensible, WIDTHS } from "./widths.ts";
 
 /** Inserted or lost bytes that cause a dump's first difference. The report's schema describes the members. */
@@ -158,7 +158,7 @@ class GapSearch {
     const sizesIn = (list: string | null) =>
       new Set([growthIn(list), ...WIDTHS].filter((size) => Number.isInteger(size) && size > 0));
     const fits: Fit[] = [];
-    for (const gap of gapsOf(map.walk, sizesIn)) {
+    for (const gap of possibleGaps(map.walk, sizesIn)) {
       const isRightSize = growthIn(gap.list) === (gap.lost.length === 0 ? gap.size : -gap.size);
       const walk = withGap(map.walk, gap);
       if (!isRightSize && (walk === null || !mayGuess)) continue;

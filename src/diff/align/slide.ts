@@ -16,21 +16,22 @@ export function slideGaps(
 ): Change[] {
   const votes = new Map<string, number>();
   for (const [i, change] of changes.entries()) {
-    const placements = spotsFor(table, actual, change, changes[i - 1], changes[i + 1]);
+    const placements = placementsFor(table, actual, change, changes[i - 1], changes[i + 1]);
     for (const label of new Set(placements.map((placement) => placement.label))) {
       votes.set(label, (votes.get(label) ?? 0) + 1);
     }
   }
   const slid: Change[] = [];
   for (const [i, change] of changes.entries()) {
-    const placements = spotsFor(table, actual, change, slid.at(-1), changes[i + 1]);
+    const placements = placementsFor(table, actual, change, slid.at(-1), changes[i + 1]);
     let best: Spot | undefined;
     for (const placement of placements)
       if (!best || isBetter(placement, best, votes)) best = placement;
     if (best === undefined) slid.push(change);
     else {
       // A single gap isn't split: nothing suggests that the program writes wider integers elsewhere.
-      const parts = changes.length > 1 ? split(table, actual, change, placements) : null;
+      const parts =
+        changes.length > 1 ? splitIntoWidenings(table, actual, change, placements) : null;
       slid.push(...(parts ?? [move(change, best.offset)]));
     }
   }
@@ -47,7 +48,7 @@ function move(change: Change, expected_offset: number): Change {
  * Splits inserted zeros among zeros into several insertions, if that gives every integer there the same greater width. The
  * search sees them as one gap. Returns null if they don't fit.
  */
-function split(
+function splitIntoWidenings(
   table: FieldTable,
   actual: Uint8Array,
   change: Change,
@@ -134,7 +135,7 @@ function slackOf(
 }
 
 /** The places that a gap can take: the ends of fields and, for an insertion, the leftmost offset. */
-function spotsFor(
+function placementsFor(
   table: FieldTable,
   actual: Uint8Array,
   change: Change,
@@ -151,16 +152,16 @@ function spotsFor(
     offsets.push(lowest);
     const toActual = actual_offset - expected_offset;
     return offsets.map((offset) =>
-      spotOfInsertion(table, offset, actual.subarray(offset + toActual, offset + toActual + size)),
+      rateInsertion(table, offset, actual.subarray(offset + toActual, offset + toActual + size)),
     );
   }
   for (const boundary of table.boundaries(lowest + size, highest + size)) {
     offsets.push(boundary - size);
   }
-  return offsets.map((offset) => spotOfRemoval(table, offset, size));
+  return offsets.map((offset) => rateRemoval(table, offset, size));
 }
 
-function spotOfInsertion(table: FieldTable, offset: number, bytes: Uint8Array): Spot {
+function rateInsertion(table: FieldTable, offset: number, bytes: Uint8Array): Spot {
   const size = bytes.length;
   if (!table.isBoundary(offset)) {
     return { offset, rank: 2, label: `inside ${size}`, preference: 1 };
@@ -173,7 +174,7 @@ function spotOfInsertion(table: FieldTable, offset: number, bytes: Uint8Array): 
   return { offset, rank: 1, label: `after ${kind}`, preference: 1 };
 }
 
-function spotOfRemoval(table: FieldTable, offset: number, size: number): Spot {
+function rateRemoval(table: FieldTable, offset: number, size: number): Spot {
   const end = offset + size;
   const element = table.elements.between(offset, end)?.[0];
   if (element !== undefined) {

@@ -63,7 +63,7 @@ interface Trace {
  * skipped. Returns null if they cost more than `limits.cost` or the search takes more than `limits.steps`. Memory: one byte for each
  * cost and diagonal.
  */
-export function* searchWay(
+export function* findEditSteps(
   from: Uint8Array | Uint32Array,
   to: Uint8Array | Uint32Array,
   costs: Costs,
@@ -71,7 +71,7 @@ export function* searchWay(
   meter: Meter,
 ): Work<number[] | null> {
   const traces: Trace[] = [];
-  const steps = yield* traceWay(from, to, costs, limits, meter, traces);
+  const steps = yield* expandWavefronts(from, to, costs, limits, meter, traces);
   // The traces take up to 16 MiB, and are old enough that the garbage collector would free them late.
   for (const { reachedBy } of traces.slice(FEW_TRACES)) release(reachedBy);
   return steps;
@@ -80,7 +80,7 @@ export function* searchWay(
 /** The first traces are too small to be worth freeing. */
 const FEW_TRACES = 256;
 
-function* traceWay(
+function* expandWavefronts(
   from: Uint8Array | Uint32Array,
   to: Uint8Array | Uint32Array,
   costs: Costs,
@@ -154,13 +154,13 @@ function* traceWay(
       pause = meter.steps + STEPS_PER_SLICE;
       yield;
     }
-    if (points[middle + last] === to.length) return stepsBack(traces, costs, last);
+    if (points[middle + last] === to.length) return traceBack(traces, costs, last);
   }
   return null;
 }
 
 /** Traces the steps back from the end of the last wavefront, and returns them from the first on. */
-function stepsBack(traces: readonly Trace[], costs: Costs, end: number): number[] {
+function traceBack(traces: readonly Trace[], costs: Costs, end: number): number[] {
   const steps: number[] = [];
   let cost = traces.length - 1;
   let diagonal = end;

@@ -26,17 +26,17 @@ import {
   type Diff,
   type Difference,
   type Found,
+  mapPaths,
   NO_DIFF,
   type PackedPair,
-  withPaths,
 } from "../difference.ts";
-import { compareFormats, idleNames } from "../files/compare_formats.ts";
+import { compareFormats, noteMissingPaths } from "../files/compare_formats.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import {
   CutShort,
   FORMS,
   type FormatNote,
-  isAboutLines,
+  mustCompareAsText,
   type NamedParts,
   NothingCompared,
   selectionOf,
@@ -45,14 +45,14 @@ import { recogniseFiles } from "../files/recognise_files.ts";
 import type { BinaryDiff, BinaryFindings, FileParseError } from "./binary_diff.ts";
 import { withFieldNumbers } from "./field_numbers.ts";
 import {
+  ignoredEntryMembers,
+  innerNames,
   innerParseOptions,
-  namesInside,
-  namesOfMembers,
-  selectionIn,
-  withoutContent,
-  wrappedIn,
+  resolveSelection,
+  withoutContentStep,
+  wrappedContentKind,
 } from "./inner_names.ts";
-import { tooDeep } from "./opened_file.ts";
+import { tooDeepError } from "./opened_file.ts";
 import { type Recognised, recognise } from "./recognise.ts";
 
 /** State that a comparison passes down to the comparisons of its packed files. */
@@ -96,7 +96,7 @@ export async function compareBinary(
   const binary = read && (await new Comparison(read, settings, shared).run());
   // Only the outermost file throws, because it may have a difference outside the packed file that hit a limit.
   if (binary !== null && shared.depth === 0 && !selectionOf(settings).isEmpty)
-    refuseCutShort(binary);
+    throwIfLimitReached(binary);
   // If neither content unpacks, the magic number may have matched by chance.
   const wrapped = binary?.parseErrors.filter(
     ({ path, format, isLimit }) => path?.length === 0 && format === binary.format && !isLimit,
@@ -114,7 +114,7 @@ export async function compareBinary(
   return { binary: null, doubts };
 }
 
-function refuseCutShort({ diff: { total }, parseErrors }: BinaryDiff): void {
+function throwIfLimitReached({ diff: { total }, parseErrors }: BinaryDiff): void {
   const [first] = parseErrors;
   if (first === undefined || total > 0 || !parseErrors.every(({ isLimit }) => isLimit)) return;
   const part = first.path === null ? "" : `${pathText(first.path) || "the content"} of `;
@@ -127,7 +127,7 @@ async function compareContents(files: TwoFiles, settings: NamedParts, shared: Sh
   const kind = await recogniseFiles(files, settings, runContext);
   const text = await compareFormats(files, kind, settings, runContext);
   const { binary, doubts } =
-    isAboutLines(text, settings) && !shared.isLookup
+    mustCompareAsText(text, settings) && !shared.isLookup
       ? { binary: null, doubts: [] }
       : await compareBinary(files, kind.binary, settings, runContext, {
           ...shared,
@@ -142,7 +142,7 @@ function unappliedNotes({ ignoredPaths, only = [] }: NamedParts): FormatNote[] {
   return names.map((name) => ({ why: "no-names", name }));
 }
 
-function lacks(notes: readonly FormatNote[], name: string): boolean {
+function hasNotFoundNote(notes: readonly FormatNote[], name: string): boolean {
   return notes.some((note) => note.why === "not-found" && note.name === name);
 }
 
@@ -151,7 +151,7 @@ class Comparison {
   private readonly trees: readonly [BinaryTree, BinaryTree];
   private readonly settings: NamedParts;
   private readonly shared: Shared;
-  private readonly wrapped: ReturnType<typeof wrappedIn>;
+  private readonly wrapped: ReturnType<typeof wrappedContentKind>;
   private readonly selection: Selection;
   private readonly parseErrors: FileParseError[];
   private readonly notes = new Map<string, FormatNote>();
@@ -166,14 +166,14 @@ class Comparison {
     this.read = read;
     this.trees = treesOf(read.files) as [BinaryTree, BinaryTree];
     this.settings = settings;
-    this.wrapped = wrappedIn(this.trees);
+    this.wrapped = wrappedContentKind(this.trees);
     const isArchive = this.wrapped === "entries";
     const ignoredPaths = [
       ...new Set([...settings.ignoredPaths, ...(isArchive ? shared.ignoredEntryMembers : [])]),
     ];
-    this.selection = selectionIn(this.trees, { ...settings, ignoredPaths });
+    this.selection = resolveSelection(this.trees, { ...settings, ignoredPaths });
     this.shared = isArchive
-      ? { ...shared, ignoredEntryMembers: namesOfMembers(this.selection) }
+      ? { ...shared, ignoredEntryMembers: ignoredEntryMembers(this.selection) }
       : shared;
     this.hasSameEntries = isArchive;
     this.parseErrors = SIDES.flatMap((file, i) => {
@@ -215,7 +215,7 @@ class Comparison {
       waiting = null;
     }
     const named = read.name === "protobuf" ? withFieldNumbers(step.value) : step.value;
-    const found = withPaths(named, (path) => this.shown(path));
+    const found = mapPaths(named, (path) => this.shown(path));
     // After a parse error, a name that wasn't found may be in the unread rest.
     const uncompared =
       parseErrors.length > 0 ? [] : await this.findUncompared(found.isSame, counter);
@@ -223,7 +223,7 @@ class Comparison {
       parseErrors.length > 0
         ? []
         : await runInSlices(
-            idleNames(trees, selection, uncompared, this.wrapped !== null, counter),
+            noteMissingPaths(trees, selection, uncompared, this.wrapped !== null, counter),
             runContext,
           );
     return {
@@ -238,7 +238,7 @@ class Comparison {
       notes: [
         // Prefer the content's own note, which may suggest the intended name.
         ...notFound.filter(
-          (note) => !("name" in note) || !lacks([...this.notes.values()], note.name),
+          (note) => !("name" in note) || !hasNotFoundNote([...this.notes.values()], note.name),
         ),
         ...this.notes.values(),
         ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
@@ -276,7 +276,9 @@ class Comparison {
         isLookup: true,
       });
       if (found === null || found.format === TEXT_ROW.name) return;
-      this.noteCompared(settings.only.filter((name) => !lacks(found.notes, name)).map(givenAs));
+      this.noteCompared(
+        settings.only.filter((name) => !hasNotFoundNote(found.notes, name)).map(givenAs),
+      );
     } catch (error) {
       if (error instanceof TooLarge) throw new CutShort(error.message);
       if (!(error instanceof Broken || error instanceof NothingCompared)) throw error;
@@ -291,7 +293,7 @@ class Comparison {
     const { settings, read } = this;
     return {
       ...settings,
-      ...namesInside(scope, settings),
+      ...innerNames(scope, settings),
       ...innerParseOptions(packed, read.name, settings),
     };
   }
@@ -299,12 +301,12 @@ class Comparison {
   private async unpack(file: Packed): Promise<Uint8Array> {
     const { runContext, depth, inflate } = this.shared;
     if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_FILE)) await runContext.pause();
-    if (depth === LIMITS.nested_files) throw tooDeep();
+    if (depth === LIMITS.nested_files) throw tooDeepError();
     return file.unpack(inflate);
   }
 
   private shown(path: Path): Path {
-    return this.wrapped === null ? path : withoutContent(path);
+    return this.wrapped === null ? path : withoutContentStep(path);
   }
 
   /** null if both unpack to the same bytes. */
@@ -375,9 +377,9 @@ class Comparison {
       this.wrapped === "file" ? [...doubts, ...(found?.notes ?? unappliedNotes(settings))] : [];
     for (const note of notes) this.notes.set(JSON.stringify(note), note);
     this.hasSameEntries = this.wrapped === "file" && binary?.hasSameEntries === true;
-    if (found === null) return asBytes(files, NO_DIFF);
+    if (found === null) return withByteDifference(files, NO_DIFF);
     this.noteCompared(
-      (settings.only ?? []).filter((name) => !lacks(found.notes, name)).map(givenAs),
+      (settings.only ?? []).filter((name) => !hasNotFoundNote(found.notes, name)).map(givenAs),
     );
     for (const name of [found.format, ...(binary?.inner ?? [])]) this.inner.add(name);
     for (const parseError of binary?.parseErrors ?? []) addParseError(parseError);
@@ -385,7 +387,7 @@ class Comparison {
     const reported = { ...found.diff, ignored: ignored.map((one) => ({ count: 1, ...one })) };
     return found.isSame || reported.total > 0 || binary?.parseErrors.length
       ? reported
-      : asBytes(files, reported);
+      : withByteDifference(files, reported);
   }
 }
 
@@ -393,7 +395,7 @@ class Comparison {
 const SHOWN_BYTES = 12;
 
 /** Adds the first different byte to a diff that has found nothing. */
-function asBytes([expected, actual]: TwoFiles, found: Diff): Diff {
+function withByteDifference([expected, actual]: TwoFiles, found: Diff): Diff {
   const at = firstDifference(expected, actual);
   const sideOf = (bytes: Uint8Array) => {
     const text = hexText(bytes.subarray(at), 0, SHOWN_BYTES);

@@ -1,5 +1,5 @@
 import type { Step } from "../../formats/path.ts";
-import { type Diff, withPaths } from "../difference.ts";
+import { type Diff, mapPaths } from "../difference.ts";
 
 /** Marks the names in a diff of protobuf that are only numbers, so that sentences don't read like "2 is 7". */
 export function withFieldNumbers(diff: Diff): Diff {
@@ -8,5 +8,5 @@ export function withFieldNumbers(diff: Diff): Diff {
   const differences = diff.differences.map((one) =>
     one.order === null ? one : { ...one, order: { ...one.order, hasFieldNumbers: true } },
   );
-  return withPaths({ ...diff, differences }, (path) => path.map(mark));
+  return mapPaths({ ...diff, differences }, (path) => path.map(mark));
 }

@@ -15,7 +15,7 @@ import { FORMS, type NamedParts, selectionOf } from "../files/format_diff.ts";
 /** Maps the names of `--ignore` and `--only` to the nodes of binary trees, and into packed files. */
 
 /** Whether the files wrap one file, as gzip does, or the entries of an archive. Shown paths omit the step into that content. */
-export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | null {
+export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entries" | null {
   const allHave = (fits: (tree: BinaryTree, content: number) => unknown) =>
     trees.every((tree) => {
       const content = memberOf(tree, tree.root, CONTENT);
@@ -29,8 +29,8 @@ export function wrappedIn(trees: readonly BinaryTree[]): "file" | "entries" | nu
  * Resolves the user's names in these trees. A name that a wrapper lacks refers to its content; in a list, to that member of every
  * element.
  */
-export function selectionIn(trees: readonly BinaryTree[], settings: NamedParts): Selection {
-  const wrapped = wrappedIn(trees);
+export function resolveSelection(trees: readonly BinaryTree[], settings: NamedParts): Selection {
+  const wrapped = wrappedContentKind(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule | Rule[] => {
     const entries = wrapped === "entries" ? entriesNamed(trees, rule.text) : [];
@@ -78,7 +78,7 @@ function entriesNamed(trees: readonly BinaryTree[], text: string): Step[] {
 }
 
 /** The ignored members of archive entries, such as `time`. They also apply to nested archives, but not to other packed files. */
-export function namesOfMembers({ ignored }: Selection): string[] {
+export function ignoredEntryMembers({ ignored }: Selection): string[] {
   return ignored
     .filter(
       ({ text, path }) => readPath(text)?.length === 1 && path?.[1] === ANY && path.length === 3,
@@ -86,7 +86,7 @@ export function namesOfMembers({ ignored }: Selection): string[] {
     .map(({ text }) => text);
 }
 
-export function withoutContent(path: Path): Path {
+export function withoutContentStep(path: Path): Path {
   const [first] = path;
   return first !== undefined && "name" in first && first.name === CONTENT ? path.slice(1) : path;
 }
@@ -95,7 +95,7 @@ export function withoutContent(path: Path): Path {
  * The names that apply inside a packed file: the rest of each path that leads into it, and all forms. `givenAs` maps a name back to
  * what the user wrote.
  */
-export function namesInside(scope: Scope, { ignoredPaths }: NamedParts) {
+export function innerNames(scope: Scope, { ignoredPaths }: NamedParts) {
   const given = new Map<string, string>();
   const textOf = ({ rule, rest }: Reached) => {
     const text = rest.length === readPath(rule.text)?.length ? rule.text : pathText(rest);

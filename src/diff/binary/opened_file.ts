@@ -3,7 +3,7 @@ import { type BinaryTree, treesOf } from "../../formats/binary/binary_tree.ts";
 import { Broken, TooLarge } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate } from "../../formats/binary/node_type.ts";
-import { kindOfFiles } from "../../formats/index.ts";
+import { detectFormats } from "../../formats/index.ts";
 import type { NamedParts } from "../files/format_diff.ts";
 import { innerParseOptions } from "./inner_names.ts";
 import { recognise } from "./recognise.ts";
@@ -23,7 +23,7 @@ export async function openFile(
   inflate: Inflate = inflaterFor(undefined),
   depth = 0,
 ): Promise<OpenedFile> {
-  const { binary } = kindOfFiles([bytes, bytes], settings);
+  const { binary } = detectFormats([bytes, bytes], settings);
   const { read } = await recognise([bytes], binary, settings.reader);
   const packed = new Map<number, OpenedFile | Broken>();
   if (read === null) return { bytes, read, packed };
@@ -34,7 +34,7 @@ export async function openFile(
     const file = tree.packed(node);
     if (file === null) continue;
     try {
-      if (depth === LIMITS.nested_files) throw tooDeep();
+      if (depth === LIMITS.nested_files) throw tooDeepError();
       const inside = { ...settings, ...innerParseOptions([file, file], read.name, settings) };
       packed.set(node, await openFile(await file.unpack(inflate), inside, inflate, depth + 1));
     } catch (error) {
@@ -45,6 +45,6 @@ export async function openFile(
   return { bytes, read: { format: read.name, tree }, packed };
 }
 
-export function tooDeep(): TooLarge {
+export function tooDeepError(): TooLarge {
   return new TooLarge(0, `files are packed in each other more than ${LIMITS.nested_files} deep`);
 }

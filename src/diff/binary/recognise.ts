@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
-import { type ReadFile, readFile } from "../../formats/binary/binary_tree.ts";
+import { parseBinary, type ReadFile } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
 import type { Candidate, Sign } from "../../formats/index.ts";
 
@@ -46,13 +46,13 @@ export async function recognise(
     const known = format.prepare?.(files, maxNodes);
     const read: ReadFile[] = [];
     for (const bytes of files) {
-      read.push(await runInSlices(readFile(format, bytes, known, maxNodes), runContext));
+      read.push(await runInSlices(parseBinary(format, bytes, known, maxNodes), runContext));
       if (runContext?.counter.shouldYieldAfter(bytes.length)) await runContext.pause();
-      if (sign === "parsing" && !read.every(isWhole)) break;
+      if (sign === "parsing" && !read.every(isPlausibleParse)) break;
     }
     const found = { name: row.name, sign, files: read };
     if (sign === "parsing") {
-      if (read.every(isWhole)) parsed.push(found);
+      if (read.every(isPlausibleParse)) parsed.push(found);
     } else if (
       sign === "option" ||
       read.some(({ parseError }) => parseError === null || parseError.isLimit)
@@ -72,7 +72,7 @@ export async function recognise(
  * Almost any bytes parse as a sequence of scalars, so every top-level value must be a container. Hitting a limit doesn't disqualify
  * a format.
  */
-function isWhole({ table, parseError }: ReadFile): boolean {
+function isPlausibleParse({ table, parseError }: ReadFile): boolean {
   return (
     (parseError === null || parseError.isLimit) &&
     table.parts(TOP).every((row) => table.type(row).shape !== undefined)

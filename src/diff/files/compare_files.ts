@@ -49,13 +49,13 @@ async function compareOnce(
     actual: { bytes: actual, sha256: await sha256Hex(actual) },
   };
   const before = settings.start?.offset ?? 0;
-  const spans = withoutSpans(files, settings.spans, before);
+  const spans = maskIgnoredSpans(files, settings.spans, before);
   const compared = [expected, spans.actual] as const;
   // Equal files need no names of fields, and have no ignored differences.
   if (layout === null || areEqual(...compared)) {
     let found = await compareRaw(compared, settings, runContext);
     // Overwriting the ignored ranges with the expected bytes may have broken the JSON, or moved its parse error.
-    if (spans.differing.length > 0 && isTakenForNoJson(found)) {
+    if (spans.differing.length > 0 && looksLikeInvalidJson(found)) {
       const whole = await compareFiles(files, null, { ...settings, spans: [] }, runContext);
       const { text } = whole;
       if (text?.format === "json") {
@@ -63,7 +63,7 @@ async function compareOnce(
       }
       found = { ...found, text: found.text && { ...found.text, broken: text?.broken ?? null } };
     }
-    const comparison = inGivenBytes(found.comparison, found.base - before, actual);
+    const comparison = withOriginalBytes(found.comparison, found.base - before, actual);
     const named = ((found.binary?.diff ?? found.text)?.ignored ?? []).map(({ name, reason }) => ({
       path: name,
       reason,
@@ -93,13 +93,17 @@ async function compareOnce(
 }
 
 /** Whether the report would suggest that the actual file isn't valid JSON. */
-function isTakenForNoJson({ text }: Compared): boolean {
+function looksLikeInvalidJson({ text }: Compared): boolean {
   if (text === null || text.isSame) return false;
   return text.broken?.file === "actual" || text.notes.some(isUnappliedName);
 }
 
 /** Restores the actual file's bytes in the hex context. The comparison saw the expected bytes in all ignored ranges. */
-export function inGivenBytes(comparison: Comparison, base: number, actual: Uint8Array): Comparison {
+export function withOriginalBytes(
+  comparison: Comparison,
+  base: number,
+  actual: Uint8Array,
+): Comparison {
   const { first } = comparison;
   if (first === null) return comparison;
   const context = first.context.map((row) => {
@@ -110,7 +114,7 @@ export function inGivenBytes(comparison: Comparison, base: number, actual: Uint8
 }
 
 /** Overwrites the ignored `spans` in a copy of `actual` with the expected bytes. `before` is the file offset at which both arrays start. */
-export function withoutSpans(
+export function maskIgnoredSpans(
   [expected, actual]: TwoFiles,
   spans: readonly ByteSpan[],
   before: number,

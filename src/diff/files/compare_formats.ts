@@ -2,17 +2,17 @@ import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { areSavedAlike, type Contents, TEXT_ENCODING } from "../../formats/contents.ts";
+import { type Contents, haveSameEncoding, TEXT_ENCODING } from "../../formats/contents.ts";
 import type { Format, Opened, ParseOptions, TwoTrees } from "../../formats/format.ts";
-import { type FormatRow, type Kind, kindOfFiles, TEXT_ROW } from "../../formats/index.ts";
+import { detectFormats, type FormatRow, type Kind, TEXT_ROW } from "../../formats/index.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
-import { shownForm } from "../../formats/lines/text_value.ts";
+import { showFormattingDifference } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import { nearPath } from "../../formats/near_path.ts";
+import { suggestPath } from "../../formats/near_path.ts";
 import type { Rule, Selection } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
-import { type Diff, type Difference, type Found, type Ignored, withPaths } from "../difference.ts";
+import { type Diff, type Difference, type Found, type Ignored, mapPaths } from "../difference.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
   CutShort,
@@ -26,7 +26,7 @@ import {
   selectionOf,
 } from "./format_diff.ts";
 import { LinePlaces } from "./line_places.ts";
-import { noticeVarying } from "./varying_parts.ts";
+import { groupVaryingParts } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
 
 /** Two files that parsed in one format. */
@@ -67,12 +67,12 @@ export async function compareFormats(
   function* compare(grouped: readonly string[]): Work<Pass> {
     const again = { ...options, masks: [...masks, ...grouped] };
     const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
-    return yield* passOver({ ...(opened as Read), row }, grouped, listed, counter);
+    return yield* runDiffPass({ ...(opened as Read), row }, grouped, listed, counter);
   }
   const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
-  const comparing = row.hasLines ? noticeVarying(compare, masks, lineCount) : compare([]);
+  const comparing = row.hasLines ? groupVaryingParts(compare, masks, lineCount) : compare([]);
   const pass = await runInSlices(comparing, runContext);
-  const encodingsDiffer = !areSavedAlike(contents);
+  const encodingsDiffer = !haveSameEncoding(contents);
   const hasOtherEncoding = encodingsDiffer && !ignoredPaths.includes(TEXT_ENCODING);
   const ignored = [
     ...pass.diff.ignored.map((one) => (row.hasLines ? describeMask(one) : one)),
@@ -82,7 +82,7 @@ export async function compareFormats(
     ...(settings.as !== undefined && settings.as !== row.name
       ? [{ why: "other-format", name: settings.as } as const]
       : []),
-    ...(await runInSlices(unappliedNames(read, options), runContext)),
+    ...(await runInSlices(noteUnappliedNames(read, options), runContext)),
     ...(refusals.some(({ isTooDeep }) => isTooDeep) ? [{ why: "too-deep" } as const] : []),
     ...refusals.flatMap(({ separators }) =>
       separators ? [{ why: "ambiguous-table", separators } as const] : [],
@@ -110,10 +110,10 @@ export async function compareFormats(
     ? pass
     : isSame
       ? null
-      : await linesOf(files, contents, counter, runContext);
+      : await diffLines(files, contents, counter, runContext);
   return {
     ...pass,
-    diff: asShown(pass, read, contents),
+    diff: prepareForDisplay(pass, read, contents),
     format: row.name,
     contents,
     masks,
@@ -139,18 +139,18 @@ async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunCo
     ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)),
   };
   if (selectionOf(settings).isEmpty) return null;
-  const found = await compareFormats(files, kindOfFiles(files, settings), settings, runContext);
+  const found = await compareFormats(files, detectFormats(files, settings), settings, runContext);
   return found?.isSame ? found : null;
 }
 
 /** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
-export async function absentNames(
+export async function findAbsentNames(
   bytes: Uint8Array,
   settings: NamedParts,
   runContext?: RunContext,
 ): Promise<readonly string[]> {
   const counter = runContext?.counter ?? new YieldCounter();
-  const { contents, rows } = kindOfFiles([bytes, bytes], settings);
+  const { contents, rows } = detectFormats([bytes, bytes], settings);
   const options = {
     selection: selectionOf(settings),
     masks: [],
@@ -184,7 +184,7 @@ async function parseInFirstFormat(
   return { read: null, refusals };
 }
 
-function* passOver(
+function* runDiffPass(
   { trees, selection, row }: Pick<Read, "trees" | "selection" | "row">,
   grouped: readonly string[],
   listed: number | undefined,
@@ -210,7 +210,7 @@ function* passOver(
  * Diffs the files as plain lines, to get byte edits. Returns null unless they are UTF-8, and for large files, where the differing
  * values are enough.
  */
-async function linesOf(
+async function diffLines(
   files: TwoFiles,
   contents: Contents,
   counter: YieldCounter,
@@ -220,11 +220,17 @@ async function linesOf(
   if (isLarge || contents.some(({ encoding }) => encoding !== "UTF-8")) return null;
   const options = { selection: selectionOf({ ignoredPaths: [] }), masks: [], counter };
   const opened = await runInSlices((await TEXT_ROW.load()).open(files, options), runContext);
-  return runInSlices(passOver({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter), runContext);
+  return runInSlices(
+    runDiffPass({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter),
+    runContext,
+  );
 }
 
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
-function* unappliedNames({ trees, selection, row }: Read, given: ParseOptions): Work<FormatNote[]> {
+function* noteUnappliedNames(
+  { trees, selection, row }: Read,
+  given: ParseOptions,
+): Work<FormatNote[]> {
   if (row === TEXT_ROW) {
     const { ignored, only } = given.selection;
     const isApplied = (name: string) =>
@@ -237,7 +243,7 @@ function* unappliedNames({ trees, selection, row }: Read, given: ParseOptions): 
     ];
   }
   const uncompared = yield* selection.uncompared(trees, given.counter);
-  return yield* idleNames(trees, selection, uncompared, row.hasLines, given.counter);
+  return yield* noteMissingPaths(trees, selection, uncompared, row.hasLines, given.counter);
 }
 
 /** Whether a rule is a path, rather than a form ("member order") or a line mask ("timestamps"). */
@@ -246,7 +252,7 @@ function isPath({ text }: Rule, hasLines: boolean): boolean {
 }
 
 /** Notes on the paths that neither tree has. Throws if that leaves `--only` nothing to compare. */
-export function* idleNames(
+export function* noteMissingPaths(
   trees: readonly Tree[],
   selection: Selection,
   uncompared: readonly Rule[],
@@ -264,7 +270,7 @@ export function* idleNames(
   return [...absent, ...uncompared].map((rule) => ({
     why: "not-found",
     name: rule.text,
-    near: nearPath(trees, rule),
+    near: suggestPath(trees, rule),
   }));
 }
 
@@ -282,7 +288,7 @@ function describeMask(ignored: Ignored): Ignored {
  * Prepares a diff for display: offsets in the original files, paths as users write them, and, where lines differ in form, only the
  * differing part.
  */
-function asShown(
+function prepareForDisplay(
   { diff: found, places }: Pass,
   { row, shownPath = (path) => path }: Read,
   contents: Contents,
@@ -292,7 +298,7 @@ function asShown(
     const [inExpected, inActual] = contents;
     const texts =
       row.hasLines && form !== null && expected && actual
-        ? shownForm(
+        ? showFormattingDifference(
             difference,
             inExpected.bytes.subarray(expected.start, expected.end),
             inActual.bytes.subarray(actual.start, actual.end),
@@ -310,5 +316,5 @@ function asShown(
       actual: actual && { ...actual, text: texts?.[1] ?? actual.text },
     };
   };
-  return withPaths({ ...found, differences: found.differences.map(shown) }, shownPath);
+  return mapPaths({ ...found, differences: found.differences.map(shown) }, shownPath);
 }

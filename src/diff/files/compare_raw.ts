@@ -4,7 +4,7 @@ import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import {
   type Alignment,
-  alignBy,
+  alignByChanges,
   alignFields,
   alignmentLimits,
   type NoAlignment,
@@ -12,15 +12,15 @@ import {
 import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
 import type { Alignable } from "../align/interpretation.ts";
 import { findDigestLines, findDigests } from "../raw/digests.ts";
-import { movedBytes } from "../raw/moved_bytes.ts";
+import { findMovedBytes } from "../raw/moved_bytes.ts";
 import type { Digests, RawObservation } from "../raw/observation.ts";
 import { observeRaw } from "../raw/observe_raw.ts";
-import { recurringBytes } from "../raw/recurring_bytes.ts";
+import { findRecurringBytes } from "../raw/recurring_bytes.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
 import type { Compared, CompareSettings, TwoFiles } from "./files_findings.ts";
-import { type FormatDiff, isAboutLines } from "./format_diff.ts";
+import { type FormatDiff, mustCompareAsText } from "./format_diff.ts";
 import { recogniseFiles } from "./recognise_files.ts";
 
 /** The number of bytes around the difference that a report shows. */
@@ -41,7 +41,7 @@ export async function compareRaw(
   const text = isEqual ? null : await compareFormats([expected, given], kind, settings, runContext);
   // A part of a file has no binary format.
   const isPlain =
-    isEqual || kind.binary.length === 0 || settings.start || isAboutLines(text, settings);
+    isEqual || kind.binary.length === 0 || settings.start || mustCompareAsText(text, settings);
   const { binary, doubts } = isPlain
     ? { binary: null, doubts: [] }
     : await import("../binary/compare_binary.ts").then(({ compareBinary }) =>
@@ -53,7 +53,9 @@ export async function compareRaw(
   const { prefix, suffix } = isSame ? equalEnds(expected, actual) : ends;
   const line = areTexts ? expected.lastIndexOf(0x0a, Math.max(0, prefix - 1)) + 1 : prefix;
   const isUnexplained = !isEqual && !isSame && binary === null && settings.start === undefined;
-  const observation = isUnexplained ? await observe([expected, actual], text, runContext) : null;
+  const observation = isUnexplained
+    ? await findBytePattern([expected, actual], text, runContext)
+    : null;
   const observed = observation !== null && "changes" in observation ? observation.changes : null;
   // Changes of whole lines or prefixes may reach into the equal ends.
   const known = isSame ? null : (text?.changes ?? observed);
@@ -72,7 +74,7 @@ export async function compareRaw(
   const { start = { line: 0, offset: 0 } } = settings;
   const linesBefore = areTexts ? start.line + countLines(expected.subarray(0, base)) : null;
   const fields = new RawFields(expectedBytes, actualBytes, start.offset + base, linesBefore);
-  const comparison = await compared(fields, expectedBytes, actualBytes, runContext);
+  const comparison = await compareInChunks(fields, expectedBytes, actualBytes, runContext);
   const { first } = comparison;
   const changes = known?.map((change) => ({
     ...change,
@@ -100,10 +102,12 @@ export async function compareRaw(
         : comparison,
     alignment: skipped === null ? await runInSlices(aligning, runContext) : { skipped },
     changes: changes ?? null,
-    moved: mayBeMoved ? movedBytes(expected, actual, { prefix, suffix }) : null,
+    moved: mayBeMoved ? findMovedBytes(expected, actual, { prefix, suffix }) : null,
     // An excerpt can't show that a pattern holds for the whole file.
     recurring:
-      text === null && settings.start === undefined ? recurringBytes(expected, actual, ends) : null,
+      text === null && settings.start === undefined
+        ? findRecurringBytes(expected, actual, ends)
+        : null,
     observation,
     ...(!areTexts && { differing_runs: countDifferingRuns(expectedBytes, actualBytes) }),
     text,
@@ -113,7 +117,7 @@ export async function compareRaw(
   };
 }
 
-async function observe(
+async function findBytePattern(
   files: TwoFiles,
   text: FormatDiff | null,
   runContext: RunContext | undefined,
@@ -155,7 +159,7 @@ function* alignRaw(
   if (text === null) {
     return yield* changes === undefined
       ? alignFields(map, expected, actual, limits)
-      : alignBy(changes, map, expected, actual);
+      : alignByChanges(changes, map, expected, actual);
   }
   // The format has already explained the differences, so a long search would add little.
   const steps = Math.min(limits.steps, STEPS_BESIDE_A_FORMAT);
@@ -171,13 +175,13 @@ function* alignRaw(
     const found = yield* search;
     if ("skipped" in found && found.skipped === "by-offset-is-as-good") return found;
   }
-  return yield* alignBy(changes, map, expected, actual);
+  return yield* alignByChanges(changes, map, expected, actual);
 }
 
 /** How many bytes are compared before checking whether to yield. */
 const CHUNK_BYTES = 64 * 1024;
 
-async function compared(
+async function compareInChunks(
   fields: RawFields,
   expected: Uint8Array,
   actual: Uint8Array,

@@ -48,7 +48,7 @@ export function selectionOf({ ignoredPaths, only = [], tolerance }: NamedParts):
  * Whether two texts already match, or the options name lines. Lines would mean nothing if the texts were decoded as a binary format,
  * such as PEM.
  */
-export function isAboutLines(
+export function mustCompareAsText(
   text: FormatDiff | null,
   { ignoredPaths, only = [] }: NamedParts,
 ): boolean {

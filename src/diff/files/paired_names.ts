@@ -19,9 +19,9 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
   };
   for (const name of left) if (right.has(name)) pair(name, name);
   const notes: string[] = [];
-  const near = Map.groupBy(right, sameInPlain);
+  const near = Map.groupBy(right, normaliseName);
   for (const one of left) {
-    const [other, ...more] = near.get(sameInPlain(one)) ?? [];
+    const [other, ...more] = near.get(normaliseName(one)) ?? [];
     if (other === undefined || more.length > 0 || !right.has(other)) continue;
     const isCase = one.normalize("NFC") !== other.normalize("NFC");
     const how = isCase ? "in another case" : "with its accents written otherwise";
@@ -29,7 +29,7 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
     pair(one, other);
   }
   // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming pattern.
-  const words = pairs.length === 0 ? commonNames(a, b) : null;
+  const words = pairs.length === 0 ? pairByWordSubstitution(a, b) : null;
   if (words !== null) {
     for (const [one, other] of words.pairs) pair(one, other);
     notes.push(`files were paired by the rest of their names: ${words.how}`);
@@ -40,18 +40,18 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
 }
 
 /** Folds case and Unicode composition (é as one or two code points), which some file systems ignore. */
-function sameInPlain(name: string): string {
+function normaliseName(name: string): string {
   return name.normalize("NFC").toLowerCase();
 }
 
 /** Pairs names that are the same but for one word, such as the name of a project, which only one side may have. */
-function commonNames(expected: readonly string[], actual: readonly string[]) {
+function pairByWordSubstitution(expected: readonly string[], actual: readonly string[]) {
   const [expectedNames, actualNames] = [namesByRest(expected), namesByRest(actual)];
   /** For each substitution of a word, the file names that it pairs. */
   const found = new Map<string, Map<string, string>>();
   for (const [rest, one] of expectedNames) {
     const other = actualNames.get(rest);
-    if (one === null || other == null || isOtherNumber(one.word, other.word)) continue;
+    if (one === null || other == null || differOnlyInDigits(one.word, other.word)) continue;
     const [word, otherWord] = [one.word, other.word];
     const isWord = word !== "" && otherWord !== "";
     const how = isWord ? `${otherWord} stands for ${word}` : `without ${word || otherWord}`;
@@ -65,7 +65,7 @@ function commonNames(expected: readonly string[], actual: readonly string[]) {
 }
 
 /** step1 and step2 are two steps, not two projects. */
-function isOtherNumber(word: string, other: string): boolean {
+function differOnlyInDigits(word: string, other: string): boolean {
   return word.replaceAll(/\d+/g, "") === other.replaceAll(/\d+/g, "");
 }
 

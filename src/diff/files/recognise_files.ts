@@ -1,5 +1,5 @@
 import type { RunContext } from "../../base/run_context.ts";
-import { type Kind, kindOfFiles } from "../../formats/index.ts";
+import { detectFormats, type Kind } from "../../formats/index.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import type { NamedParts } from "./format_diff.ts";
 
@@ -12,12 +12,12 @@ export async function recogniseFiles(
   settings: Pick<NamedParts, "as" | "fileNames" | "start">,
   runContext?: RunContext,
 ): Promise<Kind> {
-  const kind = kindOfFiles(files, settings);
+  const kind = detectFormats(files, settings);
   const { contents, binary } = kind;
   const [first] = binary;
   if (contents[0].encoding === null || !first || first.row.isText || settings.start) return kind;
   const { recognise } = await import("../binary/recognise.ts");
   const { read } = await recognise(files, binary, undefined, runContext);
   if (read === null) return { ...kind, binary: [] };
-  return { ...kindOfFiles(files, { as: "bytes" }), binary };
+  return { ...detectFormats(files, { as: "bytes" }), binary };
 }

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { Work } from "../../base/work.ts";
-import { LineMask, wordsIn } from "../../formats/lines/line_mask.ts";
+import { keyValuePairsIn, LineMask } from "../../formats/lines/line_mask.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Diff } from "../difference.ts";
 import type { Pass } from "./format_diff.ts";
@@ -15,7 +15,7 @@ const MAX_WORDS = 4;
  * Compares the lines unchanged first. If timestamps differ, or one word does in nearly every line, compares again with those parts
  * grouped, and uses that result unless it has more differences.
  */
-export function* noticeVarying(
+export function* groupVaryingParts(
   compare: (grouped: readonly string[]) => Work<Pass>,
   ignored: readonly string[],
   lineCount: () => number,
@@ -25,7 +25,9 @@ export function* noticeVarying(
   const mayVary = (name: string) =>
     name === TIMESTAMPS ||
     (plain.diff.wrong >= FEWEST_LINES && plain.diff.wrong >= NEARLY_ALL * lineCount());
-  let names = suspectsIn(plain.diff).filter((name) => !ignored.includes(name) && mayVary(name));
+  let names = guessVaryingParts(plain.diff).filter(
+    (name) => !ignored.includes(name) && mayVary(name),
+  );
   // The second round is without the suspects that proved wrong.
   for (let round = 0; round < 2 && names.length > 0; round++) {
     const grouped = yield* compare(names);
@@ -47,7 +49,7 @@ export function* noticeVarying(
 }
 
 /** The mask names of the parts that may vary, guessed from the first changed lines. */
-function suspectsIn({ differences }: Diff): string[] {
+function guessVaryingParts({ differences }: Diff): string[] {
   const times = LineMask.of([TIMESTAMPS]) as LineMask;
   const pairs = differences
     .slice(0, LIMITS.listed_elements)
@@ -56,7 +58,8 @@ function suspectsIn({ differences }: Diff): string[] {
     );
   const hasTimes = pairs.some(([a, b]) => times.differing(utf8Bytes(a), utf8Bytes(b)).size > 0);
   // Mask timestamps first, so that `time=10:00:00` doesn't also count as a varying word.
-  const read = (line: string) => wordsIn(new TextDecoder().decode(times.apply(utf8Bytes(line))));
+  const read = (line: string) =>
+    keyValuePairsIn(new TextDecoder().decode(times.apply(utf8Bytes(line))));
   // After a lost line, a counter differs in every line too, but both files have its values.
   const known = new Set(pairs.flatMap(([line]) => [...read(line).values()]));
   const newValueCounts = new Map<string, number>();

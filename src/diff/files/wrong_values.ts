@@ -1,4 +1,4 @@
-import { kindOf, pathText } from "../../formats/path.ts";
+import { pathText, wildcardPath } from "../../formats/path.ts";
 import { NONE, type Tree } from "../../formats/tree.ts";
 import type { Found } from "../difference.ts";
 
@@ -40,7 +40,8 @@ export class WrongValues {
       if (ignoredBy !== null || what === "moved" || what === "respelled") return;
       this.add(() => {
         const [one, other] = [textOf(inExpected, expected), textOf(inActual, actual)];
-        if (!areLines) return [{ name: pathText(kindOf(path())), expected: one, actual: other }];
+        if (!areLines)
+          return [{ name: pathText(wildcardPath(path())), expected: one, actual: other }];
         const isShort = Math.max(one.length, other.length) <= MAX_SEARCHED;
         const words = isShort ? wrongWords(one, other) : [];
         return words.length === 0 ? [NO_VALUE] : words;

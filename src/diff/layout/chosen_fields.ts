@@ -2,14 +2,14 @@ import type { Work } from "../../base/work.ts";
 import { ANYWHERE, type FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import { kindOf, readPath } from "../../formats/path.ts";
+import { readPath, wildcardPath } from "../../formats/path.ts";
 import { covers, type Rule, type Selection } from "../../formats/selection.ts";
 import { NothingCompared } from "../files/format_diff.ts";
 
 type Both = readonly [expected: ReadFields, actual: ReadFields];
 
 /** The names given to `--only` that compare nothing in two dumps. */
-export function* uncomparedIn(both: Both, selection: Selection): Work<string[]> {
+export function* findUncomparedNames(both: Both, selection: Selection): Work<string[]> {
   if (selection.only.length === 0) return [];
   const trees = both.map((fields) => new LayoutTree(fields));
   const absent = yield* selection.uncompared(trees);
@@ -23,11 +23,11 @@ export function* uncomparedIn(both: Both, selection: Selection): Work<string[]> 
 function isComparedBy(rule: Rule, { leaf, ignored, path }: FieldKind): boolean {
   if (leaf === null || ignored !== null) return false;
   // The paths of a very large tree are cut short.
-  return path.startsWith(ANYWHERE) || covers(kindOf(rule.path ?? []), readPath(path) ?? []);
+  return path.startsWith(ANYWHERE) || covers(wildcardPath(rule.path ?? []), readPath(path) ?? []);
 }
 
 /** Throws {@link NothingCompared} if the dumps only agree in the chosen fields because those weren't found. */
-export function confirmChosen(
+export function throwIfNothingCompared(
   both: Both,
   selection: Selection,
   uncompared: readonly string[],

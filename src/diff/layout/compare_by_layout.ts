@@ -12,21 +12,21 @@ import type { CompareSettings, FilesFindings, TwoFiles } from "../files/files_fi
 import { CutShort, selectionOf } from "../files/format_diff.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
-import { confirmChosen, uncomparedIn } from "./chosen_fields.ts";
-import { groupsOf } from "./differing_values.ts";
+import { findUncomparedNames, throwIfNothingCompared } from "./chosen_fields.ts";
+import { groupDifferences } from "./differing_values.ts";
 import { BLOCK_BYTES } from "./equal_stretches.ts";
 import type { FirstDifference } from "./first_wrong_field.ts";
 import { alignByLayout, alignMisread } from "./layout_alignment.ts";
-import { byteChanges, rangeOf } from "./layout_changes.ts";
+import { byteChanges, byteRangeOf } from "./layout_changes.ts";
 import { compareFields } from "./layout_diff.ts";
 import type { IgnoredField, LayoutDifferences } from "./layout_differences.ts";
 import type { LayoutFindings, LayoutParseResult } from "./layout_findings.ts";
-import { readBoth } from "./read_both.ts";
+import { readAndCompare } from "./read_both.ts";
 import { reportedFields } from "./reported_fields.ts";
-import { resizedField } from "./resized_field.ts";
+import { findResizedField } from "./resized_field.ts";
 import { type DifferentWidths, explainFiles } from "./written_otherwise.ts";
-import { wrongField } from "./wrong_field.ts";
-import { wrongInstance } from "./wrong_instance.ts";
+import { describeWrongField } from "./wrong_field.ts";
+import { findWrongInstance } from "./wrong_instance.ts";
 
 /** The findings without the files themselves. */
 type Found = Omit<FilesFindings, "expected" | "actual"> & { readonly layout: LayoutFindings };
@@ -45,12 +45,12 @@ export function* compareByLayout(
 ): Work<Found> {
   const selection = selectionOf(settings);
   const kinds = new FieldKinds(layout, selection);
-  const read = yield* readBoth(kinds, [expected, actual], blockBytes);
+  const read = yield* readAndCompare(kinds, [expected, actual], blockBytes);
   const { difference, differences, isFit } = read;
   const { expected: expectedFields, actual: actualFields } = differences;
   const mayDiffer =
     kinds.hasIgnored || !selection.isEmpty || kinds.all.some(({ field }) => field?.tolerance);
-  if (mayDiffer) refuseCutShort(differences, difference);
+  if (mayDiffer) throwIfLimitReached(differences, difference);
   if (difference === null && kinds.hasIgnored && !haveSameUnread(expectedFields, actualFields)) {
     for (const one of [expectedFields, actualFields]) one.release();
     const [whole, nothing] = [
@@ -60,16 +60,17 @@ export function* compareByLayout(
     const found = yield* compareByLayout([expected, actual], given, whole, nothing, limits);
     return { ...found, layout: { ...found.layout, ignores_nothing: true } };
   }
-  const uncompared = yield* uncomparedIn([expectedFields, actualFields], selection);
-  if (difference === null) confirmChosen([expectedFields, actualFields], selection, uncompared);
-  const first = difference && withWholeEnd(difference, differences);
+  const uncompared = yield* findUncomparedNames([expectedFields, actualFields], selection);
+  if (difference === null)
+    throwIfNothingCompared([expectedFields, actualFields], selection, uncompared);
+  const first = difference && includeIgnoredTail(difference, differences);
   const leftovers = differingLeftovers([expectedFields, expected], [actualFields, actual]);
   const shown = { expected: expectedFields.in(expected), actual: actualFields.in(given) };
-  const described = first && wrongField(shown, first);
+  const described = first && describeWrongField(shown, first);
   // Bytes that no field of `seq` has may still belong to an instance.
   const placed =
     described?.first.leaf === kinds.leaves[0] && first?.verdict === "mismatch"
-      ? yield* wrongInstance(layout, [expected, given], described.first)
+      ? yield* findWrongInstance(layout, [expected, given], described.first)
       : null;
   const { first: divergence = null, wrong = null } = placed ?? described ?? {};
   const { moved, ...explained } = yield* explainFiles(differences, isFit);
@@ -80,11 +81,12 @@ export function* compareByLayout(
         ? yield* alignByLayout(differences)
         : yield* alignMisread(differences, limits);
   const isGuessed = explained.cause !== null || (explained.widths ?? explained.counted) !== null;
-  const resized = !isFit && !isGuessed && "skipped" in alignment ? resizedField(differences) : null;
+  const resized =
+    !isFit && !isGuessed && "skipped" in alignment ? findResizedField(differences) : null;
   const isReported = isFit && !isGuessed && first !== null;
   const counted =
     (explained.widths ?? resized)?.differences ??
-    (isFit ? differences : yield* withoutMisread(differences, explained.cause));
+    (isFit ? differences : yield* recompareAtExpectedOffsets(differences, explained.cause));
   const found: Found = {
     read_as: "layout",
     base: 0,
@@ -128,7 +130,7 @@ export function* compareByLayout(
 }
 
 /** Throws if the dumps differ only beyond a parse limit, where the bytes might belong to ignored fields. */
-function refuseCutShort(
+function throwIfLimitReached(
   { expected, actual }: LayoutDifferences,
   first: FirstDifference | null,
 ): void {
@@ -142,7 +144,7 @@ function refuseCutShort(
 }
 
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
-function withWholeEnd(
+function includeIgnoredTail(
   first: FirstDifference,
   { expected, actual, stored: [end] }: LayoutDifferences,
 ): FirstDifference {
@@ -153,7 +155,7 @@ function withWholeEnd(
   const [fields, range] = isLonger ? [actual, end.actual] : [expected, end.expected];
   if (fields.kind(range[0]).ignored !== null) return first;
   const side = isLonger ? "actual_offset" : "expected_offset";
-  return { ...first, [side]: Math.min(rangeOf(fields, range, true)[0], first[side]) };
+  return { ...first, [side]: Math.min(byteRangeOf(fields, range, true)[0], first[side]) };
 }
 
 /** The fields or elements that only the actual dump has at its end. */
@@ -171,7 +173,7 @@ function extraFields({ actual, stored: [end] }: LayoutDifferences): LayoutFindin
  * Recomputes the differences of a dump that the layout doesn't fit. If the cause moves no field, a wrong count or length only makes
  * the layout misread correct fields, so the dump is read at the expected dump's offsets.
  */
-function* withoutMisread(
+function* recompareAtExpectedOffsets(
   differences: LayoutDifferences,
   cause: FilesCause | null,
 ): Work<LayoutDifferences> {
@@ -210,7 +212,7 @@ function comparisonOf(
         : Math.max(0, otherSize - size),
     groups: isCut
       ? []
-      : groupsOf(differences, widths?.actual.startsWith("f8") ? widths.fields : []),
+      : groupDifferences(differences, widths?.actual.startsWith("f8") ? widths.fields : []),
     groups_count: isCut ? 0 : kinds.size,
   };
 }

@@ -4,9 +4,9 @@ import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fiel
 import {
   areBlocks,
   differingRuns,
-  listedValues,
+  excerptValues,
+  formatRun,
   pathOfRun,
-  shownRun,
 } from "../stream/block_parts.ts";
 import type { DifferenceGroup, FieldDifference as ListedValue } from "../stream/comparator.ts";
 import { pathOf } from "./field_paths.ts";
@@ -16,7 +16,7 @@ import type { LayoutDifference, LayoutDifferences } from "./layout_differences.t
  * The differing fields by kind, as reports list them. `doubles` are the paths of floats that the actual dump has in 8 bytes and the
  * layout in 4: they need more digits.
  */
-export function groupsOf(
+export function groupDifferences(
   differences: LayoutDifferences,
   doubles: readonly string[],
 ): DifferenceGroup[] {
@@ -57,14 +57,14 @@ function* valuesIn(
   if (what === "missing") {
     const around = ancestors.map((step) => step.expected);
     for (const field of fieldsIn(inExpected, one, around)) {
-      yield { ...field, ...listedValues(inExpected.shown(field.at), null) };
+      yield { ...field, ...excerptValues(inExpected.shown(field.at), null) };
     }
     return;
   }
   if (what === "added") {
     const around = ancestors.map((step) => step.actual);
     for (const field of fieldsIn(inActual, other, around)) {
-      yield { ...field, ...listedValues(null, inActual.shown(field.at)) };
+      yield { ...field, ...excerptValues(null, inActual.shown(field.at)) };
     }
     return;
   }
@@ -75,12 +75,12 @@ function* valuesIn(
   const offset = inExpected.start(i) >>> 3;
   const leaf = inExpected.leaf(i);
   if (!areBlocks(leaf, expected, actual)) {
-    yield { kind, offset, path, ...listedValues(inExpected.shown(i), inActual.shown(j)) };
+    yield { kind, offset, path, ...excerptValues(inExpected.shown(i), inActual.shown(j)) };
     return;
   }
   for (const run of differingRuns(expected, actual)) {
     const [expected_value, actual_value] = [expected, actual].map((bytes) =>
-      shownRun(leaf, bytes.subarray(run.from, run.until)),
+      formatRun(leaf, bytes.subarray(run.from, run.until)),
     ) as [string, string];
     const name = pathOfRun(leaf, path, offset, run);
     yield { kind, offset: offset + run.from, path: name, expected_value, actual_value };

@@ -9,7 +9,7 @@ export const BLOCK_BYTES = 1 << 14;
  * The long ranges that two files share, as spans of each: equal blocks at the same offsets, and the common suffix. Equal bytes
  * between an insertion and the next difference aren't found.
  */
-export function equalStretches([expected, actual]: TwoFiles, block: number): [Span[], Span[]] {
+export function findEqualRanges([expected, actual]: TwoFiles, block: number): [Span[], Span[]] {
   const shorter = Math.min(expected.length, actual.length);
   const shift = actual.length - expected.length;
   const isEqual = (at: number, by: number) =>

@@ -42,7 +42,7 @@ export function keyInPath(fields: ReadFields, at: number, key: string | null): s
 
 /** The step to an element by its key; null if it has no such field. */
 export function keyStep(fields: ReadFields, at: number, key: string | null): Path[number] | null {
-  const part = key === null ? -1 : partOf(fields, at, key);
+  const part = key === null ? -1 : findChildField(fields, at, key);
   if (key === null || part < 0) return null;
   return { key, value: fields.shownTruncated([part, fields.next(part)]) };
 }
@@ -65,7 +65,7 @@ export function* keyedElementsIn(
 }
 
 /** The number of a field directly inside an element; -1 if it has none. */
-export function partOf(fields: ReadFields, element: number, id: string): number {
+export function findChildField(fields: ReadFields, element: number, id: string): number {
   for (let part = element + 1; part < fields.next(element); part = fields.next(part)) {
     if (fields.kind(part).field?.id === id) return part;
   }

@@ -28,19 +28,24 @@ export interface FirstDifference {
  * The first difference of two dumps whose elements were compared by index; null if there is none. A dump that parses to its end
  * always differs from one that doesn't.
  */
-export function firstWrong(found: LayoutDifferences): FirstDifference | null {
+export function findFirstDifference(found: LayoutDifferences): FirstDifference | null {
   const { first, excused } = found;
   const hidden = rowsOf(excused);
   const [expected, actual] = [found.expected.without(hidden[0]), found.actual.without(hidden[1])];
   const both = { expected, actual };
   if (first === null) {
     const isAlike = (expected.parseError === null) === (actual.parseError === null);
-    return isAlike ? null : named(both, { expected: expected.size, actual: actual.size });
+    return isAlike
+      ? null
+      : locateDifference(both, { expected: expected.size, actual: actual.size });
   }
   const [[i], [j]] = [first.expected, first.actual];
-  if (first.what === "different") return named(both, { expected: i, actual: j });
+  if (first.what === "different") return locateDifference(both, { expected: i, actual: j });
   // A dump that lacks a field has a later one there.
-  return named(both, { expected: nextCompared(expected, i), actual: nextCompared(actual, j) });
+  return locateDifference(both, {
+    expected: nextCompared(expected, i),
+    actual: nextCompared(actual, j),
+  });
 }
 
 /** The first compared field at or after `from`, or its outermost enclosing structure that starts at or after `from`. */
@@ -51,18 +56,18 @@ function nextCompared(fields: ReadFields, from: number): number {
   return at;
 }
 
-function named(values: BothDumps, found: FieldPair): FirstDifference {
+function locateDifference(values: BothDumps, found: FieldPair): FirstDifference {
   const { expected, actual } = values;
   const isUnread = (fields: ReadFields, at: number) =>
     fields.isUnread(at < fields.size ? firstLeaf(fields, at) : at);
   const i = isUnread(expected, found.expected) ? expected.unread : found.expected;
   const j = isUnread(actual, found.actual) ? actual.unread : found.actual;
-  const order = orderOf(expected, i, actual, j);
+  const order = compareLayoutOrder(expected, i, actual, j);
   const [isExpectedUnread, isActualUnread] = [isUnread(expected, i), isUnread(actual, j)];
   // A field that precedes the parse error still counts as missing or added.
   const isBefore =
     order < 0 ? !isExpectedUnread && i < expected.size : order > 0 && !isActualUnread;
-  const isOnlyInOne = isBefore && hasPlace(expected, i) && hasPlace(actual, j);
+  const isOnlyInOne = isBefore && isLayoutField(expected, i) && isLayoutField(actual, j);
   if ((isExpectedUnread || isActualUnread) && !isOnlyInOne) return unreadDifference(values, found);
   const one = order <= 0 ? firstLeaf(expected, i) : null;
   // If the dumps have different types here, the fields of one aren't in the other.
@@ -78,9 +83,9 @@ function named(values: BothDumps, found: FieldPair): FirstDifference {
     expected: one,
     actual: other,
     expected_offset:
-      (expected.start(one ?? placeOfLacking(expected, i, actual, other ?? j)) >>> 3) + equal,
+      (expected.start(one ?? insertionRow(expected, i, actual, other ?? j)) >>> 3) + equal,
     actual_offset:
-      (actual.start(other ?? placeOfLacking(actual, j, expected, one ?? i)) >>> 3) + equal,
+      (actual.start(other ?? insertionRow(actual, j, expected, one ?? i)) >>> 3) + equal,
   };
   // An ignored length lets the last field be longer or shorter.
   const isResized =
@@ -97,16 +102,16 @@ function hasSize(fields: ReadFields, at: number): boolean {
  * The row at which `fields` would have the other dump's field `lacking`. That may be before `next`, the next compared field, because
  * ignored fields before `next` may also follow `lacking` in the layout.
  */
-function placeOfLacking(
+function insertionRow(
   fields: ReadFields,
   next: number,
   others: ReadFields,
   lacking: number,
 ): number {
-  if (!hasPlace(others, lacking)) return next;
+  if (!isLayoutField(others, lacking)) return next;
   let at = 1;
   for (const one of [...others.structuresAround(lacking), lacking].slice(1)) {
-    const order = () => orderInStructure(fields, at, others, one);
+    const order = () => compareSiblingOrder(fields, at, others, one);
     const end = Math.min(next, fields.next(at - 1));
     while (at < end && order() < 0) at = fields.next(at);
     if (at >= end || order() > 0 || one === lacking || fields.kind(at).leaf !== null) break;
@@ -119,7 +124,7 @@ function placeOfLacking(
 }
 
 /** Whether a row is a field of the layout, rather than unnamed bytes or the end of the dump. */
-function hasPlace(fields: ReadFields, at: number): boolean {
+function isLayoutField(fields: ReadFields, at: number): boolean {
   return at < fields.size && fields.kind(at).field !== null;
 }
 
@@ -169,7 +174,12 @@ function leafAt(fields: ReadFields, from: number, offset: number): number | null
 }
 
 /** Which field comes first in the layout: negative if the expected one does, 0 if both are at the same place. */
-function orderOf(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
+function compareLayoutOrder(
+  expected: ReadFields,
+  i: number,
+  actual: ReadFields,
+  j: number,
+): number {
   if (i === expected.size) return 1;
   if (j === actual.size) return -1;
   const [ancestors, other] = [
@@ -179,13 +189,18 @@ function orderOf(expected: ReadFields, i: number, actual: ReadFields, j: number)
   for (let depth = 1; ; depth++) {
     const [one, two] = [ancestors[depth], other[depth]];
     if (one === undefined || two === undefined) return 0;
-    const order = orderInStructure(expected, one, actual, two);
+    const order = compareSiblingOrder(expected, one, actual, two);
     if (order !== 0) return order;
   }
 }
 
 /** Like {@link compareLayoutOrder}, for direct children of two corresponding structures. */
-function orderInStructure(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
+function compareSiblingOrder(
+  expected: ReadFields,
+  i: number,
+  actual: ReadFields,
+  j: number,
+): number {
   const places = expected.kind(i).place - actual.kind(j).place;
   return places === 0 ? expected.index(i) - actual.index(j) : places;
 }

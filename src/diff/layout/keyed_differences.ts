@@ -2,7 +2,7 @@ import { firstDifference } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
-import { listedValues } from "../stream/block_parts.ts";
+import { excerptValues } from "../stream/block_parts.ts";
 import { keyedElementsIn, pathByKeys } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
@@ -43,7 +43,7 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
     const element = ancestors.find((step) => step.key !== null);
     const all =
       element !== undefined || key !== null
-        ? neighboursIn(differences, difference)
+        ? siblingDifferences(differences, difference)
         : elementsInside(differences, difference);
     for (const one of all) {
       elements.add(element ?? one);
@@ -55,7 +55,7 @@ export function keyedDifferences(differences: LayoutDifferences): KeyedDifferenc
 }
 
 /** Elements of a keyed list that only one dump has, or fields that differ inside an element. */
-function* neighboursIn(
+function* siblingDifferences(
   differences: LayoutDifferences,
   { what, ancestors, key, ...spans }: LayoutDifference,
 ): Generator<KeyedDifference> {
@@ -70,7 +70,7 @@ function* neighboursIn(
     if (!isInElement) yield { ...element(what, fields, at), path, place };
     else {
       const whole = what === "different" || fields.kind(at).leaf === null ? null : fields.shown(at);
-      const value = listedValues(whole, null).expected_value;
+      const value = excerptValues(whole, null).expected_value;
       const [expected, actual] =
         what === "different"
           ? shownValues(differences, at, spans.actual[0])
@@ -118,10 +118,10 @@ function shownValues(
   if (Math.max(one.length, other.length) <= WHOLE_BYTES)
     return [expected.shown(i), actual.shown(j)];
   const from = firstDifference(one, other);
-  return [partOf(one, from), partOf(other, from)];
+  return [hexExcerpt(one, from), hexExcerpt(other, from)];
 }
 
-function partOf(bytes: Uint8Array, from: number): string {
+function hexExcerpt(bytes: Uint8Array, from: number): string {
   const part = hex(bytes.subarray(from, from + PART_BYTES));
   return `${from > 0 ? "…" : ""}${part}${from + PART_BYTES < bytes.length ? "…" : ""}`;
 }

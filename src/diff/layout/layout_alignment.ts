@@ -7,9 +7,9 @@ import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { type Alignment, alignFields, type NoAlignment } from "../align/align.ts";
 import { type AlignmentLimits, type Change, endOf } from "../align/edit_script.ts";
-import { type Edit, patternsOf, recurring, type Site } from "../align/edits.ts";
+import { type Edit, patternsOf, recurringPatterns, type Site } from "../align/edits.ts";
 import { pathOf, type Step } from "./field_paths.ts";
-import { byteChanges, countedBytes, rangeOf } from "./layout_changes.ts";
+import { byteChanges, byteRangeOf, countChangedBytes } from "./layout_changes.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 import { reorderingsIn } from "./layout_orders.ts";
 
@@ -33,7 +33,7 @@ export function* alignByLayout(differences: LayoutDifferences): Work<Alignment |
   const counter = new YieldCounter();
   // Each step may look at all fields.
   if (counter.shouldYieldAfter(expectedFields.size >>> 2)) yield;
-  const { expected, actual } = countedBytes(edits);
+  const { expected, actual } = countChangedBytes(edits);
   const isSameSize = expectedFields.dump.length === actualFields.dump.length;
   if (
     changes !== null &&
@@ -46,7 +46,7 @@ export function* alignByLayout(differences: LayoutDifferences): Work<Alignment |
   return {
     changes,
     edits,
-    patterns: recurring(patternsOf(edits)),
+    patterns: recurringPatterns(patternsOf(edits)),
     reordered: reorderingsIn(differences),
     swapped: [],
     equal_bytes: expectedFields.dump.length - expected,
@@ -92,9 +92,9 @@ export function* alignMisread(
   const shifts: { readonly until: number; readonly shift: number }[] = [];
   let [at, size] = [0, 0];
   for (const span of ignoredSpans) {
-    const [from, until] = rangeOf(actualFields, span.actual);
+    const [from, until] = byteRangeOf(actualFields, span.actual);
     const expectedBytes = expectedFields.written.subarray(
-      ...rangeOf(expectedFields, span.expected),
+      ...byteRangeOf(expectedFields, span.expected),
     );
     chunks.push(actualFields.written.subarray(at, from), expectedBytes);
     size += from - at + expectedBytes.length;
@@ -126,8 +126,8 @@ const KINDS = { different: "replaced", missing: "removed", added: "inserted" } a
 function editOf(differences: LayoutDifferences, difference: LayoutDifference): Edit {
   const { expected, actual } = differences;
   const isUnmatched = difference.what !== "different";
-  const [start, end] = rangeOf(expected, difference.expected, isUnmatched);
-  const [otherStart, otherEnd] = rangeOf(actual, difference.actual, isUnmatched);
+  const [start, end] = byteRangeOf(expected, difference.expected, isUnmatched);
+  const [otherStart, otherEnd] = byteRangeOf(actual, difference.actual, isUnmatched);
   return {
     root: {
       kind: KINDS[difference.what],
@@ -139,17 +139,17 @@ function editOf(differences: LayoutDifferences, difference: LayoutDifference): E
     },
     expected: expected.dump.subarray(start, end),
     actual: actual.dump.subarray(otherStart, otherEnd),
-    ...described(differences, difference),
+    ...describeDifference(differences, difference),
   };
 }
 
-function described(
+function describeDifference(
   { expected, actual }: LayoutDifferences,
   difference: LayoutDifference,
 ): Pick<Edit, "site" | "detail"> {
   const { what, ancestors } = difference;
   const [from] = difference.expected;
-  if (what === "added") return insertion(expected, actual, difference);
+  if (what === "added") return describeInsertion(expected, actual, difference);
   const site = siteOf(expected, ancestors, from);
   if (what === "different")
     return { site, detail: { what: "value-replaced", leaf: expected.leaf(from) } };
@@ -159,7 +159,7 @@ function described(
 }
 
 /** Locates an insertion relative to the next element of the same list, or else to its previous sibling. */
-function insertion(
+function describeInsertion(
   expected: ReadFields,
   actual: ReadFields,
   { ancestors, expected: [at], actual: [from, until], before }: LayoutDifference,

@@ -11,7 +11,11 @@ type Range = readonly [from: number, until: number];
  * The bytes of some fields. A bit field's first and last byte may belong to its neighbours too: if only one dump has the field
  * (`isUnmatched`), the first byte belongs to the field before it.
  */
-export function rangeOf(fields: ReadFields, [from, until]: FieldRange, isUnmatched = false): Range {
+export function byteRangeOf(
+  fields: ReadFields,
+  [from, until]: FieldRange,
+  isUnmatched = false,
+): Range {
   const start = fields.start(from) + (from === until || isUnmatched ? 7 : 0);
   return [start >>> 3, (fields.start(until) + 7) >>> 3];
 }
@@ -31,8 +35,8 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
   const between = new EqualParts(expected, actual, areAllStored ? changes : null);
   for (const span of spans) {
     const isUnmatched = span.expected[0] === span.expected[1] || span.actual[0] === span.actual[1];
-    const [from, until] = rangeOf(expected, span.expected, isUnmatched);
-    const [otherFrom, otherUntil] = rangeOf(actual, span.actual, isUnmatched);
+    const [from, until] = byteRangeOf(expected, span.expected, isUnmatched);
+    const [otherFrom, otherUntil] = byteRangeOf(actual, span.actual, isUnmatched);
     // Bit fields share bytes, so an earlier change may have covered some of these, in either dump.
     const isShared = from < between.at || otherFrom < between.other;
     const [start, other] = isShared ? [between.at, between.other] : [from, otherFrom];
@@ -95,7 +99,7 @@ class EqualParts {
 }
 
 /** The number of changed bytes in the edits, on each side. */
-export function countedBytes(edits: readonly Edit[]): { expected: number; actual: number } {
+export function countChangedBytes(edits: readonly Edit[]): { expected: number; actual: number } {
   let [expected, actual] = [0, 0];
   for (const edit of edits) {
     for (const change of changesBetween(edit.expected, edit.actual)) {

@@ -9,7 +9,7 @@ import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import type { Found } from "../difference.ts";
 import type { TreePosition } from "../walk/place.ts";
-import { partOf, type Step } from "./field_paths.ts";
+import { findChildField, type Step } from "./field_paths.ts";
 import {
   type LayoutDifference,
   LayoutDifferences,
@@ -26,7 +26,10 @@ export function* compareFields(expected: ReadFields, actual: ReadFields): Work<L
  * Finds the ignored elements whose removal makes the lists of two dumps agree. Only this pass gives the selection's rules to the
  * differ.
  */
-export function* findExcused(expected: ReadFields, actual: ReadFields): Work<LayoutDifference[]> {
+export function* findExcusedElements(
+  expected: ReadFields,
+  actual: ReadFields,
+): Work<LayoutDifference[]> {
   return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
 }
 
@@ -34,7 +37,7 @@ export function* findExcused(expected: ReadFields, actual: ReadFields): Work<Lay
  * Compares with elements paired by index, skipping the `excused` ones. It stops soon after the first difference, so the result is
  * only complete for matching dumps.
  */
-export function* compareInOrder(
+export function* compareByIndex(
   expected: ReadFields,
   actual: ReadFields,
   excused: readonly LayoutDifference[] = [],
@@ -122,7 +125,10 @@ class LayoutDiff {
       const [kind, otherKind] = [expected.kind(one[0]), actual.kind(other[0])];
       if (kind.origin === kind || otherKind.origin === otherKind) continue;
       // The rule may exclude only a list's first element, not the whole list.
-      if (at.one < 0 && (at !== place || hasCompared(expected, one) || hasCompared(actual, other)))
+      if (
+        at.one < 0 &&
+        (at !== place || hasComparedField(expected, one) || hasComparedField(actual, other))
+      )
         continue;
       found = at;
     }
@@ -255,7 +261,9 @@ class LayoutDiff {
     if (isUnmatched && (isNothing(found.expected, expected) || isNothing(found.actual, actual)))
       return;
     const isCompared =
-      !isUnmatched || hasCompared(found.expected, expected) || hasCompared(found.actual, actual);
+      !isUnmatched ||
+      hasComparedField(found.expected, expected) ||
+      hasComparedField(found.actual, actual);
     if (isCompared) found.first ??= difference;
     // Fields after a parse error are unknown, not missing.
     if (what === "missing" && found.actual.isUnread(actual[0])) return;
@@ -287,7 +295,7 @@ class LayoutDiff {
   private keyOf({ key, one, other }: TreePosition): string | null {
     const { expected, actual } = this.found;
     if (key === null || key === expected.kind(one).field?.key) return key;
-    const [i, j] = [partOf(expected, one, key), partOf(actual, other, key)];
+    const [i, j] = [findChildField(expected, one, key), findChildField(actual, other, key)];
     return i >= 0 && j >= 0 && haveSameBytes(expected, i, actual, j) ? key : null;
   }
 
@@ -307,7 +315,7 @@ function isInside(place: TreePosition, outer: TreePosition): boolean {
 }
 
 /** Whether any of these fields must be equal. */
-function hasCompared(fields: ReadFields, [from, until]: FieldRange): boolean {
+function hasComparedField(fields: ReadFields, [from, until]: FieldRange): boolean {
   return fields.firstCompared(from, until) < until;
 }
 
@@ -326,7 +334,7 @@ function uniqueKey(tree: LayoutTree, list: number): string | null {
   const seen = new Set<string>();
   // Only the first elements are named, so a sample is enough.
   for (let i = 0; i < Math.min(elements.length, LIMITS.waiting_elements); i++) {
-    const part = partOf(tree.fields, elements[i] as number, key);
+    const part = findChildField(tree.fields, elements[i] as number, key);
     if (part < 0 || seen.add(hex(tree.fields.bytes(part))).size === i) return null;
   }
   return key;

@@ -9,7 +9,7 @@ import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fiel
 import type { ElementNames, Reordering } from "../align/order_findings.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
 import { type ElementKey, keyOf, type OrderName, OrderTest } from "./causes/named_orders.ts";
-import { partOf, pathOf } from "./field_paths.ts";
+import { findChildField, pathOf } from "./field_paths.ts";
 import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
 
 /** The list at the first difference, if its elements are in another order. */
@@ -32,7 +32,7 @@ export interface ReorderedList {
 const TELLING_ELEMENTS = 4;
 
 /** Explains reordered lists. `cause` is set if their order explains all differences, `moved` if it explains the first. */
-export function* findOrders(
+export function* explainReorderings(
   differences: LayoutDifferences,
 ): Work<{ readonly cause: FilesCause | null; readonly moved: ReorderedList | null }> {
   const { expected, moved, total } = differences;
@@ -40,8 +40,8 @@ export function* findOrders(
   if (first === undefined) return { cause: null, moved: null };
   const field = fieldOf(expected, first);
   const isAll = total === 0 && moved.every((list) => fieldOf(expected, list) === field);
-  const sorted = isAll ? yield* sortingKey(expected, field, [0, expected.size], first.key) : null;
-  const cause = sorted && (yield* findOrder(differences, field, sorted));
+  const sorted = isAll ? yield* findSortKey(expected, field, [0, expected.size], first.key) : null;
+  const cause = sorted && (yield* findOrderCause(differences, field, sorted));
   const elements = expected.kinds.all.filter((kind) => kind.field === field);
   const isOnlyList =
     elements.reduce((sum, kind) => sum + expected.count(kind), 0) === sorted?.longest;
@@ -58,15 +58,15 @@ function* findReordered(
   if (first === undefined || first.before > 0) return null;
   const field = fieldOf(expected, first);
   const count = expected.neighbourCount(first.expected);
-  const { key, orders } = known ?? (yield* sortingKey(expected, field, first.expected, first.key));
+  const { key, orders } = known ?? (yield* findSortKey(expected, field, first.expected, first.key));
   const isSignificant = field.key !== null || count >= TELLING_ELEMENTS;
   const isSorted = isSignificant && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
   const path = pathOfList(expected, first);
-  const sortedBy = count < TELLING_ELEMENTS ? null : yield* wrongSorter(differences, first);
+  const sortedBy = count < TELLING_ELEMENTS ? null : yield* findWrongSortKey(differences, first);
   return { of: "elements", path, key, count, isSame: first.isSame, isSorted, sortedBy };
 }
 
-function* wrongSorter(
+function* findWrongSortKey(
   { expected, actual, stored }: LayoutDifferences,
   list: MovedList,
 ): Work<string | null> {
@@ -94,7 +94,7 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
   let [direction, last] = [0, null as ElementKey | null];
   for (let at = from; at < until; at = fields.next(at)) {
     if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
-    const part = partOf(fields, at, id);
+    const part = findChildField(fields, at, id);
     const value = part < 0 ? null : keyOf(fields.value(part));
     if (value === null) return 0;
     const step = last === null || value === last ? 0 : value > last ? 1 : -1;
@@ -106,14 +106,15 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
 }
 
 /** The order of one kind of list as the cause of all differences. */
-function* findOrder(
+function* findOrderCause(
   { actual: actualFields }: LayoutDifferences,
   field: LayoutField,
   { key, orders, longest }: SortedBy,
 ): Work<FilesCause> {
   const isSignificant = field.key !== null || longest >= TELLING_ELEMENTS;
   const [order = null] = isSignificant ? orders : [];
-  const found = order && (yield* ordersBy(actualFields, field, [0, actualFields.size], key)).orders;
+  const found =
+    order && (yield* detectSortOrders(actualFields, field, [0, actualFields.size], key)).orders;
   const actual = found?.find((one) => !orders.includes(one)) ?? null;
   return { kind: "element-order", fields: [field.id], key, expected: order, actual };
 }
@@ -125,18 +126,18 @@ interface SortedBy {
 }
 
 /** The key that sorts the elements of lists; else the first that tells them apart. */
-function* sortingKey(
+function* findSortKey(
   fields: ReadFields,
   list: LayoutField,
   span: FieldRange,
   given: string | null,
 ): Work<SortedBy> {
   const { type } = fields.kind(firstElement(fields, list, span));
-  const keys = given !== null ? [given] : list.key !== null ? [list.key] : keysOf(type);
-  if (keys.length === 0) return yield* ordersBy(fields, list, span, null);
+  const keys = given !== null ? [given] : list.key !== null ? [list.key] : candidateKeys(type);
+  if (keys.length === 0) return yield* detectSortOrders(fields, list, span, null);
   let other: SortedBy | null = null;
   for (const key of keys) {
-    const found = yield* ordersBy(fields, list, span, key);
+    const found = yield* detectSortOrders(fields, list, span, key);
     if (found.orders.length > 0) return found;
     if (found.isUnique) other ??= found;
   }
@@ -147,7 +148,7 @@ function* sortingKey(
 const MAX_KEYS = 4;
 
 /** Fields that may identify an element. */
-function keysOf(type: FieldKind["type"]): string[] {
+function candidateKeys(type: FieldKind["type"]): string[] {
   if (!("fields" in type)) return [];
   return type.fields
     .filter(({ type: one, repeat }) => repeat === null && /^(integer|float|text)$/.test(one.kind))
@@ -162,7 +163,7 @@ function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange)
 }
 
 /** How `key` sorts the elements of all lists of a kind, or how they are sorted by their own values. */
-function* ordersBy(
+function* detectSortOrders(
   fields: ReadFields,
   list: LayoutField,
   [from, until]: FieldRange,
@@ -175,7 +176,7 @@ function* ordersBy(
   for (let at = from; at < until; at++) {
     if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
     if (fields.kind(at).field !== list) continue;
-    const part = key === null ? at : partOf(fields, at, key);
+    const part = key === null ? at : findChildField(fields, at, key);
     const value = part < 0 ? null : keyOf(fields.value(part));
     if (value === null) return { key, orders: [], longest, isUnique: false };
     index = at === next ? index + 1 : fields.index(at);
@@ -218,8 +219,8 @@ export function reorderingsIn({ expected, moved }: LayoutDifferences): Reorderin
 
 /** The first field with a different value in each element. */
 function namesOf(fields: ReadFields, elements: readonly number[]): ElementNames | null {
-  for (const key of keysOf(fields.kind(elements[0] as number).type)) {
-    const parts = elements.map((element) => partOf(fields, element, key));
+  for (const key of candidateKeys(fields.kind(elements[0] as number).type)) {
+    const parts = elements.map((element) => findChildField(fields, element, key));
     if (parts.includes(-1)) continue;
     const values = parts.map((part) => fields.bytes(part));
     if (new Set(values.map(hex)).size < values.length) continue;

@@ -5,12 +5,12 @@ import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { readDumpInSlices } from "../../formats/kaitai/read_dump.ts";
 import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
-import { isCertainElement } from "../../formats/path.ts";
+import { isSpecificElement } from "../../formats/path.ts";
 import type { Span } from "../../formats/tree.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
-import { equalStretches } from "./equal_stretches.ts";
-import { type FirstDifference, firstWrong } from "./first_wrong_field.ts";
-import { compareFields, compareInOrder, findExcused } from "./layout_diff.ts";
+import { findEqualRanges } from "./equal_stretches.ts";
+import { type FirstDifference, findFirstDifference } from "./first_wrong_field.ts";
+import { compareByIndex, compareFields, findExcusedElements } from "./layout_diff.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
 import { needsAllFields } from "./written_otherwise.ts";
 
@@ -26,14 +26,18 @@ interface ReadBoth {
  * Reads and compares two dumps. First it skips the elements in equal blocks of `blockBytes`. If the findings may depend on those, it
  * reads everything.
  */
-export function* readBoth(kinds: FieldKinds, files: TwoFiles, blockBytes: number): Work<ReadBoth> {
+export function* readAndCompare(
+  kinds: FieldKinds,
+  files: TwoFiles,
+  blockBytes: number,
+): Work<ReadBoth> {
   // A server's step limit covers one parse, so it can't risk a second.
   const isServed = kinds.layout.max_steps !== undefined;
   // The element that --only names must be found.
-  const isChosen = kinds.selection.only.some(({ path }) => path?.some(isCertainElement));
+  const isChosen = kinds.selection.only.some(({ path }) => path?.some(isSpecificElement));
   const none: [Span[], Span[]] = [[], []];
   for (
-    let equal = isServed || isChosen ? none : equalStretches(files, blockBytes);
+    let equal = isServed || isChosen ? none : findEqualRanges(files, blockBytes);
     ;
     equal = none
   ) {
@@ -43,21 +47,26 @@ export function* readBoth(kinds: FieldKinds, files: TwoFiles, blockBytes: number
     const same = { ranges: equal[1], runs: expected.skipped.map(({ run }) => run) };
     const actual = (yield* readDumpInSlices(kinds, files[1], same)).withoutLeftovers();
     const isWhole = expected.skipped.length === 0;
-    const isFit = fitsAlike(expected, actual);
+    const isFit = layoutFitsBoth(expected, actual);
     if (isWhole || (isFit && expected.skipped.length === actual.skipped.length)) {
-      let inOrder = yield* compareInOrder(expected, actual);
-      let difference = firstWrong(inOrder);
+      let inOrder = yield* compareByIndex(expected, actual);
+      let difference = findFirstDifference(inOrder);
       const paired = difference && (yield* compareFields(expected, actual));
       if (isFit && paired !== null && kinds.selection.root.namesElements) {
-        inOrder = yield* compareInOrder(expected, actual, yield* findExcused(expected, actual));
+        inOrder = yield* compareByIndex(
+          expected,
+          actual,
+          yield* findExcusedElements(expected, actual),
+        );
         // A mismatch is reported by the likeliest pairing, so its first difference must be too.
-        if (firstWrong(inOrder)) inOrder = yield* compareInOrder(expected, actual, paired.excused);
-        difference = firstWrong(inOrder);
+        if (findFirstDifference(inOrder))
+          inOrder = yield* compareByIndex(expected, actual, paired.excused);
+        difference = findFirstDifference(inOrder);
       }
       const differences = (difference && paired) ?? inOrder;
       const isEnough =
         isWhole ||
-        (isInStep(inOrder, difference) &&
+        (areSkippedRunsAligned(inOrder, difference) &&
           !differences.hasSkipped &&
           !(yield* needsAllFields(differences)));
       if (isEnough) return { difference, differences, isFit };
@@ -67,7 +76,7 @@ export function* readBoth(kinds: FieldKinds, files: TwoFiles, blockBytes: number
 }
 
 /** Whether the elements that were skipped before the first difference have the same places in both dumps, and don't include it. */
-function isInStep(
+function areSkippedRunsAligned(
   { expected, actual, first }: LayoutDifferences,
   named: FirstDifference | null,
 ): boolean {
@@ -80,7 +89,7 @@ function isInStep(
 }
 
 /** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
-function fitsAlike(expected: ReadFields, actual: ReadFields): boolean {
+function layoutFitsBoth(expected: ReadFields, actual: ReadFields): boolean {
   // Two unreadable parts of the same size hide no inserted or lost bytes.
   const areCut = expected.parseError !== null && actual.parseError !== null;
   if (areCut)
@@ -99,6 +108,6 @@ export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8
   const read = (dump: Uint8Array) => finished(ReadFields.of(kinds, dump)).withoutLeftovers();
   const [expected, actual] = [read(one), read(other)];
   return (
-    finished(compareInOrder(expected, actual)).first === null && haveSameUnread(expected, actual)
+    finished(compareByIndex(expected, actual)).first === null && haveSameUnread(expected, actual)
   );
 }

@@ -1,8 +1,8 @@
-import { followingFields } from "../../formats/kaitai/layout/following_fields.ts";
+import { derivedFieldTest } from "../../formats/kaitai/layout/following_fields.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Path } from "../../formats/path.ts";
 import type { Difference, Side } from "../difference.ts";
-import { listedValues } from "../stream/block_parts.ts";
+import { excerptValues } from "../stream/block_parts.ts";
 import { keyStep } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 
@@ -20,7 +20,7 @@ const REPORTED_CHARACTERS = 256;
 /** Lists the first `max` differences: sizes, counts, offsets and checksums after all others. */
 export function reportedFields(found: LayoutDifferences, max: number): ReportedFields {
   const { expected, stored, total, moved } = found;
-  const isFollowing = followingFields(expected.kinds.layout);
+  const isFollowing = derivedFieldTest(expected.kinds.layout);
   const follows = (one: LayoutDifference) =>
     one.what === "different" && isFollowing(expected.kind(one.expected[0]));
   const [results, causes] = [stored.filter(follows), stored.filter((one) => !follows(one))];
@@ -47,7 +47,7 @@ function differenceOf(
     sideOf(expectedFields, ranges.expected),
     sideOf(actualFields, ranges.actual),
   ];
-  const texts = listedValues(expected?.text ?? null, actual?.text ?? null, REPORTED_CHARACTERS);
+  const texts = excerptValues(expected?.text ?? null, actual?.text ?? null, REPORTED_CHARACTERS);
   return {
     what: what === "different" ? "changed" : what,
     path: [

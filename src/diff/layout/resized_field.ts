@@ -15,7 +15,11 @@ export interface ResizedField {
 const TELLING_BYTES = 4;
 
 /** Explains a dump that the layout doesn't fit by the size of its first wrong field; null unless all later bytes match. */
-export function resizedField({ expected, actual, first }: LayoutDifferences): ResizedField | null {
+export function findResizedField({
+  expected,
+  actual,
+  first,
+}: LayoutDifferences): ResizedField | null {
   const shift = actual.dump.length - expected.dump.length;
   if (first?.what !== "different" || shift === 0 || expected.parseError !== null) return null;
   const [at] = first.expected;

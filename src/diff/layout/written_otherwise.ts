@@ -3,19 +3,19 @@ import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import {
   type CountedLengths,
-  findCharacters,
+  findCharacterCountCause,
   mayBeMiscounted,
   readByCharacters,
 } from "./causes/counted_characters.ts";
-import { countedTypes } from "./causes/counted_types.ts";
+import { countTypes } from "./causes/counted_types.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
-import { otherWidths } from "./causes/guess_numbers.ts";
-import { type OtherWidths, readByWidths } from "./causes/other_widths.ts";
-import { findByteOrder, findWriting } from "./causes/other_writing.ts";
+import { candidateWidths } from "./causes/guess_numbers.ts";
+import { findWidthCorrections, type OtherWidths } from "./causes/other_widths.ts";
+import { findByteOrder, findEncodingMistake } from "./causes/other_writing.ts";
 import { type KeyedDifferences, keyedDifferences } from "./keyed_differences.ts";
 import { compareFields } from "./layout_diff.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
-import { findOrders, type ReorderedList } from "./layout_orders.ts";
+import { explainReorderings, type ReorderedList } from "./layout_orders.ts";
 
 export interface WrittenOtherwise {
   /** A single mistake that explains all compared bytes of the actual file. */
@@ -49,8 +49,8 @@ function* findWidths({
   fields,
 }: LayoutDifferences): Work<DifferentWidths | null> {
   let best: DifferentWidths | null = null;
-  for (const found of yield* readByWidths(expected, actual)) {
-    if (!isOfAll(found, actual.dump.length)) continue;
+  for (const found of yield* findWidthCorrections(expected, actual)) {
+    if (!appliesToAllNumbers(found, actual.dump.length)) continue;
     const differences = yield* compareFields(expected, found.corrected);
     const { total, stored, moved } = differences;
     const areValues = total === stored.length && stored.every(({ what }) => what === "different");
@@ -66,7 +66,10 @@ function* findWidths({
 }
 
 /** Whether all numbers of that path and type have the other width. The cases of a switch may share a path, and only one may have it. */
-function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: number): boolean {
+function appliesToAllNumbers(
+  { fields, expected, actual, corrected }: OtherWidths,
+  size: number,
+): boolean {
   const count = corrected.kinds.all
     .filter(({ path, leaf }) => leaf?.label === expected && fields.includes(path))
     .reduce((sum, kind) => sum + corrected.count(kind), 0);
@@ -78,7 +81,7 @@ function isOfAll({ fields, expected, actual, corrected }: OtherWidths, size: num
  * Whether a padded struct is inside a structure with a declared size. The guess leaves that size as it is, but a program would
  * change it.
  */
-function isPaddingInPart({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
+function isPaddingInSubstream({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
   const isInSubstream = (at: FieldKind | null): boolean =>
     at !== null &&
     ((at.field?.type.kind === "own" && at.field.type.extent !== null) || isInSubstream(at.outer));
@@ -99,7 +102,7 @@ export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
     mayBeMiscounted(differences) ||
     (more === 0
       ? (yield* findByteOrder(expected, actual.dump)) !== null
-      : otherWidths(countedTypes(expected), more).length > 0)
+      : candidateWidths(countTypes(expected), more).length > 0)
   );
 }
 
@@ -117,11 +120,11 @@ export function* explainFiles(
   const cause =
     expectedFields.dump.length === actualFields.dump.length
       ? mayBeCounted
-        ? yield* findCharacters(expectedFields, actual)
+        ? yield* findCharacterCountCause(expectedFields, actual)
         : null
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
-        yield* findWriting(expectedFields, actualFields.written);
-  if (cause !== null && !isPaddingInPart(cause, expectedFields)) return { ...NOTHING, cause };
+        yield* findEncodingMistake(expectedFields, actualFields.written);
+  if (cause !== null && !isPaddingInSubstream(cause, expectedFields)) return { ...NOTHING, cause };
   const widths = yield* findWidths(differences);
   if (widths !== null) return { ...NOTHING, widths };
   // A NUL-terminated text can hide a wrong length prefix, so even a file that parses may have miscounted lengths.
@@ -136,7 +139,7 @@ export function* explainFiles(
   if (!isFit) return NOTHING;
   return {
     ...NOTHING,
-    ...(yield* findOrders(differences)),
+    ...(yield* explainReorderings(differences)),
     keyed: keyedDifferences(differences),
   };
 }

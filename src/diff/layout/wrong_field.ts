@@ -7,9 +7,9 @@ import {
   areBlocks,
   type DifferingRun,
   differingRuns,
-  listedValues,
+  excerptValues,
+  formatRun,
   pathOfRun,
-  shownRun,
 } from "../stream/block_parts.ts";
 import { contextRows, type Divergence, END_OF_DUMP } from "../stream/comparator.ts";
 import { leftoverHint } from "./causes/leftover_hint.ts";
@@ -35,7 +35,7 @@ const SHOWN_BYTES = 16;
 type Described = { readonly first: Divergence; readonly wrong: WrongField | null };
 
 /** Describes the first difference of two dumps. The field is null where none has a name. */
-export function wrongField(
+export function describeWrongField(
   {
     expected: expectedFields,
     actual: actualFields,
@@ -88,7 +88,7 @@ export function wrongField(
   const culprit = (isPair ? leftoverHint(leaf, expected, actual) : null) ?? leaf.culprit;
   const about = { kind: leaf.kind, doc: leaf.doc, culprit };
   const [run] = areBlocks(leaf, expected, actual) ? differingRuns(expected, actual) : [];
-  if (run !== undefined) return blockOf(place, run, [expected, actual], about);
+  if (run !== undefined) return describeWrongBlock(place, run, [expected, actual], about);
   const first = { ...place, expected, actual };
   const [expectedValue, actualValue] = [one.value(), other.value()];
   // Only bytes that are no part of the value differ, such as those after a terminator.
@@ -96,8 +96,8 @@ export function wrongField(
   // Show an unexpected field in hex if it can't be decoded.
   const shown = one.leaf === null ? (actualValue ?? hex(actual)) : actualValue;
   const listed = isHidden
-    ? listedValues(hex(expected), hex(actual))
-    : listedValues(expectedValue, shown);
+    ? excerptValues(hex(expected), hex(actual))
+    : excerptValues(expectedValue, shown);
   const type = isHidden ? "hex" : (leaf.label ?? leaf.type);
   return {
     first,
@@ -106,7 +106,7 @@ export function wrongField(
 }
 
 /** The part of a block of bytes that differs first. */
-function blockOf(
+function describeWrongBlock(
   place: Omit<Divergence, "leaf" | "expected" | "actual"> & { readonly leaf: Leaf },
   run: DifferingRun,
   blocks: readonly [Uint8Array, Uint8Array],
@@ -124,7 +124,7 @@ function blockOf(
     expected,
     actual,
   };
-  const values = { expected: shownRun(leaf, expected), actual: shownRun(leaf, actual) };
+  const values = { expected: formatRun(leaf, expected), actual: formatRun(leaf, actual) };
   return { first, wrong: { ...about, type: "hex", ...values } };
 }
 

@@ -1,7 +1,7 @@
 import type { Work } from "../../base/work.ts";
 import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { shownFound } from "../../formats/kaitai/naming/shown_field.ts";
+import { formatParsedField } from "../../formats/kaitai/naming/shown_field.ts";
 import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
@@ -14,13 +14,13 @@ interface WrongInstance {
 }
 
 /** Names a difference in bytes that only a Kaitai instance describes; null if no instance covers them. */
-export function* wrongInstance(
+export function* findWrongInstance(
   layout: LayoutFile,
   [expected, actual]: TwoFiles,
   first: Divergence,
 ): Work<WrongInstance | null> {
   const { offset } = first;
-  const inExpected = yield* placedField(
+  const inExpected = yield* findInstanceField(
     layout,
     expected,
     ({ start, end }) => start <= offset && offset < end,
@@ -29,7 +29,7 @@ export function* wrongInstance(
   const path = inExpected.path();
   const isSame = ({ field, index }: FoundField) =>
     field === inExpected.field && index === inExpected.index;
-  const inActual = yield* placedField(
+  const inActual = yield* findInstanceField(
     layout,
     actual,
     (found) => isSame(found) && found.path() === path,
@@ -47,14 +47,14 @@ export function* wrongInstance(
     },
     wrong: {
       ...{ kind: path.replace(/\[\d+\]/g, "[]"), type: inExpected.type.label, doc, culprit },
-      expected: shownFound(inExpected),
-      actual: inActual === null ? null : shownFound(inActual),
+      expected: formatParsedField(inExpected),
+      actual: inActual === null ? null : formatParsedField(inActual),
     },
   };
 }
 
 /** The first field that satisfies `isWanted` in a Kaitai instance with a `pos`; null if there is none. */
-export function* placedField(
+export function* findInstanceField(
   layout: LayoutFile,
   dump: Uint8Array,
   isWanted: (found: FoundField) => boolean,

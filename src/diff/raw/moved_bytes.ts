@@ -16,7 +16,7 @@ const MIN_MATCHED_PERCENT = 75;
 const HASHES = 1 << 16;
 
 /** Checks whether two files of equal size have the same segments in another order, between their common prefix and suffix. */
-export function movedBytes(
+export function findMovedBytes(
   expected: Uint8Array,
   actual: Uint8Array,
   { prefix, suffix }: { readonly prefix: number; readonly suffix: number },
@@ -26,14 +26,14 @@ export function movedBytes(
   const [expectedBytes, actualBytes] = [expected, actual].map((file) =>
     file.subarray(prefix, end),
   ) as [Uint8Array, Uint8Array];
-  if (!haveSameBytes(expectedBytes, actualBytes)) return null;
+  if (!haveSameHistogram(expectedBytes, actualBytes)) return null;
   const { bytes, isMoved } = matchSegments(expectedBytes, actualBytes);
   const isExplained = 100 * bytes >= MIN_MATCHED_PERCENT * expectedBytes.length;
   return isMoved && isExplained ? { of: "bytes", from: prefix, until: end - 1 } : null;
 }
 
 /** Whether every byte value is equally frequent in both. */
-function haveSameBytes(expected: Uint8Array, actual: Uint8Array): boolean {
+function haveSameHistogram(expected: Uint8Array, actual: Uint8Array): boolean {
   const counts = new Int32Array(256);
   for (let i = 0; i < expected.length; i++) {
     (counts[expected[i] as number] as number)++;

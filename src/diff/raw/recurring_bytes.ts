@@ -16,7 +16,7 @@ const FEWEST_REPEATS = 3;
 const SAMPLED = 200;
 
 /** Checks whether two files of equal size differ only at a fixed stride, as when one field of fixed-size records is wrong. */
-export function recurringBytes(
+export function findRecurringBytes(
   expected: Uint8Array,
   actual: Uint8Array,
   { prefix, suffix }: { readonly prefix: number; readonly suffix: number },

@@ -36,7 +36,7 @@ export function pathOfRun(leaf: Leaf, path: string, start: number, { from }: Dif
 }
 
 /** `0x00`, or several bytes as `00 01`. */
-export function shownRun(leaf: Leaf, bytes: Uint8Array): string {
+export function formatRun(leaf: Leaf, bytes: Uint8Array): string {
   if (isUnnamed(leaf.kind)) return hex(bytes);
   return (bytes.length === 1 ? "0x" : "") + (hex(bytes).match(/../g) ?? []).join(" ");
 }
@@ -45,7 +45,7 @@ export function shownRun(leaf: Leaf, bytes: Uint8Array): string {
 const LISTED_BEFORE = 64;
 
 /** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
-export function listedValues(
+export function excerptValues(
   expected: string | null,
   actual: string | null,
   max: number = LIMITS.listed_value,
@@ -59,13 +59,13 @@ export function listedValues(
   const until = from + max;
   const part = (value: string | null) => {
     if (value === null || (from === 0 && value.length <= until)) return value;
-    const excerpt = value.slice(wholeAt(value, from), wholeAt(value, until));
+    const excerpt = value.slice(codePointStart(value, from), codePointStart(value, until));
     return `${from > 0 ? "..." : ""}${excerpt}${value.length > until ? "..." : ""}`;
   };
   return { expected_value: part(expected), actual_value: part(actual) };
 }
 
 /** Moves `at` back by one if it would split a surrogate pair. */
-function wholeAt(text: string, at: number): number {
+function codePointStart(text: string, at: number): number {
   return (text.codePointAt(at - 1) ?? 0) > 0xffff ? at - 1 : at;
 }

@@ -2,7 +2,7 @@ import { hexOffset } from "../../base/hex.ts";
 import { type FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
 import { isUnnamed, rowEnd } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
-import { shownRun, WHOLE_BYTES } from "./block_parts.ts";
+import { formatRun, WHOLE_BYTES } from "./block_parts.ts";
 
 interface KnownBytes {
   /** Whether the byte at an offset of the dump differs. */
@@ -48,7 +48,7 @@ function partOf(whole: Leaf, count: number): Leaf {
     repeats: [...repeats, kind],
     label: "hex",
     whole,
-    shown: (bytes) => shownRun(whole, bytes),
+    shown: (bytes) => formatRun(whole, bytes),
   };
 }
 

@@ -10,7 +10,7 @@ export interface Gap {
 const MAX_STEPS = 8;
 
 /** The gap without the items that are equal at its beginning and at its end. */
-export function trimmed(expected: Int32Array, actual: Int32Array, gap: Gap): Gap {
+export function trimEqualEnds(expected: Int32Array, actual: Int32Array, gap: Gap): Gap {
   let { from, until, start, end } = gap;
   while (from < until && start < end && expected[from] === actual[start]) {
     from++;
@@ -44,7 +44,7 @@ export function searchEdits(
   for (let edits = 0; edits <= max; edits++) {
     trail.push(reach.slice(middle - edits - 1, middle + edits + 2));
     for (let diagonal = -edits; diagonal <= edits; diagonal += 2) {
-      const first = nextOn(reach, middle, diagonal, edits);
+      const first = nextOnDiagonal(reach, middle, diagonal, edits);
       let i = first;
       while (
         i < size &&
@@ -70,7 +70,12 @@ export function searchEdits(
 }
 
 /** How far one more edit gets on a diagonal: by an insertion, or by a removal. */
-function nextOn(reach: Int32Array, middle: number, diagonal: number, edits: number): number {
+function nextOnDiagonal(
+  reach: Int32Array,
+  middle: number,
+  diagonal: number,
+  edits: number,
+): number {
   if (edits === 0) return 0;
   const [below, above] = [reach[middle + diagonal - 1], reach[middle + diagonal + 1]];
   return isInsertion(reach, middle, diagonal, edits) ? (above as number) : (below as number) + 1;
@@ -93,7 +98,7 @@ function gapsOf(trail: readonly Int32Array[], size: number, otherSize: number): 
     const reach = trail[edits] as Int32Array;
     const diagonal = i - j;
     const middle = edits + 1;
-    const first = nextOn(reach, middle, diagonal, edits);
+    const first = nextOnDiagonal(reach, middle, diagonal, edits);
     const isInserted = isInsertion(reach, middle, diagonal, edits);
     // Where the edit ends, and where it begins.
     const [until, end] = [first, first - diagonal];

@@ -1,4 +1,4 @@
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import type { Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
@@ -45,12 +45,12 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
   if (![start, otherStart, end, otherEnd].every(Number.isInteger)) return lists;
   const max = Math.min(end - start, otherEnd - otherStart);
   const prefix = bytes.after(start, otherStart, max);
-  let first = firstOf(shorter, (i) => {
+  let first = binarySearch(shorter, (i) => {
     const size = endOf(expected, i) - start;
     return size > prefix || size !== endOf(actual, i) - otherStart;
   });
   const suffix = bytes.before(end, otherEnd, max);
-  let last = firstOf(isByIndex && expected.size !== actual.size ? 0 : shorter - first, (i) => {
+  let last = binarySearch(isByIndex && expected.size !== actual.size ? 0 : shorter - first, (i) => {
     const size = end - startOf(expected, expected.size - 1 - i);
     return size > suffix || size !== otherEnd - startOf(actual, actual.size - 1 - i);
   });

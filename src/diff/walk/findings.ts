@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { EQUAL_BYTES_SHOWN, excerpts } from "../../base/text/excerpt.ts";
-import { kindOf, type Path, pathText } from "../../formats/path.ts";
+import { type Path, pathText, wildcardPath } from "../../formats/path.ts";
 import type { Rule } from "../../formats/selection.ts";
 import type { Distance } from "../../formats/tolerance.ts";
 import { NONE, type Span, type Tree } from "../../formats/tree.ts";
@@ -11,10 +11,10 @@ import {
   type FloatSummary,
   type Found,
   type Ignored,
+  mapPaths,
   type Order,
   type Side,
   type What,
-  withPaths,
 } from "../difference.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import { pathOf, type TreePosition } from "./place.ts";
@@ -101,7 +101,7 @@ export class Findings {
   /** Adds the diff of two packed files, which begin at `offsets`. */
   include(given: Diff, place: TreePosition, offsets: Difference["offsets"]): void {
     const above = pathOf(place);
-    const inner = withPaths(given, (path) => [...above, ...path]);
+    const inner = mapPaths(given, (path) => [...above, ...path]);
     this.total += inner.total;
     this.wrong += inner.wrong;
     this.orderOrFormCount += inner.orderOrFormCount;
@@ -129,7 +129,7 @@ export class Findings {
     const known = this.ignored.get(key);
     if (known !== undefined) {
       if (++known.count === 2 && rule === null)
-        known.name = pathText(kindOf(pathOf(finding.place)));
+        known.name = pathText(wildcardPath(pathOf(finding.place)));
     } else if (this.ignored.size < LIMITS.listed_ignored) {
       const name =
         typeof rule === "string" ? rule : (rule?.text ?? pathText(pathOf(finding.place)));

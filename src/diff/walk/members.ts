@@ -2,9 +2,9 @@ import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { type Scope, WHOLE } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
-import { Hash, reasonToDiffer } from "./node_hashes.ts";
+import { Hash, ignoreReason } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
-import { occurrences } from "./pairing.ts";
+import { pairEqualItems } from "./pairing.ts";
 
 /** Up to this many names, a linear search is quicker than a hash table. */
 const FEW = 32;
@@ -53,7 +53,7 @@ export class Members {
   *withoutIgnored(partners: Int32Array, around: Scope, counter: YieldCounter): Work<Int32Array> {
     const counted = partners.slice();
     for (let i = 0; i < counted.length; i++) {
-      if (reasonToDiffer(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)
+      if (ignoreReason(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)
         counted[i] = -1;
       if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
     }
@@ -88,7 +88,7 @@ export class Members {
     const actual = yield* others.numberNames(from, numbering, counter);
     numbering.release();
     const gap = { from, until: size, start: from, end: otherSize };
-    const same = occurrences(expected, actual, gap, numbering.size);
+    const same = pairEqualItems(expected, actual, gap, numbering.size);
     for (let i = from; i < size; i++) {
       const j = same[i - from] as number;
       if (j >= 0 && this.name(i) === others.name(j)) partners[i] = j;

@@ -36,14 +36,14 @@ export class Hash implements ValueSink {
 
   add(unit: number): void {
     this.high = Math.imul(this.high ^ unit, 0x01000193);
-    this.low = Math.imul(turned(this.low) ^ unit, 0xc2b2ae35);
+    this.low = Math.imul(rotateLeft(this.low) ^ unit, 0xc2b2ae35);
   }
 
   addBytes(bytes: Uint8Array, start: number, end: number): void {
     let { high, low } = this;
     for (let at = start; at < end; at++) {
       high = Math.imul(high ^ (bytes[at] as number), 0x01000193);
-      low = Math.imul(turned(low) ^ (bytes[at] as number), 0xc2b2ae35);
+      low = Math.imul(rotateLeft(low) ^ (bytes[at] as number), 0xc2b2ae35);
     }
     this.high = high;
     this.low = low;
@@ -62,8 +62,8 @@ export class Hash implements ValueSink {
   }
 
   private finish(): void {
-    this.high = spread(this.high);
-    this.low = spread(this.low);
+    this.high = avalanche(this.high);
+    this.low = avalanche(this.low);
   }
 }
 
@@ -155,7 +155,7 @@ export class NodeHashes {
     const about = tree.about?.(node);
     // A float within the tolerance of zero may be absent.
     if (this.hasTolerance && about?.isImplicit && tree.shape(node) === "value") return true;
-    return reasonToDiffer(tree, node, scope) !== null || about?.isDefault === true;
+    return ignoreReason(tree, node, scope) !== null || about?.isDefault === true;
   }
 
   /** Pushes a record or list on the stack and returns true. For a value or a cached node, sets the hash and returns false. */
@@ -195,7 +195,7 @@ export class NodeHashes {
     const { node, scope } = top;
     const { tree, open } = this;
     open.pop();
-    this.setHash(spread(top.high + 2), spread(top.low));
+    this.setHash(avalanche(top.high + 2), avalanche(top.low));
     // If all elements may be absent, so may their list.
     if (top.optional > 0 && top.optional === top.parts.length) return;
     if (!this.isFiltered()) {
@@ -215,15 +215,15 @@ export class NodeHashes {
   /** Adds the last hash to that of its record or list. */
   private addPart(whole: Open): void {
     if (!whole.isRecord) {
-      whole.high = Math.imul(turned(whole.high) ^ this.high, 0x85ebca6b);
-      whole.low = Math.imul(turned(whole.low) ^ this.low, 0xc2b2ae35);
+      whole.high = Math.imul(rotateLeft(whole.high) ^ this.high, 0x85ebca6b);
+      whole.low = Math.imul(rotateLeft(whole.low) ^ this.low, 0xc2b2ae35);
       return;
     }
     const { hash } = this;
     hash.hashText(whole.name);
     // A sum doesn't depend on the order.
-    whole.high = (whole.high + spread(turned(hash.high) ^ this.high)) | 0;
-    whole.low = (whole.low + spread(turned(hash.low) ^ this.low)) | 0;
+    whole.high = (whole.high + avalanche(rotateLeft(hash.high) ^ this.high)) | 0;
+    whole.low = (whole.low + avalanche(rotateLeft(hash.low) ^ this.low)) | 0;
   }
 
   private setHash(high: number, low: number): void {
@@ -233,7 +233,7 @@ export class NodeHashes {
 }
 
 /** Why a node may differ: "--ignore", "--only", or a reason from its tree. null if any part of it is compared. */
-export function reasonToDiffer(tree: Tree, node: number, { leftOutBy }: Scope): string | null {
+export function ignoreReason(tree: Tree, node: number, { leftOutBy }: Scope): string | null {
   const about = tree.about?.(node);
   if (about?.mayDiffer !== undefined) return about.mayDiffer;
   if (leftOutBy === null) return null;
@@ -241,12 +241,12 @@ export function reasonToDiffer(tree: Tree, node: number, { leftOutBy }: Scope): 
   return about?.isAlwaysCompared ? null : "--only";
 }
 
-function turned(value: number): number {
+function rotateLeft(value: number): number {
   return (value << 5) | (value >>> 27);
 }
 
 /** Makes each bit depend on all others, so that added hashes don't cancel out. */
-function spread(value: number): number {
+function avalanche(value: number): number {
   let mixed = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
   return mixed ^ (mixed >>> 16);

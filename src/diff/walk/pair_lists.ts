@@ -3,9 +3,9 @@ import type { Work, YieldCounter } from "../../base/work.ts";
 import { memberOf, type Scope, WHOLE } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
-import { Hash, type IsCounted, reasonToDiffer } from "./node_hashes.ts";
+import { Hash, type IsCounted, ignoreReason } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
-import { isRising, type Pairing, pairItems } from "./pairing.ts";
+import { isIncreasing, type Pairing, pairItems } from "./pairing.ts";
 
 /** Indexes count from the first of the {@link Elements}. */
 export interface ListPairing extends Pairing {
@@ -26,10 +26,7 @@ const MAX_KEYS = 4;
 /** This many elements are sampled to see which members ever agree, and which tell elements apart. */
 const SAMPLE = 1000;
 
-export function pairedByIndex(
-  [expected, actual]: TwoLists,
-  key: string | null = null,
-): ListPairing {
+export function pairByIndex([expected, actual]: TwoLists, key: string | null = null): ListPairing {
   const partners = new Int32Array(expected.size);
   for (let i = 0; i < expected.size; i++) partners[i] = i < actual.size ? i : -1;
   return { partners, isMoved: false, isGivenUp: false, key };
@@ -106,16 +103,16 @@ export class ListPairer {
       // Elements whose declared keys differ are never paired.
       const partners = partnersOf(given);
       releaseLarge(...given.numbers);
-      return { partners, isMoved: !isRising(partners), isGivenUp: false, key: declared };
+      return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key: declared };
     }
     const isOneChange = expected.size === actual.size && expected.size - expected.spare <= 1;
-    if (isOneChange || expected.size === 0 || actual.size === 0) return pairedByIndex(lists);
+    if (isOneChange || expected.size === 0 || actual.size === 0) return pairByIndex(lists);
     const areRecords = lists.every((list) => list.tree.shape(elementAt(list, 0)) === "record");
     for (const name of areRecords && declared === undefined ? this.candidateKeys() : []) {
       const part = memberOf(expected.tree, elementAt(expected, 0), name);
       const isCompared =
-        reasonToDiffer(expected.tree, part, scopeAt(expected, 0, this.scope).member(name)) === null;
-      if (isCompared && (yield* this.isKeyInPlace(name))) return pairedByIndex(lists);
+        ignoreReason(expected.tree, part, scopeAt(expected, 0, this.scope).member(name)) === null;
+      if (isCompared && (yield* this.isKeyInPlace(name))) return pairByIndex(lists);
       const keys = yield* this.keysOf(name);
       if (keys === null) continue;
       if (yield* this.isBetterThanByIndex(keys, isCompared))
@@ -211,7 +208,7 @@ export class ListPairer {
     const partners = partnersOf(keys);
     releaseLarge(...keys.numbers);
     yield* this.pairChangedKeys(partners, key);
-    return { partners, isMoved: !isRising(partners), isGivenUp: false, key };
+    return { partners, isMoved: !isIncreasing(partners), isGivenUp: false, key };
   }
 
   /** Pairs elements without a partner that follow the same element and differ only in their key. */

@@ -3,13 +3,13 @@ import { ANY } from "../../formats/path.ts";
 import type { Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
-import { reasonToDiffer } from "./node_hashes.ts";
+import { ignoreReason } from "./node_hashes.ts";
 import type { ListPairing } from "./pair_lists.ts";
-import { isRising } from "./pairing.ts";
+import { isIncreasing } from "./pairing.ts";
 
 /** Whether a file may lack a node that the other one has. */
 export function mayBeAbsent(tree: Tree, node: number, scope: Scope): boolean {
-  const reason = reasonToDiffer(tree, node, scope);
+  const reason = ignoreReason(tree, node, scope);
   if (reason !== "--ignore") return reason !== null;
   const about = tree.about?.(node);
   if (!scope.isChosen && !about?.isAlwaysCompared) return true;
@@ -46,15 +46,15 @@ export function* pairSelected(
   scope: Scope,
   tools: PairingTools,
 ): Work<ListPairing> {
-  const expected = yield* mark(lists[0], scope, tools.counter);
-  const actual = yield* mark(lists[1], scope, tools.counter);
+  const expected = yield* markOptional(lists[0], scope, tools.counter);
+  const actual = yield* markOptional(lists[1], scope, tools.counter);
   const hasOptional = expected.isOptional.includes(1) || actual.isOptional.includes(1);
   let pairing: ListPairing;
   if (expected.tree.about?.(expected.list).isUnordered) pairing = yield* tools.pair(lists);
   else {
     pairing = yield* pairRequired(expected, actual, tools);
     if (!hasOptional && pairing.partners.every((j, i) => j === i)) return pairing;
-    const partners = yield* findAgreement(expected, actual, scope, tools);
+    const partners = yield* findMatchingPairing(expected, actual, scope, tools);
     if (partners !== null) pairing = { partners, isMoved: false, isGivenUp: false, key: null };
     else if (hasOptional && pairing.key === null && scope.isOnly) {
       // `--only` may leave too few elements to show which member names them.
@@ -64,10 +64,10 @@ export function* pairSelected(
   }
   const { partners } = pairing;
   const ordered = partners.map((j, i) => (expected.isOptional[i] && actual.isOptional[j] ? -1 : j));
-  return { ...pairing, isMoved: !isRising(partners), ordered };
+  return { ...pairing, isMoved: !isIncreasing(partners), ordered };
 }
 
-function* mark(list: Elements, scope: Scope, counter: YieldCounter): Work<Marked> {
+function* markOptional(list: Elements, scope: Scope, counter: YieldCounter): Work<Marked> {
   const isOptional = new Uint8Array(list.size);
   for (let i = 0; i < list.size; i++) {
     if (counter.shouldYieldAfter(UNITS_OF_AN_ELEMENT)) yield;
@@ -102,7 +102,7 @@ function withoutOptional(list: Marked) {
  * The first try leaves out all optional elements. But one may be needed: if the ignored `[1]` is lost, the next element takes its
  * index.
  */
-function* findAgreement(
+function* findMatchingPairing(
   expected: Marked,
   actual: Marked,
   scope: Scope,

@@ -1,7 +1,7 @@
 import { releaseLarge } from "../../base/memory.ts";
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { type Gap, searchEdits, trimmed } from "./edit_search.ts";
+import { type Gap, searchEdits, trimEqualEnds } from "./edit_search.ts";
 
 /** Which items of two sequences belong together. */
 export interface Pairing {
@@ -30,42 +30,43 @@ export function* pairItems(
   mayDiffer: boolean,
   counter = new YieldCounter(),
 ): Work<Pairing> {
-  const whole = trimmed(expected, actual, {
+  const whole = trimEqualEnds(expected, actual, {
     from: 0,
     until: expected.length,
     start: 0,
     end: actual.length,
   });
   const [size, otherSize] = [whole.until - whole.from, whole.end - whole.start];
-  if (size === 0 || otherSize === 0) return byPlace(expected, actual, whole);
+  if (size === 0 || otherSize === 0) return pairByPosition(expected, actual, whole);
   // Each step looks at every item once or twice.
   const units = (size + otherSize) >>> 4;
   if (counter.shouldYieldAfter(units)) yield;
-  const same = occurrences(expected, actual, whole, distinct);
+  const same = pairEqualItems(expected, actual, whole, distinct);
   const common = same.reduce((sum, partner) => sum + (partner < 0 ? 0 : 1), 0);
   const changes = Math.max(size, otherSize) - common;
   if (counter.shouldYieldAfter(units)) yield;
   if (changes === 0 || mayDiffer) {
-    const moved = isRising(same) ? 0 : common - longestRise(same).length;
-    if (moved > changes) return movedItems(expected, actual, whole, same);
+    const moved = isIncreasing(same) ? 0 : common - longestIncreasingSubsequence(same).length;
+    if (moved > changes) return pairMovedItems(expected, actual, whole, same);
   }
   releaseLarge(same);
   if (counter.shouldYieldAfter(units)) yield;
   const edits = searchEdits(expected, actual, whole, MAX_EDITS);
   if (counter.shouldYieldAfter(units)) yield;
   const found = new AroundGaps(expected, actual);
-  if (edits === null) yield* betweenAnchors(expected, actual, whole, distinct, found, counter);
+  if (edits === null)
+    yield* searchBetweenAnchors(expected, actual, whole, distinct, found, counter);
   else for (const gap of edits) found.add(gap);
   const partners = found.finish();
-  if (SAVING * found.cost <= costByPlace(expected, actual, whole)) {
+  if (SAVING * found.cost <= costByPosition(expected, actual, whole)) {
     return { partners, isMoved: false, isGivenUp: edits === null };
   }
   releaseLarge(partners);
-  return byPlace(expected, actual, whole);
+  return pairByPosition(expected, actual, whole);
 }
 
 /** Searches for edits between the items that both sequences have exactly once. */
-function* betweenAnchors(
+function* searchBetweenAnchors(
   expected: Int32Array,
   actual: Int32Array,
   whole: Gap,
@@ -80,7 +81,7 @@ function* betweenAnchors(
       at < anchors.length
         ? [anchors[at] as number, anchors[at + 1] as number]
         : [whole.until, whole.end];
-    const gap = trimmed(expected, actual, { from, until, start, end });
+    const gap = trimEqualEnds(expected, actual, { from, until, start, end });
     // Most gaps are empty, or one changed item.
     const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
     const edits = isSmall ? null : searchEdits(expected, actual, gap, MAX_BETWEEN);
@@ -115,7 +116,7 @@ function anchorsIn(
     const item = expected[i] as number;
     if (count[item] === 1 && otherCount[item] === 1) partners[i - gap.from] = place[item] as number;
   }
-  const rise = longestRise(partners);
+  const rise = longestIncreasingSubsequence(partners);
   const anchors = new Int32Array(2 * rise.length);
   rise.forEach((i, at) => {
     anchors[2 * at] = gap.from + i;
@@ -126,7 +127,7 @@ function anchorsIn(
 }
 
 /** For each expected item in `gap`, the index of an equal actual item, or -1. Duplicates are paired in order. */
-export function occurrences(
+export function pairEqualItems(
   expected: Int32Array,
   actual: Int32Array,
   gap: Gap,
@@ -149,7 +150,7 @@ export function occurrences(
 }
 
 /** The indexes of a longest increasing subsequence. Skips negative numbers. */
-function longestRise(numbers: Int32Array): Int32Array {
+function longestIncreasingSubsequence(numbers: Int32Array): Int32Array {
   /** `ends[n]` is the index of the lowest number that ends a subsequence of length n + 1. `before` links each index to its predecessor. */
   const ends = new Int32Array(numbers.length);
   const before = new Int32Array(numbers.length);
@@ -159,7 +160,7 @@ function longestRise(numbers: Int32Array): Int32Array {
     if (number < 0) continue;
     const isAbove = (at: number) => (numbers[ends[at] as number] as number) >= number;
     // Most numbers extend the longest subsequence, which saves the binary search.
-    const low = length > 0 && isAbove(length - 1) ? firstOf(length, isAbove) : length++;
+    const low = length > 0 && isAbove(length - 1) ? binarySearch(length, isAbove) : length++;
     before[i] = low === 0 ? -1 : (ends[low - 1] as number);
     ends[low] = i;
   }
@@ -169,13 +170,13 @@ function longestRise(numbers: Int32Array): Int32Array {
 }
 
 /** Pairs equal items wherever they are, then the remaining items in order. */
-function movedItems(
+function pairMovedItems(
   expected: Int32Array,
   actual: Int32Array,
   whole: Gap,
   same: Int32Array,
 ): Pairing {
-  const { partners } = byPlace(expected, actual, whole);
+  const { partners } = pairByPosition(expected, actual, whole);
   partners.set(same, whole.from);
   const taken = new Uint8Array(actual.length);
   for (const partner of partners) if (partner >= 0) taken[partner] = 1;
@@ -189,7 +190,7 @@ function movedItems(
 }
 
 /** Whether the pairing preserves the order. Unmatched items don't count. */
-export function isRising(partners: Int32Array): boolean {
+export function isIncreasing(partners: Int32Array): boolean {
   let last = -1;
   for (const partner of partners) {
     if (partner < 0) continue;
@@ -237,13 +238,13 @@ class AroundGaps {
   }
 }
 
-function byPlace(expected: Int32Array, actual: Int32Array, gap: Gap): Pairing {
+function pairByPosition(expected: Int32Array, actual: Int32Array, gap: Gap): Pairing {
   const around = new AroundGaps(expected, actual);
   around.add(gap);
   return { partners: around.finish(), isMoved: false, isGivenUp: false };
 }
 
-function costByPlace(expected: Int32Array, actual: Int32Array, gap: Gap): number {
+function costByPosition(expected: Int32Array, actual: Int32Array, gap: Gap): number {
   const [size, otherSize] = [gap.until - gap.from, gap.end - gap.start];
   let cost = Math.max(size, otherSize) - Math.min(size, otherSize);
   for (let i = 0; i < Math.min(size, otherSize); i++) {

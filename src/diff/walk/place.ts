@@ -58,7 +58,7 @@ export interface TreePosition {
 }
 
 /** The position of a member. `repeat` counts the earlier members of the same name. */
-export function memberPlace(
+export function memberPosition(
   above: TreePosition,
   name: string,
   repeat: () => number,

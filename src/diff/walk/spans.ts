@@ -18,7 +18,7 @@ export function spanOf(tree: Tree, node: number): Span {
   return { start: tree.start(node), end: tree.end(node) };
 }
 
-export function isOfBytes(tree: Tree, node: number): boolean {
+export function isByteAligned(tree: Tree, node: number): boolean {
   return Number.isInteger(tree.start(node)) && Number.isInteger(tree.end(node));
 }
 

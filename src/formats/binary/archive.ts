@@ -30,7 +30,7 @@ export class Entries {
     const text = losslessText(name);
     const count = (this.counts.get(text) ?? 0) + 1;
     this.counts.set(text, count);
-    const value = count === 1 ? name : `${escaped(name)} (${ordinal(count)})`;
+    const value = count === 1 ? name : `${escapeText(name)} (${ordinal(count)})`;
     this.out.open(type, start);
     this.out.member("name").value({ isText: true, style }, start, start, value);
     return text;
@@ -43,12 +43,12 @@ export class Entries {
 }
 
 /** Joins the phrases with commas, skipping false and empty ones. */
-export function phrases(all: readonly (string | false)[]): string {
+export function joinPhrases(all: readonly (string | false)[]): string {
   return all.filter(Boolean).join(", ");
 }
 
 /** Decodes text and escapes it as JSON does, without the quotes. */
-export function escaped(text: Uint8Array): string {
+export function escapeText(text: Uint8Array): string {
   return JSON.stringify(losslessText(text)).slice(1, -1);
 }
 

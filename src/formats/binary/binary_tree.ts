@@ -27,7 +27,7 @@ export interface ReadFile {
   readonly parseError: BinaryParseError | null;
 }
 
-export function* readFile(
+export function* parseBinary(
   format: BinaryFormat,
   bytes: Uint8Array,
   prepared: unknown,

@@ -2,7 +2,7 @@ import { enlarged } from "../../base/memory.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
-import { type Cursor, narrowed } from "./cursor.ts";
+import { type Cursor, toNumberIfSafe } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 
@@ -79,7 +79,7 @@ function readBareItem(input: Cursor, out: NodeTable): void {
   const type = TYPES[isShortest ? 0 : 1]?.[first] as NodeType;
   if (major === LIST || major === MAP) {
     out.open(type, start);
-    for (let i = 0; argument === null ? !takesBreak(input) : i < argument; i++) {
+    for (let i = 0; argument === null ? !consumeBreak(input) : i < argument; i++) {
       if (major === MAP) out.key(readItem, input);
       readItem(input, out);
     }
@@ -95,9 +95,9 @@ function readBareItem(input: Cursor, out: NodeTable): void {
       type,
       start,
       input.at,
-      major === UNSIGNED ? argument : narrowed(-1n - BigInt(argument)),
+      major === UNSIGNED ? argument : toNumberIfSafe(-1n - BigInt(argument)),
     );
-  } else if (!readsBignum(input, out, start, argument)) {
+  } else if (!tryReadBignum(input, out, start, argument)) {
     out.open(type, start);
     readItem(input, out.member(`tag${argument}`));
     out.close(input.at);
@@ -106,15 +106,15 @@ function readBareItem(input: Cursor, out: NodeTable): void {
 
 function readArgument(input: Cursor, info: number, start: number): number | bigint {
   if (info < ONE_BYTE) return info;
-  if (info > EIGHT_BYTES) throw noItem(input, start);
+  if (info > EIGHT_BYTES) throw invalidItemError(input, start);
   return input.integer(2 ** (info - ONE_BYTE), false);
 }
 
-function noItem({ bytes }: Cursor, start: number): Broken {
+function invalidItemError({ bytes }: Cursor, start: number): Broken {
   return new Broken(start, `no value begins with 0x${bytes[start]?.toString(16)}`);
 }
 
-function takesBreak(input: Cursor): boolean {
+function consumeBreak(input: Cursor): boolean {
   const isBreak = input.bytes[input.at] === BREAK;
   if (isBreak) input.skip(1);
   return isBreak;
@@ -123,7 +123,7 @@ function takesBreak(input: Cursor): boolean {
 /** Joins the chunks of an indefinite-length string. There may be millions, so no array is allocated per chunk. */
 function readChunks(input: Cursor, major: number): Uint8Array {
   let [joined, size] = [new Uint8Array(16), 0];
-  while (!takesBreak(input)) {
+  while (!consumeBreak(input)) {
     const start = input.at;
     const first = input.byte();
     if (first >> 5 !== major) throw new Broken(start, "a piece of a string has another type");
@@ -136,7 +136,12 @@ function readChunks(input: Cursor, major: number): Uint8Array {
 }
 
 /** Reads a bignum as an ordinary integer. Returns false if the tag isn't a bignum, or its length is indefinite or too large. */
-function readsBignum(input: Cursor, out: NodeTable, start: number, tag: number | bigint): boolean {
+function tryReadBignum(
+  input: Cursor,
+  out: NodeTable,
+  start: number,
+  tag: number | bigint,
+): boolean {
   const { at } = input;
   const first = input.bytes[at] ?? 0;
   const isDefinite = first >> 5 === BYTES && (first & 31) !== INDEFINITE;
@@ -148,12 +153,12 @@ function readsBignum(input: Cursor, out: NodeTable, start: number, tag: number |
   }
   const value = input.take(size).reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
   const style = `a bignum of ${plural(Number(size), "byte")}`;
-  out.value({ style }, start, input.at, narrowed(tag === BIGNUM ? value : -1n - value));
+  out.value({ style }, start, input.at, toNumberIfSafe(tag === BIGNUM ? value : -1n - value));
   return true;
 }
 
 function readSimple(input: Cursor, out: NodeTable, start: number, info: number): void {
-  if (info > EIGHT_BYTES) throw noItem(input, start);
+  if (info > EIGHT_BYTES) throw invalidItemError(input, start);
   if (info > ONE_BYTE) {
     const value = info === 25 ? halfFloat(input.uint(2)) : input.float(info === 26 ? 4 : 8);
     out.value(FLOATS[info - 25] as NodeType, start, input.at, value);

@@ -56,7 +56,7 @@ export class Cursor {
   integer(size: number, isSigned: boolean, isLittleEndian = false): number | bigint {
     if (size === 8) {
       const value = this.view.getBigUint64(this.skip(8), isLittleEndian);
-      return narrowed(isSigned ? BigInt.asIntN(64, value) : value);
+      return toNumberIfSafe(isSigned ? BigInt.asIntN(64, value) : value);
     }
     const value = this.uint(size, isLittleEndian);
     return isSigned && value >= 2 ** (8 * size - 1) ? value - 2 ** (8 * size) : value;
@@ -71,6 +71,6 @@ export class Cursor {
 }
 
 /** Converts to a number if the value is a safe integer. */
-export function narrowed(value: bigint): number | bigint {
+export function toNumberIfSafe(value: bigint): number | bigint {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }

@@ -84,7 +84,7 @@ function isChunked({ type, isConstructed }: Head): boolean {
 function hasChunkedString(bytes: Uint8Array): boolean {
   try {
     for (const input = new Cursor(bytes); !input.isAtEnd; ) {
-      if (takesEnd(input)) continue;
+      if (consumeEndMarker(input)) continue;
       const head = readHead(input);
       if (isChunked(head)) return true;
       if (!head.isConstructed) input.skip(head.size as number);
@@ -96,7 +96,7 @@ function hasChunkedString(bytes: Uint8Array): boolean {
 }
 
 /** Two zeros end a value of indefinite length. */
-function takesEnd(input: Cursor): boolean {
+function consumeEndMarker(input: Cursor): boolean {
   const isEnd = input.bytes[input.at] === 0 && input.bytes[input.at + 1] === 0;
   if (isEnd) input.skip(2);
   return isEnd;
@@ -129,7 +129,7 @@ function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInStrin
     return;
   }
   const content = head.isConstructed ? readChunks(input, head) : input.take(size as number);
-  if (parseNested && !(isInString && form) && readsInside(input, out, head, content)) return;
+  if (parseNested && !(isInString && form) && tryReadNested(input, out, head, content)) return;
   const { value, spelling = "", ...about } = valueOfType(type, name, content);
   const style = `${withArticle(name)}${spelling}${head.isConstructed ? " in pieces" : ""}${form}`;
   out.value({ ...about, style, ...(isInString && { isVerbatim: true }) }, start, input.at, value);
@@ -138,7 +138,7 @@ function readItem(input: Cursor, out: NodeTable, parseNested: boolean, isInStrin
 /** A truncated value is read up to the end of the file, so that its intact parts can be compared. */
 function readParts(input: Cursor, size: number | null, readPart: () => void): void {
   if (size === null) {
-    while (!takesEnd(input)) readPart();
+    while (!consumeEndMarker(input)) readPart();
     return;
   }
   const { at, end, bytes } = input;
@@ -195,7 +195,7 @@ const INSIDE_OCTETS = [
  * Reads a string that holds exactly one DER value, as keys and extensions do, as a one-element list. On failure it returns false and
  * the string stays bytes, so no byte is parsed twice.
  */
-function readsInside(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
+function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8Array): boolean {
   const skipped = head.type === BIT_STRING ? 1 : 0;
   const isLikely =
     head.type === OCTET_STRING

@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import { plural } from "../../base/text/plural.ts";
-import { narrowed } from "./cursor.ts";
+import { toNumberIfSafe } from "./cursor.ts";
 import type { NodeType, Value } from "./node_type.ts";
 import { OID_NAMES } from "./oid_names.ts";
 
@@ -86,7 +86,7 @@ function integer(content: Uint8Array, variant?: string): Meaning | null {
   const spelling =
     from === 0 ? " in its shortest form" : ` with ${plural(from, "needless leading byte")}`;
   if (digits.length <= DECIMAL_BYTES) {
-    const value = narrowed(BigInt.asIntN(8 * digits.length, BigInt(`0x${hex(digits)}`)));
+    const value = toNumberIfSafe(BigInt.asIntN(8 * digits.length, BigInt(`0x${hex(digits)}`)));
     return { value, spelling, ...(variant && { variant }) };
   }
   const name = `${isNegative ? "negative " : ""}${variant ?? "int"}`;

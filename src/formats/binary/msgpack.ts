@@ -37,12 +37,17 @@ const SHORTEST: Partial<Record<Family, NodeType>> = {
 
 const HEADS: (Head | undefined)[] = [];
 
-function fixed(family: Family, first: number, held: readonly (number | string)[], style?: string) {
+function defineFixed(
+  family: Family,
+  first: number,
+  held: readonly (number | string)[],
+  style?: string,
+) {
   const type = { ...TRAITS[family], ...(style && { style }) };
   for (const [i, one] of held.entries()) HEADS[first + i] = { family, size: 0, held: one, type };
 }
 
-function sized(family: Family, first: number, sizes: readonly number[]) {
+function defineSized(family: Family, first: number, sizes: readonly number[]) {
   for (const [i, size] of sizes.entries()) {
     const float = family === "float" && ({ float: size === 4 ? "f4" : "f8" } as const);
     const type = { ...TRAITS[family], ...float, style: `${family}${8 * size}` };
@@ -52,22 +57,22 @@ function sized(family: Family, first: number, sizes: readonly number[]) {
 
 const range = (count: number, from = 0) => Array.from({ length: count }, (_, i) => from + i);
 
-fixed("uint", 0x00, range(128), "fixint");
-fixed("map", 0x80, range(16));
-fixed("array", 0x90, range(16));
-fixed("str", 0xa0, range(32), "fixstr");
-fixed("word", 0xc0, ["nil"]);
-fixed("word", 0xc2, ["false", "true"]);
-sized("bin", 0xc4, [1, 2, 4]);
-sized("ext", 0xc7, [1, 2, 4]);
-sized("float", 0xca, [4, 8]);
-sized("uint", 0xcc, [1, 2, 4, 8]);
-sized("int", 0xd0, [1, 2, 4, 8]);
-fixed("ext", 0xd4, [1, 2, 4, 8, 16], "fixext");
-sized("str", 0xd9, [1, 2, 4]);
-sized("array", 0xdc, [2, 4]);
-sized("map", 0xde, [2, 4]);
-fixed("int", 0xe0, range(32, -32), "fixint");
+defineFixed("uint", 0x00, range(128), "fixint");
+defineFixed("map", 0x80, range(16));
+defineFixed("array", 0x90, range(16));
+defineFixed("str", 0xa0, range(32), "fixstr");
+defineFixed("word", 0xc0, ["nil"]);
+defineFixed("word", 0xc2, ["false", "true"]);
+defineSized("bin", 0xc4, [1, 2, 4]);
+defineSized("ext", 0xc7, [1, 2, 4]);
+defineSized("float", 0xca, [4, 8]);
+defineSized("uint", 0xcc, [1, 2, 4, 8]);
+defineSized("int", 0xd0, [1, 2, 4, 8]);
+defineFixed("ext", 0xd4, [1, 2, 4, 8, 16], "fixext");
+defineSized("str", 0xd9, [1, 2, 4]);
+defineSized("array", 0xdc, [2, 4]);
+defineSized("map", 0xde, [2, 4]);
+defineFixed("int", 0xe0, range(32, -32), "fixint");
 
 function readItem(input: Cursor, out: NodeTable): void {
   const start = input.at;

@@ -1,5 +1,5 @@
 import { TEXT_ENCODING } from "../contents.ts";
-import { METADATA_TEXT, phrases } from "./archive.ts";
+import { joinPhrases, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
 import type { NodeTable } from "./node_table.ts";
@@ -61,12 +61,12 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
   const start = hasHeaders ? Math.min(end, find(EMPTY_LINE, text, after)?.index ?? end) : after;
   addText(out, "headers", after, start);
   const body = text.slice(start, end);
-  const content = decoded(body, start);
+  const content = decodeBase64(body, start);
   const ending = find(LINE_END, text, end + lastLine.length)?.[0] ?? "";
   const [first = "", second] = body.trim().split(/[\r\n]+/, 2);
   const width = second === undefined ? Math.max(USUAL_WIDTH, first.length) : first.length;
   const usualEnd = body.includes("\r\n") ? "\r\n" : "\n";
-  const style = phrases([
+  const style = joinPhrases([
     "base64",
     second === undefined && width > USUAL_WIDTH ? "one line" : `lines of ${width} characters`,
     usualEnd === "\n" ? "LF" : "CRLF",
@@ -80,7 +80,7 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
   return end + lastLine.length + ending.length;
 }
 
-function decoded(body: string, start: number): Uint8Array {
+function decodeBase64(body: string, start: number): Uint8Array {
   const wrong = body.search(/[^A-Za-z\d+/= \t\r\n]/);
   if (wrong >= 0) throw new Broken(start + wrong, "this character is not base64");
   let characters: string;

@@ -11,7 +11,7 @@ import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./proto
 type Known = Guess & { readonly maxNodes: number };
 
 /** The wire format of Protocol Buffers. Without a `declared` schema, one is guessed and fields are named by their numbers. */
-export function protobufBy(declared?: Message): BinaryFormat<Known> {
+export function protobufFormat(declared?: Message): BinaryFormat<Known> {
   return {
     prepare(files, maxNodes) {
       const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, maxNodes);
@@ -28,7 +28,7 @@ export function protobufBy(declared?: Message): BinaryFormat<Known> {
   };
 }
 
-export const PROTOBUF = protobufBy();
+export const PROTOBUF = protobufFormat();
 
 const UNPACKED: NodeType = { shape: "list", style: "an unpacked list", isImplicit: true };
 

@@ -5,11 +5,11 @@ import { YieldCounter } from "../../base/work.ts";
 import {
   ARCHIVE,
   Entries,
-  escaped,
+  escapeText,
+  joinPhrases,
   METADATA,
   METADATA_TEXT,
   modeText,
-  phrases,
   timeText,
   UNITS_OF_AN_ENTRY,
 } from "./archive.ts";
@@ -77,7 +77,7 @@ function readEntry(
     throw new Broken(start, "the size is not a number");
   const hasData = !/[1-6]/.test(header.type);
   const { start: from, data, padding } = readData(input, hasData ? Number(size ?? header.size) : 0);
-  const style = phrases([
+  const style = joinPhrases([
     header.style,
     ...extended.stylesOf("entry"),
     header.type === "\0" && "NUL as its type",
@@ -98,7 +98,7 @@ function readEntry(
   const content = shared
     ? { fileName, shared, unpack: () => targets.unpack(shared) }
     : isLink
-      ? `that of "${escaped(link)}"`
+      ? `that of "${escapeText(link)}"`
       : { fileName, unpack: () => data };
   out.member(CONTENT).value(isLink ? LINKED : STORED, from, from + data.length, content);
   if (shared || !isLink) targets.add(fileName, shared ?? data);
@@ -134,16 +134,16 @@ function nameOf(extended: ExtendedHeader): [name: Uint8Array, style: string] {
   const path = extended.take("GNU.sparse.name") ?? extended.take("path");
   const whole = prefix.length === 0 ? name : concatenated([prefix, Uint8Array.of(0x2f), name]);
   const split = prefix.length > 0 && `a prefix of ${plural(prefix.length, "byte")}`;
-  return [path ?? whole, phrases([textStyle(path, whole), split])];
+  return [path ?? whole, joinPhrases([textStyle(path, whole), split])];
 }
 
 function linkOf(extended: ExtendedHeader): Written {
   const [path, { link }] = [extended.take("linkpath"), extended.header];
-  return [path || link.length > 0 ? `"${escaped(path ?? link)}"` : "", textStyle(path, link)];
+  return [path || link.length > 0 ? `"${escapeText(path ?? link)}"` : "", textStyle(path, link)];
 }
 
 function textStyle(extension: Uint8Array | undefined, field: Uint8Array): string {
-  return extension ? `an extension to "${escaped(field)}"` : "a field of the header";
+  return extension ? `an extension to "${escapeText(field)}"` : "a field of the header";
 }
 
 function modeOf(extended: ExtendedHeader): Written {
@@ -165,15 +165,15 @@ const EVENTS = new Map([
 function timeOf(extended: ExtendedHeader): Written {
   const { header, keys } = extended;
   const mtime = extended.takeText("mtime");
-  const others = extended.takeTimes().map(({ key, value }) => ({ key, text: escaped(value) }));
-  const value = phrases([
+  const others = extended.takeTimes().map(({ key, value }) => ({ key, text: escapeText(value) }));
+  const value = joinPhrases([
     mtime === undefined ? timeText(header.time) : paxTime(mtime),
     ...header.gnuTimes.map(
       (time, i) => time !== 0 && `${i ? "changed" : "accessed"} ${timeText(time)}`,
     ),
     ...others.map(({ key, text }) => `${EVENTS.get(key) ?? key} ${paxTime(text)}`).sort(),
   ]);
-  const style = phrases([
+  const style = joinPhrases([
     extended.styleOf(mtime !== undefined, ({ time }) => timeText(time), /^1970-01-01 00:00:00 /),
     keys.some((key) => IS_TIME.test(key)) && `the records ${keys.join(" ")}`,
     [mtime ?? "", ...others.map(({ text }) => text)].join(" ").trim(),
@@ -184,7 +184,12 @@ function timeOf(extended: ExtendedHeader): Written {
 
 /** Formats an owner as `1000:100 (ada:users)`. `given` overrides the header's fields. */
 function ownerText(header: Header, given: readonly (string | undefined)[] = []): string {
-  const own = [`${header.uid}`, `${header.gid}`, escaped(header.uname), escaped(header.gname)];
+  const own = [
+    `${header.uid}`,
+    `${header.gid}`,
+    escapeText(header.uname),
+    escapeText(header.gname),
+  ];
   const [uid, gid, user, group] = own.map((one, i) => (given[i] ?? one).replaceAll(":", "\\:"));
   return `${uid}:${gid}${user || group ? ` (${user}:${group})` : ""}`;
 }

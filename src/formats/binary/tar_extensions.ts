@@ -1,4 +1,4 @@
-import { escaped, phrases } from "./archive.ts";
+import { escapeText, joinPhrases } from "./archive.ts";
 import { Broken } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import { BLOCK, type Header, isAtEnd, readData, readHeader } from "./tar_header.ts";
@@ -77,7 +77,7 @@ export class ExtendedHeader {
 
   takeText(key: string): string | undefined {
     const value = this.take(key);
-    return value && escaped(value);
+    return value && escapeText(value);
   }
 
   takeTimes(): PaxRecord[] {
@@ -89,7 +89,7 @@ export class ExtendedHeader {
   /** Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values that match `usual` aren't listed. */
   styleOf(isExtended: boolean, textOf: (one: Header) => string, usual: RegExp): string {
     const texts = this.extensions.map(({ header }) => textOf(header));
-    return phrases([
+    return joinPhrases([
       isExtended ? `an extension to ${textOf(this.header)}` : "a field of the header",
       ...texts.map((text, i) => !usual.test(text) && `${text} in extension ${i + 1}`),
     ]);
@@ -114,10 +114,10 @@ function readExtension(input: Cursor, header: Header): Extension {
       : [{ key, value: hasEnd ? data.subarray(0, -1) : data, at: start }];
   const keys = records.map((one) => one.key).filter((one) => !IS_TIME.test(one));
   const { name, prefix, link, device, mode, gnuTimes } = header;
-  const quirks = phrases([
+  const quirks = joinPhrases([
     header.style,
-    prefix.length > 0 && `the prefix "${escaped(prefix)}"`,
-    link.length > 0 && `the link "${escaped(link)}"`,
+    prefix.length > 0 && `the prefix "${escapeText(prefix)}"`,
+    link.length > 0 && `the link "${escapeText(link)}"`,
     device !== "0:0" && `the device ${device}`,
     gnuTimes.some((time) => time !== 0) && `the times ${gnuTimes.join(" ")}`,
     mode === 0 && "no mode",
@@ -128,7 +128,7 @@ function readExtension(input: Cursor, header: Header): Extension {
   return {
     header,
     records,
-    style: `${kind} "${escaped(name)}" (${quirks.replaceAll(", ", "; ")})`,
+    style: `${kind} "${escapeText(name)}" (${quirks.replaceAll(", ", "; ")})`,
   };
 }
 
@@ -145,7 +145,7 @@ function paxRecords(data: Uint8Array, start: number, scope: string): PaxRecord[]
     if (record.length < Number(digits) || equals < 0 || record.at(-1) !== LINE_FEED) {
       throw new Broken(start + at, "no PAX record is there");
     }
-    const key = scope + escaped(record.subarray(digits.length + 1, equals));
+    const key = scope + escapeText(record.subarray(digits.length + 1, equals));
     records.push({ key, value: record.subarray(equals + 1, -1), at: start + at });
     at += record.length;
   }

@@ -1,7 +1,7 @@
 import { hex } from "../../base/hex.ts";
-import { phrases } from "./archive.ts";
+import { joinPhrases } from "./archive.ts";
 import { Broken } from "./broken.ts";
-import { type Cursor, narrowed } from "./cursor.ts";
+import { type Cursor, toNumberIfSafe } from "./cursor.ts";
 
 /** Parses the blocks of a tar file (POSIX's pax, "ustar Interchange Format") into numbers and texts. tar.ts interprets them. */
 
@@ -71,7 +71,7 @@ export function readHeader(input: Cursor) {
   return {
     ...header,
     sparseMap,
-    style: phrases([FORMATS[magic] ?? `the magic 0x${magic}`, ...quirks]),
+    style: joinPhrases([FORMATS[magic] ?? `the magic 0x${magic}`, ...quirks]),
   };
 }
 
@@ -79,7 +79,7 @@ export function readHeader(input: Cursor) {
 function readNumber(field: Uint8Array): { value: number | bigint; ending: string } | null {
   if (field[0] === 0x80 || field[0] === 0xff) {
     const value = BigInt.asIntN(8 * field.length - 1, BigInt(`0x${hex(field)}`));
-    return { value: narrowed(value), ending: "in base 256" };
+    return { value: toNumberIfSafe(value), ending: "in base 256" };
   }
   if (isZero(field)) return { value: 0, ending: "blank" };
   const [, spaces, digits = ""] = /^( *)([0-7]*)[ \0]*$/.exec(String.fromCharCode(...field)) ?? [];

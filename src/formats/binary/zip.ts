@@ -2,7 +2,14 @@ import { areEqual } from "../../base/bytes.ts";
 import { crc32 } from "../../base/crc32.ts";
 import { plural } from "../../base/text/plural.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import { ARCHIVE, Entries, escaped, METADATA_TEXT, phrases, UNITS_OF_AN_ENTRY } from "./archive.ts";
+import {
+  ARCHIVE,
+  Entries,
+  escapeText,
+  joinPhrases,
+  METADATA_TEXT,
+  UNITS_OF_AN_ENTRY,
+} from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
@@ -97,7 +104,7 @@ function* readByDirectory(
   const isSorted = listed.every((header, i) => header === sorted[i]);
   const order =
     !isSorted && `a directory in the order ${listed.map((one) => places.get(one)).join(" ")}`;
-  out.close(bytes.length, { ...ARCHIVE, style: phrases([directory.style, order]) });
+  out.close(bytes.length, { ...ARCHIVE, style: joinPhrases([directory.style, order]) });
 }
 
 /** Reads the local headers in sequence, which works even if the file is truncated. */
@@ -137,7 +144,7 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
   const descriptor = local.flags & HAS_DESCRIPTOR ? readDescriptor(input, central) : false;
   const [here, there, usual] = [metadataOf(local), metadataOf(central), metadataOf(local, true)];
   const both = (topic: keyof typeof here) =>
-    phrases([
+    joinPhrases([
       here[topic],
       isListed && there[topic] !== usual[topic] && `in the directory ${there[topic] || "none"}`,
     ]);
@@ -145,11 +152,11 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
   const { flags, method, checksum, size } = central;
   const methodName = METHODS[method] ?? `method ${method}`;
   const otherFlags = flags & ~(IS_ENCRYPTED | LEVEL | HAS_DESCRIPTOR | IS_UTF8);
-  const style = phrases([
+  const style = joinPhrases([
     `${methodName}${LEVELS[(flags & LEVEL) >> 1]}`,
     descriptor,
     ((local.flags ^ flags) & HAS_DESCRIPTOR) !== 0 && "a data descriptor by one header only",
-    descriptor !== false && NUMBERS.some((one) => local[one] !== 0) && filledNumbers(local),
+    descriptor !== false && NUMBERS.some((one) => local[one] !== 0) && describeLocalFields(local),
     (flags & IS_UTF8) !== 0 && "a name in UTF-8",
     otherFlags !== 0 && `the flags 0x${otherFlags.toString(16)}`,
     central.internal !== 0 && (central.internal === 1 ? "as text" : `as type ${central.internal}`),
@@ -169,7 +176,7 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
   entries.addMetadata("time", local.start + 10, both("time"));
   entries.addMetadata("owner", extraAt, both("owner"));
   entries.addMetadata("extra", extraAt, both("extra"));
-  entries.addMetadata("local_header", local.start, deviations(local, central));
+  entries.addMetadata("local_header", local.start, describeHeaderConflicts(local, central));
   if (!isListed) return;
   const { type, mode } = attributesOf(central);
   entries.addMetadata("type", central.start + 41, type);
@@ -181,7 +188,7 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
 /** With a data descriptor, a local header may have 0 for each of these. */
 const NUMBERS = ["checksum", "packedSize", "size"] as const;
 
-function filledNumbers(local: Header): string {
+function describeLocalFields(local: Header): string {
   return `a local ${NUMBERS.filter((one) => local[one] !== 0)
     .map(describeField)
     .join(" and ")}`;
@@ -192,11 +199,11 @@ function describeField(field: string): string {
 }
 
 /** Where the local header contradicts the directory. */
-function deviations(local: Header, central: Header): string {
+function describeHeaderConflicts(local: Header, central: Header): string {
   const isLeftOut = (one: (typeof NUMBERS)[number]) => local.flags & HAS_DESCRIPTOR && !local[one];
   const fields = ["method", ...NUMBERS.filter((one) => !isLeftOut(one))] as const;
-  return phrases([
-    !areEqual(local.name, central.name) && `name "${escaped(local.name)}"`,
+  return joinPhrases([
+    !areEqual(local.name, central.name) && `name "${escapeText(local.name)}"`,
     ((local.flags ^ central.flags) & ~HAS_DESCRIPTOR) !== 0 &&
       `flags ${local.flags} for ${central.flags}`,
     ...fields.map(

@@ -1,5 +1,5 @@
 import { hex } from "../../base/hex.ts";
-import { modeText, phrases, timeText, twoDigits } from "./archive.ts";
+import { joinPhrases, modeText, timeText, twoDigits } from "./archive.ts";
 import { Cursor } from "./cursor.ts";
 import { type ExtraField, type Header, ZIP64 } from "./zip_records.ts";
 
@@ -33,25 +33,25 @@ export function metadataOf(header: Header, isShortened = false) {
     if (id === TIMES) found.time.push(unixTimes(isShortened ? data.subarray(0, 5) : data));
     else if (id === OLD_UNIX || id === PKWARE_UNIX) {
       const [times, owner] = [data.subarray(0, OLD_TIMES_BYTES), data.subarray(OLD_TIMES_BYTES)];
-      found.time.push(plain({ id, data: times }));
-      if (owner.length > 0 && !isShortened) found.owner.push(plain({ id, data: owner }));
+      found.time.push(describeRawField({ id, data: times }));
+      if (owner.length > 0 && !isShortened) found.owner.push(describeRawField({ id, data: owner }));
     } else if (field !== zip64) {
       const words = id === NTFS ? ntfsTimes(data) : id === OWNER ? ownerIds(data) : null;
-      found[topicOf(field)].push(words ?? plain(field));
+      found[topicOf(field)].push(words ?? describeRawField(field));
     }
   }
   const ids = header.extra.map(({ id }) => id);
   const isSorted = ids.every((id, i) => id >= (ids[i - 1] ?? id));
-  const style = phrases([
+  const style = joinPhrases([
     zip64 !== undefined && `zip64 for ${header.widened.join(" and ") || "nothing"}`,
     header.zip64Rest.length > 0 && `and for 0x${hex(header.zip64Rest)}`,
     !isSorted && `extra fields in the order ${ids.map(idText).join(" ")}`,
     ...found.style,
   ]);
   return {
-    time: phrases(found.time),
-    owner: phrases(found.owner),
-    extra: phrases(found.extra),
+    time: joinPhrases(found.time),
+    owner: joinPhrases(found.owner),
+    extra: joinPhrases(found.extra),
     style,
   };
 }
@@ -60,7 +60,7 @@ function idText(id: number): string {
   return id < 0 ? "rest" : `0x${id.toString(16).padStart(4, "0")}`;
 }
 
-function plain({ id, data }: ExtraField): string {
+function describeRawField({ id, data }: ExtraField): string {
   return `field ${idText(id)}${data.length > 0 ? ` = 0x${hex(data)}` : ""}`;
 }
 
@@ -80,10 +80,10 @@ function unixTimes(data: Uint8Array): string {
   const events = EVENTS.filter((_, bit) => flags & (1 << bit));
   const count = (data.length - 1) / 4;
   if (flags > 7 || !Number.isInteger(count) || count < 1 || count > events.length) {
-    return plain({ id: TIMES, data });
+    return describeRawField({ id: TIMES, data });
   }
   const input = new Cursor(data, 1);
-  return phrases(
+  return joinPhrases(
     events.map((event, i) => `${event} ${i < count ? timeText(input.uint(4, true)) : "unsaid"}`),
   );
 }
@@ -99,7 +99,7 @@ function ntfsTimes(data: Uint8Array): string | null {
     const digits = String(ticks % TICKS).padStart(7, "0");
     return `${event} ${timeText(ticks / TICKS - SECONDS_UNTIL_1970, digits)}`;
   });
-  return `NTFS ${phrases(times)}`;
+  return `NTFS ${joinPhrases(times)}`;
 }
 
 /** `1000:100`, if the field has its usual version and sizes. */
@@ -119,7 +119,7 @@ export function attributesOf({ mode, attributes, name }: Header) {
   const usual = (isDirectory ? IS_DIRECTORY : 0) | (mode && !(mode & MAY_WRITE) ? READ_ONLY : 0);
   return {
     type: FILE_TYPES[type] ?? `0o${type.toString(8)}`,
-    mode: phrases([
+    mode: joinPhrases([
       mode === 0 ? "none" : `${modeText(mode & 0o7777)}${bits === 0 ? " without a type" : ""}`,
       attributes !== usual && `DOS attributes 0x${attributes.toString(16)}`,
     ]),

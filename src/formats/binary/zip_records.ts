@@ -1,4 +1,4 @@
-import { phrases } from "./archive.ts";
+import { joinPhrases } from "./archive.ts";
 import { Broken } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
 
@@ -146,7 +146,7 @@ function readEnd(bytes: Uint8Array, at: number): Directory | null {
     (!isWide ||
       hasNumbers(bytes, at - LOCATOR_BYTES, [LOCATOR, 4], [0, 4], [wideAt - shift, 8], [1, 4]));
   if (!fits) return null;
-  const style = phrases([
+  const style = joinPhrases([
     isWide ? `zip64 of the versions ${versions}` : "zip without zip64",
     isWide && `all ones in the end's fields ${isAllOnes.map(Number).join("")}`,
     shift > 0 && `offsets that count from byte ${shift}`,

@@ -1,14 +1,14 @@
 import {
   type AnyField,
   type ByteChange,
-  edited,
+  childPrefix,
+  editLayout,
   type FieldChange,
   type IntegerField,
-  innerOf,
   type Layout,
-  prefixWithin,
   type RepeatField,
   type Sequence,
+  subfieldsOf,
   type TextField,
   u32le,
   u64le,
@@ -17,17 +17,17 @@ import {
   bigEndian,
   byText,
   constantText,
-  countOf,
+  countFieldOf,
   indexesOf,
   LayoutMutations,
+  mapFieldValue,
   numberOf,
-  remapped,
-  reordered,
-  retyped,
+  reorderElements,
   type SiblingFields,
   siblingsOf,
   sortedIndexes,
-  swapped,
+  swapFields,
+  withType,
 } from "./layout_bugs.ts";
 import { type IntegerType, sizeOfNumber } from "./numbers.ts";
 import { addValueChanges } from "./value_changes.ts";
@@ -90,7 +90,7 @@ class ByteChanges extends LayoutMutations {
       const padded = sizeOfNumber(type) > sizeOfNumber(field.type) && field.type.endsWith("le");
       const also = padded ? `, or padded to ${sizeOfNumber(type)} bytes` : "";
       const sentence = `${kind} is written as ${type} instead of ${field.type}${also}.`;
-      this.at(kind, type, sentence, narrowed(field, type));
+      this.at(kind, type, sentence, castInteger(field, type));
     }
     if (sizeOfNumber(field.type) > 1) {
       const sentence = `${kind} is written with its highest byte first.`;
@@ -114,7 +114,7 @@ class ByteChanges extends LayoutMutations {
 
   private addEnumChanges(field: AnyField, names: readonly string[], kind: string): void {
     const remap = (what: string, sentence: string, numbers: readonly number[]) => {
-      const changed = remapped(field, (value) => numbers[value] ?? value);
+      const changed = mapFieldValue(field, (value) => numbers[value] ?? value);
       this.at(kind, what, sentence, changed);
     };
     const ascending = names.map((_, number) => number);
@@ -137,12 +137,12 @@ class ByteChanges extends LayoutMutations {
 
   private addTextChanges(field: TextField<unknown>, kind: string, { prefix }: SiblingFields): void {
     const { length } = field;
-    this.at(kind, "nul", `${kind} is followed by a NUL.`, terminated(field));
+    this.at(kind, "nul", `${kind} is followed by a NUL.`, withTrailingNul(field));
     if (typeof length === "string") {
       const count = prefix + length;
       const change = (own: AnyField, here: string): AnyField[] => {
-        if (here === kind) return [terminated(field)];
-        if (here === count) return [remapped(own, (value) => value + 1)];
+        if (here === kind) return [withTrailingNul(field)];
+        if (here === count) return [mapFieldValue(own, (value) => value + 1)];
         return [own];
       };
       const sentence = `${kind} ends with a NUL, and ${count} counts it.`;
@@ -161,7 +161,7 @@ class ByteChanges extends LayoutMutations {
 
   private addOrderChanges(field: RepeatField<unknown>, kind: string): void {
     const order = (what: string, sentence: string, of: (items: Sequence<unknown>) => number[]) =>
-      this.at(kind, what, sentence, reordered(field, of));
+      this.at(kind, what, sentence, reorderElements(field, of));
     order("reversed", `${kind} are in reverse order.`, (items) => indexesOf(items).reverse());
     const key = keyOf(field);
     if (key === null) return;
@@ -191,7 +191,9 @@ class ByteChanges extends LayoutMutations {
   ): void {
     const [a, b] = [prefix + first.name, prefix + second.name];
     const sentence = areNeighbours ? `${b} is written before ${a}.` : `${a} and ${b} are swapped.`;
-    const whole = within(this.layout, prefix, (own) => swapped(own, first.name, second.name));
+    const whole = replaceFieldsAt(this.layout, prefix, (own) =>
+      swapFields(own, first.name, second.name),
+    );
     this.add(`${a}:exchanged-with-${second.name}`, a, sentence, whole);
   }
 
@@ -201,7 +203,7 @@ class ByteChanges extends LayoutMutations {
     const a = prefix + field.name;
     const where = to > from ? "after" : "before";
     const sentence = `${a} is written ${where} ${prefix + other.name}.`;
-    const whole = within(this.layout, prefix, (own) =>
+    const whole = replaceFieldsAt(this.layout, prefix, (own) =>
       own.toSpliced(from, 1).toSpliced(to, 0, field),
     );
     this.add(`${a}:${where}-${other.name}`, a, sentence, whole);
@@ -210,27 +212,27 @@ class ByteChanges extends LayoutMutations {
   /** Changes that affect all fields. */
   private addGlobalChanges(): void {
     const everywhere = (what: string, sentence: string, change: FieldChange) =>
-      this.add(`all:${what}`, "", sentence, edited(this.layout, change));
+      this.add(`all:${what}`, "", sentence, editLayout(this.layout, change));
     everywhere("big-endian", "Every integer is written with its highest byte first.", bigEndian);
     for (const bits of BITS) {
       everywhere(`${bits}-bits`, `Every integer is written in ${bits} bits.`, (field) => [
-        field.kind === "integer" ? narrowed(field, withBits(field.type, bits)) : field,
+        field.kind === "integer" ? castInteger(field, withBits(field.type, bits)) : field,
       ]);
     }
     const counts = countsOf(this.layout);
     for (const bits of BITS) {
       const change = (field: AnyField, kind: string): AnyField[] => {
         if (field.kind !== "integer" || !counts.has(kind)) return [field];
-        return [narrowed(field, withBits(field.type, bits))];
+        return [castInteger(field, withBits(field.type, bits))];
       };
-      const written = edited(this.layout, change);
+      const written = editLayout(this.layout, change);
       // JSON includes the types, but not the functions that read the values. Only types change here.
       if (JSON.stringify(written) === JSON.stringify(this.layout)) continue;
       const sentence = `Every count and length is written in ${bits} bits.`;
       this.add(`counts:${bits}-bits`, "", sentence, written);
     }
     everywhere("text-nul", "Every text is followed by a NUL.", (field) => [
-      field.kind === "text" ? terminated(field) : field,
+      field.kind === "text" ? withTrailingNul(field) : field,
     ]);
     for (const withTail of [false, true]) {
       const ended = withTail ? ", with padding at the end" : "";
@@ -245,7 +247,7 @@ class ByteChanges extends LayoutMutations {
 }
 
 /** The fields, with those under one prefix replaced. */
-function within(
+function replaceFieldsAt(
   fields: readonly AnyField[],
   prefix: string,
   replace: (fields: readonly AnyField[]) => readonly AnyField[],
@@ -253,36 +255,36 @@ function within(
 ): readonly AnyField[] {
   if (here === prefix) return replace(fields);
   return fields.map((field) => {
-    const own = innerOf(field);
-    const inner = here + prefixWithin(field);
+    const own = subfieldsOf(field);
+    const inner = here + childPrefix(field);
     if (own === null || !prefix.startsWith(inner)) return field;
-    return { ...field, fields: within(own, prefix, replace, inner) } as AnyField;
+    return { ...field, fields: replaceFieldsAt(own, prefix, replace, inner) } as AnyField;
   });
 }
 
 /** The paths, without indexes, of the integers that hold a length or a count. */
 function countsOf(layout: readonly AnyField[]): Set<string> {
   const kinds = siblingsOf(layout).flatMap(({ prefix, fields }) =>
-    fields.flatMap((field) => countOf(field) ?? []).map((name) => prefix + name),
+    fields.flatMap((field) => countFieldOf(field) ?? []).map((name) => prefix + name),
   );
   return new Set(kinds);
 }
 
 /** The number as an integer of another type. A narrower type keeps the lower bits. */
-function narrowed(field: IntegerField<unknown>, type: IntegerType): AnyField {
+function castInteger(field: IntegerField<unknown>, type: IntegerType): AnyField {
   const bytes = sizeOfNumber(type);
-  if (bytes >= sizeOfNumber(field.type)) return retyped(field, type);
+  if (bytes >= sizeOfNumber(field.type)) return withType(field, type);
   const { value } = field;
   const low = (of: unknown): number => {
     const whole = value(of);
     const word = (typeof whole === "number" ? whole : whole.lo) >>> 0;
     return bytes === 4 ? word : word & ((1 << (8 * bytes)) - 1);
   };
-  return { ...retyped(field, type), value: low } as AnyField;
+  return { ...withType(field, type), value: low } as AnyField;
 }
 
 /** The text with a NUL after it. */
-function terminated(field: TextField<unknown>): AnyField {
+function withTrailingNul(field: TextField<unknown>): AnyField {
   const { length, value } = field;
   const longer = typeof length === "number" ? length + 1 : length;
   return { ...field, length: longer, value: (of: unknown) => `${value(of)}\0` };
@@ -340,7 +342,7 @@ function aligned(fields: readonly AnyField[], withTail: boolean): readonly AnyFi
     offset += missing;
   };
   for (const field of fields) {
-    const inner = innerOf(field);
+    const inner = subfieldsOf(field);
     const size = fixedSizeOf(field);
     if (size === null) {
       if (withTail) padTo(widest, field.name);
@@ -350,7 +352,7 @@ function aligned(fields: readonly AnyField[], withTail: boolean): readonly AnyFi
       offset = 0;
       continue;
     }
-    const width = widestOf(field);
+    const width = alignmentOf(field);
     padTo(width, field.name);
     widest = Math.max(widest, width);
     offset += size;
@@ -371,7 +373,7 @@ function fixedSizeOf(field: AnyField): number | null {
 }
 
 /** The field's alignment in a C struct, in bytes. */
-function widestOf(field: AnyField): number {
-  if (field.kind === "group") return Math.max(1, ...field.fields.map(widestOf));
+function alignmentOf(field: AnyField): number {
+  if (field.kind === "group") return Math.max(1, ...field.fields.map(alignmentOf));
   return "type" in field && !("length" in field) ? sizeOfNumber(field.type) : 1;
 }

@@ -43,7 +43,7 @@ const ITEMS_PER_SLICE = 32_768;
 export function encode<T>(layout: Layout<T>, value: T): Uint8Array {
   const writer = new Writer();
   try {
-    return writer.finish(wholeOf(layout)(writer, 0, value));
+    return writer.finish(encoderOf(layout)(writer, 0, value));
   } catch (error) {
     writer.release();
     throw error;
@@ -90,7 +90,7 @@ function* encodeSequence(
   }
   // Listing many items counts as work too.
   if (length > ITEMS_PER_SLICE) yield;
-  const cursor = ids === undefined ? placeOf(start) : placeByIds(writer, start, field, ids);
+  const cursor = ids === undefined ? cursorAt(start) : copySharedPrefix(writer, start, field, ids);
   while (cursor.next < length) {
     encodeUntil(writer, items, cursor, Math.min(length, cursor.next + ITEMS_PER_SLICE), encoder);
     if (cursor.next < length) yield;
@@ -98,7 +98,7 @@ function* encodeSequence(
   return cursor.offset;
 }
 
-function wholeOf<T>(layout: Layout<T>): Encode<T> {
+function encoderOf<T>(layout: Layout<T>): Encode<T> {
   const known = encoderCache.get(layout) as Encode<T> | undefined;
   const made = known ?? compileFields(layout);
   encoderCache.set(layout, made as Encode<never>);
@@ -125,7 +125,7 @@ function compileParts<T>(fields: readonly Field<T>[]): Parts<T> {
 
 /** Compiles fields to one function, so that millions of them are encoded without looking at the layout. */
 function compileFields<T>(fields: readonly Field<T>[]): Encode<T> {
-  return inTurn(withoutGroups(fields).map(compileField));
+  return chainEncoders(withoutGroups(fields).map(compileField));
 }
 
 function compileElement<T>(fields: readonly Field<T>[]): ElementEncoder<T> {
@@ -136,7 +136,7 @@ function compileElement<T>(fields: readonly Field<T>[]): ElementEncoder<T> {
 const FEW = 4;
 
 /** Combines steps into one function. It avoids the loop for few steps, which the elements of long sequences have. */
-function inTurn<T>(steps: readonly Encode<T>[]): Encode<T> {
+function chainEncoders<T>(steps: readonly Encode<T>[]): Encode<T> {
   const [a, b, c, d] = steps;
   if (steps.length > FEW || a === undefined) {
     return (writer, offset, of) => {
@@ -183,7 +183,8 @@ function compileField<T>(field: Exclude<Field<T>, { kind: "group" }>): Encode<T>
       return (writer, offset, of) => {
         const items = field.items(of);
         const { ids, length } = items;
-        const cursor = ids === undefined ? placeOf(offset) : placeByIds(writer, offset, field, ids);
+        const cursor =
+          ids === undefined ? cursorAt(offset) : copySharedPrefix(writer, offset, field, ids);
         encodeUntil(writer, items, cursor, length, encoder);
         return cursor.offset;
       };
@@ -202,7 +203,7 @@ interface SequenceCursor {
   readonly offsets: Uint32Array | null;
 }
 
-function placeOf(start: number): SequenceCursor {
+function cursorAt(start: number): SequenceCursor {
   return { start, next: 0, offset: start, offsets: null };
 }
 
@@ -210,7 +211,12 @@ function placeOf(start: number): SequenceCursor {
  * Starts writing a sequence whose elements have ids. The prefix that it shares with the previous sequence is copied rather than
  * encoded: the nodes of a cluster mostly hold the same log.
  */
-function placeByIds(writer: Writer, start: number, field: object, ids: Int32Array): SequenceCursor {
+function copySharedPrefix(
+  writer: Writer,
+  start: number,
+  field: object,
+  ids: Int32Array,
+): SequenceCursor {
   const before = writer.written.get(field);
   if (before?.ids === ids) {
     const offset = writer.repeat(start, before.start, before.offsets[ids.length] as number);

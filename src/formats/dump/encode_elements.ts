@@ -1,6 +1,6 @@
 import type { Field, NumberField, Sequence } from "./layout.ts";
 import { type Column, columnOf } from "./number_columns.ts";
-import { digitsOf, isLengthOf, numberedOf, writeCharacters } from "./numbered_text.ts";
+import { digitCount, isLengthOf, numberedTextOf, writeCharacters } from "./numbered_text.ts";
 import { type NumberShape, shapeOfNumber } from "./numbers.ts";
 import { writeNumber } from "./write_number.ts";
 import type { Writer } from "./writer.ts";
@@ -62,7 +62,7 @@ export function compileElements<T>(
   const others = fields.slice(0, -1);
   if (last?.kind !== "text" || last.type !== "bytes" || !others.every(isNumber)) return null;
   const { value } = last;
-  const form = numberedOf(value);
+  const form = numberedTextOf(value);
   const column = form === null ? null : columnOf(form.number);
   if (form === null || column === null || form.prefix.length < WORD) return null;
 
@@ -123,7 +123,7 @@ function placeElements<T>(
   let offset = first;
   for (let i = from; i < until; i++) {
     const number = numbers[i - from] as number;
-    offset += number < 0 ? before + value(items.at(i) as T).length : size + digitsOf(number);
+    offset += number < 0 ? before + value(items.at(i) as T).length : size + digitCount(number);
     offsets[i + 1] = offset;
   }
   writer.ensureCapacity(start + first, offset - first);

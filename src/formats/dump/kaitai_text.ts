@@ -1,5 +1,5 @@
 import { dump } from "js-yaml";
-import { type AnyField, type IntegerField, type Layout, magicOf, prefixWithin } from "./layout.ts";
+import { type AnyField, childPrefix, type IntegerField, type Layout, magicOf } from "./layout.ts";
 import { INTEGERS } from "./numbers.ts";
 
 type Mapping = Record<string, unknown>;
@@ -50,7 +50,7 @@ class KaitaiWriter {
   private attributes(field: AnyField, scopes: Scopes, prefix: string): Mapping {
     const name = `${prefix}${field.name}`.replace(/\W+/g, "_");
     if ("fields" in field) {
-      const seq = this.sequence([field.fields, ...scopes], prefix + prefixWithin(field));
+      const seq = this.sequence([field.fields, ...scopes], prefix + childPrefix(field));
       this.types[name] = { seq };
     }
     switch (field.kind) {

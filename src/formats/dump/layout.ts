@@ -309,10 +309,10 @@ export function keyField(fields: readonly AnyField[], key: string): KeyField | n
  * path without indexes, as in {@link FieldMap}), inner fields first, and returns what takes its place: one field, several
  * or none.
  */
-export function edited<T>(layout: Layout<T>, change: FieldChange, prefix = ""): Layout<T> {
+export function editLayout<T>(layout: Layout<T>, change: FieldChange, prefix = ""): Layout<T> {
   return layout.flatMap((field: AnyField) => {
-    const inner = innerOf(field);
-    const fields = inner && edited(inner, change, prefix + prefixWithin(field));
+    const inner = subfieldsOf(field);
+    const fields = inner && editLayout(inner, change, prefix + childPrefix(field));
     return change(
       fields === null ? field : ({ ...field, fields } as AnyField),
       prefix + field.name,
@@ -326,12 +326,12 @@ export type AnyField = Field<any>;
 export type FieldChange = (field: AnyField, kind: string) => readonly AnyField[];
 
 /** The fields inside a field; null if it can't have any. */
-export function innerOf(field: AnyField): readonly AnyField[] | null {
+export function subfieldsOf(field: AnyField): readonly AnyField[] | null {
   return "fields" in field ? (field.fields as readonly AnyField[]) : null;
 }
 
 /** The prefix that a field adds to the paths of the fields inside it. */
-export function prefixWithin({ kind, name }: AnyField): string {
+export function childPrefix({ kind, name }: AnyField): string {
   return `${name}${kind === "repeat" ? "[]" : ""}.`;
 }
 

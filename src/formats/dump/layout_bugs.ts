@@ -1,14 +1,14 @@
 import {
   type AnyField,
   type ByteChange,
-  edited,
+  childPrefix,
+  editLayout,
   type FieldChange,
   type IntegerField,
-  innerOf,
   type Layout,
-  prefixWithin,
   type RepeatField,
   type Sequence,
+  subfieldsOf,
   text,
 } from "./layout.ts";
 import type { IntegerType } from "./numbers.ts";
@@ -16,8 +16,8 @@ import type { IntegerType } from "./numbers.ts";
 /** Layout edits shared by the mutations and the labs' known bugs. */
 
 /** Helpers to declare the known bugs of one layout. Each returns a list with one changed layout. */
-export function changesOf<T>(layout: Layout<T>) {
-  const changed = (change: FieldChange): readonly [Layout<T>] => [edited(layout, change)];
+export function layoutEditor<T>(layout: Layout<T>) {
+  const changed = (change: FieldChange): readonly [Layout<T>] => [editLayout(layout, change)];
   return {
     changed,
     /** Replaces the fields of one or several kinds. */
@@ -33,12 +33,12 @@ export function constantText(name: string, constant: string): AnyField {
 }
 
 /** The same number, written as another integer type. */
-export function retyped(field: IntegerField<unknown>, type: IntegerType): AnyField {
+export function withType(field: IntegerField<unknown>, type: IntegerType): AnyField {
   return { ...field, type };
 }
 
 /** Maps every number of a field to another. */
-export function remapped(field: AnyField, of: (value: number) => number): AnyField {
+export function mapFieldValue(field: AnyField, of: (value: number) => number): AnyField {
   const { value, ...rest } = field as IntegerField<unknown>;
   return { ...rest, value: (from: unknown) => of(value(from) as number) };
 }
@@ -50,7 +50,7 @@ export function bigEndian(field: AnyField): readonly AnyField[] {
 }
 
 /** Swaps two named fields. */
-export function swapped(fields: readonly AnyField[], a: string, b: string): readonly AnyField[] {
+export function swapFields(fields: readonly AnyField[], a: string, b: string): readonly AnyField[] {
   const named = (name: string): AnyField => fields.find((field) => field.name === name) as AnyField;
   return fields.map((field) => {
     if (field.name === a) return named(b);
@@ -59,7 +59,7 @@ export function swapped(fields: readonly AnyField[], a: string, b: string): read
 }
 
 /** The repeat with its elements in another order. `order` returns their indexes. Elements can be read only one at a time. */
-export function reordered(
+export function reorderElements(
   field: RepeatField<unknown>,
   order: (items: Sequence<unknown>) => readonly number[],
 ): AnyField {
@@ -102,14 +102,14 @@ export interface SiblingFields {
 /** All siblings of a layout, outer ones first. */
 export function siblingsOf(fields: readonly AnyField[], prefix = ""): SiblingFields[] {
   const inside = fields.flatMap((field) => {
-    const inner = innerOf(field);
-    return inner === null ? [] : siblingsOf(inner, prefix + prefixWithin(field));
+    const inner = subfieldsOf(field);
+    return inner === null ? [] : siblingsOf(inner, prefix + childPrefix(field));
   });
   return [{ prefix, fields }, ...inside];
 }
 
 /** The name of the neighbour that holds the field's length or count, if there is one. */
-export function countOf(field: AnyField): string | null {
+export function countFieldOf(field: AnyField): string | null {
   const count = field.kind === "repeat" ? field.count : "length" in field ? field.length : null;
   return typeof count === "string" ? count : null;
 }
@@ -135,7 +135,7 @@ export class LayoutMutations {
 
   /** Adds a change of one kind of field that may affect others too. */
   edit(kind: string, what: string, sentence: string, change: FieldChange): void {
-    this.add(`${kind}:${what}`, kind, sentence, edited(this.layout, change));
+    this.add(`${kind}:${what}`, kind, sentence, editLayout(this.layout, change));
   }
 
   /** Adds a change that replaces the fields of one kind. */

@@ -18,7 +18,10 @@ interface WithId {
 }
 
 /** The elements with these ids. They share one view, since a dump may have millions. */
-export function viewedInTurn<T extends { id: number }>(ids: Int32Array, view: T): Sequence<T> {
+export function sharedViewSequence<T extends { id: number }>(
+  ids: Int32Array,
+  view: T,
+): Sequence<T> {
   const at = (index: number): T => {
     view.id = ids[index] as number;
     return view;
@@ -26,11 +29,11 @@ export function viewedInTurn<T extends { id: number }>(ids: Int32Array, view: T)
   return { length: ids.length, ids, at };
 }
 
-/** Maps each getter made by {@link inColumn} to its column. */
+/** Maps each getter made by {@link columnGetter} to its column. */
 const columnsByGetter = new WeakMap<object, Column<never>>();
 
 /** Makes the function that returns an element's number from a {@link Column}: -1 if there is none. */
-export function inColumn<T extends WithId>(
+export function columnGetter<T extends WithId>(
   values: Column<T>["values"],
   rows: Column<T>["rows"] = () => null,
 ): (of: T) => number {

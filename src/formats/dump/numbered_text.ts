@@ -12,7 +12,7 @@ export interface Numbered<T> {
 const numberedByGetter = new WeakMap<object, Numbered<never>>();
 
 /** Registers that the getter `value` returns `prefix` followed by `number`, whenever `number` isn't negative. */
-export function numbered<T>(
+export function numberedText<T>(
   prefix: string,
   number: (of: T) => number,
   value: (of: T) => string,
@@ -21,7 +21,7 @@ export function numbered<T>(
   return value;
 }
 
-export function numberedOf<T>(value: (of: T) => string): Numbered<T> | null {
+export function numberedTextOf<T>(value: (of: T) => string): Numbered<T> | null {
   return (numberedByGetter.get(value) as Numbered<T> | undefined) ?? null;
 }
 
@@ -41,7 +41,7 @@ export function isLengthOf(length: object, value: object): boolean {
 }
 
 /** How many decimal digits a whole number from 0 to 2^31 - 1 has. */
-export function digitsOf(number: number): number {
+export function digitCount(number: number): number {
   if (number < 10_000) return number < 100 ? (number < 10 ? 1 : 2) : number < 1_000 ? 3 : 4;
   let digits = 4;
   for (let rest = (number / 10_000) | 0; rest > 0; rest = (rest / 10) | 0) digits++;

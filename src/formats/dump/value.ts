@@ -1,5 +1,5 @@
 import { compareBytes } from "../../base/bytes.ts";
-import { CHUNK_BYTES, hex, spelled } from "../../base/hex.ts";
+import { CHUNK_BYTES, encodeWithTable, hex } from "../../base/hex.ts";
 import type { U64 } from "../../base/u64.ts";
 import { sequenceBytes } from "../../base/utf8_bytes.ts";
 import type { Leaf } from "./field_map.ts";
@@ -85,7 +85,7 @@ const ASCII = Array.from({ length: 256 }, (_, byte) =>
 
 /** Bytes as printable ASCII. Every other byte, and the backslash, becomes `\xNN`. */
 export function ascii(bytes: Uint8Array): string {
-  return spelled(bytes, ASCII);
+  return encodeWithTable(bytes, ASCII);
 }
 
 function isPlain(byte: number): boolean {
@@ -108,7 +108,7 @@ export function utf8Text(bytes: Uint8Array): string {
     for (const end = Math.min(bytes.length, i + CHUNK_BYTES); i < end; ) {
       const byte = bytes[i] as number;
       const size = byte < 0x80 ? 1 : Math.max(1, sequenceBytes(bytes, i));
-      parts.push(size === 1 ? (ASCII[byte] as string) : clear(bytes.subarray(i, i + size)));
+      parts.push(size === 1 ? (ASCII[byte] as string) : showCharacter(bytes.subarray(i, i + size)));
       i += size;
     }
     chunks.push(parts.join(""));
@@ -117,7 +117,7 @@ export function utf8Text(bytes: Uint8Array): string {
 }
 
 /** Decodes a non-ASCII character, or escapes its bytes if it would be invisible. */
-function clear(sequence: Uint8Array): string {
+function showCharacter(sequence: Uint8Array): string {
   const character = DECODER.decode(sequence);
   return UNCLEAR.test(character) ? Array.from(sequence, escaped).join("") : character;
 }
@@ -127,7 +127,7 @@ function escaped(byte: number): string {
 }
 
 /** The shortest decimal that reads back as the same 32-bit float. Nine digits are always enough. */
-export function shortestSingle(value: number): number {
+export function shortestFloat32(value: number): number {
   for (let digits = 1; ; digits++) {
     const short = Number(value.toPrecision(digits));
     if (digits === 9 || Float32Array.of(short)[0] === value) return short;

@@ -7,10 +7,10 @@ import {
   type TextField,
 } from "./layout.ts";
 import {
-  countOf,
+  countFieldOf,
   type LayoutMutations,
   numberOf,
-  reordered,
+  reorderElements,
   type SiblingFields,
   siblingsOf,
   sortedIndexes,
@@ -25,8 +25,8 @@ export function addValueChanges(changes: LayoutMutations): void {
   for (const siblings of siblingsOf(changes.layout)) {
     for (const field of siblings.fields) {
       ofNeighbours(field, siblings, changes);
-      if (field.kind === "integer") ofInteger(field, siblings, changes);
-      if (field.kind === "text") ofText(field, siblings, changes);
+      if (field.kind === "integer") addIntegerChanges(field, siblings, changes);
+      if (field.kind === "text") addTextChanges(field, siblings, changes);
     }
   }
 }
@@ -57,7 +57,7 @@ function shapeOf(field: AnyField): string | null {
 
 const ASCII_ZERO = 0x30;
 
-function ofInteger(
+function addIntegerChanges(
   field: IntegerField<unknown>,
   { prefix, fields }: SiblingFields,
   changes: LayoutMutations,
@@ -75,7 +75,7 @@ function ofInteger(
     const double = f64le(name, (from) => numberOf(field, from), note);
     changes.at(kind, "double", `${kind} is written as a double, f64le.`, double);
   }
-  const counted = fields.find((one) => countOf(one) === name);
+  const counted = fields.find((one) => countFieldOf(one) === name);
   if (counted === undefined) return;
   changes.at(kind, "counts-itself", `${kind} includes its own bytes.`, plus(sizeOfNumber(type)));
   if (counted.kind !== "repeat") return;
@@ -140,7 +140,7 @@ const REWRITES: readonly (readonly [what: string, how: string, rewrite: Rewrite]
 ];
 
 /** Rewrites a text that has a length field. The length changes with it, and so does the order if the text is the key. */
-function ofText(
+function addTextChanges(
   field: TextField<unknown>,
   { prefix, fields }: SiblingFields,
   changes: LayoutMutations,
@@ -156,7 +156,7 @@ function ofText(
       if (here === count)
         return [{ ...own, value: (from: unknown) => text(from).length }] as AnyField[];
       if (!isKeyedBy(own, here, kind)) return [own];
-      return [reordered(own as RepeatField<unknown>, (items) => sortedIndexes(items, text))];
+      return [reorderElements(own as RepeatField<unknown>, (items) => sortedIndexes(items, text))];
     });
   }
   for (const width of [4, 8]) {

@@ -5,7 +5,7 @@ const SPACE = 0x20;
 const isClosing = (byte = 0): boolean => byte === CLOSE_ARRAY || byte === CLOSE_OBJECT;
 
 /** Removes line breaks and indentation outside strings. A long value is truncated after the bytes that an excerpt at `from` needs. */
-export function onOneLine(value: Uint8Array, from = 0): Uint8Array {
+export function collapseJson(value: Uint8Array, from = 0): Uint8Array {
   if (!isOpening(value[0])) return value;
   const line = new Uint8Array(Math.min(value.length, from + 2 * SHOWN_BYTES));
   let [size, isString, isEscaped] = [0, false, false];

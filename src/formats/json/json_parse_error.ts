@@ -1,4 +1,4 @@
-import { charactersOf, countLines } from "../../base/text/given_text.ts";
+import { countLines, utf16Length } from "../../base/text/given_text.ts";
 import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
 import { firstToken, type JsonScan } from "./json_scan.ts";
 
@@ -42,7 +42,7 @@ export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError 
     offset,
     start,
     line: 1 + countLines(bytes, 0, offset),
-    column: 1 + charactersOf(bytes.subarray(start, offset)),
+    column: 1 + utf16Length(bytes.subarray(start, offset)),
     found: isCut ? null : (FIRST.exec(textOf(offset, offset + NEAR))?.[0] ?? "\ufffd"),
     before: LAST.exec(textOf(Math.max(0, offset - NEAR), offset))?.[1] ?? null,
     isBegun: isOpening(bytes[first]),

@@ -1,8 +1,8 @@
 import { firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
-import { firstOf } from "../../base/search.ts";
-import { hasUtf8Mark } from "../../base/text/given_text.ts";
+import { binarySearch } from "../../base/search.ts";
+import { hasUtf8Bom } from "../../base/text/given_text.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import {
   afterSpace,
@@ -96,7 +96,7 @@ export class JsonScan {
     let [parts, start] = [twin.texts, firstToken(this.bytes)];
     if ((parts[0] ?? equal) >= equal) return start;
     for (;;) {
-      const before = firstOf(parts.length, (i) => (parts[i] as number) >= equal) - 1;
+      const before = binarySearch(parts.length, (i) => (parts[i] as number) >= equal) - 1;
       start = parts[before] as number;
       this.starts = enlarged(this.starts, this.starts.length + parts.length);
       this.starts.set(parts.subarray(0, before), this.count);
@@ -232,7 +232,7 @@ export class JsonScan {
 }
 
 export function firstToken(bytes: Uint8Array): number {
-  return afterSpace(bytes, hasUtf8Mark(bytes) ? 3 : 0);
+  return afterSpace(bytes, hasUtf8Bom(bytes) ? 3 : 0);
 }
 
 /** The end of a line's last token. */

@@ -13,7 +13,7 @@ import {
   type Tree,
   type ValueSink,
 } from "../tree.ts";
-import { onOneLine } from "./json_line.ts";
+import { collapseJson } from "./json_line.ts";
 import {
   afterSpace,
   afterString,
@@ -187,7 +187,7 @@ export class JsonTree implements Tree {
 
   show(node: number, from = 0): string {
     const bytes = this.bytes.subarray(this.start(node), this.end(node));
-    return excerpt(this.isText(node) ? bytes : onOneLine(bytes, from), from);
+    return excerpt(this.isText(node) ? bytes : collapseJson(bytes, from), from);
   }
 
   /** White space doesn't count, whether after a name or inside a value that is nested too deeply. */

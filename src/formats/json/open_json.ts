@@ -1,6 +1,6 @@
 import type { Format } from "../format.ts";
 import { LINE_FEED } from "../lines/text_value.ts";
-import { inLines, type Step } from "../path.ts";
+import { asLinePath, type Step } from "../path.ts";
 import { hasKey, memberOf, type Rule, type Selection, VALUE_SPELLING } from "../selection.ts";
 import { NONE } from "../tree.ts";
 import { type BrokenJson, jsonParseError } from "./json_parse_error.ts";
@@ -40,12 +40,12 @@ export const JSON_FORMAT: Format = {
     const isLines = scans.some(({ texts }) => texts.length !== 1);
     const treeOf = (scan: JsonScan) => new JsonTree(scan, isLines, linesBefore);
     const trees = [treeOf(expected), treeOf(actual)] as const;
-    if (isLines) return { trees, selection, broken, hasText, shownPath: inLines };
+    if (isLines) return { trees, selection, broken, hasText, shownPath: asLinePath };
     const hasLineRule = rules.some((rule) => lineOf(rule));
     const isSingleLine = hasLineRule && !trees.some(hasLines);
     return {
       trees,
-      selection: isSingleLine ? inOneStep(selection, trees) : selection,
+      selection: isSingleLine ? forSingleLine(selection, trees) : selection,
       broken,
       hasText,
     };
@@ -53,8 +53,8 @@ export const JSON_FORMAT: Format = {
 };
 
 /** JSON lines with a single line look like plain JSON, so rules such as `line[].x` are rewritten to `x`. */
-function inOneStep(selection: Selection, trees: readonly JsonTree[]): Selection {
-  const fitsIn = (rule: Rule) => trees.filter((tree) => namesOnlyLine(rule, tree)).length;
+function forSingleLine(selection: Selection, trees: readonly JsonTree[]): Selection {
+  const fitsIn = (rule: Rule) => trees.filter((tree) => matchesSingleLine(rule, tree)).length;
   const inFile = (rule: Rule) =>
     fitsIn(rule) === trees.length ? { ...rule, path: rule.path?.slice(2) ?? null } : rule;
   // If the rule matches the line of only one file, compare the whole lines to show why.
@@ -68,7 +68,7 @@ function lineOf({ path }: Rule): Step | undefined {
   return list !== undefined && "name" in list && list.name === LINE ? line : undefined;
 }
 
-function namesOnlyLine(rule: Rule, tree: JsonTree): boolean {
+function matchesSingleLine(rule: Rule, tree: JsonTree): boolean {
   const step = lineOf(rule);
   if (step === undefined || "name" in step) return false;
   if ("key" in step) return hasKey(tree, tree.root, step);

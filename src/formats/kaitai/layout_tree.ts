@@ -149,8 +149,8 @@ export class LayoutTree implements Tree {
   /** Disregards rules for specific elements, so that elements are paired as in the report from which the user took those paths. */
   about(node: number): About {
     const kind = this.fields.kind(this.firstRow(node)).origin;
-    if (node < 0) return aboutList(kind);
-    this.infoByKind[kind.id] ??= aboutKind(kind);
+    if (node < 0) return listInfo(kind);
+    this.infoByKind[kind.id] ??= kindInfo(kind);
     return this.infoByKind[kind.id] as About;
   }
 
@@ -190,7 +190,7 @@ export class LayoutTree implements Tree {
   }
 }
 
-function aboutKind({ leaf, field, ignored, isUnused }: FieldKind): About {
+function kindInfo({ leaf, field, ignored, isUnused }: FieldKind): About {
   return {
     ...(leaf?.label !== undefined && { type: leaf.label }),
     ...(field?.doc != null && { doc: field.doc }),
@@ -201,7 +201,7 @@ function aboutKind({ leaf, field, ignored, isUnused }: FieldKind): About {
 }
 
 /** An ignored key isn't used to pair elements. */
-function aboutList({ field, inner }: FieldKind): About {
+function listInfo({ field, inner }: FieldKind): About {
   const key = field?.key ?? null;
   if (key === null) return {};
   const kinds = [...inner].flatMap(([{ id }, all]) => (id === key ? all : []));

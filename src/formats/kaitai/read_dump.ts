@@ -1,6 +1,6 @@
 import { finished, type Work, YieldCounter } from "../../base/work.ts";
 import { type Scope, type Selection, WHOLE } from "../selection.ts";
-import { FieldKinds, optionOf } from "./layout/field_kinds.ts";
+import { excludingOption, FieldKinds } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import { LayoutTree } from "./layout_tree.ts";
 import type { EqualParts } from "./walk/quick_elements.ts";
@@ -37,7 +37,7 @@ function* select(tree: LayoutTree, node: number, scope: Scope, counter: YieldCou
     if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
     const part = parts[i] as number;
     const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
-    const option = optionOf(inner);
+    const option = excludingOption(inner);
     // Elements that --only selects by index must keep that index, so the other elements aren't optional.
     if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
     else if (inner !== WHOLE && tree.shape(part) !== "value") {

@@ -1,4 +1,4 @@
-import { charactersOf } from "../../base/text/byte_characters.ts";
+import { byteString } from "../../base/text/byte_characters.ts";
 import { AFTER_COLOUR, TIMESTAMP, TIMESTAMPS } from "./timestamps.ts";
 
 /** The key of a pair such as `pid=4033`, with its `=`. */
@@ -19,7 +19,7 @@ export function isMaskName(name: string): boolean {
 }
 
 /** The `name=value` pairs of a line, by name. */
-export function wordsIn(line: string): Map<string, string> {
+export function keyValuePairsIn(line: string): Map<string, string> {
   return new Map(Array.from(line.matchAll(WORDS), ([word, name = ""]) => [name, word]));
 }
 
@@ -61,7 +61,7 @@ export class LineMask {
   /** A masked part never spans lines, so many lines can be searched at once. */
   search(bytes: Uint8Array, start: number, end: number): Parts {
     const { pattern, words } = this;
-    const text = charactersOf(bytes, start, end);
+    const text = byteString(bytes, start, end);
     const table: number[] = [];
     pattern.lastIndex = 0;
     for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
@@ -116,7 +116,7 @@ export class LineMask {
   }
 
   private *partsIn(line: Uint8Array): Generator<RegExpExecArray, undefined> {
-    const text = charactersOf(line, 0, line.length);
+    const text = byteString(line, 0, line.length);
     for (let from = 0; ; ) {
       // Another search may have changed `lastIndex` since the last yield.
       this.pattern.lastIndex = from;

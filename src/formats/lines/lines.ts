@@ -1,8 +1,8 @@
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, ParseOptions } from "../format.ts";
-import { inLines } from "../path.ts";
+import { asLinePath } from "../path.ts";
 import type { About, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
 import { NO_PARTS } from "./line_mask.ts";
 import { MaskedLines } from "./masked_lines.ts";
@@ -21,7 +21,7 @@ export const LINES: Format = {
       /^line\[\d+\]$/.test(rule.text) ? rule : { ...rule, path: null },
     );
     const trees = [yield* treeOf(one, options), yield* treeOf(other, options)] as const;
-    return { trees, selection: selection.withRules(rules, []), shownPath: inLines };
+    return { trees, selection: selection.withRules(rules, []), shownPath: asLinePath };
   },
 };
 
@@ -35,13 +35,13 @@ function* treeOf(bytes: Uint8Array, options: ParseOptions): Work<Tree> {
   }
   const starts = new Int32Array(count);
   for (let at = 0, line = 1; at < last; at += CHUNK_BYTES) {
-    line = noteStarts(bytes, at, Math.min(last, at + CHUNK_BYTES), starts, line);
+    line = recordLineStarts(bytes, at, Math.min(last, at + CHUNK_BYTES), starts, line);
     if (options.counter.shouldYieldAfter(CHUNK_BYTES >>> 6)) yield;
   }
   return new LineTree(bytes, starts, options);
 }
 
-function noteStarts(
+function recordLineStarts(
   bytes: Uint8Array,
   from: number,
   until: number,
@@ -129,7 +129,7 @@ class LineTree implements Tree {
 
   private indexOf(line: number): number {
     const { starts } = this;
-    return firstOf(starts.length, (i) => (starts[i] as number) >= line);
+    return binarySearch(starts.length, (i) => (starts[i] as number) >= line);
   }
 
   private textOf(start: number): MaskedText {

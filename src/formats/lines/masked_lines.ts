@@ -1,4 +1,4 @@
-import { firstOf } from "../../base/search.ts";
+import { binarySearch } from "../../base/search.ts";
 import { type LineMask, PART_SIZE, type Parts } from "./line_mask.ts";
 import { LINE_FEED } from "./text_value.ts";
 
@@ -25,7 +25,7 @@ export class MaskedLines {
     const table = this.blocks[block] ?? this.search(block);
     const from =
       PART_SIZE *
-      firstOf(table.length / PART_SIZE, (i) => (table[i * PART_SIZE] as number) >= start);
+      binarySearch(table.length / PART_SIZE, (i) => (table[i * PART_SIZE] as number) >= start);
     let until = from;
     while (until < table.length && (table[until] as number) < end) until += PART_SIZE;
     return { table, from, until };

@@ -1,5 +1,5 @@
 import { areEqualSpans } from "../../base/bytes.ts";
-import { charactersOf } from "../../base/text/byte_characters.ts";
+import { byteString } from "../../base/text/byte_characters.ts";
 import { excerpt, SHOWN_BYTES } from "../../base/text/excerpt.ts";
 import { quoted } from "../../base/text/quoted.ts";
 import { writeDecimal } from "../decimal.ts";
@@ -25,7 +25,7 @@ const NUMBER =
 function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSink): void {
   let done = start;
   if (into.wantsNumbers) {
-    const text = charactersOf(bytes, start, end);
+    const text = byteString(bytes, start, end);
     // matchAll would copy the expression for each line, which takes longer than searching a short one.
     NUMBER.lastIndex = 0;
     for (let found = NUMBER.exec(text); found !== null; found = NUMBER.exec(text)) {
@@ -108,7 +108,7 @@ export class TextValues {
 }
 
 /** Shows just the parts of two texts that have this formatting difference; null if the whole texts should be shown. */
-export function shownForm(
+export function showFormattingDifference(
   { form, region }: { readonly form: string | null; readonly region: string | null },
   ...both: [Uint8Array, Uint8Array]
 ): readonly string[] | null {

@@ -1,10 +1,10 @@
 import {
-  blanked,
+  blankOut,
   type Form,
-  hasShare,
   headOf,
   isOneWord,
   Misprint,
+  matchesFraction,
   SPACE,
   skip,
   unexpected,
@@ -26,12 +26,12 @@ export const BASE64: Form = {
     if (BASE64_PREFIX.test(inner)) return true;
     const head = headOf(inner).replace(/\s/g, "");
     if (!isOneWord(inner) || head.startsWith("-----")) return false;
-    if (head.length >= MIN_LENIENT_LENGTH) return hasShare(head, /[\w+/=-]/g, 15, 16);
+    if (head.length >= MIN_LENIENT_LENGTH) return matchesFraction(head, /[\w+/=-]/g, 15, 16);
     const isCut = head !== inner.trim();
     return /^[\w+/-]+=+$/.test(head) || (/^[\w+/-]+$/.test(head) && !isCut && endsOnByte(head));
   },
   read(given) {
-    const text = blanked(unquoted(given), BASE64_PREFIX);
+    const text = blankOut(unquoted(given), BASE64_PREFIX);
     const pem = text.indexOf("-----BEGIN ");
     if (pem >= 0) throw new Misprint(pem, "this is PEM; expected base64 alone, or --as pem");
     const end = skip(/[\w+/\s-]*/y, text, 0);

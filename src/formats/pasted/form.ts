@@ -60,7 +60,7 @@ export function skip(pattern: RegExp, text: string, at: number): number {
 export const SPACE = /\s*/y;
 
 /** Replaces the first match with spaces, which preserves all offsets. */
-export function blanked(text: string, pattern: RegExp): string {
+export function blankOut(text: string, pattern: RegExp): string {
   return text.replace(pattern, (found) => " ".repeat(found.length));
 }
 
@@ -85,6 +85,11 @@ export function isOneWord(text: string): boolean {
 }
 
 /** Whether a global pattern matches at least the fraction `parts / whole` of a text's characters. */
-export function hasShare(text: string, pattern: RegExp, parts: number, whole: number): boolean {
+export function matchesFraction(
+  text: string,
+  pattern: RegExp,
+  parts: number,
+  whole: number,
+): boolean {
   return (text.match(pattern)?.join("").length ?? 0) * whole >= text.length * parts;
 }

@@ -1,12 +1,12 @@
 import { BASE64_PREFIX } from "./base64.ts";
 import {
-  blanked,
+  blankOut,
   type Form,
-  hasShare,
   headOf,
   isOneWord,
   Misprint,
   matchAt,
+  matchesFraction,
   skip,
   unexpected,
   unquoted,
@@ -28,8 +28,8 @@ export const HEX_DIGITS: Form = {
     // Decimal digits make up 5/8 of hex, but under 1/6 of base64.
     const isEvident =
       /^(0x|\\x)[0-9a-f]{1,2}\b|^0x[0-9a-f]{4}/i.test(head) ||
-      (hasShare(digits, /\d/g, 1, 3) &&
-        hasShare(digits, /[0-9a-f]/gi, isOneWord(head) ? 9 : 8, 12));
+      (matchesFraction(digits, /\d/g, 1, 3) &&
+        matchesFraction(digits, /[0-9a-f]/gi, isOneWord(head) ? 9 : 8, 12));
     if (named === "base64" && isOneWord(head)) return isEvident && digits.length >= 6;
     // A short text of odd length, such as `faded`, is a word rather than hex with a missing digit.
     const isWord = digits.length % 2 === 1 && digits.length < 8;
@@ -44,7 +44,7 @@ export const BUFFER: Form = {
   encodings: ["hex", "numbers"],
   fits: (text) => NODE_BUFFER.test(text),
   read(text) {
-    const inner = blanked(text.trimEnd(), NODE_BUFFER);
+    const inner = blankOut(text.trimEnd(), NODE_BUFFER);
     const bytes = readGroups(inner.replace(/>$/, ""));
     if (!inner.endsWith(">")) throw unexpected(inner, inner.length, '">"');
     return bytes;

@@ -102,7 +102,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
   if (column !== "" && (!isApart || characters.length > bytes.length)) {
     throw unexpected(text, start, "two hex digits for each byte of the row");
   }
-  if (widest > 4 && !areShownBy(bytes, characters)) {
+  if (widest > 4 && !matchesCharacterColumn(bytes, characters)) {
     throw new Misprint(
       start,
       "the characters aren't those of the bytes; expected the output of xxd without -e",
@@ -111,7 +111,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
   return { bytes, end };
 }
 
-function areShownBy(bytes: Uint8Array, characters: string): boolean {
+function matchesCharacterColumn(bytes: Uint8Array, characters: string): boolean {
   const shown = Array.from(bytes, (byte) =>
     byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : ".",
   );

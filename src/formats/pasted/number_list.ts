@@ -31,7 +31,7 @@ function isBareList(head: string, named?: Encoding): boolean {
 }
 
 /** The text after the opening bracket; null if the text isn't a list of numbers. */
-function insideOf(text: string): string | null {
+function listBodyOf(text: string): string | null {
   const [opening] = OPENING.exec(text) ?? [];
   if (opening === undefined) return null;
   const inside = text.slice(opening.length).trimStart();
@@ -48,7 +48,7 @@ export const NUMBERS: Form = {
   name: "numbers",
   encodings: ["numbers"],
   fits(text, named) {
-    const inside = insideOf(text);
+    const inside = listBodyOf(text);
     if (inside === null) return isBareList(headOf(text), named);
     return !(mayBeHex(inside) && /\b(0\d|\d?[a-f]|[a-f][\da-f])\b/i.test(inside));
   },
@@ -59,7 +59,7 @@ export const NUMBERS: Form = {
 export const PREFIXED_NUMBERS: Form = {
   ...NUMBERS,
   encodings: ["numbers", "hex"],
-  fits: (text) => /^(\(byte\) ?|')?0x/i.test(insideOf(text) ?? ""),
+  fits: (text) => /^(\(byte\) ?|')?0x/i.test(listBodyOf(text) ?? ""),
 };
 
 /** `[a, 4]`, `[0a 04]`. A list with neither a letter nor a leading zero is decimal, unless the user names hex. */
@@ -67,7 +67,7 @@ export const HEX_NUMBERS: Form = {
   name: "hex numbers",
   encodings: ["hex", "numbers"],
   fits(text) {
-    const inside = insideOf(text);
+    const inside = listBodyOf(text);
     return inside !== null && mayBeHex(inside);
   },
   read: (text) => readList(text, 16),

@@ -30,19 +30,22 @@ const PLAINEST: Readonly<Record<Encoding, Form>> = {
 };
 
 /** Detects the notation of a single text; null if none fits. */
-export function formOf(text: string, named?: Encoding): Form | null {
+export function detectNotation(text: string, named?: Encoding): Form | null {
   return FORMS.find((notation) => notation.fits(text, named)) ?? null;
 }
 
 /** Detects the notation of each compared text. If the user named an encoding, at least one text must use it; the other may differ. */
-export function formsOf(texts: readonly (string | null)[], named?: Encoding): (Form | null)[] {
+export function detectNotations(
+  texts: readonly (string | null)[],
+  named?: Encoding,
+): (Form | null)[] {
   const areHexLists =
     named === "hex" && texts.every((text) => text === null || HEX_NUMBERS.fits(text));
   const detected = texts.map((text) => {
     if (text === null) return null;
-    return areHexLists ? HEX_NUMBERS : formOf(text, named);
+    return areHexLists ? HEX_NUMBERS : detectNotation(text, named);
   });
-  const own = inOneBase(texts, detected, named);
+  const own = resolveAmbiguity(texts, detected, named);
   if (named === undefined) return own;
   const isMet = own.some((notation) => notation?.encodings.includes(named));
   return own.map((notation, i) =>
@@ -78,7 +81,7 @@ const SECOND_FORMS: readonly {
 ];
 
 /** Two texts of the same shape were probably printed the same way, so read both in the same base. */
-function inOneBase(
+function resolveAmbiguity(
   texts: readonly (string | null)[],
   notations: readonly (Form | null)[],
   named?: Encoding,

@@ -1,6 +1,6 @@
 import { isMessage, type MessageArrival, type RunEvent } from "../parts/events.ts";
 import type { Episode, Rows } from "../parts/narration.ts";
-import { compareNumbers } from "../parts/narration.ts";
+import { compareDottedNumbers } from "../parts/narration.ts";
 import type { ElectionContext, ElectionListener } from "./cluster_narration.ts";
 import { type Candidacy, type CandidacyTexts, describeElections } from "./describe_elections.ts";
 
@@ -60,7 +60,7 @@ export class Candidacies implements ElectionListener {
     if ((role !== adapter.leading && role !== adapter.candidateRole) || reported.has(to)) return;
     const number = adapter.reportedIn(message);
     if (number === null) return;
-    const difference = compareNumbers(number, adapter.numberOf(receiver));
+    const difference = compareDottedNumbers(number, adapter.numberOf(receiver));
     const isRival = difference === 0 && adapter.isFromLeader?.(message) === true;
     if (difference > 0 || isRival) reported.set(to, number);
   }

@@ -24,10 +24,10 @@ export const clusterCuts: CutPlan = {
 
   cutsIn(scenario) {
     const { nodes } = scenario.values as Values;
-    return madeIn(scenario).map(({ from, until, links, unplugged }) => ({
+    return userCutsIn(scenario).map(({ from, until, links, unplugged }) => ({
       from,
       until,
-      nodes: unplugged.length > 0 ? unplugged : drawnAt(links),
+      nodes: unplugged.length > 0 ? unplugged : nodesToMark(links),
       links,
       unplugged,
       words: describeCut(links, nodes),
@@ -36,18 +36,18 @@ export const clusterCuts: CutPlan = {
 
   changed(scenario, retained, added) {
     const { nodes } = scenario.values as Values;
-    const left = madeIn(scenario).filter((_, place) => retained.includes(place));
+    const left = userCutsIn(scenario).filter((_, place) => retained.includes(place));
     if (added === null) return withCuts(scenario, left);
     const { node, other, way, from, until: end } = added;
     const unplugged = other === null && way === "both" ? [node] : [];
     const links = linksIn(added, nodes);
-    return withCuts(scenario, joined(left, { from, until: end, end, links, unplugged }));
+    return withCuts(scenario, addCut(left, { from, until: end, end, links, unplugged }));
   },
 
   switched(scenario, change) {
     const { nodes } = scenario.values as Values;
     const { at } = change;
-    const userCuts = madeIn(scenario);
+    const userCuts = userCutsIn(scenario);
     const time = { from: at, until: scenario.steps, end: scenario.steps };
     if ("place" in change) {
       const changed = userCuts.flatMap((cut, place) =>
@@ -62,17 +62,19 @@ export const clusterCuts: CutPlan = {
       );
       const unplugged = side.length === 1 ? side : others.length === 1 ? others : [];
       const links = linksBetween(side, others);
-      return withCuts(scenario, joined(userCuts, { ...time, links, unplugged }));
+      return withCuts(scenario, addCut(userCuts, { ...time, links, unplugged }));
     }
     const { node, other, isCut } = change;
     if (isCut) {
       const links = linksIn({ node, other, way: "both" }, nodes);
       const unplugged = other === null ? [node] : [];
-      return withCuts(scenario, joined(userCuts, { ...time, links, unplugged }));
+      return withCuts(scenario, addCut(userCuts, { ...time, links, unplugged }));
     }
     const changed = userCuts.flatMap((cut) => {
       if (at < cut.from || at >= cut.until) return [cut];
-      return other === null ? pluggedIn(cut, node, at, nodes) : linked(cut, [node, other], at);
+      return other === null
+        ? reconnectNode(cut, node, at, nodes)
+        : restoreLink(cut, [node, other], at);
     });
     return withCuts(scenario, changed);
   },
@@ -84,7 +86,7 @@ function endedAt(cut: MadeCut, at: number): MadeCut[] {
 }
 
 /** Reconnects `node` from tick `at` on. The cut's other unplugged nodes stay unplugged. */
-function pluggedIn(cut: MadeCut, node: number, at: number, nodes: number): MadeCut[] {
+function reconnectNode(cut: MadeCut, node: number, at: number, nodes: number): MadeCut[] {
   if (!cut.unplugged.includes(node)) return [cut];
   const others = cut.unplugged.filter((id) => id !== node);
   return [
@@ -94,7 +96,7 @@ function pluggedIn(cut: MadeCut, node: number, at: number, nodes: number): MadeC
 }
 
 /** Restores the link between the two nodes in `ends` from tick `at` on. */
-function linked(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
+function restoreLink(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
   const rest = cut.links.filter(({ src, dst }) => !ends.includes(src) || !ends.includes(dst));
   if (rest.length === cut.links.length) return [cut];
   const after = { ...cut, from: at, links: rest, unplugged: [] };
@@ -102,7 +104,7 @@ function linked(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
 }
 
 /** Adds a cut. It absorbs cuts of the same links that lie within it or end exactly where it begins. */
-function joined(userCuts: readonly MadeCut[], added: MadeCut): MadeCut[] {
+function addCut(userCuts: readonly MadeCut[], added: MadeCut): MadeCut[] {
   const text = linksText(added.links);
   const same = userCuts.filter(({ links }) => linksText(links) === text);
   const before = same.find(({ end }) => end === added.from);
@@ -134,11 +136,11 @@ function withCuts(scenario: CutScenario, userCuts: readonly MadeCut[]): Recut {
   );
   const parameters = Object.fromEntries([
     ...scenario.query.filter(([name]) => !OWN.includes(name)),
-    ...textOf(
+    ...formatListParameter(
       "partition",
       whole.map(({ src, dst }) => [src, dst]),
     ),
-    ...textOf("outage", [
+    ...formatListParameter("outage", [
       ...outages,
       ...later.map(({ from, until, src, dst }) => [from, until, src, dst]),
     ]),
@@ -159,14 +161,14 @@ function unpluggedText(userCuts: readonly MadeCut[], nodes: number): string | nu
   return reported.length === 0 ? null : reported.join();
 }
 
-function unpluggedOf(text: string): Unplugged[] {
+function parseUnplugged(text: string): Unplugged[] {
   const numbers = text.split(",").map(Number);
   return numbers.flatMap((from, i) => (i % 2 === 0 ? [{ from, node: numbers[i + 1] ?? -1 }] : []));
 }
 
-function madeIn({ values, steps, unplugged }: CutScenario): MadeCut[] {
+function userCutsIn({ values, steps, unplugged }: CutScenario): MadeCut[] {
   const { nodes, ...faults } = values as Values;
-  return cutsOf(faults, steps, nodes, unpluggedOf(unplugged ?? ""));
+  return cutsOf(faults, steps, nodes, parseUnplugged(unplugged ?? ""));
 }
 
 function linksIn({ node, other, way }: Pick<NewCut, "node" | "other" | "way">, nodes: number) {
@@ -176,7 +178,7 @@ function linksIn({ node, other, way }: Pick<NewCut, "node" | "other" | "way">, n
 }
 
 /** The nodes at which to draw a cut: both ends of a single link; for several links, few nodes that touch all of them. */
-function drawnAt(links: readonly Link[]): number[] {
+function nodesToMark(links: readonly Link[]): number[] {
   const ends = new Set(links.flatMap(({ src, dst }) => [src, dst]));
   if (ends.size <= 2) return [...ends].sort((a, b) => a - b);
   const nodes: number[] = [];
@@ -193,7 +195,10 @@ function drawnAt(links: readonly Link[]): number[] {
 }
 
 /** A parameter that lists groups of numbers, each group once. */
-function textOf(name: string, groups: readonly (readonly number[])[]): [string, string][] {
+function formatListParameter(
+  name: string,
+  groups: readonly (readonly number[])[],
+): [string, string][] {
   const texts = new Set(groups.map((group) => group.join()));
   return texts.size === 0 ? [] : [[name, [...texts].join()]];
 }

@@ -1,13 +1,13 @@
 import type { IntegerField, Layout, RepeatField } from "../../formats/dump/layout.ts";
 import {
   bigEndian,
-  changesOf,
   constantText,
-  remapped,
-  retyped,
+  layoutEditor,
+  mapFieldValue,
+  withType,
 } from "../../formats/dump/layout_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
-import { listed } from "../parts/narration.ts";
+import { joinList } from "../parts/narration.ts";
 
 const MAGIC = "magic";
 const ROLE = "nodes[].role";
@@ -19,7 +19,7 @@ export function clusterEncodingBugs<C>(
   roles: readonly [string, string, string],
 ) {
   type EncodingBug = BugWith<Layout<C>>;
-  const { changed, at } = changesOf(layout);
+  const { changed, at } = layoutEditor(layout);
   const correctRoles = `${roles.map((role, i) => `${role} = ${i}`).join(", ")}.`;
   const rolesAs = ([first, second, third]: readonly number[]): string =>
     `${roles[0]} is ${first}, ${roles[1]} ${second} and ${roles[2]} ${third}.`;
@@ -68,7 +68,7 @@ export function clusterEncodingBugs<C>(
       cause: "The enum declares the leader first, and its number is written.",
       runbook: "role",
       fix: correctRoles,
-      variants: at(ROLE, (role) => [remapped(role, (value) => 2 - value)]),
+      variants: at(ROLE, (role) => [mapFieldValue(role, (value) => 2 - value)]),
     }),
 
     rolesFromOne: {
@@ -79,7 +79,7 @@ export function clusterEncodingBugs<C>(
       cause: "Protocol buffers, or a language whose enums begin at 1.",
       runbook: "role",
       fix: correctRoles,
-      variants: at(ROLE, (role) => [remapped(role, (value) => value + 1)]),
+      variants: at(ROLE, (role) => [mapFieldValue(role, (value) => value + 1)]),
     } satisfies EncodingBug,
 
     roleAsInteger: {
@@ -90,7 +90,7 @@ export function clusterEncodingBugs<C>(
       cause: "C and C++: an enum is an int, and was written as one.",
       runbook: "role",
       fix: "Write one byte: convert the enum to uint8_t first.",
-      variants: at(ROLE, (role) => [retyped(role as IntegerField<unknown>, "u32le")]),
+      variants: at(ROLE, (role) => [withType(role as IntegerField<unknown>, "u32le")]),
     } satisfies EncodingBug,
 
     bigEndian: {
@@ -108,14 +108,14 @@ export function clusterEncodingBugs<C>(
     wideLengths: (...names: readonly string[]): EncodingBug => ({
       id: "lengths-u64",
       title: "Counts and lengths are u64",
-      description: `${listed(names)} are written as u64.`,
+      description: `${joinList(names)} are written as u64.`,
       effect: "Each of them is followed by four additional zero bytes, from byte 12 on.",
       cause: "size_t, usize or Rust's bincode, which writes every length as a u64.",
       runbook: "node_count",
       fix: "Write u32.",
       variants: changed((field) =>
         field.kind === "integer" && names.includes(field.name)
-          ? [retyped(field, "u64le")]
+          ? [withType(field, "u64le")]
           : [field],
       ),
     }),

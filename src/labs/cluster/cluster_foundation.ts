@@ -1,7 +1,7 @@
 import type { U64 } from "../../base/u64.ts";
 import type { NetworkRules } from "../kernel/message_queue.ts";
 import type { Arrived, FoundationDefect, FoundationWatch } from "../parts/events.ts";
-import { bigOf, type Drawing, findGeneratorDefect, SURE } from "../parts/generator.ts";
+import { type Drawing, findGeneratorDefect, SURE, toBigInt } from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
 /** Further samples add no information. */
@@ -33,7 +33,7 @@ export class ClusterFoundation implements FoundationWatch {
   private orderDefect: FoundationDefect | null = null;
 
   constructor(values: object, rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">) {
-    this.seed = bigOf((values as { readonly seed: U64 }).seed);
+    this.seed = toBigInt((values as { readonly seed: U64 }).seed);
     this.rules = rules;
   }
 

@@ -1,13 +1,13 @@
 import type { Link, Outage } from "../kernel/links.ts";
 import { isMessage, isTimer, type LabEvent, type RunEvent } from "../parts/events.ts";
 import {
-  capital,
+  capitalise,
+  describeStepRange,
   type Episode,
   type Narrated,
   type Narration,
   type Narrator,
   type Rows,
-  spanned,
 } from "../parts/narration.ts";
 import { type Cut, cutsOf, describeCut, LinkCuts } from "./cuts.ts";
 
@@ -155,14 +155,14 @@ class ClusterNarrator implements Narrator {
 
 function episodeOfCut({ from, until, links }: Cut, steps: number, nodes: number): Episode {
   const isWhole = from === 0 && until === steps;
-  const when = isWhole ? "in the whole run" : `in ${spanned("tick", from, until)}`;
+  const when = isWhole ? "in the whole run" : `in ${describeStepRange("tick", from, until)}`;
   const where = links.length === 1 ? "this link" : "these links";
   return {
     kind: "cut",
     from,
     until,
     nodes: [...new Set(links.flatMap(({ src, dst }) => [src, dst]))].sort((a, b) => a - b),
-    title: capital(describeCut(links, nodes)),
+    title: capitalise(describeCut(links, nodes)),
     sentences: [`Every message that would arrive on ${where} ${when} is lost.`],
   };
 }

@@ -4,11 +4,11 @@ import { stepsIn } from "../parts/rule_steps.ts";
 const kernel = stepsIn("kernel");
 
 /** The steps that decide whether a command is injected. */
-export function injection(lab: string): RuleId[] {
+export function injectionSteps(lab: string): RuleId[] {
   return stepsIn(lab)("Cluster-loop.Inject", "Cluster-loop.Schedule");
 }
 
-export function clusterLoop(lab: string) {
+export function clusterLoopSteps(lab: string) {
   const steps = stepsIn(lab);
   const [deliver, tick] = [steps("Cluster-loop.Deliver"), steps("Cluster-loop.Tick")];
   return { deliver, tick, command: steps("propose.a") };

@@ -3,7 +3,7 @@ import type { DivergenceSite, RunbookRow } from "../lab.ts";
 /** Runbook rows for labs whose dump is a list of nodes. */
 
 /** Returns a predicate: whether the first difference is in a field of one of these kinds. */
-export function kinds(...list: readonly string[]) {
+export function matchKinds(...list: readonly string[]) {
   return ({ kind }: DivergenceSite): boolean => list.includes(kind);
 }
 
@@ -15,7 +15,7 @@ export function nodeCountRow(source: RunbookRow["source"]): RunbookRow {
     culprit: "It can't differ if --nodes is read correctly.",
     source,
     parameter: "nodes",
-    matches: kinds("node_count"),
+    matches: matchKinds("node_count"),
   };
 }
 
@@ -24,7 +24,7 @@ export const nodeIdRow: RunbookRow = {
   where: "a node's id",
   culprit: "The nodes aren't sorted by id, or the bytes before them are too many or too few.",
   source: "assay",
-  matches: kinds("nodes[].id"),
+  matches: matchKinds("nodes[].id"),
 };
 
 export const trailingBytesRow: RunbookRow = {
@@ -33,5 +33,5 @@ export const trailingBytesRow: RunbookRow = {
   culprit:
     "Something was written after the dump: a trailing newline, or additional data that isn't in the layout.",
   source: "assay",
-  matches: kinds("end_of_dump"),
+  matches: matchKinds("end_of_dump"),
 };

@@ -1,5 +1,5 @@
 import type { Link, Outage } from "../kernel/links.ts";
-import { listed, named } from "../parts/narration.ts";
+import { joinList, nounWithIds } from "../parts/narration.ts";
 
 /** Links that a scenario cuts in the ticks from <= tick < until. */
 export interface Cut {
@@ -53,7 +53,7 @@ export function cutsOf(
     links: [...links.values()],
   }));
   const all = new LinkCuts(grouped.toSorted((a, b) => a.from - b.from));
-  const userCuts = grouped.flatMap((group) => madeOf(group, nodes, chosen, all));
+  const userCuts = grouped.flatMap((group) => splitIntoUserCuts(group, nodes, chosen, all));
   const whole = userCuts.filter(({ unplugged }) => unplugged.length > 0);
   return userCuts
     .filter((cut) => !whole.some((other) => isWithin(cut, other) && !isWithin(other, cut)))
@@ -89,7 +89,7 @@ function isWithin({ from, until, links, unplugged }: MadeCut, other: MadeCut): b
 }
 
 /** Splits links with the same start and end into separate cuts. */
-function madeOf(
+function splitIntoUserCuts(
   group: MadeCut,
   nodes: number,
   chosen: readonly Unplugged[],
@@ -116,11 +116,11 @@ function madeOf(
     const [only, ...more] = ends.filter((id) => all.isIsolated(id, nodes, from, until));
     if (only !== undefined && more.length === 0) return [unplug(only)];
   }
-  return [...own.map(unplug), ...apart(rest).map((some) => ({ ...group, links: some }))];
+  return [...own.map(unplug), ...splitByNodePair(rest).map((some) => ({ ...group, links: some }))];
 }
 
 /** Splits links by pair of nodes. They stay one group if they separate two sides, or if there are many. */
-function apart(links: readonly Link[]): (readonly Link[])[] {
+function splitByNodePair(links: readonly Link[]): (readonly Link[])[] {
   if (links.length === 0) return [];
   if (sidesOf(links) !== null) return [links];
   const pairs = Map.groupBy(links, ({ src, dst }) =>
@@ -159,7 +159,7 @@ export function describeCut(links: readonly Link[], nodes: number): string {
   const sides = sidesOf(links);
   if (sides !== null) return describeSides(sides, nodes);
   if (count > NAMED_LINKS) return `${count} of the ${nodes * (nodes - 1)} one-way links are cut`;
-  return `the links ${listed(links.map(({ src, dst }) => `${src} -> ${dst}`))} are cut`;
+  return `the links ${joinList(links.map(({ src, dst }) => `${src} -> ${dst}`))} are cut`;
 }
 
 function describeSides({ side, others, isBothWays }: Sides, nodes: number): string {
@@ -169,12 +169,12 @@ function describeSides({ side, others, isBothWays }: Sides, nodes: number): stri
     if (isAll && moreA.length === 0) return `nothing that node ${a} sends arrives`;
     if (isAll && moreB.length === 0) return `nothing that is sent to node ${b} arrives`;
     if (moreA.length + moreB.length === 0) return `the link ${a} -> ${b} is cut`;
-    return `nothing that ${named("node", side)} ${moreA.length === 0 ? "sends" : "send"} to ${named("node", others)} arrives`;
+    return `nothing that ${nounWithIds("node", side)} ${moreA.length === 0 ? "sends" : "send"} to ${nounWithIds("node", others)} arrives`;
   }
   if (isAll && moreA.length === 0) return `node ${a} is cut off from all others`;
   if (isAll && moreB.length === 0) return `node ${b} is cut off from all others`;
   if (moreA.length + moreB.length === 0) return `the link between nodes ${a} and ${b} is cut`;
-  return `${named("node", side)} ${moreA.length === 0 ? "is" : "are"} cut off from ${named("node", others)}`;
+  return `${nounWithIds("node", side)} ${moreA.length === 0 ? "is" : "are"} cut off from ${nounWithIds("node", others)}`;
 }
 
 /** The ticks in which each link is cut. */

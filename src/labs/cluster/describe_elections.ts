@@ -1,5 +1,10 @@
 import { LONGEST_DELAY } from "../kernel/message_queue.ts";
-import { capital, compareNumbers, counted, type Episode } from "../parts/narration.ts";
+import {
+  capitalise,
+  compareDottedNumbers,
+  type Episode,
+  nounWithIdsOrCount,
+} from "../parts/narration.ts";
 import type { ElectionContext } from "./cluster_narration.ts";
 
 /** A lab's words for elections. */
@@ -50,7 +55,7 @@ export function describeElections(
   const teller = new ElectionTeller(texts, context);
   const byNumber = Map.groupBy(candidacies, ({ number }) => number);
   const elections = [...byNumber]
-    .sort(([a], [b]) => compareNumbers(a, b))
+    .sort(([a], [b]) => compareDottedNumbers(a, b))
     .map(([number, own]) => teller.electionOf(number, own));
   const episodes: Episode[] = [];
   for (let i = 0; i < elections.length; ) {
@@ -127,15 +132,15 @@ class ElectionTeller {
 
   episode({ number, candidacies, winner, failure }: Election): Episode {
     const { noun, support } = this.texts;
-    const name = `${capital(noun)} ${number}`;
+    const name = `${capitalise(noun)} ${number}`;
     if (winner === null) {
       return {
         kind: "election",
         from: Math.min(...candidacies.map(({ from }) => from)),
-        until: untilOf(candidacies),
+        until: endTickOf(candidacies),
         nodes: nodesOf(candidacies),
         title: `${name}: nobody wins, ${failure?.words}`,
-        sentences: [beginOf(candidacies)],
+        sentences: [describeStart(candidacies)],
       };
     }
     // Isolated nodes may use the same number much earlier or later.
@@ -150,7 +155,7 @@ class ElectionTeller {
       until: until + 1,
       nodes: nodesOf(candidacies),
       title: `${name}: node ${node} is elected`,
-      sentences: [beginOf(together), `Node ${node} has ${has} in tick ${until}, and leads.`],
+      sentences: [describeStart(together), `Node ${node} has ${has} in tick ${until}, and leads.`],
     };
   }
 
@@ -161,7 +166,7 @@ class ElectionTeller {
     const first = all[0] as Candidacy;
     const nodes = nodesOf(all);
     const numbers = `${noun}s ${streak[0]?.number} to ${streak.at(-1)?.number}`;
-    const who = counted("node", nodes);
+    const who = nounWithIdsOrCount("node", nodes);
     const [stands, wins] = nodes.length === 1 ? ["stands", "wins"] : ["stand", "win"];
     const isIsolated = nodes.length === 1 && this.isIsolated(all);
     const title = isIsolated
@@ -170,12 +175,12 @@ class ElectionTeller {
     return {
       kind: "election",
       from: first.from,
-      until: untilOf(all),
+      until: endTickOf(all),
       nodes,
-      title: `${capital(numbers)}: ${title}`,
+      title: `${capitalise(numbers)}: ${title}`,
       sentences: [
-        beginOf(all),
-        `${capital(noun)} ${streak[0]?.number} has no winner: ${streak[0]?.failure?.words}.`,
+        describeStart(all),
+        `${capitalise(noun)} ${streak[0]?.number} has no winner: ${streak[0]?.failure?.words}.`,
       ],
     };
   }
@@ -189,7 +194,7 @@ class ElectionTeller {
 }
 
 /** Describes the timeout that starts the earliest candidacy. */
-function beginOf(candidacies: readonly Candidacy[]): string {
+function describeStart(candidacies: readonly Candidacy[]): string {
   const { node, from } = candidacies.reduce((first, one) => (one.from < first.from ? one : first));
   return `Node ${node}'s election timer runs out in tick ${from}.`;
 }
@@ -199,7 +204,7 @@ function nodesOf(candidacies: readonly Candidacy[]): number[] {
 }
 
 /** The first tick after these candidacies. The tick in which a node steps down belongs to them. */
-function untilOf(candidacies: readonly Candidacy[]): number {
+function endTickOf(candidacies: readonly Candidacy[]): number {
   return Math.max(
     ...candidacies.map(({ until, end }) => (end === "stepped down" ? until + 1 : until)),
   );

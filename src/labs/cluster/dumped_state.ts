@@ -2,7 +2,7 @@
 export const DUMPED_NUMBERS = 5;
 
 /** Stores an integer that affects the dump. Returns 0 if it hasn't changed. */
-export function noted(numbers: Int32Array, at: number, value: number): number {
+export function storeAndDiff(numbers: Int32Array, at: number, value: number): number {
   const before = numbers[at] as number;
   numbers[at] = value;
   return before ^ value;

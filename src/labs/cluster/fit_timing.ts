@@ -1,4 +1,4 @@
-import { capital } from "../parts/narration.ts";
+import { capitalise } from "../parts/narration.ts";
 import {
   describeConstants,
   type TimerConstants,
@@ -30,10 +30,10 @@ export function clusterTimerConstants(page: string): TimerConstants {
   return {
     misreading: (id) => timerMisreading(page, id),
     fit(values, samples) {
-      const of = (name: string) => samples.filter(({ timer }) => timer === name);
-      const heartbeat = fitHeartbeat(of("heartbeat"));
+      const samplesOf = (name: string) => samples.filter(({ timer }) => timer === name);
+      const heartbeat = fitHeartbeat(samplesOf("heartbeat"));
       if (heartbeat === null) return [];
-      return fitElection(values, of("election")).flatMap((election) => {
+      return fitElection(values, samplesOf("election")).flatMap((election) => {
         const misreading = timerMisreading(page, timingId({ ...heartbeat, ...election }));
         if (misreading === null) return [];
         const isConfirmed = [heartbeat, election].every(
@@ -56,7 +56,7 @@ function timerMisreading(page: string, id: string): TimerMisreading | null {
     timing.heartbeat === EXPECTED_TIMING.heartbeat
       ? { where: "reset_timer", section: `${page}, "Node state"` }
       : { where: "heartbeat_due", section: `${page}, "on_tick"` };
-  return { id, constants, sentence: `${capital(describeConstants(constants))}.`, ...place };
+  return { id, constants, sentence: `${capitalise(describeConstants(constants))}.`, ...place };
 }
 
 function fitHeartbeat(samples: readonly TimerSample[]): Fitted<"heartbeat"> | null {

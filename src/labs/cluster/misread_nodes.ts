@@ -25,7 +25,7 @@ export interface MisreadableNode {
 }
 
 /** Makes new nodes misread the specification. */
-export function misread(
+export function applyNodeVariant(
   nodes: readonly MisreadableNode[],
   { quorum, spread }: NodeVariant,
   seed: U64,

@@ -1,5 +1,5 @@
 import type { DumpInvariant, Invariant } from "../lab.ts";
-import { dumpInvariant, numberIn, statedAs } from "../parts/dump_invariant.ts";
+import { dumpInvariant, findInvariant, numberIn } from "../parts/dump_invariant.ts";
 
 /**
  * Helpers that declare invariants of a cluster's dump, per node or across nodes. The `…ById` forms take their statement from
@@ -10,28 +10,28 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
 ) {
   type OfAll = (nodes: readonly N[]) => Iterable<string>;
   type OfOne = (node: N, index: number) => Iterable<string>;
-  const ofNodes = (id: string, statement: string, violations: OfAll): DumpInvariant =>
+  const acrossNodes = (id: string, statement: string, violations: OfAll): DumpInvariant =>
     dumpInvariant<{ readonly nodes: readonly N[] }>({ id, statement }, ({ nodes }) =>
       violations(nodes),
     );
-  const ofNode = (id: string, statement: string, violations: OfOne): DumpInvariant =>
-    ofNodes(id, statement, function* (nodes) {
+  const perNode = (id: string, statement: string, violations: OfOne): DumpInvariant =>
+    acrossNodes(id, statement, function* (nodes) {
       for (const [index, node] of nodes.entries()) {
         for (const violation of violations(node, index)) yield `node ${index}: ${violation}`;
       }
     });
-  const stated = (id: string): string => statedAs(invariants, id).statement;
+  const statementOf = (id: string): string => findInvariant(invariants, id).statement;
   return {
     /** Invariants of each node's id and role. */
-    ofHeads: (roles: readonly [string, string, string]): DumpInvariant[] => [
-      ofNode(
+    idAndRoleInvariants: (roles: readonly [string, string, string]): DumpInvariant[] => [
+      perNode(
         "ids-ascending",
         "Nodes stand in ascending id order: 0, 1, 2 and so on.",
         function* ({ id }, index) {
           if (id !== index) yield `its id is ${id}`;
         },
       ),
-      ofNode(
+      perNode(
         "role-is-one",
         `A role is ${roles[0]} = 0, ${roles[1]} = 1 or ${roles[2]} = 2.`,
         function* ({ role }) {
@@ -39,10 +39,11 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
         },
       ),
     ],
-    ofNode,
-    ofNodes,
-    ofNodeAsStated: (id: string, violations: OfOne) => ofNode(id, stated(id), violations),
-    ofNodesAsStated: (id: string, violations: OfAll) => ofNodes(id, stated(id), violations),
+    perNode,
+    acrossNodes,
+    perNodeById: (id: string, violations: OfOne) => perNode(id, statementOf(id), violations),
+    acrossNodesById: (id: string, violations: OfAll) =>
+      acrossNodes(id, statementOf(id), violations),
   };
 }
 
@@ -51,7 +52,7 @@ export function quorumOf(nodes: readonly unknown[]): number {
 }
 
 /** Reports nodes that lead the same term or epoch. `led` has each node's, or null for non-leaders; `word` is "term" or "epoch". */
-export function* leadersOfOneReign(
+export function* findDuplicateLeaders(
   word: string,
   led: readonly (number | bigint | null)[],
 ): Iterable<string> {
@@ -65,7 +66,7 @@ export function* leadersOfOneReign(
 }
 
 /** Reports the entries of the list `name` whose command number isn't above the previous one. */
-export function* commandsOutOfOrder(
+export function* findUnorderedCommands(
   name: string,
   entries: readonly { readonly payload: string }[],
   prefix: string,

@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { linksOf } from "../cluster/cuts.ts";
 import type { CutPlan, CutScenario, NewCut, PlannedCut, Recut } from "../parts/cut_plan.ts";
-import { capital, named, spanned } from "../parts/narration.ts";
+import { capitalise, describeStepRange, nounWithIds } from "../parts/narration.ts";
 import type { Values } from "../parts/parameter_types.ts";
 import { type declaration, REPLICAS, resolve } from "./parameters.ts";
 
@@ -23,7 +23,7 @@ export const cuts: CutPlan = {
     const cut = cutIn(scenario);
     if (cut === null || cut.from >= cut.until || cut.from >= scenario.steps) return [];
     const { ids, from } = cut;
-    const words = `${named("replica", ids)} ${ids.length === 1 ? "is" : "are"} cut off`;
+    const words = `${nounWithIds("replica", ids)} ${ids.length === 1 ? "is" : "are"} cut off`;
     const links = ids.flatMap((id) => linksOf(id, REPLICAS));
     const until = Math.min(cut.until, scenario.steps);
     return [{ from, until, nodes: ids, links, unplugged: ids, words }];
@@ -31,7 +31,7 @@ export const cuts: CutPlan = {
 
   changed(scenario, retained, added) {
     const before = retained.length === 0 ? null : cutIn(scenario);
-    return withCut(scenario, added === null ? before : joined(before, added));
+    return withCut(scenario, added === null ? before : addToCut(before, added));
   },
 
   switched(scenario, change) {
@@ -41,10 +41,10 @@ export const cuts: CutPlan = {
     if ("side" in change || ("isCut" in change && change.isCut)) {
       const time = { from: at, until: scenario.steps };
       const [planned] = cuts.cutsIn(scenario);
-      if (planned !== undefined && !isSameTime(before, time)) throw otherCut(planned);
+      if (planned !== undefined && !isSameTime(before, time)) throw secondCutProblem(planned);
       return withCut(
         scenario,
-        side.reduce((cut: ReplicaCut | null, node) => joined(cut, { node, ...time }), before),
+        side.reduce((cut: ReplicaCut | null, node) => addToCut(cut, { node, ...time }), before),
       );
     }
     return withCut(
@@ -80,13 +80,16 @@ function isSameTime(before: ReplicaCut | null, { from, until }: Time): before is
   return before?.from === from && before.until === until;
 }
 
-function joined(before: ReplicaCut | null, { node, ...time }: Time & { node: number }): ReplicaCut {
+function addToCut(
+  before: ReplicaCut | null,
+  { node, ...time }: Time & { node: number },
+): ReplicaCut {
   const ids = new Set([...(isSameTime(before, time) ? before.ids : []), node]);
   return { ids: [...ids].sort((a, b) => a - b), from: time.from, until: time.until };
 }
 
 /** Refuses a second cut, because a scenario can have only one. */
-function otherCut({ words, from, until }: PlannedCut): Problem {
-  const detail = `${capital(words)} in ${spanned("operation", from, until)}, and a run can have only one cut; undo that one first`;
+function secondCutProblem({ words, from, until }: PlannedCut): Problem {
+  const detail = `${capitalise(words)} in ${describeStepRange("operation", from, until)}, and a run can have only one cut; undo that one first`;
   return new Problem("invalid-parameters", [{ parameter: "cut", detail }]);
 }

@@ -17,7 +17,7 @@ interface Dump {
 const VALUES = 10_000n;
 const VALUE_BYTES = 8;
 
-function ofEntry(
+function perEntry(
   id: string,
   statement: string,
   violations: (entry: Entry, before: Entry | undefined) => Iterable<string>,
@@ -49,7 +49,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
       yield `live_keys ${live_keys} is above commit_index ${commit_index}`;
     },
   ),
-  ofEntry(
+  perEntry(
     "keys-ascending",
     "Keys stand in strictly ascending byte order.",
     function* (entry, before) {
@@ -58,17 +58,17 @@ export const dumpInvariants: readonly DumpInvariant[] = [
       yield `${quoted(entry.key)} comes after ${quoted(before.key)}`;
     },
   ),
-  ofEntry(
+  perEntry(
     "key-is-numbered",
     "A key is k and a decimal number without leading zeros.",
     function* ({ key }) {
       if (numberIn(key, "k") === null) yield `the key is ${quoted(key)}`;
     },
   ),
-  ofEntry("value-has-eight-bytes", "A value is a u64: value_len is 8.", function* ({ value_len }) {
+  perEntry("value-has-eight-bytes", "A value is a u64: value_len is 8.", function* ({ value_len }) {
     if (value_len !== VALUE_BYTES) yield `value_len is ${value_len}`;
   }),
-  ofEntry("value-is-reduced", "A value is below 10000.", function* ({ value }) {
+  perEntry("value-is-reduced", "A value is below 10000.", function* ({ value }) {
     if (value >= VALUES) yield `the value is ${value}`;
   }),
 ];

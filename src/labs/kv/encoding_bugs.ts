@@ -1,19 +1,19 @@
 import { formatU64 } from "../../base/u64.ts";
 import {
-  edited,
+  editLayout,
   type IntegerField,
   type Layout,
   type RepeatField,
   text,
   u32le,
 } from "../../formats/dump/layout.ts";
-import { bigEndian, changesOf, constantText, retyped } from "../../formats/dump/layout_bugs.ts";
+import { bigEndian, constantText, layoutEditor, withType } from "../../formats/dump/layout_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import { keyText } from "./key_slots.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
-import { byAppearance, numberOf, writing } from "./map_orders.ts";
+import { byInsertion, layoutWithEntries, numberOf } from "./map_orders.ts";
 
-const { changed, at } = changesOf(layout);
+const { changed, at } = layoutEditor(layout);
 
 /** Live keys sorted by the number in their name. Each number is parsed only once. */
 function byNumber(snapshot: Snapshot): Entry[] {
@@ -51,7 +51,7 @@ export const layoutWithEmptyKey = withEmptyValues((snapshot) => [
 
 /** The layout for entries whose values may be empty. */
 function withEmptyValues(items: (snapshot: Snapshot) => Entry[]): Layout<Snapshot> {
-  return edited(layout, (field, kind) => {
+  return editLayout(layout, (field, kind) => {
     switch (kind) {
       case "live_keys":
         return [u32le(kind, (snapshot: Snapshot) => items(snapshot).length)];
@@ -108,7 +108,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Keys are stored as integers, or sorted by a natural sort.",
     runbook: "keys",
     fix: "Sort the keys as bytes: k10 comes before k2.",
-    variants: writing(byNumber),
+    variants: layoutWithEntries(byNumber),
   },
   {
     id: "keys-first-written",
@@ -118,7 +118,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A map that keeps the order of insertion: JavaScript's Map, Python's dict, an IndexMap.",
     runbook: "keys",
     fix: "Sort the keys as bytes before writing.",
-    variants: writing(byAppearance),
+    variants: layoutWithEntries(byInsertion),
   },
   {
     id: "keys-descending",
@@ -128,7 +128,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A comparator with swapped sides, or a reversed iterator.",
     runbook: "keys",
     fix: "Sort the keys ascending.",
-    variants: writing((of) => allEntries(of).reverse()),
+    variants: layoutWithEntries((of) => allEntries(of).reverse()),
   },
   {
     id: "big-endian",
@@ -148,7 +148,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "Values are encoded when they are put, not by the code for snapshots.",
     runbook: "value",
     fix: "Store values as little-endian u64.",
-    variants: at([VALUE], (field) => [retyped(field as IntegerField<unknown>, "u64be")]),
+    variants: at([VALUE], (field) => [withType(field as IntegerField<unknown>, "u64be")]),
   },
   {
     id: "value-u32",
@@ -185,7 +185,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     cause: "A size_t or usize was written directly. Rust's bincode does this with all lengths.",
     runbook: "key-set",
     fix: "Write live_keys as a u32.",
-    variants: at(["live_keys"], (field) => [retyped(field as IntegerField<unknown>, "u64le")]),
+    variants: at(["live_keys"], (field) => [withType(field as IntegerField<unknown>, "u64le")]),
   },
   {
     id: "lengths-u16",
@@ -196,7 +196,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     runbook: "key-set",
     fix: "Write key_len and value_len as u32.",
     variants: at([KEY_LEN, VALUE_LEN], (field) => [
-      retyped(field as IntegerField<unknown>, "u16le"),
+      withType(field as IntegerField<unknown>, "u16le"),
     ]),
   },
   {
@@ -208,7 +208,7 @@ export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
     runbook: "current_term",
     fix: "Write both as u64.",
     variants: at(["commit_index", "current_term"], (field) => [
-      retyped(field as IntegerField<unknown>, "u32le"),
+      withType(field as IntegerField<unknown>, "u32le"),
     ]),
   },
   {

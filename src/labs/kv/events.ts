@@ -1,11 +1,11 @@
 import type { EventKind, EventRules, FoundationDefect, FoundationWatch } from "../parts/events.ts";
 import {
-  bigOf,
   type Drawing,
   findGeneratorDefect,
   GAMMA,
   randomOf,
   SURE,
+  toBigInt,
 } from "../parts/generator.ts";
 import { VALUES } from "./cluster.ts";
 import type { KvParameters } from "./parameters.ts";
@@ -25,7 +25,7 @@ class WorkloadFoundation implements FoundationWatch {
 
   constructor(values: object) {
     const { seed, keys } = values as KvParameters;
-    this.seed = bigOf(seed);
+    this.seed = toBigInt(seed);
     this.keys = BigInt(keys);
   }
 

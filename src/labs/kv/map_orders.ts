@@ -1,12 +1,14 @@
 import type { ByteChange, Layout, RepeatField } from "../../formats/dump/layout.ts";
-import { changesOf } from "../../formats/dump/layout_bugs.ts";
+import { layoutEditor } from "../../formats/dump/layout_bugs.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
 
 /** The orders of keys in the maps of some languages. */
 
 /** The layout with other entries or another order. */
-export function writing(items: (snapshot: Snapshot) => Entry[]): readonly [Layout<Snapshot>] {
-  return changesOf(layout).at(["entries"], (field) => [
+export function layoutWithEntries(
+  items: (snapshot: Snapshot) => Entry[],
+): readonly [Layout<Snapshot>] {
+  return layoutEditor(layout).at(["entries"], (field) => [
     { ...(field as RepeatField<Snapshot>), items },
   ]);
 }
@@ -20,7 +22,7 @@ interface Appearances {
 }
 
 /** A key that is deleted and put again moves to the end. */
-function appearances({ state, log }: Snapshot): Appearances {
+function insertionOrderOf({ state, log }: Snapshot): Appearances {
   const live = new Set<number>();
   let max = 0;
   for (let entry = 0; entry < state.applied; entry++) {
@@ -40,15 +42,15 @@ function entriesOf(snapshot: Snapshot, slots: Iterable<number>): Entry[] {
 }
 
 /** Live keys in order of insertion. */
-export function byAppearance(snapshot: Snapshot): Entry[] {
-  return entriesOf(snapshot, appearances(snapshot).slots);
+export function byInsertion(snapshot: Snapshot): Entry[] {
+  return entriesOf(snapshot, insertionOrderOf(snapshot).slots);
 }
 
 const FIRST_BUCKETS = 16;
 
 /** Live keys in the order of Java's HashMap: by bucket, then by insertion. */
 export function byJavaHash(snapshot: Snapshot): Entry[] {
-  const { slots, max } = appearances(snapshot);
+  const { slots, max } = insertionOrderOf(snapshot);
   let buckets = FIRST_BUCKETS;
   // A HashMap grows when it is three quarters full, and never shrinks.
   while (4 * max > 3 * buckets) buckets *= 2;
@@ -63,7 +65,7 @@ export const layoutChanges: readonly ByteChange[] = [
     id: "entries:order-of-java-hash-map",
     kind: "entries",
     sentence: "entries stand in the order of Java's HashMap, not sorted by key.",
-    layout: writing(byJavaHash)[0] as Layout<never>,
+    layout: layoutWithEntries(byJavaHash)[0] as Layout<never>,
   },
 ];
 

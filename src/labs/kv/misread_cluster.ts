@@ -5,7 +5,7 @@ import type { Observer } from "../parts/events.ts";
 import { Cluster, LEADER, VALUES } from "./cluster.ts";
 import { keyText } from "./key_slots.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
-import { writing } from "./map_orders.ts";
+import { layoutWithEntries } from "./map_orders.ts";
 import type { KvParameters } from "./parameters.ts";
 import type { Rules } from "./rules.ts";
 
@@ -84,7 +84,7 @@ export class MisreadCluster extends Cluster {
       allEntries(snapshot)
         .map((entry) => ({ ...entry, key: names.get(entry.key) ?? entry.key }))
         .sort((a, b) => (a.key < b.key ? -1 : 1));
-    return writing(renamed)[0];
+    return layoutWithEntries(renamed)[0];
   }
 
   override step(): void {
@@ -164,6 +164,6 @@ function u64Of(value: bigint): U64 {
 }
 
 /** Scales a draw to the range 0 .. keys-1. Some programmers prefer this to a remainder because it is fairer. */
-export function scaled(draw: bigint, keys: bigint): bigint {
+export function scaleToRange(draw: bigint, keys: bigint): bigint {
   return (draw * keys) >> 64n;
 }

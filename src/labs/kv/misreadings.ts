@@ -1,7 +1,7 @@
 import type { Misreading } from "../parts/bug.ts";
 import { REMAINDERS, type Remainder, signedRemainder } from "../parts/remainders.ts";
 import { VALUES } from "./cluster.ts";
-import { RIGHT_WORKLOAD, scaled, type WorkloadVariant } from "./misread_cluster.ts";
+import { RIGHT_WORKLOAD, scaleToRange, type WorkloadVariant } from "./misread_cluster.ts";
 
 export interface WorkloadMisreading extends Misreading {
   readonly variant: Partial<WorkloadVariant>;
@@ -65,7 +65,7 @@ const OF_KEYS: readonly Row[] = [
     "key-by-multiplication",
     "key",
     "The number of a key is the upper half of the product of r2 and keys, not a remainder.",
-    { key: scaled },
+    { key: scaleToRange },
   ],
 ];
 
@@ -139,7 +139,7 @@ const OF_FAILURES: readonly Row[] = [
   ],
 ];
 
-const of =
+const inSection =
   (section: string) =>
   ([id, where, sentence, variant]: Row): WorkloadMisreading => ({
     id,
@@ -151,6 +151,8 @@ const of =
 
 /** Misreadings of docs/specification/kv.md that no mutation of our sources can simulate. */
 export const misreadings: readonly WorkloadMisreading[] = [
-  ...[...OF_KINDS, ...OF_KEYS, ...OF_VALUES, ...OF_DRAWS, ...OF_ITERATIONS].map(of("Workload")),
-  ...OF_FAILURES.map(of("Operations")),
+  ...[...OF_KINDS, ...OF_KEYS, ...OF_VALUES, ...OF_DRAWS, ...OF_ITERATIONS].map(
+    inSection("Workload"),
+  ),
+  ...OF_FAILURES.map(inSection("Operations")),
 ];

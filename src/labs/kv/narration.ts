@@ -1,11 +1,11 @@
 import type { RunEvent } from "../parts/events.ts";
 import type { ProposalTracking } from "../parts/log_entry.ts";
 import {
-  capital,
+  capitalise,
   type Episode,
   type Narration,
   type Narrator,
-  named,
+  nounWithIds,
   type Rows,
 } from "../parts/narration.ts";
 
@@ -69,7 +69,7 @@ class KvNarrator implements Narrator {
       from: this.cutFrom,
       until,
       nodes: cut,
-      title: `${capital(named("replica", cut))} ${cut.length === 1 ? "is" : "are"} cut off`,
+      title: `${capitalise(nounWithIds("replica", cut))} ${cut.length === 1 ? "is" : "are"} cut off`,
       sentences: [
         `${this.rows.length - cut.length} of ${this.rows.length} replicas stay connected.`,
         end,

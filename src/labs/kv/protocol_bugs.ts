@@ -2,7 +2,7 @@ import { VIGNA_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
-const but = withChanges(RIGHT);
+const correctExcept = withChanges(RIGHT);
 
 /** Known bugs that each break a rule of docs/specification/kv.md. */
 export const protocolBugs: readonly BugWith<Rules>[] = [
@@ -14,7 +14,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: "key-set",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
-    variants: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
+    variants: correctExcept({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "generator-mix-first",
@@ -25,7 +25,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The state is returned before it advances, like i++.",
     runbook: "key-set",
     fix: "state = state + gamma, then return mix(state): the i-th output is splitmix64(seed + i * gamma).",
-    variants: but({ generatorAddsFirst: false }),
+    variants: correctExcept({ generatorAddsFirst: false }),
   },
   {
     id: "draws-on-demand",
@@ -36,7 +36,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The value is only drawn when it is used.",
     runbook: "key-set",
     fix: "Always draw three times, whatever the operation.",
-    variants: but({ alwaysThreeDraws: false }),
+    variants: correctExcept({ alwaysThreeDraws: false }),
   },
   {
     id: "kind-low-bits",
@@ -46,7 +46,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Using the low bits is a habit.",
     runbook: "key-set",
     fix: "kind = (r1 >> 62) & 3.",
-    variants: but({ kindIsHighBits: false }),
+    variants: correctExcept({ kindIsHighBits: false }),
   },
   {
     id: "kind-two-deletes",
@@ -56,7 +56,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Put and Del were assumed to be equally likely.",
     runbook: "key-set",
     fix: "Only kind 3 is Del; 0, 1 and 2 are Put.",
-    variants: but({ firstDeletingKind: 2 }),
+    variants: correctExcept({ firstDeletingKind: 2 }),
   },
   {
     id: "value-unreduced",
@@ -66,7 +66,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The modulus was overlooked.",
     runbook: "value",
     fix: "value = r3 % 10000.",
-    variants: but({ valueIsReduced: false }),
+    variants: correctExcept({ valueIsReduced: false }),
   },
   {
     id: "commit-late",
@@ -77,7 +77,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The commit travels with the next message, as in Raft's AppendEntries.",
     runbook: "commit-count",
     fix: "When a quorum has acknowledged an entry, commit_to(entry.idx) in the same proposal.",
-    variants: but({ commitsOwnEntry: false }),
+    variants: correctExcept({ commitsOwnEntry: false }),
   },
   {
     id: "no-commit-count",
@@ -87,7 +87,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Entries are applied when they arrive, but not counted.",
     runbook: "commit_index",
     fix: "Count the entries as they are applied.",
-    variants: but({ snapshotShowsCommit: false }),
+    variants: correctExcept({ snapshotShowsCommit: false }),
   },
   {
     id: "gap-refused",
@@ -97,7 +97,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The false of try_append is treated as a refusal.",
     runbook: "followers",
     fix: "If try_append returns false, call truncate_and_replay with the leader's log and count the follower.",
-    variants: but({ gapIsRepaired: false }),
+    variants: correctExcept({ gapIsRepaired: false }),
   },
   {
     id: "partition-acks",
@@ -107,7 +107,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The partition is checked when committing, not when sending.",
     runbook: "commit-count",
     fix: "Send only to followers that are not partitioned.",
-    variants: but({ cutFollowerIsSilent: false }),
+    variants: correctExcept({ cutFollowerIsSilent: false }),
   },
   {
     id: "leader-cut-still-sends",
@@ -118,7 +118,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The partition is checked for each follower, but not for the leader.",
     runbook: "commit-count",
     fix: "A partitioned leader sends nothing, so it counts no acknowledgements.",
-    variants: but({ cutLeaderIsSilent: false }),
+    variants: correctExcept({ cutLeaderIsSilent: false }),
   },
   {
     id: "heal-forgotten",
@@ -128,7 +128,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "heal() only clears the set.",
     runbook: "followers",
     fix: "Replay every follower that was cut off.",
-    variants: but({ healReplays: false }),
+    variants: correctExcept({ healReplays: false }),
     is_observable: false,
   },
   {
@@ -139,7 +139,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The follower's commit_index is used instead of the leader's.",
     runbook: "followers",
     fix: "Copy the leader's log and commit_index first, and replay up to that.",
-    variants: but({ healReplaysToLeader: false }),
+    variants: correctExcept({ healReplaysToLeader: false }),
     is_observable: false,
   },
   {
@@ -150,7 +150,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The state machine is not cleared.",
     runbook: "followers",
     fix: "Empty the state machine before the replay.",
-    variants: but({ replayEmptiesState: false }),
+    variants: correctExcept({ replayEmptiesState: false }),
     is_observable: false,
   },
   {
@@ -161,7 +161,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "C and C++ with -DNDEBUG, and Python with -O, remove an assert and the call in it.",
     runbook: "commit_index",
     fix: "Call propose() outside the assert: bool ok = c.propose(...); then check ok.",
-    variants: but({ callsPropose: false }),
+    variants: correctExcept({ callsPropose: false }),
   },
   {
     id: "del-ignored",
@@ -171,7 +171,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The state machine only handles Put, or it deletes from a copy of the map.",
     runbook: "key-set",
     fix: "Remove the key from the map when a Del is applied.",
-    variants: but({ delRemovesKey: false }),
+    variants: correctExcept({ delRemovesKey: false }),
   },
   {
     id: "heal-aliased-log",
@@ -182,6 +182,6 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Assigning a slice in Go doesn't copy its elements.",
     runbook: "followers",
     fix: "Copy the leader's log and commit_index before changing any follower.",
-    variants: but({ healCopiesLog: false }),
+    variants: correctExcept({ healCopiesLog: false }),
   },
 ];

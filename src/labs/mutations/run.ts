@@ -29,7 +29,7 @@ export class MutantEnded extends Error {
 }
 
 /** Whether an error means that a run with a mutation or bug has crashed or would never end. */
-export function isEnded(error: unknown): error is MutantEnded | WorkLimitError {
+export function isRunAborted(error: unknown): error is MutantEnded | WorkLimitError {
   return error instanceof MutantEnded || error instanceof WorkLimitError;
 }
 

@@ -65,7 +65,7 @@ export type BugWith<R> = Omit<BugText, "effect"> &
   };
 
 /** Turns a declared bug into a row of the catalogue. */
-export function catalogued<R>(
+export function toCatalogueEntry<R>(
   kind: BugKind,
   { variants, is_observable = true, ...text }: BugWith<R>,
 ): Bug {
@@ -80,8 +80,8 @@ export function knownBugs<R, T>(
 ) {
   return {
     bugs: [
-      ...protocol.map((bug) => catalogued("protocol", bug)),
-      ...encoding.map((bug) => catalogued("encoding", bug)),
+      ...protocol.map((bug) => toCatalogueEntry("protocol", bug)),
+      ...encoding.map((bug) => toCatalogueEntry("encoding", bug)),
     ],
     encodedLayout: (variant: BugVariant): Layout<T> => resolveVariant(encoding, variant),
   };

@@ -14,7 +14,7 @@ export function dumpInvariant<D>(
 }
 
 /** Finds the lab's invariant that a dump invariant checks too. */
-export function statedAs(invariants: readonly Invariant[], id: string): Invariant {
+export function findInvariant(invariants: readonly Invariant[], id: string): Invariant {
   const found = invariants.find((invariant) => invariant.id === id);
   if (found === undefined) throw new Error(`there is no invariant ${id}`);
   return found;

@@ -1,9 +1,9 @@
 /** The command line that makes a program print its final dump, or the dump after step `after`. */
-export function dumpingLine(command: string, after: number | null): string {
+export function dumpCommand(command: string, after: number | null): string {
   return `${command} ${after === null ? "--dump" : `--dump-after ${after}`}`;
 }
 
 /** Like {@link dumpCommand}, redirected to dump.bin, which the other suggested commands read. */
-export function dumpFileLine(command: string, after: number | null = null): string {
-  return `${dumpingLine(command, after)} > dump.bin`;
+export function dumpToFileCommand(command: string, after: number | null = null): string {
+  return `${dumpCommand(command, after)} > dump.bin`;
 }

@@ -36,10 +36,10 @@ function mixer({
   };
 }
 
-const right = mixer({});
+const correctMix = mixer({});
 
 /** Shifts that keep the sign, as >> does for a signed 64-bit number. */
-function withSign(x: bigint): bigint {
+function mixWithSignedShifts(x: bigint): bigint {
   const shifted = (z: bigint, by: bigint): bigint => BigInt.asIntN(64, z) >> by;
   let z = BigInt.asUintN(64, x + GAMMA);
   z = BigInt.asUintN(64, (z ^ shifted(z, 30n)) * FIRST);
@@ -63,7 +63,7 @@ const VARIANTS: readonly GeneratorVariant[] = [
   },
   { does: "doesn't add gamma", mix: mixer({ gamma: 0n }) },
   { does: "adds gamma twice", mix: mixer({ gamma: 2n * GAMMA }) },
-  { does: "shifts a signed number, so the sign is copied", mix: withSign },
+  { does: "shifts a signed number, so the sign is copied", mix: mixWithSignedShifts },
   ...(
     [
       [27n, 30n, 31n],
@@ -80,8 +80,12 @@ const VARIANTS: readonly GeneratorVariant[] = [
     mix: mixer({ shifts }),
   })),
   { does: "leaves out its last step, z ^ (z >> 31)", mix: mixer({ shifts: [30n, 27n, 64n] }) },
-  { does: "keeps only the lower 32 bits", mix: (x) => BigInt.asUintN(32, right(x)), isCast: true },
-  { does: "keeps only the upper 32 bits", mix: (x) => right(x) >> 32n, isCast: true },
+  {
+    does: "keeps only the lower 32 bits",
+    mix: (x) => BigInt.asUintN(32, correctMix(x)),
+    isCast: true,
+  },
+  { does: "keeps only the upper 32 bits", mix: (x) => correctMix(x) >> 32n, isCast: true },
 ];
 
 /** An observed use of a random number by a program. */
@@ -119,16 +123,16 @@ const LARGE_SEED = 1n << 31n;
  * generator is correct, or if there are too few samples to tell.
  */
 export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): GeneratorDefect | null {
-  const isRight = ({ x, fits }: Drawing): boolean => fits(right(x));
+  const isCorrect = ({ x, fits }: Drawing): boolean => fits(correctMix(x));
   const uses = [...Map.groupBy(all, ({ use }) => use).values()];
   const isByChance = (own: readonly Drawing[]): boolean =>
-    !isBeyondChance(own.filter(isRight).length, own, CLEARLY);
+    !isBeyondChance(own.filter(isCorrect).length, own, CLEARLY);
   if (uses.length === 0 || !uses.every(isByChance)) return null;
   const odds = all.reduce(
     (odds, { chance }) => Math.min(UNLIKELY, odds * Math.floor(SURE / chance)),
     1,
   );
-  const wrongUses = uses.filter((own) => !own.every(isRight)).length;
+  const wrongUses = uses.filter((own) => !own.every(isCorrect)).length;
   const variants = VARIANTS.filter(({ isCast }) => !isCast || wrongUses > 1);
   const found =
     odds < UNLIKELY
@@ -140,7 +144,7 @@ export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): Gene
     uses.length > 1 &&
     uses.every((own) => isBeyondChance(own.length, own, 2 * CLEARLY));
   if (found === undefined && !isSure) return null;
-  return { drawings: all.length, right: all.filter(isRight).length, does: found?.does ?? null };
+  return { drawings: all.length, right: all.filter(isCorrect).length, does: found?.does ?? null };
 }
 
 /** Whether `count` fitting samples exceed what chance would give by more than `deviations` standard deviations. */
@@ -153,9 +157,9 @@ function isBeyondChance(count: number, all: readonly Drawing[], deviations: numb
 
 /** The correct splitmix64. */
 export function randomOf(x: bigint): bigint {
-  return right(x);
+  return correctMix(x);
 }
 
-export function bigOf(value: U64): bigint {
+export function toBigInt(value: U64): bigint {
   return BigInt(formatU64(value));
 }

@@ -6,7 +6,7 @@ import type { ScopeColumn, ScopeValue } from "../lab.ts";
 const NOBODY = "none";
 
 /** The nodes of a set, in ascending order: `0 2`. */
-export function idsOf(set: PeerSet, nodes: number): string {
+export function formatNodeSet(set: PeerSet, nodes: number): string {
   if (set.size === 0) return NOBODY;
   // Avoid arrays here: a trace may do this for 64 nodes in thousands of steps.
   let text = "";
@@ -15,7 +15,7 @@ export function idsOf(set: PeerSet, nodes: number): string {
 }
 
 /** The known values by node, for example `0:3 2:1`. */
-export function byNode(values: Int32Array, text: (value: number) => string | null): string {
+export function formatByNode(values: Int32Array, text: (value: number) => string | null): string {
   let all = "";
   for (let id = 0; id < values.length; id++) {
     const one = text(values[id] as number);
@@ -25,11 +25,11 @@ export function byNode(values: Int32Array, text: (value: number) => string | nul
 }
 
 /** A node's id, or `none`. */
-export function idOf(id: number): string {
+export function formatNodeId(id: number): string {
   return id < 0 ? NOBODY : String(id);
 }
 
-export function flag(value: boolean): ScopeValue {
+export function formatFlag(value: boolean): ScopeValue {
   return value ? "yes" : "no";
 }
 

@@ -44,7 +44,12 @@ export interface MutationClassRow {
   readonly bugs: readonly BugVariant[];
 }
 
-export function tableOf({ scenarios, unseen, broken, ...data }: MutationData): MutationTable {
+export function parseMutationTable({
+  scenarios,
+  unseen,
+  broken,
+  ...data
+}: MutationData): MutationTable {
   const ids = scenarios.split(" ");
   const { random, seed, outcomes, bugs } = data;
   return {
@@ -83,7 +88,7 @@ export function letterOf(sha256: string): string {
 }
 
 /** Whether a letter of {@link MutationData.outcomes} means a wrong final dump. */
-export function isOtherDump(letter: string): boolean {
+export function isWrongDumpLetter(letter: string): boolean {
   return DUMPS.includes(letter);
 }
 

@@ -41,40 +41,40 @@ export type Narration = (
 ) => Narrator;
 
 /** `0`, `0 and 2`, `0, 1 and 2`. */
-export function listed(items: readonly (number | string)[], word = "and"): string {
+export function joinList(items: readonly (number | string)[], word = "and"): string {
   if (items.length < 2) return items.join("");
   return `${items.slice(0, -1).join(", ")} ${word} ${items.at(-1)}`;
 }
 
 /** `node 3`, `nodes 0 and 2`. */
-export function named(noun: string, ids: readonly number[]): string {
-  return `${noun}${ids.length === 1 ? "" : "s"} ${listed(ids)}`;
+export function nounWithIds(noun: string, ids: readonly number[]): string {
+  return `${noun}${ids.length === 1 ? "" : "s"} ${joinList(ids)}`;
 }
 
 /** A sentence names at most this many nodes individually. */
 const NAMED = 8;
 
 /** Like {@link nounWithIds}, but gives only the count for a long list: `51 nodes`. */
-export function counted(noun: string, ids: readonly number[]): string {
-  return ids.length > NAMED ? `${ids.length} ${noun}s` : named(noun, ids);
+export function nounWithIdsOrCount(noun: string, ids: readonly number[]): string {
+  return ids.length > NAMED ? `${ids.length} ${noun}s` : nounWithIds(noun, ids);
 }
 
 /** `tick 7`, `ticks 7 to 9`: from <= step < until. */
-export function spanned(noun: string, from: number, until: number): string {
+export function describeStepRange(noun: string, from: number, until: number): string {
   return until - from <= 1 ? `${noun} ${from}` : `${noun}s ${from} to ${until - 1}`;
 }
 
-export function capital(text: string): string {
+export function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Removes the full stop, so that a sentence can serve as a title or a clause. */
-export function withoutStop(sentence: string): string {
+export function withoutFullStop(sentence: string): string {
   return sentence.replace(/\.$/, "");
 }
 
 /** Compares numbers such as 4 or 2.1, part by part. Negative if `a` is lower. */
-export function compareNumbers(a: string, b: string): number {
+export function compareDottedNumbers(a: string, b: string): number {
   const others = b.split(".").map(Number);
   for (const [i, part] of a.split(".").map(Number).entries()) {
     const difference = part - (others[i] as number);

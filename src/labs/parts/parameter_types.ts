@@ -191,7 +191,7 @@ export function readParameters<D extends Declaration>(
     const value = parameter.type.parse(text);
     const excess = value === null && parameter.type.excess?.(text);
     if (excess) problems.push({ parameter: name, detail: `${name} ${excess}` });
-    else if (value === null) problems.push(unacceptable(name, text, parameter.type.expected));
+    else if (value === null) problems.push(invalidParameter(name, text, parameter.type.expected));
     values[name] = value;
   }
   if (problems.length > 0) throw new Problem("invalid-parameters", problems);
@@ -207,7 +207,7 @@ function unknownParameter(declaration: Declaration, name: string): ProblemItem {
 }
 
 /** The error for an invalid text. */
-export function unacceptable(name: string, text: string, expected: string): ProblemItem {
+export function invalidParameter(name: string, text: string, expected: string): ProblemItem {
   return { parameter: name, detail: `${name} is ${quoted(text)}; expected ${expected}` };
 }
 

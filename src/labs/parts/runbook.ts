@@ -8,7 +8,7 @@ const NOT_A_DUMP = "not-a-dump";
 const SENT = "sent-";
 
 /** Whether the row with this id says that the submission isn't a dump. */
-export function isOfNoDump(id: string): boolean {
+export function isNotADumpRow(id: string): boolean {
   return id === NOT_A_DUMP || id.startsWith(SENT);
 }
 

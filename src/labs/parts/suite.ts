@@ -131,7 +131,7 @@ export function ownScenarios(
  * The ids that `idsOf` returns for the suites, each once. `thorough` is only used if the others give none, because it contains them and
  * many more.
  */
-export function bySmallSuites(
+export function idsPreferringSmallSuites(
   suites: readonly Suite[],
   idsOf: (suite: Suite) => readonly string[],
 ): string[] {
@@ -176,7 +176,7 @@ export interface Failing {
   readonly sometimes: readonly string[];
 }
 
-export function failingOf(suite: Suite, bug: string): Failing {
+export function failingScenariosOf(suite: Suite, bug: string): Failing {
   const rows = rowsOf(suite, bug);
   const [always, sometimes]: [string[], string[]] = [[], []];
   suite.scenarios.forEach(({ id }, column) => {
@@ -204,7 +204,7 @@ export function isRuledOut(suite: Suite, { id }: Bug, passed: ReadonlySet<string
 }
 
 /** The first suite that detects all variants of the bug; null if there is none. */
-export function firstRulingOut(suites: readonly Suite[], bug: Bug): Suite | null {
+export function firstSuiteDetecting(suites: readonly Suite[], bug: Bug): Suite | null {
   const found = suites.find((suite) => {
     const all = new Set(suite.scenarios.map(({ id }) => id));
     return isRuledOut(suite, bug, all);
@@ -214,9 +214,9 @@ export function firstRulingOut(suites: readonly Suite[], bug: Bug): Suite | null
 
 /** The scenarios of that suite that detect the bug, for example `published A C E (F in some readings)`; empty if none does. */
 export function describeDetection(suites: readonly Suite[], bug: Bug): string {
-  const suite = firstRulingOut(suites, bug);
+  const suite = firstSuiteDetecting(suites, bug);
   if (suite === null) return "";
-  const { always, sometimes } = failingOf(suite, bug.id);
+  const { always, sometimes } = failingScenariosOf(suite, bug.id);
   const some = sometimes.length > 0 ? `${sometimes.join(" ")} in some readings` : "";
   if (always.length === 0) return `${suite.id} ${some}`;
   return `${suite.id} ${always.join(" ")}${some === "" ? "" : ` (${some})`}`;

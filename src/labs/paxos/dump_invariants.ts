@@ -37,18 +37,18 @@ function compare(a: Ballot, b: Ballot): number {
   return a.round !== b.round ? a.round - b.round : a.proposer - b.proposer;
 }
 
-function shown({ round, proposer }: Ballot): string {
+function formatBallot({ round, proposer }: Ballot): string {
   return `(${round}, ${proposer})`;
 }
 
-function shownValue(value: string): string {
+function formatValue(value: string): string {
   return value === NO_OP ? "the no-op" : quoted(value);
 }
 
-const { ofHeads, ofNode, ofNodeAsStated, ofNodes, ofNodesAsStated } =
+const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
   nodeInvariants<Node>(invariants);
 
-function isStanding({ role }: Node): boolean {
+function isCandidateOrLeader({ role }: Node): boolean {
   return role > FOLLOWER && role < ROLE_NAMES.length;
 }
 
@@ -59,7 +59,10 @@ function* ballotsOf({ promised, my_ballot, accepts }: Node): Iterable<[string, B
   for (const [index, { ballot }] of accepts.entries()) yield [`accepts[${index}].ballot`, ballot];
 }
 
-function* notInOrder(name: string, slots: readonly { readonly slot: bigint }[]): Iterable<string> {
+function* findUnorderedSlots(
+  name: string,
+  slots: readonly { readonly slot: bigint }[],
+): Iterable<string> {
   for (const [index, { slot }] of slots.entries()) {
     const before = slots[index - 1]?.slot;
     if (before === undefined || before < slot) continue;
@@ -67,39 +70,39 @@ function* notInOrder(name: string, slots: readonly { readonly slot: bigint }[]):
   }
 }
 
-function* notOwn({ promised, my_ballot }: Node, index: number): Iterable<string> {
+function* checkOwnBallot({ promised, my_ballot }: Node, index: number): Iterable<string> {
   if (compare(my_ballot, promised) > 0) {
-    yield `my_ballot ${shown(my_ballot)} is above promised ${shown(promised)}`;
+    yield `my_ballot ${formatBallot(my_ballot)} is above promised ${formatBallot(promised)}`;
   }
   if (compare(my_ballot, ZERO) !== 0 && my_ballot.proposer !== index) {
-    yield `my_ballot is ${shown(my_ballot)}`;
+    yield `my_ballot is ${formatBallot(my_ballot)}`;
   }
 }
 
-function* nobodyStoodFor(nodes: readonly Node[]): Iterable<string> {
+function* findUnproposedBallots(nodes: readonly Node[]): Iterable<string> {
   for (const [index, node] of nodes.entries()) {
     for (const [where, ballot] of ballotsOf(node)) {
       const proposer = nodes[ballot.proposer];
       if (ballot.round === 0 || proposer === undefined) {
-        yield `node ${index}: ${where} is ${shown(ballot)}`;
+        yield `node ${index}: ${where} is ${formatBallot(ballot)}`;
       } else if (compare(proposer.my_ballot, ballot) < 0) {
-        yield `node ${index}: ${where} is ${shown(ballot)}, and node ${ballot.proposer} has stood under ${shown(proposer.my_ballot)} at most`;
+        yield `node ${index}: ${where} is ${formatBallot(ballot)}, and node ${ballot.proposer} has stood under ${formatBallot(proposer.my_ballot)} at most`;
       }
     }
   }
 }
 
-function* promisedByFew(nodes: readonly Node[]): Iterable<string> {
+function* findBallotsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   const promised = nodes.map((node) => node.promised).sort((a, b) => compare(b, a));
   const highest = promised[quorumOf(nodes) - 1] ?? ZERO;
-  const limitText = `the highest that a quorum has promised is ${shown(highest)}`;
+  const limitText = `the highest that a quorum has promised is ${formatBallot(highest)}`;
   for (const [index, { role, my_ballot, accepts }] of nodes.entries()) {
     if (role === LEADER && compare(my_ballot, highest) > 0) {
-      yield `node ${index}: it leads under ${shown(my_ballot)}; ${limitText}`;
+      yield `node ${index}: it leads under ${formatBallot(my_ballot)}; ${limitText}`;
     }
     for (const [place, { ballot }] of accepts.entries()) {
       if (compare(ballot, highest) <= 0) continue;
-      yield `node ${index}: accepts[${place}].ballot is ${shown(ballot)}; ${limitText}`;
+      yield `node ${index}: accepts[${place}].ballot is ${formatBallot(ballot)}; ${limitText}`;
     }
   }
 }
@@ -117,7 +120,7 @@ function acceptedOf(nodes: readonly Node[]): Map<string, Accepted> {
   const accepted = new Map<string, Accepted>();
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, ballot, value } of accepts) {
-      const key = `${slot}:${shown(ballot)}`;
+      const key = `${slot}:${formatBallot(ballot)}`;
       const one = accepted.get(key) ?? { slot, ballot, value, by: new Set<number>() };
       accepted.set(key, one);
       if (one.value === value) one.by.add(index);
@@ -126,19 +129,19 @@ function acceptedOf(nodes: readonly Node[]): Map<string, Accepted> {
   return accepted;
 }
 
-function* valuesOfOneBallot(nodes: readonly Node[]): Iterable<string> {
+function* findConflictingAccepts(nodes: readonly Node[]): Iterable<string> {
   const accepted = acceptedOf(nodes);
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, ballot, value } of accepts) {
-      const one = accepted.get(`${slot}:${shown(ballot)}`);
+      const one = accepted.get(`${slot}:${formatBallot(ballot)}`);
       if (one === undefined || one.value === value) continue;
       const [first = index] = one.by;
-      yield `nodes ${first} and ${index}: slot ${slot} under ${shown(ballot)} is ${shownValue(one.value)} and ${shownValue(value)}`;
+      yield `nodes ${first} and ${index}: slot ${slot} under ${formatBallot(ballot)} is ${formatValue(one.value)} and ${formatValue(value)}`;
     }
   }
 }
 
-function* chosenReplaced(nodes: readonly Node[]): Iterable<string> {
+function* findReplacedChoices(nodes: readonly Node[]): Iterable<string> {
   const quorum = quorumOf(nodes);
   const chosen = new Map<bigint, Accepted>();
   for (const one of acceptedOf(nodes).values()) {
@@ -150,25 +153,25 @@ function* chosenReplaced(nodes: readonly Node[]): Iterable<string> {
     for (const { slot, ballot, value } of accepts) {
       const one = chosen.get(slot);
       if (one === undefined || compare(ballot, one.ballot) <= 0 || value === one.value) continue;
-      yield `node ${index}: slot ${slot} is ${shownValue(value)} under ${shown(ballot)}; a quorum has accepted ${shownValue(one.value)} under ${shown(one.ballot)}`;
+      yield `node ${index}: slot ${slot} is ${formatValue(value)} under ${formatBallot(ballot)}; a quorum has accepted ${formatValue(one.value)} under ${formatBallot(one.ballot)}`;
     }
   }
 }
 
-function* disagreements(nodes: readonly Node[]): Iterable<string> {
+function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   const known = new Map<bigint, { readonly value: string; readonly index: number }>();
   for (const [index, { learned }] of nodes.entries()) {
     for (const { slot, value } of learned) {
       const other = known.get(slot);
       if (other === undefined) known.set(slot, { value, index });
       else if (other.value !== value) {
-        yield `nodes ${other.index} and ${index}: slot ${slot} is ${shownValue(other.value)} and ${shownValue(value)}`;
+        yield `nodes ${other.index} and ${index}: slot ${slot} is ${formatValue(other.value)} and ${formatValue(value)}`;
       }
     }
   }
 }
 
-function* learnedOfFew(nodes: readonly Node[]): Iterable<string> {
+function* findLearnedWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   const holders = new Map<string, Set<number>>();
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, value } of accepts) {
@@ -181,12 +184,12 @@ function* learnedOfFew(nodes: readonly Node[]): Iterable<string> {
     for (const { slot, value } of learned) {
       const held = holders.get(`${slot}:${value}`)?.size ?? 0;
       if (held >= quorumOf(nodes)) continue;
-      yield `node ${index}: it has learned ${shownValue(value)} for slot ${slot}, which ${held} of ${nodes.length} nodes have accepted`;
+      yield `node ${index}: it has learned ${formatValue(value)} for slot ${slot}, which ${held} of ${nodes.length} nodes have accepted`;
     }
   }
 }
 
-function* valuesOfTwoSlots(nodes: readonly Node[]): Iterable<string> {
+function* findValuesInTwoSlots(nodes: readonly Node[]): Iterable<string> {
   const slots = new Map<string, bigint>();
   for (const [index, { accepts, learned }] of nodes.entries()) {
     for (const { slot, value } of [...accepts, ...learned]) {
@@ -202,58 +205,58 @@ function* valuesOfTwoSlots(nodes: readonly Node[]): Iterable<string> {
 
 /** docs/specification/paxos.md, "Invariants": those that can be checked on a dump alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
-  ...ofHeads(ROLE_NAMES),
-  ofNodeAsStated("ballot-is-own", notOwn),
-  ofNodeAsStated("leader-promised-itself", function* (node) {
+  ...idAndRoleInvariants(ROLE_NAMES),
+  perNodeById("ballot-is-own", checkOwnBallot),
+  perNodeById("leader-promised-itself", function* (node) {
     const { role, promised, my_ballot } = node;
-    if (!isStanding(node)) return;
+    if (!isCandidateOrLeader(node)) return;
     if (compare(my_ballot, ZERO) === 0) yield `it is a ${ROLE_NAMES[role]} under (0, 0)`;
     else if (compare(promised, my_ballot) !== 0) {
-      yield `it is a ${ROLE_NAMES[role]} under ${shown(my_ballot)}, and has promised ${shown(promised)}`;
+      yield `it is a ${ROLE_NAMES[role]} under ${formatBallot(my_ballot)}, and has promised ${formatBallot(promised)}`;
     }
   }),
-  ofNodes(
+  acrossNodes(
     "ballot-was-stood-for",
     "A ballot other than (0, 0) has a round of 1 at least, and its proposer a my_ballot of at least it; an accept's is not (0, 0).",
-    nobodyStoodFor,
+    findUnproposedBallots,
   ),
-  ofNodes(
+  acrossNodes(
     "ballot-promised-by-quorum",
     "A quorum of nodes has promised at least the ballot of any Leader and of any accept.",
-    promisedByFew,
+    findBallotsWithoutQuorum,
   ),
-  ofNode(
+  perNode(
     "slots-ascending",
     "The slots of accepts, and those of learned, stand in strictly ascending order.",
     function* ({ accepts, learned }) {
-      yield* notInOrder("accepts", accepts);
-      yield* notInOrder("learned", learned);
+      yield* findUnorderedSlots("accepts", accepts);
+      yield* findUnorderedSlots("learned", learned);
     },
   ),
-  ofNodeAsStated("accepts-within-promised", function* ({ promised, accepts }) {
+  perNodeById("accepts-within-promised", function* ({ promised, accepts }) {
     for (const [index, { ballot }] of accepts.entries()) {
       if (compare(ballot, promised) <= 0) continue;
-      yield `accepts[${index}].ballot ${shown(ballot)} is above promised ${shown(promised)}`;
+      yield `accepts[${index}].ballot ${formatBallot(ballot)} is above promised ${formatBallot(promised)}`;
     }
   }),
-  ofNodesAsStated("one-value-per-ballot", valuesOfOneBallot),
-  ofNodes(
+  acrossNodesById("one-value-per-ballot", findConflictingAccepts),
+  acrossNodes(
     "chosen-stays",
     "What a quorum has accepted for a slot under one ballot is the value of every accept of the slot under a higher one.",
-    chosenReplaced,
+    findReplacedChoices,
   ),
-  ofNodesAsStated("agreement", disagreements),
-  ofNodes(
+  acrossNodesById("agreement", findDisagreements),
+  acrossNodes(
     "learned-on-quorum",
     "A quorum of nodes has accepted a learned value for its slot.",
-    learnedOfFew,
+    findLearnedWithoutQuorum,
   ),
-  ofNodes(
+  acrossNodes(
     "value-has-one-slot",
     "A value other than the no-op stands in one slot only, whoever has accepted or learned it.",
-    valuesOfTwoSlots,
+    findValuesInTwoSlots,
   ),
-  ofNode(
+  perNode(
     "value-is-numbered",
     "A value is val- and a decimal number without leading zeros, or empty.",
     function* ({ accepts, learned }) {

@@ -7,7 +7,12 @@ import {
   type TextField,
   text,
 } from "../../formats/dump/layout.ts";
-import { changesOf, remapped, retyped, swapped } from "../../formats/dump/layout_bugs.ts";
+import {
+  layoutEditor,
+  mapFieldValue,
+  swapFields,
+  withType,
+} from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
@@ -15,7 +20,7 @@ import { layout, type SlotView, slotNumberOf, valueNumberOf } from "./layout.ts"
 import { ROLE_NAMES } from "./node.ts";
 import { valueText } from "./pvalues.ts";
 
-const { changed } = changesOf(layout);
+const { changed } = layoutEditor(layout);
 const common = clusterEncodingBugs(layout, "DSEPAX01", ROLE_NAMES);
 
 const SLOT = /^nodes\[\]\.(accepts|learned)\[\]\.slot$/;
@@ -82,7 +87,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write two u32: the round, then the proposer.",
     variants: changed((field, kind) =>
       field.kind === "group" && /(promised|my_ballot|ballot)$/.test(kind)
-        ? [{ ...field, fields: swapped(field.fields, "round", "proposer") }]
+        ? [{ ...field, fields: swapFields(field.fields, "round", "proposer") }]
         : [field],
     ),
   },
@@ -96,7 +101,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write promised, the role, then my_ballot.",
     variants: changed((field, kind) =>
       field.kind === "repeat" && kind === "nodes"
-        ? [{ ...field, fields: swapped(field.fields, "promised", "my_ballot") }]
+        ? [{ ...field, fields: swapFields(field.fields, "promised", "my_ballot") }]
         : [field],
     ),
   },
@@ -111,8 +116,8 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write the accepts, then the learned slots.",
     variants: changed((field, kind) => {
       if (field.kind !== "repeat" || kind !== "nodes") return [field];
-      const lengths = swapped(field.fields, "accepts_len", "learned_len");
-      return [{ ...field, fields: swapped(lengths, "accepts", "learned") }];
+      const lengths = swapFields(field.fields, "accepts_len", "learned_len");
+      return [{ ...field, fields: swapFields(lengths, "accepts", "learned") }];
     }),
   },
   {
@@ -124,7 +129,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     runbook: "slot",
     fix: "Write a u64.",
     variants: changed((field, kind) =>
-      SLOT.test(kind) ? [retyped(field as IntegerField<unknown>, "u32le")] : [field],
+      SLOT.test(kind) ? [withType(field as IntegerField<unknown>, "u32le")] : [field],
     ),
   },
   {
@@ -151,7 +156,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     runbook: "slot",
     fix: "The first slot is 0.",
     variants: changed((field, kind) =>
-      SLOT.test(kind) ? [remapped(field, (slot) => slot + 1)] : [field],
+      SLOT.test(kind) ? [mapFieldValue(field, (slot) => slot + 1)] : [field],
     ),
   },
   {

@@ -7,7 +7,7 @@ const VALUE = { name: "value", type: "text", description: "The value; empty for 
 const ROUND = { name: "round", type: "integer", description: "The round of its ballot" } as const;
 
 /** The text for a value in a diagram. */
-const shown = (value: unknown): string => (value === "" ? "no-op" : String(value));
+const formatValue = (value: unknown): string => (value === "" ? "no-op" : String(value));
 
 function ballotOf({ round, node }: LabEvent): string {
   return `ballot ${round}.${node}`;
@@ -115,7 +115,7 @@ export const events: readonly EventKind[] = [
     section: "Node state",
     when: "in try_decide, when it has learned the value and before it broadcasts Decided",
     members: [{ name: "slot", type: "integer", description: "The slot" }, VALUE],
-    words: ({ node, slot, value }) => `node ${node} decides slot ${slot}: ${shown(value)}`,
+    words: ({ node, slot, value }) => `node ${node} decides slot ${slot}: ${formatValue(value)}`,
     mark: ({ slot, value }) => ({
       isFilled: true,
       legend: value === "" ? "no-op decided, with its slot" : "value decided, with its slot",

@@ -4,7 +4,7 @@ import type { Cluster } from "./cluster.ts";
 import { FOLLOWER, type Node } from "./node.ts";
 import { NO_OP, NONE, type PValue, valueText } from "./pvalues.ts";
 
-const shown = (value: number): string => valueText(value) || "a no-op";
+const formatValue = (value: number): string => valueText(value) || "a no-op";
 
 /** docs/specification/paxos.md, "Invariants". They hold after every tick, under every fault plan. */
 export const invariants: readonly Invariant[] = [
@@ -127,15 +127,15 @@ export class InvariantChecker {
     for (const [slot, before, pvalue] of accepts.splice(0)) {
       const ballot = pvalues.ballot(pvalue);
       const value = pvalues.value(pvalue);
-      const how = (reason: string) =>
-        `node ${id} has accepted ${shown(value)} in slot ${slot} under ${this.formatBallot(ballot)}, ${reason}`;
+      const describe = (reason: string) =>
+        `node ${id} has accepted ${formatValue(value)} in slot ${slot} under ${this.formatBallot(ballot)}, ${reason}`;
       if (ballot < pvalues.ballot(before))
-        found.push(["nothing-goes-down", how("though it had accepted a higher ballot there")]);
-      if (ballot > promised) found.push(["accepts-within-promised", how("above its promise")]);
+        found.push(["nothing-goes-down", describe("though it had accepted a higher ballot there")]);
+      if (ballot > promised) found.push(["accepts-within-promised", describe("above its promise")]);
       if (!this.noteAccepted(slot, ballot, value, id)) {
         found.push([
           "one-value-per-ballot",
-          how("but that slot and ballot already had another value"),
+          describe("but that slot and ballot already had another value"),
         ]);
       }
     }
@@ -185,20 +185,20 @@ export class InvariantChecker {
     scheduled: number,
     found: BrokenInvariant[],
   ): void {
-    const how = (reason: string) =>
-      `node ${id} takes ${shown(value)} as decided for slot ${slot}, though ${reason}`;
+    const describe = (reason: string) =>
+      `node ${id} takes ${formatValue(value)} as decided for slot ${slot}, though ${reason}`;
     const first = this.learned.get(slot) ?? value;
     this.learned.set(slot, first);
     if (first !== value) {
-      found.push(["agreement", how(`${shown(first)} was decided there`)]);
+      found.push(["agreement", describe(`${formatValue(first)} was decided there`)]);
     }
     if (!this.wasChosen(slot, value))
-      found.push(["learned-was-chosen", how("no quorum has accepted it there")]);
+      found.push(["learned-was-chosen", describe("no quorum has accepted it there")]);
     if (value === NO_OP) return;
     const other = this.slotOf.get(value) ?? slot;
     this.slotOf.set(value, other);
     if (value < scheduled && other === slot) return;
     const reason = other === slot ? "no client has sent it" : `it was decided for slot ${other}`;
-    found.push(["learned-was-scheduled", how(reason)]);
+    found.push(["learned-was-scheduled", describe(reason)]);
   }
 }

@@ -9,9 +9,9 @@ import {
   u32le,
   u64le,
 } from "../../formats/dump/layout.ts";
-import { inColumn, viewedInTurn } from "../../formats/dump/number_columns.ts";
-import { lengthOfNumbered, numbered } from "../../formats/dump/numbered_text.ts";
-import { noted } from "../cluster/dumped_state.ts";
+import { columnGetter, sharedViewSequence } from "../../formats/dump/number_columns.ts";
+import { lengthOfNumbered, numberedText } from "../../formats/dump/numbered_text.ts";
+import { storeAndDiff } from "../cluster/dumped_state.ts";
 import type { Ballots } from "./ballots.ts";
 import type { Cluster } from "./cluster.ts";
 import { type Node, ROLE_NAMES } from "./node.ts";
@@ -34,12 +34,12 @@ export interface SlotView {
 }
 
 /** The number of the slot. */
-export const slotNumberOf = inColumn<SlotView>(
+export const slotNumberOf = columnGetter<SlotView>(
   ({ pvalues }) => pvalues.slots,
   ({ choices }) => choices,
 );
 /** The number of the client's value, or NO_OP. */
-export const valueNumberOf = inColumn<SlotView>(
+export const valueNumberOf = columnGetter<SlotView>(
   ({ pvalues }) => pvalues.values,
   ({ choices }) => choices,
 );
@@ -58,7 +58,7 @@ function nodes({ nodes, ballots, pvalues }: Cluster) {
 
 /** The slots to write. */
 function slots({ ballots, pvalues }: NodeView, ids: Int32Array, choices: Int32Array | null) {
-  return viewedInTurn<SlotView>(ids, { ballots, pvalues, choices, id: 0 });
+  return sharedViewSequence<SlotView>(ids, { ballots, pvalues, choices, id: 0 });
 }
 
 function accepts(view: NodeView) {
@@ -70,7 +70,7 @@ function learned(view: NodeView) {
 }
 
 const slot = u64le("slot", slotNumberOf, "in ascending order, from 0");
-const clientValue = numbered("val-", valueNumberOf, (view) => valueText(valueNumberOf(view)));
+const clientValue = numberedText("val-", valueNumberOf, (view) => valueText(valueNumberOf(view)));
 const value_len = u32le("value_len", lengthOfNumbered(clientValue));
 const value = text<SlotView>(
   "value",
@@ -112,11 +112,11 @@ export function hasChanged({ nodes }: Cluster, numbers: Int32Array): boolean {
   let changes = 0;
   let at = 0;
   for (const node of nodes) {
-    changes |= noted(numbers, at++, node.promised);
-    changes |= noted(numbers, at++, node.role);
-    changes |= noted(numbers, at++, node.my_ballot);
-    changes |= noted(numbers, at++, node.accepts.changes);
-    changes |= noted(numbers, at++, node.learned.changes);
+    changes |= storeAndDiff(numbers, at++, node.promised);
+    changes |= storeAndDiff(numbers, at++, node.role);
+    changes |= storeAndDiff(numbers, at++, node.my_ballot);
+    changes |= storeAndDiff(numbers, at++, node.accepts.changes);
+    changes |= storeAndDiff(numbers, at++, node.learned.changes);
   }
   return changes !== 0;
 }

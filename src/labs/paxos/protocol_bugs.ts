@@ -2,7 +2,7 @@ import { VIGNA_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
-const but = withChanges(RIGHT);
+const correctExcept = withChanges(RIGHT);
 
 /** Known bugs that each break a rule of docs/specification/paxos.md. */
 export const protocolBugs: readonly BugWith<Rules>[] = [
@@ -15,7 +15,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: "ballot-rounds",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
-    variants: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
+    variants: correctExcept({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "delay-by-tick",
@@ -25,7 +25,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The seq was left out of the key because it looks like bookkeeping.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ seq) % 3, with the global seq of the message.",
-    variants: but({ delayKey: "tick" }),
+    variants: correctExcept({ delayKey: "tick" }),
   },
   {
     id: "links-fifo",
@@ -36,7 +36,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The network was copied from another lab with FIFO links.",
     runbook: null,
     fix: "In this lab, a message arrives at t + 1 + delay, regardless of earlier messages.",
-    variants: but({ linksAreFifo: true }),
+    variants: correctExcept({ linksAreFifo: true }),
   },
   {
     id: "peers-descending",
@@ -46,7 +46,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A loop counts down, or a map has another order.",
     runbook: null,
     fix: "Send to the peers in ascending id order.",
-    variants: but({ peersAscend: false }),
+    variants: correctExcept({ peersAscend: false }),
   },
   {
     id: "quorum-minus-one",
@@ -57,7 +57,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An off-by-one: half of the nodes was treated as a majority.",
     runbook: "learned-value",
     fix: "quorum = nodes/2 + 1, by integer division.",
-    variants: but({ quorumIsMajority: false }),
+    variants: correctExcept({ quorumIsMajority: false }),
   },
   {
     id: "ballot-rounds-only",
@@ -68,7 +68,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The proposer was treated as a label, not as a part of the ballot.",
     runbook: "promised",
     fix: "Compare (round, proposer) lexicographically.",
-    variants: but({ ballotsCompareProposers: false }),
+    variants: correctExcept({ ballotsCompareProposers: false }),
   },
   {
     id: "round-from-own",
@@ -80,7 +80,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The round only counts the node's own elections.",
     runbook: "my_ballot",
     fix: "round = max(my_ballot.round, promised.round) + 1.",
-    variants: but({ roundAbovePromised: false }),
+    variants: correctExcept({ roundAbovePromised: false }),
   },
   {
     id: "candidate-not-promising",
@@ -91,7 +91,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The node's proposer and acceptor have separate states.",
     runbook: "promised",
     fix: "Set promised = my_ballot in start_election.",
-    variants: but({ candidatePromisesItself: false }),
+    variants: correctExcept({ candidatePromisesItself: false }),
   },
   {
     id: "prepare-strict",
@@ -102,7 +102,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Comparing with > instead of >=.",
     runbook: "role",
     fix: "Grant a Prepare with b >= promised.",
-    variants: but({ equalPrepareIsGranted: false }),
+    variants: correctExcept({ equalPrepareIsGranted: false }),
   },
   {
     id: "promise-not-recorded",
@@ -114,7 +114,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The answer was implemented, but not the change of the state.",
     runbook: "promised",
     fix: "Set promised = b when a Prepare is granted.",
-    variants: but({ prepareRaisesPromised: false }),
+    variants: correctExcept({ prepareRaisesPromised: false }),
   },
   {
     id: "accept-lower-ballot",
@@ -125,7 +125,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only Prepare compares with the promised ballot.",
     runbook: "accept-ballot",
     fix: "Refuse an Accept with b < promised.",
-    variants: but({ lowerAcceptIsRefused: false }),
+    variants: correctExcept({ lowerAcceptIsRefused: false }),
   },
   {
     id: "no-step-down",
@@ -137,7 +137,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The acceptor's handler doesn't change the proposer's state.",
     runbook: "role",
     fix: "Set role = Follower when a ballot other than my_ballot is granted.",
-    variants: but({ obeyStepsDown: false }),
+    variants: correctExcept({ obeyStepsDown: false }),
   },
   {
     id: "recovery-own-accepts",
@@ -147,7 +147,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The accepts in a Promise are ignored.",
     runbook: "accept-value",
     fix: "For each slot, take the value with the highest ballot in the promises.",
-    variants: but({ recovers: "own" }),
+    variants: correctExcept({ recovers: "own" }),
   },
   {
     id: "recovery-without-own",
@@ -160,7 +160,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A candidate sends itself no Prepare, so no Promise brings its own values.",
     runbook: "accept-value",
     fix: "In start_election, begin with merged = a copy of accepts.",
-    variants: but({ recoveryHasOwnAccepts: false }),
+    variants: correctExcept({ recoveryHasOwnAccepts: false }),
   },
   {
     id: "recovery-first-promise",
@@ -171,7 +171,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "putIfAbsent, setdefault or or_insert: ballots are not compared.",
     runbook: "accept-value",
     fix: "Replace the collected value of a slot if the promise has a higher ballot for it.",
-    variants: but({ recovers: "first" }),
+    variants: correctExcept({ recovers: "first" }),
   },
   {
     id: "recovery-last-promise",
@@ -182,7 +182,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A map's insert or update: ballots are not compared.",
     runbook: "accept-value",
     fix: "Only replace the collected value of a slot if the promise has a higher ballot for it.",
-    variants: but({ recovers: "last" }),
+    variants: correctExcept({ recovers: "last" }),
   },
   {
     id: "recovery-longest-log",
@@ -193,7 +193,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Raft and ZAB compare logs by their ends.",
     runbook: "accept-value",
     fix: "Compare slot by slot, by ballot.",
-    variants: but({ recovers: "longest-log" }),
+    variants: correctExcept({ recovers: "longest-log" }),
   },
   {
     id: "recovery-none",
@@ -204,7 +204,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Recovered values were assumed to be decided.",
     runbook: "learned_len",
     fix: "Propose every slot below next_slot again, with the new ballot.",
-    variants: but({ winProposesAgain: false }),
+    variants: correctExcept({ winProposesAgain: false }),
   },
   {
     id: "recovery-skips-learned",
@@ -216,7 +216,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A learned slot is decided, so proposing it again looks like a waste.",
     runbook: "accept-ballot",
     fix: "Propose every slot below next_slot again, learned or not.",
-    variants: but({ learnedSlots: "skipped" }, { learnedSlots: "closed-up" }),
+    variants: correctExcept({ learnedSlots: "skipped" }, { learnedSlots: "closed-up" }),
   },
   {
     id: "no-gap-fill",
@@ -226,7 +226,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "In the original text, a new leader only proposes recovered values.",
     runbook: "slot",
     fix: "Propose a no-op for each slot below next_slot that has no collected value.",
-    variants: but({ gapsAreFilled: false }),
+    variants: correctExcept({ gapsAreFilled: false }),
   },
   {
     id: "next-slot-from-learned",
@@ -237,7 +237,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The learned log was confused with the accepted log.",
     runbook: "accepts-more",
     fix: "next_slot = 1 + the highest slot collected from the promises.",
-    variants: but({ nextSlotAboveAccepted: false }),
+    variants: correctExcept({ nextSlotAboveAccepted: false }),
   },
   {
     id: "leader-not-accepting",
@@ -247,7 +247,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The proposer counts itself, but its own acceptor doesn't get the proposal.",
     runbook: "len-fewer",
     fix: "Set accepts[slot] = (my_ballot, v) in propose_at.",
-    variants: but({ leaderAccepts: false }),
+    variants: correctExcept({ leaderAccepts: false }),
   },
   {
     id: "votes-kept",
@@ -258,7 +258,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Acceptors are stored by slot instead of by ballot and slot.",
     runbook: "learned-value",
     fix: "Begin without acceptors for a new ballot.",
-    variants: but({ winEmptiesProposals: false }),
+    variants: correctExcept({ winEmptiesProposals: false }),
   },
   {
     id: "accepted-duplicates",
@@ -269,7 +269,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An integer instead of a set.",
     runbook: "learned-value",
     fix: "Store the acceptors' ids in a set.",
-    variants: but({ acceptorsAreSet: false }),
+    variants: correctExcept({ acceptorsAreSet: false }),
   },
   {
     id: "decide-on-first-accepted",
@@ -281,7 +281,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The check of the quorum is missing.",
     runbook: "learned-value",
     fix: "Only decide when the acceptors are a quorum.",
-    variants: but({ acceptedNeedsQuorum: false }),
+    variants: correctExcept({ acceptedNeedsQuorum: false }),
   },
   {
     id: "learn-on-accept",
@@ -292,7 +292,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Accepted and decided were treated as the same.",
     runbook: "learned-value",
     fix: "A follower must only learn values from Decided.",
-    variants: but({ acceptLearns: true }),
+    variants: correctExcept({ acceptLearns: true }),
   },
   {
     id: "no-decided-broadcast",
@@ -302,7 +302,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "CatchUp also carries the decisions, so the missing broadcast isn't noticed.",
     runbook: "learned_len",
     fix: "Broadcast Decided{slot, value} in try_decide.",
-    variants: but({ decisionIsBroadcast: false }),
+    variants: correctExcept({ decisionIsBroadcast: false }),
   },
   {
     id: "decided-appended",
@@ -313,7 +313,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The learned log is a list to which values are appended.",
     runbook: "learned-value",
     fix: "Set learned[slot] = v for the slot in the message.",
-    variants: but({ decidedKeepsSlot: false }),
+    variants: correctExcept({ decidedKeepsSlot: false }),
   },
   {
     id: "decided-resets-timer",
@@ -323,7 +323,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "In the original text, every message of a leader is a sign of life.",
     runbook: "ballot-rounds",
     fix: "Decided has no ballot, so it must not reset the timer.",
-    variants: but({ decidedResetsTimer: true }),
+    variants: correctExcept({ decidedResetsTimer: true }),
   },
   {
     id: "heartbeat-no-reset",
@@ -334,7 +334,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only Prepare and Accept count as signs of life.",
     runbook: "ballot-rounds",
     fix: "Call reset_timer(t) on a Heartbeat with b >= promised.",
-    variants: but({ heartbeatResetsTimer: false }),
+    variants: correctExcept({ heartbeatResetsTimer: false }),
   },
   {
     id: "heartbeat-lower-resets",
@@ -344,7 +344,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The timer is reset before the ballot is checked.",
     runbook: "ballot-rounds",
     fix: "Only reset the timer for a Heartbeat with b >= promised.",
-    variants: but({ lowerHeartbeatResetsTimer: true }),
+    variants: correctExcept({ lowerHeartbeatResetsTimer: true }),
   },
   {
     id: "heartbeat-unanswered",
@@ -355,7 +355,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text ignores such a heartbeat.",
     runbook: "two-leaders",
     fix: "Answer Nack{b, promised}.",
-    variants: but({ lowerHeartbeatIsRefused: false }),
+    variants: correctExcept({ lowerHeartbeatIsRefused: false }),
   },
   {
     id: "no-catch-up",
@@ -365,7 +365,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text assumes that Decided always arrives.",
     runbook: "learned_len",
     fix: "On a Heartbeat with d above first_unlearned, send CatchUp{first_unlearned}.",
-    variants: but({ laggardCatchesUp: false }),
+    variants: correctExcept({ laggardCatchesUp: false }),
   },
   {
     id: "catch-up-by-count",
@@ -376,7 +376,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The learned log was assumed to have no gaps.",
     runbook: "learned_len",
     fix: "first_unlearned is the lowest slot that isn't learned yet.",
-    variants: but({ firstUnlearnedIsGap: false }),
+    variants: correctExcept({ firstUnlearnedIsGap: false }),
   },
   {
     id: "no-retransmit",
@@ -386,7 +386,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text sends each Accept once.",
     runbook: "learned_len",
     fix: "With every heartbeat, broadcast the Accepts again for all proposals that aren't learned yet.",
-    variants: but({ acceptsAreRepeated: false }),
+    variants: correctExcept({ acceptsAreRepeated: false }),
   },
   {
     id: "nack-ignored",
@@ -397,7 +397,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An empty handler.",
     runbook: "role",
     fix: "On a Nack of my_ballot, raise the promised ballot, become a Follower and reset the timer.",
-    variants: but({ nackStepsDown: false }),
+    variants: correctExcept({ nackStepsDown: false }),
   },
   {
     id: "nack-ballot-ignored",
@@ -408,7 +408,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "In the original text, a refusal doesn't contain the promised ballot.",
     runbook: "promised",
     fix: "Set promised = max(promised, p) on a Nack of my_ballot.",
-    variants: but({ nackRaisesPromised: false }),
+    variants: correctExcept({ nackRaisesPromised: false }),
   },
   {
     id: "prepare-no-reset",
@@ -419,7 +419,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only a leader's messages count as signs of life.",
     runbook: "ballot-rounds",
     fix: "Call reset_timer(t) on a Prepare with b >= promised.",
-    variants: but({ prepareResetsTimer: false }),
+    variants: correctExcept({ prepareResetsTimer: false }),
   },
   {
     id: "accept-no-reset",
@@ -430,7 +430,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only Prepare and Heartbeat count as signs of life.",
     runbook: "ballot-rounds",
     fix: "Call reset_timer(t) on an Accept with b >= promised.",
-    variants: but({ acceptResetsTimer: false }),
+    variants: correctExcept({ acceptResetsTimer: false }),
   },
   {
     id: "first-accept-kept",
@@ -443,7 +443,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A decided value never changes, and the same was assumed of an accepted one.",
     runbook: "accept-ballot",
     fix: "On an Accept with b >= promised, always set accepts[slot] = (b, v).",
-    variants: but({ acceptReplaces: false }),
+    variants: correctExcept({ acceptReplaces: false }),
   },
   {
     id: "inject-lowest-id",
@@ -454,7 +454,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text takes the first leader that a loop finds.",
     runbook: "accept-value",
     fix: "Take the Leader with the highest my_ballot.",
-    variants: but({ valuesGoToHighestBallot: false }),
+    variants: correctExcept({ valuesGoToHighestBallot: false }),
   },
   {
     id: "drop-when-leaderless",
@@ -464,7 +464,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The queue is emptied before the leader is determined.",
     runbook: "len-fewer",
     fix: "Keep values in the queue until there is a Leader.",
-    variants: but({ valuesWaitForLeader: false }),
+    variants: correctExcept({ valuesWaitForLeader: false }),
   },
   {
     id: "promises-of-other-ballots",
@@ -476,7 +476,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     runbook: null,
     fix: "Ignore a Promise whose ballot isn't my_ballot, because other networks may be slower.",
     is_observable: false,
-    variants: but({ promisesAreOfOwnBallot: false }),
+    variants: correctExcept({ promisesAreOfOwnBallot: false }),
   },
   {
     id: "accepted-of-other-ballots",
@@ -488,7 +488,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     runbook: null,
     fix: "Ignore an Accepted whose ballot isn't my_ballot, because other networks may be slower.",
     is_observable: false,
-    variants: but({ acceptedIsOfOwnBallot: false }),
+    variants: correctExcept({ acceptedIsOfOwnBallot: false }),
   },
   {
     id: "decided-overwrites",
@@ -499,6 +499,6 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     runbook: null,
     fix: "Learn each slot only once.",
     is_observable: false,
-    variants: but({ learnedStays: false }),
+    variants: correctExcept({ learnedStays: false }),
   },
 ];

@@ -69,7 +69,7 @@ function awaitMoment(draws: Draws, cluster: Cluster): void {
   const { nodes } = cluster;
   const ballots = nodes.map(({ my_ballot }) => my_ballot);
   let changes = changesOf(cluster);
-  const stands = (role: number) => () =>
+  const hasNewBallotAs = (role: number) => () =>
     nodes.some((node, i) => node.role === role && node.my_ballot !== ballots[i]);
   const proposes = (values: number) => () => {
     const before = changes;
@@ -81,8 +81,8 @@ function awaitMoment(draws: Draws, cluster: Cluster): void {
     proposes(1),
     proposes(2),
     proposes(2),
-    stands(CANDIDATE),
-    stands(LEADER),
+    hasNewBallotAs(CANDIDATE),
+    hasNewBallotAs(LEADER),
   ];
   const hasCome = draws.pick(moments);
   for (let i = 0; i < ELECTION && !hasCome(); i++) cluster.step();

@@ -1,4 +1,8 @@
-import { clusterLoop, clusterPlaceSteps, injection } from "../cluster/cluster_rule_steps.ts";
+import {
+  clusterLoopSteps,
+  clusterPlaceSteps,
+  injectionSteps,
+} from "../cluster/cluster_rule_steps.ts";
 import { type RuleSteps, stepsIn } from "../parts/rule_steps.ts";
 
 const steps = stepsIn("paxos");
@@ -38,7 +42,7 @@ export const ruleSteps: RuleSteps = {
     "elected next_slot": steps("win.2"),
     deposed: steps("obey.2", "Nack.2"),
     filled: steps("win.3"),
-    injected: injection("paxos"),
+    injected: injectionSteps("paxos"),
     "injected slot": steps("propose.a"),
     decided: steps("try_decide.a"),
   },
@@ -62,7 +66,7 @@ export const ruleSteps: RuleSteps = {
     proposer: steps("Canonical-dump.b"),
     _ballot_: steps("Canonical-dump.b"),
   },
-  loop: clusterLoop("paxos"),
+  loop: clusterLoopSteps("paxos"),
   broadcast: steps("The-network.c"),
   resigning: steps("obey.2"),
 };

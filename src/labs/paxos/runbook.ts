@@ -1,4 +1,9 @@
-import { kinds, nodeCountRow, nodeIdRow, trailingBytesRow } from "../cluster/cluster_runbook.ts";
+import {
+  matchKinds,
+  nodeCountRow,
+  nodeIdRow,
+  trailingBytesRow,
+} from "../cluster/cluster_runbook.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
 import { sharedRows } from "../parts/runbook.ts";
 
@@ -15,7 +20,7 @@ function numberOf(bytes: Uint8Array): number {
 const LEADER = 2;
 const isLeader = (bytes: Uint8Array): boolean => bytes.length === 1 && bytes[0] === LEADER;
 
-const ROUNDS = kinds("nodes[].promised.round", "nodes[].my_ballot.round");
+const ROUNDS = matchKinds("nodes[].promised.round", "nodes[].my_ballot.round");
 /** If a round differs by no more than this, an election probably came at another time. */
 const FEW_ROUNDS = 8;
 
@@ -32,7 +37,7 @@ export const runbook: readonly RunbookRow[] = [
     where: "0x00-0x07, the magic",
     culprit: "The magic must be DSEPAX01, eight bytes without a NUL.",
     source: "assay",
-    matches: kinds("magic"),
+    matches: matchKinds("magic"),
   },
   nodeCountRow("assay"),
   nodeIdRow,
@@ -53,7 +58,7 @@ export const runbook: readonly RunbookRow[] = [
     culprit:
       "Prepare or Accept doesn't check b >= promised, or doesn't raise promised. promised never goes down. A Nack raises it too.",
     source: "assay",
-    matches: kinds("nodes[].promised.round", "nodes[].promised.proposer"),
+    matches: matchKinds("nodes[].promised.round", "nodes[].promised.proposer"),
   },
   {
     id: "two-leaders",
@@ -70,7 +75,7 @@ export const runbook: readonly RunbookRow[] = [
     culprit:
       "The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A leader that sees a higher ballot must step down.",
     source: "assay",
-    matches: kinds("nodes[].role"),
+    matches: matchKinds("nodes[].role"),
   },
   {
     id: "my_ballot",
@@ -78,7 +83,7 @@ export const runbook: readonly RunbookRow[] = [
     culprit:
       "The next round must be max(my_ballot.round, promised.round) + 1. Ballots compare by round first, then by proposer.",
     source: "assay",
-    matches: kinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
+    matches: matchKinds("nodes[].my_ballot.round", "nodes[].my_ballot.proposer"),
   },
   {
     id: "accepts-more",
@@ -102,7 +107,7 @@ export const runbook: readonly RunbookRow[] = [
     culprit:
       "The fields before it are wrong, or the order of the fields: accepts come before learned.",
     source: "assay",
-    matches: kinds("nodes[].accepts_len"),
+    matches: matchKinds("nodes[].accepts_len"),
   },
   {
     id: "slot",
@@ -110,14 +115,14 @@ export const runbook: readonly RunbookRow[] = [
     culprit:
       "The slots aren't sorted (Go maps), or sorted as text instead of as numbers. If a slot below others is missing, its gap wasn't filled with a no-op.",
     source: "assay",
-    matches: kinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
+    matches: matchKinds("nodes[].accepts[].slot", "nodes[].learned[].slot"),
   },
   {
     id: "accept-ballot",
     where: "the ballot of an accept",
     culprit: "An Accept below promised was stored, or a recovered slot kept its old ballot.",
     source: "assay",
-    matches: kinds("nodes[].accepts[].ballot.round", "nodes[].accepts[].ballot.proposer"),
+    matches: matchKinds("nodes[].accepts[].ballot.round", "nodes[].accepts[].ballot.proposer"),
   },
   {
     id: "no-op",
@@ -126,7 +131,7 @@ export const runbook: readonly RunbookRow[] = [
       "A no-op must be the empty value, not a text. Or this slot has a value where it should have a no-op.",
     source: "assay",
     matches: (place) =>
-      kinds("nodes[].accepts[].value_len", "nodes[].learned[].value_len")(place) &&
+      matchKinds("nodes[].accepts[].value_len", "nodes[].learned[].value_len")(place) &&
       place.expected.every((byte) => byte === 0),
   },
   {
@@ -134,14 +139,14 @@ export const runbook: readonly RunbookRow[] = [
     where: "the value of an accept",
     culprit: "Recovery did not take the value of the highest accepted ballot.",
     source: "assay",
-    matches: kinds("nodes[].accepts[].value_len", "nodes[].accepts[].value"),
+    matches: matchKinds("nodes[].accepts[].value_len", "nodes[].accepts[].value"),
   },
   {
     id: "learned_len",
     where: "a node's learned_len",
     culprit: `${LEARNED_FEWER} ${LEARNED_MORE}`,
     source: "assay",
-    matches: kinds("nodes[].learned_len"),
+    matches: matchKinds("nodes[].learned_len"),
     culpritAt: (place) => (excess(place) > 0 ? LEARNED_MORE : LEARNED_FEWER),
   },
   {
@@ -150,7 +155,7 @@ export const runbook: readonly RunbookRow[] = [
     culprit:
       "It was decided by less than a quorum of distinct acceptors of this ballot, or it was overwritten. A learned value never changes.",
     source: "assay",
-    matches: kinds("nodes[].learned[].value_len", "nodes[].learned[].value"),
+    matches: matchKinds("nodes[].learned[].value_len", "nodes[].learned[].value"),
   },
   trailingBytesRow,
 ];

@@ -1,6 +1,6 @@
 import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
-import { idsOf, integerColumn, textColumn } from "../parts/hidden_words.ts";
+import { formatNodeSet, integerColumn, textColumn } from "../parts/hidden_words.ts";
 import type { Ballots } from "./ballots.ts";
 import type { Cluster } from "./cluster.ts";
 import { MESSAGE_NAMES } from "./messages.ts";
@@ -32,7 +32,7 @@ export function hiddenRowOf(
   return [
     electionDeadline(node),
     state.heartbeat_due,
-    idsOf(state.promises, nodes.length),
+    formatNodeSet(state.promises, nodes.length),
     undecided(node),
     state.next_slot,
     waiting,

@@ -1,6 +1,6 @@
 import {
-  commandsOutOfOrder,
-  leadersOfOneReign,
+  findDuplicateLeaders,
+  findUnorderedCommands,
   nodeInvariants,
   quorumOf,
 } from "../cluster/node_invariants.ts";
@@ -25,7 +25,7 @@ interface Node {
 
 const NOBODY = -1n;
 
-const { ofHeads, ofNode, ofNodeAsStated, ofNodes, ofNodesAsStated } =
+const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
   nodeInvariants<Node>(invariants);
 
 /** The number of committed entries in a node's log. */
@@ -45,7 +45,7 @@ function firstCommittedNotIn(node: Node, log: readonly Entry[]): number | null {
   return null;
 }
 
-function* termsOutOfOrder({ current_term, log }: Node): Iterable<string> {
+function* findUnorderedTerms({ current_term, log }: Node): Iterable<string> {
   let before = 0n;
   for (const [index, { term }] of log.entries()) {
     if (term < before) yield `log[${index}], of term ${term}, comes after one of term ${before}`;
@@ -56,7 +56,7 @@ function* termsOutOfOrder({ current_term, log }: Node): Iterable<string> {
   }
 }
 
-function* votesForNobody(nodes: readonly Node[]): Iterable<string> {
+function* findInvalidVotes(nodes: readonly Node[]): Iterable<string> {
   for (const [index, { voted_for, current_term }] of nodes.entries()) {
     if (voted_for === NOBODY) continue;
     const candidate = voted_for >= 0n ? nodes[Number(voted_for)] : undefined;
@@ -72,12 +72,12 @@ function* votesForNobody(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-function leadersOfOneTerm(nodes: readonly Node[]): Iterable<string> {
+function findLeadersSharingTerm(nodes: readonly Node[]): Iterable<string> {
   const led = nodes.map(({ role, current_term }) => (role === LEADER ? current_term : null));
-  return leadersOfOneReign("term", led);
+  return findDuplicateLeaders("term", led);
 }
 
-function* leadersOfFew(nodes: readonly Node[]): Iterable<string> {
+function* findLeadersWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   for (const [index, { role, current_term: term }] of nodes.entries()) {
     if (role !== LEADER) continue;
     const supporters = nodes.filter(
@@ -89,7 +89,7 @@ function* leadersOfFew(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-function* entriesOfNoLeader(nodes: readonly Node[]): Iterable<string> {
+function* findEntriesWithoutLeader(nodes: readonly Node[]): Iterable<string> {
   const terms = nodes.map(({ current_term }) => current_term);
   terms.sort((a, b) => (a < b ? 1 : a > b ? -1 : 0));
   const highest = terms[quorumOf(nodes) - 1] ?? 0n;
@@ -104,7 +104,7 @@ function* entriesOfNoLeader(nodes: readonly Node[]): Iterable<string> {
 }
 
 /** Entries with the same index and term must be equal, and so must be the terms before them. Then all earlier entries are equal too. */
-function* logsThatPart(nodes: readonly Node[]): Iterable<string> {
+function* findLogMismatches(nodes: readonly Node[]): Iterable<string> {
   const known = new Map<string, { readonly node: number; readonly before: bigint | undefined }>();
   for (const [index, { log }] of nodes.entries()) {
     for (const [place, entry] of log.entries()) {
@@ -125,7 +125,7 @@ function* logsThatPart(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-function* leadersThatLack(nodes: readonly Node[]): Iterable<string> {
+function* findIncompleteLeaders(nodes: readonly Node[]): Iterable<string> {
   for (const [index, leader] of nodes.entries()) {
     if (leader.role !== LEADER) continue;
     for (const [other, node] of nodes.entries()) {
@@ -138,7 +138,7 @@ function* leadersThatLack(nodes: readonly Node[]): Iterable<string> {
 }
 
 /** Compares each node only with the longest committed prefix: if two nodes agree with it, they agree with each other. */
-function* disagreements(nodes: readonly Node[]): Iterable<string> {
+function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   const lengths = nodes.map(committedLength);
   const longest = lengths.indexOf(Math.max(0, ...lengths));
   for (const [index, node] of nodes.entries()) {
@@ -148,7 +148,7 @@ function* disagreements(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-function* committedByFew(nodes: readonly Node[]): Iterable<string> {
+function* findCommitsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   for (const [index, node] of nodes.entries()) {
     const length = committedLength(node);
     if (length === 0) continue;
@@ -161,8 +161,8 @@ function* committedByFew(nodes: readonly Node[]): Iterable<string> {
 
 /** docs/specification/raft.md, "Invariants": those that can be checked on a dump alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
-  ...ofHeads(ROLE_NAMES),
-  ofNode(
+  ...idAndRoleInvariants(ROLE_NAMES),
+  perNode(
     "candidate-votes-for-itself",
     "A Candidate or Leader has voted for itself.",
     function* ({ role, voted_for }, index) {
@@ -170,40 +170,40 @@ export const dumpInvariants: readonly DumpInvariant[] = [
       yield `it is a ${ROLE_NAMES[role]}, and voted_for is ${voted_for}`;
     },
   ),
-  ofNodes(
+  acrossNodes(
     "vote-is-for-candidate",
     "A vote is of a term from 1 on, for a node that has voted for itself in that term or is in a later one.",
-    votesForNobody,
+    findInvalidVotes,
   ),
-  ofNodesAsStated("one-leader-per-term", leadersOfOneTerm),
-  ofNodes(
+  acrossNodesById("one-leader-per-term", findLeadersSharingTerm),
+  acrossNodes(
     "leader-elected-by-quorum",
     "A quorum of nodes has voted for a Leader in its term or is in a later term.",
-    leadersOfFew,
+    findLeadersWithoutQuorum,
   ),
-  ofNodeAsStated("terms-ascend", termsOutOfOrder),
-  ofNodes(
+  perNodeById("terms-ascend", findUnorderedTerms),
+  acrossNodes(
     "entry-is-of-elected",
     "An entry's term is 1 at least, and a quorum of nodes has a current_term of at least it.",
-    entriesOfNoLeader,
+    findEntriesWithoutLeader,
   ),
-  ofNodesAsStated("logs-match", logsThatPart),
-  ofNodes(
+  acrossNodesById("logs-match", findLogMismatches),
+  acrossNodes(
     "leader-has-committed",
     "A Leader's log has every entry that a node has committed whose current_term is not above the Leader's.",
-    leadersThatLack,
+    findIncompleteLeaders,
   ),
-  ofNodeAsStated("committed-within-log", function* ({ commit_index, log }) {
+  perNodeById("committed-within-log", function* ({ commit_index, log }) {
     if (commit_index <= log.length) return;
     yield `commit_index ${commit_index} is above log_len ${log.length}`;
   }),
-  ofNodesAsStated("committed-prefixes-agree", disagreements),
-  ofNodes(
+  acrossNodesById("committed-prefixes-agree", findDisagreements),
+  acrossNodes(
     "committed-on-quorum",
     "A committed entry is in the logs of a quorum of nodes.",
-    committedByFew,
+    findCommitsWithoutQuorum,
   ),
-  ofNode(
+  perNode(
     "payload-is-command",
     "A payload is cmd- and a decimal number without leading zeros, or empty.",
     function* ({ log }) {
@@ -213,10 +213,10 @@ export const dumpInvariants: readonly DumpInvariant[] = [
       }
     },
   ),
-  ofNode("commands-ascending", "The numbers of a log's commands strictly ascend.", ({ log }) =>
-    commandsOutOfOrder("log", log, "cmd-"),
+  perNode("commands-ascending", "The numbers of a log's commands strictly ascend.", ({ log }) =>
+    findUnorderedCommands("log", log, "cmd-"),
   ),
-  ofNode(
+  perNode(
     "no-op-begins-term",
     "A no-op is the first entry of its term in a log.",
     function* ({ log }) {

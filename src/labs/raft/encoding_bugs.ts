@@ -1,12 +1,17 @@
 import type { AnyField, IntegerField, Layout, RepeatField } from "../../formats/dump/layout.ts";
-import { changesOf, constantText, remapped, retyped } from "../../formats/dump/layout_bugs.ts";
+import {
+  constantText,
+  layoutEditor,
+  mapFieldValue,
+  withType,
+} from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
 import { layout, logOf, type NodeView } from "./layout.ts";
 import { NONE, ROLE_NAMES } from "./node.ts";
 
-const { changed, at } = changesOf(layout);
+const { changed, at } = layoutEditor(layout);
 const common = clusterEncodingBugs(layout, "DSERAFT1", ROLE_NAMES);
 
 const ROLE = "nodes[].role";
@@ -23,7 +28,7 @@ const PADDING: Readonly<Record<string, string | undefined>> = {
 
 /** Writes votes as other numbers. `none` is the number for no vote. */
 function votes(field: AnyField, none: number, of: (id: number) => number): AnyField {
-  return { ...remapped(field, (id) => (id === NONE ? none : of(id))), none } as AnyField;
+  return { ...mapFieldValue(field, (id) => (id === NONE ? none : of(id))), none } as AnyField;
 }
 
 /** The entries up to commit_index. */
@@ -85,7 +90,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     cause: "An int in C and C++, or a signed version of the id's type.",
     runbook: "voted_for",
     fix: "Write voted_for as an i64.",
-    variants: at(VOTE, (vote) => [retyped(vote as IntegerField<unknown>, "i32le")]),
+    variants: at(VOTE, (vote) => [withType(vote as IntegerField<unknown>, "i32le")]),
   },
   {
     id: "term-u32",
@@ -98,7 +103,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write every term as a u64.",
     variants: changed((field, kind) =>
       field.kind === "integer" && /current_term$|\.term$/.test(kind)
-        ? [retyped(field, "u32le")]
+        ? [withType(field, "u32le")]
         : [field],
     ),
   },

@@ -9,9 +9,9 @@ import {
   u32le,
   u64le,
 } from "../../formats/dump/layout.ts";
-import { inColumn, viewedInTurn } from "../../formats/dump/number_columns.ts";
-import { lengthOfNumbered, numbered } from "../../formats/dump/numbered_text.ts";
-import { noted } from "../cluster/dumped_state.ts";
+import { columnGetter, sharedViewSequence } from "../../formats/dump/number_columns.ts";
+import { lengthOfNumbered, numberedText } from "../../formats/dump/numbered_text.ts";
+import { storeAndDiff } from "../cluster/dumped_state.ts";
 import type { Cluster } from "./cluster.ts";
 import type { EntryId } from "./log.ts";
 import { NONE, type Node, ROLE_NAMES } from "./node.ts";
@@ -38,12 +38,12 @@ function log(view: NodeView) {
 
 /** The entries to write. */
 export function logOf({ cluster }: NodeView, ids: Int32Array) {
-  return viewedInTurn<Entry>(ids, { cluster, id: 0 });
+  return sharedViewSequence<Entry>(ids, { cluster, id: 0 });
 }
 
-const payload = numbered<Entry>(
+const payload = numberedText<Entry>(
   "cmd-",
-  inColumn(({ cluster }) => (cluster.rules.payload === "plain" ? cluster.logs.commands : null)),
+  columnGetter(({ cluster }) => (cluster.rules.payload === "plain" ? cluster.logs.commands : null)),
   ({ cluster, id }) => cluster.payload(cluster.logs.command(id)),
 );
 
@@ -67,7 +67,7 @@ export const layout: Layout<Cluster> = [
       log,
       u64le<Entry>(
         "term",
-        inColumn(({ cluster }) => cluster.logs.terms),
+        columnGetter(({ cluster }) => cluster.logs.terms),
       ),
       u32le("payload_len", lengthOfNumbered(payload), "0 of a no-op"),
       text(
@@ -85,11 +85,11 @@ export function hasChanged({ nodes }: Cluster, numbers: Int32Array): boolean {
   let changes = 0;
   let at = 0;
   for (const node of nodes) {
-    changes |= noted(numbers, at++, node.current_term);
-    changes |= noted(numbers, at++, node.voted_for);
-    changes |= noted(numbers, at++, node.role);
-    changes |= noted(numbers, at++, node.commit_index);
-    changes |= noted(numbers, at++, node.last_entry);
+    changes |= storeAndDiff(numbers, at++, node.current_term);
+    changes |= storeAndDiff(numbers, at++, node.voted_for);
+    changes |= storeAndDiff(numbers, at++, node.role);
+    changes |= storeAndDiff(numbers, at++, node.commit_index);
+    changes |= storeAndDiff(numbers, at++, node.last_entry);
   }
   return changes !== 0;
 }

@@ -2,7 +2,7 @@ import { VIGNA_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
-const but = withChanges(RIGHT);
+const correctExcept = withChanges(RIGHT);
 
 /** Known bugs that each break a rule of docs/specification/raft.md. */
 export const protocolBugs: readonly BugWith<Rules>[] = [
@@ -16,7 +16,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "splitmix64 comes from a library, or was checked with the original unit test, which is for Vigna's generator.",
     runbook: "current_term",
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
-    variants: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
+    variants: correctExcept({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "delay-by-seq",
@@ -26,7 +26,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The key was copied from another lab.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ t) % 3, with the tick in which the message is sent.",
-    variants: but({ delayKey: "sequence" }),
+    variants: correctExcept({ delayKey: "sequence" }),
   },
   {
     id: "links-fifo",
@@ -37,7 +37,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The network was copied from another lab, or links were assumed to be like TCP.",
     runbook: null,
     fix: "A message arrives at t + 1 + delay, regardless of earlier messages.",
-    variants: but({ linksAreFifo: true }),
+    variants: correctExcept({ linksAreFifo: true }),
   },
   {
     id: "payload-two-digits",
@@ -48,7 +48,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original page says so, but the published hashes need cmd-<i>.",
     runbook: "entry-payload",
     fix: "The payload of command 3 is cmd-3, five bytes.",
-    variants: but({ payload: "two-digits" }),
+    variants: correctExcept({ payload: "two-digits" }),
   },
   // Before quorum-minus-one: both give the same dump in T13, but only this one passes the published scenarios.
   {
@@ -60,7 +60,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A request with a higher term resets the timer anyway, which hides the missing reset.",
     runbook: "current_term",
     fix: "In RequestVote, call reset_timer(t) whenever the vote is granted.",
-    variants: but({ grantedVoteResetsTimer: false }),
+    variants: correctExcept({ grantedVoteResetsTimer: false }),
   },
   {
     id: "quorum-minus-one",
@@ -70,7 +70,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An off-by-one: half of the nodes was treated as a majority.",
     runbook: "commit_index",
     fix: "quorum = nodes/2 + 1, by integer division.",
-    variants: but({ quorumIsMajority: false }),
+    variants: correctExcept({ quorumIsMajority: false }),
   },
   // Before vote-ignores-log: if both fit a dump, reports name them in this order, and this bug is the narrower claim.
   {
@@ -83,7 +83,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "Only the lengths are compared, or the vote is granted if either the term or the length is high enough.",
     runbook: "entry-term",
     fix: "Compare the last terms first. Only compare the lengths if the last terms are equal.",
-    variants: but(
+    variants: correctExcept(
       { wrongLogOrder: (_, entries) => entries },
       { wrongLogOrder: (terms, entries) => (terms < 0 ? terms : entries) },
     ),
@@ -96,7 +96,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The election was written before the log.",
     runbook: "entry-term",
     fix: "Grant a vote only if the candidate's (last_term, last_index) >= the node's (last_term, length).",
-    variants: but({ voteComparesLogs: false }),
+    variants: correctExcept({ voteComparesLogs: false }),
   },
   // Many mistakes give the same run, so the description must fit all of them.
   {
@@ -108,7 +108,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The logs are compared with > instead of >=, or another condition is turned around.",
     runbook: "current_term",
     fix: "Grant a vote if the term is current_term, voted_for is none or the candidate, and the candidate's log is at least as new. An equal log must get the vote.",
-    variants: but({ wrongLogOrder: (terms, entries) => terms || entries || 1 }),
+    variants: correctExcept({ wrongLogOrder: (terms, entries) => terms || entries || 1 }),
   },
   {
     id: "vote-by-last-term",
@@ -119,7 +119,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The case of equal last terms was forgotten.",
     runbook: "entry-term",
     fix: "If the last terms are equal, grant a vote only if the candidate's last_index >= the node's length.",
-    variants: but({ wrongLogOrder: (terms) => terms }),
+    variants: correctExcept({ wrongLogOrder: (terms) => terms }),
   },
   {
     id: "vote-needs-length-too",
@@ -131,7 +131,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The two comparisons are joined by AND: last_term >= and last_index >=.",
     runbook: "current_term",
     fix: "Compare the last terms first. Only compare the lengths if the last terms are equal.",
-    variants: but({ wrongLogOrder: (terms, entries) => Math.max(terms, entries) }),
+    variants: correctExcept({ wrongLogOrder: (terms, entries) => Math.max(terms, entries) }),
   },
   {
     id: "vote-ignores-voted-for",
@@ -141,7 +141,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "voted_for is set but never read.",
     runbook: "voted_for",
     fix: "Grant a vote only if voted_for is none or the candidate.",
-    variants: but({ voteIsGivenOnce: false }),
+    variants: correctExcept({ voteIsGivenOnce: false }),
   },
   {
     id: "vote-kept-on-new-term",
@@ -152,7 +152,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "voted_for is never cleared, or only when an election begins.",
     runbook: "voted_for",
     fix: "On a higher term set voted_for = none.",
-    variants: but({ newTermClearsVote: false }),
+    variants: correctExcept({ newTermClearsVote: false }),
   },
   {
     id: "vote-cleared-on-append",
@@ -163,7 +163,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Every AppendEntries goes through become_follower, which clears the vote.",
     runbook: "voted_for",
     fix: "On an AppendEntries of the node's own term, set the role and the timer, but not voted_for.",
-    variants: but({ appendKeepsVote: false }),
+    variants: correctExcept({ appendKeepsVote: false }),
   },
   {
     id: "refusals-counted",
@@ -174,7 +174,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler checks the role and the term, but never reads granted.",
     runbook: "role",
     fix: "Ignore a RequestVoteReply unless granted is true.",
-    variants: but({ refusalsCount: true }),
+    variants: correctExcept({ refusalsCount: true }),
   },
   {
     id: "denied-vote-resets",
@@ -186,7 +186,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler begins by resetting the timer.",
     runbook: "current_term",
     fix: "In RequestVote, reset the timer only if the vote is granted.",
-    variants: but({ deniedVoteResetsTimer: true }),
+    variants: correctExcept({ deniedVoteResetsTimer: true }),
   },
   {
     id: "append-no-reset",
@@ -197,7 +197,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only a vote counts as a reason to wait.",
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own.",
-    variants: but({ appendResetsTimer: false }),
+    variants: correctExcept({ appendResetsTimer: false }),
   },
   {
     id: "step-down-no-reset",
@@ -208,7 +208,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The Raft paper only resets the timer for a vote and for a leader.",
     runbook: "current_term",
     fix: "Call reset_timer(t) in become_follower.",
-    variants: but({ newTermResetsTimer: false }),
+    variants: correctExcept({ newTermResetsTimer: false }),
   },
   {
     id: "step-down-keeps-role",
@@ -218,7 +218,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Every handler begins by adopting the term, but forgets the role.",
     runbook: "role",
     fix: "On a higher term, set role = Follower, also if it comes in a reply.",
-    variants: but({ newTermEndsRole: false }),
+    variants: correctExcept({ newTermEndsRole: false }),
   },
   {
     id: "candidate-ignores-append",
@@ -229,7 +229,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The role only changes on a higher term.",
     runbook: "role",
     fix: "Set role = Follower on every AppendEntries whose term isn't below the node's own.",
-    variants: but({ appendMakesFollower: false }),
+    variants: correctExcept({ appendMakesFollower: false }),
   },
   {
     id: "prev-term-unchecked",
@@ -240,7 +240,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The consistency check only compares lengths.",
     runbook: "entry-term",
     fix: "Also refuse if the term of the node's entry prev_index isn't prev_term.",
-    variants: but({ prevTermIsChecked: false }),
+    variants: correctExcept({ prevTermIsChecked: false }),
   },
   {
     id: "heartbeat-skips-check",
@@ -254,7 +254,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Heartbeats have a separate handler, which returns before the check.",
     runbook: "commit_index",
     fix: "Treat an AppendEntries without entries like any other.",
-    variants: but({ emptyAppendIsChecked: false }),
+    variants: correctExcept({ emptyAppendIsChecked: false }),
   },
   {
     id: "truncate-always",
@@ -267,7 +267,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler always truncates and appends, without looking for a conflict.",
     runbook: "log_len",
     fix: "Only remove entries from the first one with a different term on. If there is none, remove nothing.",
-    variants: but({ truncates: "always" }),
+    variants: correctExcept({ truncates: "always" }),
   },
   {
     id: "conflict-not-truncated",
@@ -278,7 +278,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only the entries beyond the node's own length are appended.",
     runbook: "log_len",
     fix: "Remove the first entry with a different term and all after it, then append.",
-    variants: but({ truncates: "never" }),
+    variants: correctExcept({ truncates: "never" }),
   },
   {
     id: "commit-any-term",
@@ -290,7 +290,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Section 5.4.2 of the paper was overlooked.",
     runbook: "commit_index",
     fix: "Only count entries whose term is current_term. Earlier entries commit with them.",
-    variants: but({ commitNeedsCurrentTerm: false }),
+    variants: correctExcept({ commitNeedsCurrentTerm: false }),
   },
   {
     id: "commit-excludes-leader",
@@ -301,7 +301,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "match_index has no entry for the leader itself.",
     runbook: "commit_index",
     fix: "Count the leader too: 1 + |{peer p : match_index[p] >= N}| >= quorum.",
-    variants: but({ leaderCountsItself: false }),
+    variants: correctExcept({ leaderCountsItself: false }),
   },
   {
     id: "propose-no-advance",
@@ -311,7 +311,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The quorum is only checked when a reply arrives.",
     runbook: "commit_index",
     fix: "Call advance_commit at the end of propose(): the leader alone may be a quorum.",
-    variants: but({ proposeAdvancesCommit: false }),
+    variants: correctExcept({ proposeAdvancesCommit: false }),
   },
   {
     id: "heartbeat-no-commit",
@@ -322,7 +322,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Heartbeats have a separate handler, which only resets the timer.",
     runbook: "commit_index",
     fix: "Set commit_index = max(commit_index, min(commit, prev_index + number of entries)) on every accepted AppendEntries.",
-    variants: but({ emptyAppendCommits: false }),
+    variants: correctExcept({ emptyAppendCommits: false }),
   },
   {
     id: "commit-not-max",
@@ -334,7 +334,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The paper's condition leaderCommit > commitIndex was left out.",
     runbook: "commit_index",
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
-    variants: but({ commitIsKept: false }),
+    variants: correctExcept({ commitIsKept: false }),
   },
   {
     id: "heartbeat-empty",
@@ -345,7 +345,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "One original page says that a heartbeat is empty.",
     runbook: "log_len",
     fix: "A heartbeat carries all entries after next_index, like any AppendEntries.",
-    variants: but({ heartbeatsCarryEntries: false }),
+    variants: correctExcept({ heartbeatsCarryEntries: false }),
   },
   {
     id: "next-index-plus-one",
@@ -358,7 +358,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "The original text says so, because its indexes count from 1. Here, next_index is a number of entries.",
     runbook: "log_len",
     fix: "next_index[f] = match_index[f].",
-    variants: but({ nextBeyondMatch: 1 }),
+    variants: correctExcept({ nextBeyondMatch: 1 }),
   },
   {
     id: "match-from-length",
@@ -370,7 +370,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The reply was assumed to be for the last AppendEntries.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match), where match is the number in the reply.",
-    variants: but({ matchIs: "own-length" }),
+    variants: correctExcept({ matchIs: "own-length" }),
   },
   {
     id: "match-not-max",
@@ -381,7 +381,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text says so. It makes no difference if replies arrive in order.",
     runbook: "commit_index",
     fix: "match_index[f] = max(match_index[f], match).",
-    variants: but({ matchIsKept: false }),
+    variants: correctExcept({ matchIsKept: false }),
   },
   {
     id: "reject-no-retry",
@@ -392,7 +392,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "In the original text, the next heartbeat retries.",
     runbook: "log_len",
     fix: "After a refusal, immediately send the entries after the new next_index.",
-    variants: but({ refusalIsRetried: false }),
+    variants: correctExcept({ refusalIsRetried: false }),
   },
   {
     id: "no-noop",
@@ -403,7 +403,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text has no no-ops, and the Raft paper only mentions them in section 8.",
     runbook: "log_len",
     fix: "At a heartbeat, append an empty entry if last_term != current_term and (length > commit_index or tail_seen).",
-    variants: but({ noOps: "never" }),
+    variants: correctExcept({ noOps: "never" }),
   },
   {
     id: "noop-always",
@@ -414,7 +414,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Section 8 of the Raft paper and many implementations do so.",
     runbook: "log_len",
     fix: "Only append a no-op at a heartbeat, and only if it is needed.",
-    variants: but({ noOps: "at-elections-too" }),
+    variants: correctExcept({ noOps: "at-elections-too" }),
   },
   {
     id: "drop-when-leaderless",
@@ -425,7 +425,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The queue is emptied before the leader is determined.",
     runbook: "log_len",
     fix: "Keep commands in the queue until there is a Leader.",
-    variants: but({ commandsWaitForLeader: false }),
+    variants: correctExcept({ commandsWaitForLeader: false }),
   },
   {
     id: "late-vote-elects-again",
@@ -437,7 +437,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler checks the term and the quorum, but not the role.",
     runbook: "commit_index",
     fix: "Ignore a RequestVoteReply unless the node is a Candidate.",
-    variants: but({ leaderCountsVotes: true }),
+    variants: correctExcept({ leaderCountsVotes: true }),
   },
   {
     id: "refused-append-no-reset",
@@ -449,7 +449,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The timer is reset at the end of the handler, and a failed log check returns early.",
     runbook: "current_term",
     fix: "In AppendEntries, call reset_timer(t) after the check of the term and before the check of the log.",
-    variants: but({ refusedAppendResetsTimer: false }),
+    variants: correctExcept({ refusedAppendResetsTimer: false }),
   },
   {
     id: "votes-kept-on-election",
@@ -461,7 +461,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "The set is created once, with the node, and the first election works without clearing it.",
     runbook: "role",
     fix: "In start_election, set votes = {id}.",
-    variants: but({ electionClearsVotes: false }),
+    variants: correctExcept({ electionClearsVotes: false }),
   },
   {
     id: "own-vote-not-counted",
@@ -472,7 +472,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Votes are only counted when a reply arrives, and a node sends itself no request.",
     runbook: "role",
     fix: "In start_election, set votes = {id}.",
-    variants: but({ ownVoteCounts: false }),
+    variants: correctExcept({ ownVoteCounts: false }),
   },
   {
     id: "commit-before-check",
@@ -483,7 +483,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler takes over the leader's term, role and commit together, at its start.",
     runbook: "commit_index",
     fix: "Only change commit_index after the log check has passed and the carried entries are stored.",
-    variants: but({ commitFollowsCheck: false }),
+    variants: correctExcept({ commitFollowsCheck: false }),
   },
   {
     id: "heartbeat-no-reset",
@@ -495,7 +495,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     runbook: "current_term",
     fix: "Call reset_timer(t) on every AppendEntries whose term isn't below the node's own, even if it is empty.",
     // The reset comes before the log check, or after it.
-    variants: but(
+    variants: correctExcept(
       { emptyAppendResetsTimer: false },
       { emptyAppendResetsTimer: false, refusedAppendResetsTimer: false },
     ),
@@ -510,7 +510,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A heartbeat was taken for a mere sign of life, so the handler returns early.",
     runbook: "commit_index",
     fix: "Treat an AppendEntries without entries like any other: check the log, update commit_index and reply.",
-    variants: but({ emptyAppendIsAnswered: false }),
+    variants: correctExcept({ emptyAppendIsAnswered: false }),
   },
   {
     id: "reject-jumps-back",
@@ -522,7 +522,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "Section 5.3 of the Raft paper suggests a faster back-off, but this lab doesn't have one.",
     runbook: "log_len",
     fix: "After a refusal, go back by one entry: next_index[f] = max(0, next_index[f] - 1).",
-    variants: but({ refusalGoesBackOne: false }),
+    variants: correctExcept({ refusalGoesBackOne: false }),
   },
   {
     id: "peers-descending",
@@ -533,7 +533,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A loop counts down, or a map has another order.",
     runbook: null,
     fix: "Send to the peers in ascending id order.",
-    variants: but({ peersAscend: false }),
+    variants: correctExcept({ peersAscend: false }),
     is_observable: false,
   },
   {
@@ -545,7 +545,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only granted is checked.",
     runbook: null,
     fix: "Count a vote only if its term is current_term.",
-    variants: but({ votesCountInTheirTerm: false }),
+    variants: correctExcept({ votesCountInTheirTerm: false }),
     is_observable: false,
   },
   {
@@ -557,7 +557,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original text says so.",
     runbook: null,
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
-    variants: but({ commitsUpTo: "length" }),
+    variants: correctExcept({ commitsUpTo: "length" }),
     is_observable: false,
   },
   {
@@ -569,7 +569,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The limit was forgotten.",
     runbook: null,
     fix: "commit_index = max(commit_index, min(commit, prev_index + number of carried entries)).",
-    variants: but({ commitsUpTo: "anything" }),
+    variants: correctExcept({ commitsUpTo: "anything" }),
     is_observable: false,
   },
 ];

@@ -47,7 +47,7 @@ export function randomScenario(draws: Draws): Map<string, string> {
 function directedOutages(draws: Draws, size: Size): Outage[] {
   const { nodes, rounds } = size;
   const outage: Outage[] = [];
-  let from = whenItMatters(draws, size, draws.between(FIRST_LEADER - 100, FIRST_LEADER + 100));
+  let from = pickOutageStart(draws, size, draws.between(FIRST_LEADER - 100, FIRST_LEADER + 100));
   for (let times = draws.between(1, 4); times > 0 && from < rounds; times--) {
     const side = (1 << leaderAt(from, size, outage)) | (draws.below(2) * draws.below(2 ** nodes));
     const until = from + draws.pick([draws.below(60), ELECTION, draws.below(700)]);
@@ -55,13 +55,13 @@ function directedOutages(draws: Draws, size: Size): Outage[] {
     for (const [src, dst] of directedLinks(nodes, side, direction)) {
       outage.push({ from, until, src, dst });
     }
-    from = whenItMatters(draws, size, until + draws.pick([0, draws.below(60), draws.below(500)]));
+    from = pickOutageStart(draws, size, until + draws.pick([0, draws.below(60), draws.below(500)]));
   }
   return outage.length > 0 ? outage : [{ from, until: from, src: 0, dst: 1 }];
 }
 
 /** A tick soon after `from`. In half of the cases, messages of a proposal are in flight then. */
-function whenItMatters(draws: Draws, { rounds, proposals }: Size, from: number): number {
+function pickOutageStart(draws: Draws, { rounds, proposals }: Size, from: number): number {
   const next = Math.ceil((from * (proposals + 1)) / Math.max(1, rounds));
   if (draws.below(2) === 0 || next > proposals) return from;
   return Math.floor((next * rounds) / (proposals + 1)) + draws.between(1, UNDER_WAY);

@@ -1,4 +1,8 @@
-import { clusterLoop, clusterPlaceSteps, injection } from "../cluster/cluster_rule_steps.ts";
+import {
+  clusterLoopSteps,
+  clusterPlaceSteps,
+  injectionSteps,
+} from "../cluster/cluster_rule_steps.ts";
 import { type RuleSteps, stepsIn } from "../parts/rule_steps.ts";
 
 const steps = stepsIn("raft");
@@ -31,7 +35,7 @@ export const ruleSteps: RuleSteps = {
   hidden: ["votes", "next_index", "match_index", "tail_seen"],
   events: {
     elected: steps("become_leader.1"),
-    injected: injection("raft"),
+    injected: injectionSteps("raft"),
     no_op: steps("on_tick.Leader.2"),
   },
   contents: {
@@ -57,7 +61,7 @@ export const ruleSteps: RuleSteps = {
     last_term: steps("RequestVote.d"),
     prev_term: steps("AppendEntries.3"),
   },
-  loop: clusterLoop("raft"),
+  loop: clusterLoopSteps("raft"),
   broadcast: steps("The-network.b"),
   resigning: steps("become_follower.3"),
   newer: steps("Handlers.c"),

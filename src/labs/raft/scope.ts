@@ -1,10 +1,10 @@
 import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
 import {
-  byNode,
-  flag,
   flagColumn,
-  idsOf,
+  formatByNode,
+  formatFlag,
+  formatNodeSet,
   integerColumn,
   textColumn,
 } from "../parts/hidden_words.ts";
@@ -34,9 +34,9 @@ export const hidden: readonly ScopeColumn[] = [
 export function hiddenRowOf(node: Node, waiting: number): readonly ScopeValue[] {
   const state = node.hidden();
   const nodes = state.next_index.length;
-  const ofPeers = (values: Int32Array): string =>
+  const formatPeerValues = (values: Int32Array): string =>
     node.role === LEADER
-      ? byNode(
+      ? formatByNode(
           values.map((value, id) => (id === node.id ? -1 : value)),
           (value) => (value < 0 ? null : String(value)),
         )
@@ -44,10 +44,10 @@ export function hiddenRowOf(node: Node, waiting: number): readonly ScopeValue[] 
   return [
     electionDeadline(node),
     state.heartbeat_due,
-    idsOf(state.votes, nodes),
-    ofPeers(state.next_index),
-    ofPeers(state.match_index),
-    flag(state.tail_seen),
+    formatNodeSet(state.votes, nodes),
+    formatPeerValues(state.next_index),
+    formatPeerValues(state.match_index),
+    formatFlag(state.tail_seen),
     waiting,
   ];
 }

@@ -25,13 +25,13 @@ export function* summariseStep(
 ): Work<StepSummary> {
   const run = scenario.start();
   try {
-    return yield* accountIn(run, scenario, step, stateKind);
+    return yield* summariseStepOfRun(run, scenario, step, stateKind);
   } finally {
     run.release?.();
   }
 }
 
-function* accountIn(
+function* summariseStepOfRun(
   run: Run,
   scenario: Scenario,
   step: number,

@@ -19,13 +19,13 @@ export function* narrate(scenario: Scenario): Work<Episodes> {
   if (narration === undefined) return { listed: [], total: 0 };
   const run = scenario.start();
   try {
-    return yield* listen(run, scenario, narration);
+    return yield* collectEpisodes(run, scenario, narration);
   } finally {
     run.release?.();
   }
 }
 
-function* listen(run: Run, scenario: Scenario, narration: Narration): Work<Episodes> {
+function* collectEpisodes(run: Run, scenario: Scenario, narration: Narration): Work<Episodes> {
   const listed: Episode[] = [];
   let total = 0;
   const first = run.scope();

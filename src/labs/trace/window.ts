@@ -54,11 +54,11 @@ function* collectWindow(run: Run, from: number, until: number): Work<TraceWindow
     run.step();
     if (run.step_index <= until) states.push(run.scope());
   }
-  return { from, until, states, messages: messages.sort(inOrder), events };
+  return { from, until, states, messages: messages.sort(compareArrivals), events };
 }
 
 /** Sorts messages by arrival: by tick, then by sender, then by number. */
-function inOrder(a: MessageArrival, b: MessageArrival): number {
+function compareArrivals(a: MessageArrival, b: MessageArrival): number {
   return a.tick - b.tick || a.from - b.from || a.seq - b.seq;
 }
 

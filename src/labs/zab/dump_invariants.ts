@@ -1,6 +1,6 @@
 import {
-  commandsOutOfOrder,
-  leadersOfOneReign,
+  findDuplicateLeaders,
+  findUnorderedCommands,
   nodeInvariants,
   quorumOf,
 } from "../cluster/node_invariants.ts";
@@ -35,11 +35,11 @@ function compare(a: Zxid, b: Zxid): number {
   return a.epoch - b.epoch || a.counter - b.counter;
 }
 
-function shown({ epoch, counter }: Zxid): string {
+function formatZxid({ epoch, counter }: Zxid): string {
   return `${epoch}:${counter}`;
 }
 
-const { ofHeads, ofNode, ofNodeAsStated, ofNodes, ofNodesAsStated } =
+const { idAndRoleInvariants, perNode, perNodeById, acrossNodes, acrossNodesById } =
   nodeInvariants<Node>(invariants);
 
 /** The number of committed transactions in a node's history; null if last_committed isn't in the history. */
@@ -63,12 +63,12 @@ function firstDifference(
 }
 
 /** Compares each node only with the longest committed prefix: if two nodes agree with it, they agree with each other. */
-function* disagreements(nodes: readonly Node[]): Iterable<string> {
+function* findDisagreements(nodes: readonly Node[]): Iterable<string> {
   let longest = { index: 0, length: 0 };
   for (const [index, node] of nodes.entries()) {
     const length = committedLength(node);
     if (length === null) {
-      yield `node ${index}: it has committed ${shown(node.last_committed)}, which is not in its history`;
+      yield `node ${index}: it has committed ${formatZxid(node.last_committed)}, which is not in its history`;
     } else if (length > longest.length) longest = { index, length };
   }
   const { history } = nodes[longest.index] ?? { history: [] };
@@ -79,23 +79,23 @@ function* disagreements(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-function* uncommittedByQuorum(nodes: readonly Node[]): Iterable<string> {
+function* findCommitsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   const holders = new Map<string, number>();
   for (const { history } of nodes) {
     // Count each node only once, even if a wrong history has the same zxid twice.
-    for (const zxid of new Set(history.map((transaction) => shown(transaction.zxid)))) {
+    for (const zxid of new Set(history.map((transaction) => formatZxid(transaction.zxid)))) {
       holders.set(zxid, (holders.get(zxid) ?? 0) + 1);
     }
   }
   for (const [index, { last_committed }] of nodes.entries()) {
-    const zxid = shown(last_committed);
+    const zxid = formatZxid(last_committed);
     const held = holders.get(zxid) ?? 0;
     if (compare(last_committed, ZERO) === 0 || held >= quorumOf(nodes)) continue;
     yield `node ${index}: it has committed ${zxid}, which ${held} of ${nodes.length} nodes have`;
   }
 }
 
-function* acceptedByFew(nodes: readonly Node[]): Iterable<string> {
+function* findEpochsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   // The highest epoch that a quorum has accepted.
   const accepted = nodes.map(({ accepted_epoch }) => accepted_epoch).sort((a, b) => b - a);
   const highest = accepted[quorumOf(nodes) - 1] ?? 0;
@@ -105,33 +105,33 @@ function* acceptedByFew(nodes: readonly Node[]): Iterable<string> {
   }
 }
 
-function leadersOfOneEpoch(nodes: readonly Node[]): Iterable<string> {
+function findLeadersSharingEpoch(nodes: readonly Node[]): Iterable<string> {
   const led = nodes.map(({ role, current_epoch, accepted_epoch }) =>
     role === LEADING && current_epoch === accepted_epoch ? current_epoch : null,
   );
-  return leadersOfOneReign("epoch", led);
+  return findDuplicateLeaders("epoch", led);
 }
 
-function* payloadsOfOneZxid(nodes: readonly Node[]): Iterable<string> {
+function* findConflictingPayloads(nodes: readonly Node[]): Iterable<string> {
   const known = new Map<string, { readonly payload: string; readonly index: number }>();
   for (const [index, { history }] of nodes.entries()) {
     for (const { zxid, payload } of history) {
-      const other = known.get(shown(zxid));
-      if (other === undefined) known.set(shown(zxid), { payload, index });
+      const other = known.get(formatZxid(zxid));
+      if (other === undefined) known.set(formatZxid(zxid), { payload, index });
       else if (other.payload !== payload) {
-        yield `nodes ${other.index} and ${index}: ${shown(zxid)} is ${quoted(other.payload)} and ${quoted(payload)}`;
+        yield `nodes ${other.index} and ${index}: ${formatZxid(zxid)} is ${quoted(other.payload)} and ${quoted(payload)}`;
       }
     }
   }
 }
 
-function* stepsOutOfOrder({ history }: Node): Iterable<string> {
+function* findUnorderedZxids({ history }: Node): Iterable<string> {
   let before = ZERO;
   for (const [index, { zxid }] of history.entries()) {
     const successor = zxid.epoch === before.epoch ? before.counter + 1 : 1;
     if (compare(zxid, before) <= 0 || zxid.counter !== successor) {
-      const after = index === 0 ? "stands first" : `comes after ${shown(before)}`;
-      yield `history[${index}], ${shown(zxid)}, ${after}`;
+      const after = index === 0 ? "stands first" : `comes after ${formatZxid(before)}`;
+      yield `history[${index}], ${formatZxid(zxid)}, ${after}`;
     }
     before = zxid;
   }
@@ -139,58 +139,58 @@ function* stepsOutOfOrder({ history }: Node): Iterable<string> {
 
 /** docs/specification/zab.md, "Invariants": those that can be checked on a dump alone. */
 export const dumpInvariants: readonly DumpInvariant[] = [
-  ...ofHeads(ROLE_NAMES),
-  ofNodeAsStated("current-within-accepted", function* ({ current_epoch, accepted_epoch }) {
+  ...idAndRoleInvariants(ROLE_NAMES),
+  perNodeById("current-within-accepted", function* ({ current_epoch, accepted_epoch }) {
     if (current_epoch <= accepted_epoch) return;
     yield `current_epoch ${current_epoch} is above accepted_epoch ${accepted_epoch}`;
   }),
-  ofNode("leader-has-accepted", "A node that leads has accepted_epoch >= 1.", function* (node) {
+  perNode("leader-has-accepted", "A node that leads has accepted_epoch >= 1.", function* (node) {
     if (node.role === LEADING && node.accepted_epoch === 0) yield "it leads with accepted_epoch 0";
   }),
-  ofNodes(
+  acrossNodes(
     "one-discovered-leader-per-epoch",
     "Of an epoch at most one node is Leading with current_epoch and accepted_epoch both at it.",
-    leadersOfOneEpoch,
+    findLeadersSharingEpoch,
   ),
-  ofNodes(
+  acrossNodes(
     "current-accepted-by-quorum",
     "A quorum of nodes has an accepted_epoch of at least any node's current_epoch.",
-    acceptedByFew,
+    findEpochsWithoutQuorum,
   ),
-  ofNode(
+  perNode(
     "last-zxid-ends-history",
     "last_zxid is the zxid of the history's last transaction, and ZERO where it is empty.",
     function* ({ last_zxid, history }) {
       const last = history.at(-1)?.zxid ?? ZERO;
       if (compare(last, last_zxid) === 0) return;
-      yield `last_zxid is ${shown(last_zxid)}, and its history ends with ${shown(last)}`;
+      yield `last_zxid is ${formatZxid(last_zxid)}, and its history ends with ${formatZxid(last)}`;
     },
   ),
-  ofNode(
+  perNode(
     "history-within-current",
     "last_zxid.epoch <= current_epoch.",
     function* ({ last_zxid, current_epoch }) {
       if (last_zxid.epoch <= current_epoch) return;
-      yield `last_zxid ${shown(last_zxid)} is of an epoch above current_epoch ${current_epoch}`;
+      yield `last_zxid ${formatZxid(last_zxid)} is of an epoch above current_epoch ${current_epoch}`;
     },
   ),
-  ofNodeAsStated("committed-within-history", function* ({ last_committed, last_zxid }) {
+  perNodeById("committed-within-history", function* ({ last_committed, last_zxid }) {
     if (compare(last_committed, last_zxid) <= 0) return;
-    yield `last_committed ${shown(last_committed)} is above last_zxid ${shown(last_zxid)}`;
+    yield `last_committed ${formatZxid(last_committed)} is above last_zxid ${formatZxid(last_zxid)}`;
   }),
-  ofNodeAsStated("history-contiguous", stepsOutOfOrder),
-  ofNodesAsStated("committed-prefixes-agree", disagreements),
-  ofNodes(
+  perNodeById("history-contiguous", findUnorderedZxids),
+  acrossNodesById("committed-prefixes-agree", findDisagreements),
+  acrossNodes(
     "committed-on-quorum",
     "A committed transaction is in the histories of a quorum of nodes.",
-    uncommittedByQuorum,
+    findCommitsWithoutQuorum,
   ),
-  ofNodes(
+  acrossNodes(
     "one-payload-per-zxid",
     "Transactions of the same zxid have the same payload, whoever has them.",
-    payloadsOfOneZxid,
+    findConflictingPayloads,
   ),
-  ofNode(
+  perNode(
     "payload-is-command",
     "A payload is zab- and a decimal number without leading zeros.",
     function* ({ history }) {
@@ -200,9 +200,9 @@ export const dumpInvariants: readonly DumpInvariant[] = [
       }
     },
   ),
-  ofNode(
+  perNode(
     "payloads-ascending",
     "The numbers of a history's payloads strictly ascend.",
-    ({ history }) => commandsOutOfOrder("history", history, "zab-"),
+    ({ history }) => findUnorderedCommands("history", history, "zab-"),
   ),
 ];

@@ -5,14 +5,19 @@ import {
   type TextField,
   text,
 } from "../../formats/dump/layout.ts";
-import { changesOf, constantText, remapped, swapped } from "../../formats/dump/layout_bugs.ts";
+import {
+  constantText,
+  layoutEditor,
+  mapFieldValue,
+  swapFields,
+} from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
 import type { BugWith } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
 import { historyOf, layout, type NodeView, type Transaction } from "./layout.ts";
 import { ROLE_NAMES } from "./node.ts";
 
-const { changed, at } = changesOf(layout);
+const { changed, at } = layoutEditor(layout);
 const common = clusterEncodingBugs(layout, "DSEZAB01", ROLE_NAMES);
 
 const ROLE = "nodes[].role";
@@ -59,7 +64,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write two u32: the epoch, then the counter.",
     variants: changed((field, kind) =>
       field.kind === "group" && /zxid$|last_committed$/.test(kind)
-        ? [{ ...field, fields: swapped(field.fields, "epoch", "counter") }]
+        ? [{ ...field, fields: swapFields(field.fields, "epoch", "counter") }]
         : [field],
     ),
   },
@@ -74,7 +79,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write current_epoch, then accepted_epoch.",
     variants: changed((field, kind) =>
       field.kind === "repeat" && kind === "nodes"
-        ? [{ ...field, fields: swapped(field.fields, "current_epoch", "accepted_epoch") }]
+        ? [{ ...field, fields: swapFields(field.fields, "current_epoch", "accepted_epoch") }]
         : [field],
     ),
   },
@@ -89,7 +94,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
     fix: "Write last_zxid, then last_committed.",
     variants: changed((field, kind) =>
       field.kind === "repeat" && kind === "nodes"
-        ? [{ ...field, fields: swapped(field.fields, "last_zxid", "last_committed") }]
+        ? [{ ...field, fields: swapFields(field.fields, "last_zxid", "last_committed") }]
         : [field],
     ),
   },
@@ -118,7 +123,7 @@ export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
         return [text(field.name, "payload_len", (of: Transaction) => `${value(of)}\0`)];
       }
       if (kind !== "nodes[].history[].payload_len") return [field];
-      return [remapped(field, (length) => length + 1)];
+      return [mapFieldValue(field, (length) => length + 1)];
     }),
   },
   common.nodesDescending,

@@ -8,9 +8,9 @@ import {
   text,
   u32le,
 } from "../../formats/dump/layout.ts";
-import { inColumn, viewedInTurn } from "../../formats/dump/number_columns.ts";
-import { lengthOfNumbered, numbered } from "../../formats/dump/numbered_text.ts";
-import { noted } from "../cluster/dumped_state.ts";
+import { columnGetter, sharedViewSequence } from "../../formats/dump/number_columns.ts";
+import { lengthOfNumbered, numberedText } from "../../formats/dump/numbered_text.ts";
+import { storeAndDiff } from "../cluster/dumped_state.ts";
 import type { Cluster } from "./cluster.ts";
 import type { HistoryTree, TransactionId } from "./history.ts";
 import { payloadText } from "./messages.ts";
@@ -47,12 +47,12 @@ function history(view: NodeView) {
 
 /** Iterates over a history, reusing one object for all its transactions. */
 export function historyOf({ histories }: NodeView, ids: Int32Array) {
-  return viewedInTurn<Transaction>(ids, { histories, id: 0 });
+  return sharedViewSequence<Transaction>(ids, { histories, id: 0 });
 }
 
-const payload = numbered<Transaction>(
+const payload = numberedText<Transaction>(
   "zab-",
-  inColumn(({ histories }) => histories.proposals),
+  columnGetter(({ histories }) => histories.proposals),
   ({ histories, id }) => payloadText(histories.proposal(id)),
 );
 
@@ -79,11 +79,11 @@ export const layout: Layout<Cluster> = [
         "zxid",
         u32le(
           "epoch",
-          inColumn(({ histories }) => histories.epochs),
+          columnGetter(({ histories }) => histories.epochs),
         ),
         u32le(
           "counter",
-          inColumn(({ histories }) => histories.counters),
+          columnGetter(({ histories }) => histories.counters),
         ),
       ),
       u32le("payload_len", lengthOfNumbered(payload)),
@@ -100,11 +100,11 @@ export function hasChanged({ nodes }: Cluster, numbers: Int32Array): boolean {
   let changes = 0;
   let at = 0;
   for (const node of nodes) {
-    changes |= noted(numbers, at++, node.role);
-    changes |= noted(numbers, at++, node.current_epoch);
-    changes |= noted(numbers, at++, node.accepted_epoch);
-    changes |= noted(numbers, at++, node.last_zxid);
-    changes |= noted(numbers, at++, node.last_committed);
+    changes |= storeAndDiff(numbers, at++, node.role);
+    changes |= storeAndDiff(numbers, at++, node.current_epoch);
+    changes |= storeAndDiff(numbers, at++, node.accepted_epoch);
+    changes |= storeAndDiff(numbers, at++, node.last_zxid);
+    changes |= storeAndDiff(numbers, at++, node.last_committed);
   }
   return changes !== 0;
 }

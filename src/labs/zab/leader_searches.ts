@@ -1,5 +1,5 @@
 import type { ElectionListener } from "../cluster/cluster_narration.ts";
-import { capital, counted, type Episode, type Rows } from "../parts/narration.ts";
+import { capitalise, type Episode, nounWithIdsOrCount, type Rows } from "../parts/narration.ts";
 
 /** A node looks for a leader in the ticks from <= tick < until. */
 interface Search {
@@ -81,7 +81,7 @@ export class LeaderSearches implements ElectionListener {
       for (const search of own) rest.delete(search);
       return episodeOfVictory(victory, own);
     });
-    return [...episodes, ...together([...rest]).map(episodeOfSearches)];
+    return [...episodes, ...groupByEndTick([...rest]).map(episodeOfSearches)];
   }
 }
 
@@ -96,7 +96,10 @@ function episodeOfVictory(
     until: tick + 1,
     nodes: [...new Set([node, ...searches.map((one) => one.node)])].sort((a, b) => a - b),
     title: `Epoch ${epoch}: node ${node} is elected${isAccepted ? "" : ", but no majority accepts the epoch"}`,
-    sentences: [...beginOf(searches), `Node ${node} has a majority of the votes in tick ${tick}.`],
+    sentences: [
+      ...describeStart(searches),
+      `Node ${node} has a majority of the votes in tick ${tick}.`,
+    ],
   };
 }
 
@@ -110,7 +113,7 @@ function episodeOfSearches(searches: readonly Search[]): Episode {
     from: Math.min(...searches.map(({ from }) => from)),
     until: isOpen ? last : last + 1,
     nodes,
-    title: `${capital(counted("node", nodes))} ${nodes.length === 1 ? "looks" : "look"} for a leader`,
+    title: `${capitalise(nounWithIdsOrCount("node", nodes))} ${nodes.length === 1 ? "looks" : "look"} for a leader`,
     sentences: [
       isOpen ? "The run ends before the search does." : `The search ends in tick ${last}.`,
     ],
@@ -118,16 +121,18 @@ function episodeOfSearches(searches: readonly Search[]): Episode {
 }
 
 /** Says who looks for a leader first; empty if nobody does. */
-function beginOf(searches: readonly Search[]): string[] {
+function describeStart(searches: readonly Search[]): string[] {
   const first = Math.min(...searches.map(({ from }) => from));
   const nodes = searches.filter(({ from }) => from === first).map(({ node }) => node);
   if (nodes.length === 0) return [];
   const looks = nodes.length === 1 ? "looks" : "look";
-  return [`${capital(counted("node", nodes))} ${looks} for a leader from tick ${first} on.`];
+  return [
+    `${capitalise(nounWithIdsOrCount("node", nodes))} ${looks} for a leader from tick ${first} on.`,
+  ];
 }
 
 /** Groups searches that end at about the same time. */
-function together(searches: readonly Search[]): Search[][] {
+function groupByEndTick(searches: readonly Search[]): Search[][] {
   const groups: Search[][] = [];
   for (const search of searches.toSorted((a, b) => a.until - b.until)) {
     const group = groups.at(-1);

@@ -2,7 +2,7 @@ import { VIGNA_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
-const but = withChanges(RIGHT);
+const correctExcept = withChanges(RIGHT);
 
 /** Known bugs that each break a rule of docs/specification/zab.md. */
 export const protocolBugs: readonly BugWith<Rules>[] = [
@@ -15,7 +15,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "splitmix64 was taken from a library or from the original paper.",
     runbook: null,
     fix: "The labs' first multiplier is 0xBF58476D1CE4E7B5.",
-    variants: but({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
+    variants: correctExcept({ firstMultiplierLow: VIGNA_MULTIPLIER_LOW }),
   },
   {
     id: "delay-by-tick",
@@ -25,7 +25,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The seq was left out of the key because it looks like bookkeeping.",
     runbook: null,
     fix: "delay = splitmix64(seed ^ src ^ dst ^ seq) % 3, with the global seq of the message.",
-    variants: but({ delayKey: "tick" }),
+    variants: correctExcept({ delayKey: "tick" }),
   },
   {
     id: "links-not-fifo",
@@ -37,7 +37,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Each delay is independent, because the FIFO rule was overlooked.",
     runbook: null,
     fix: "Store the last arrival tick of each (src, dst). Its next message must not arrive earlier.",
-    variants: but({ linksAreFifo: false }),
+    variants: correctExcept({ linksAreFifo: false }),
   },
   {
     id: "peers-descending",
@@ -47,7 +47,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "A loop counts down, or a map has another order.",
     runbook: "history-entry",
     fix: "Send to the peers in ascending id order.",
-    variants: but({ peersAscend: false }),
+    variants: correctExcept({ peersAscend: false }),
   },
   {
     id: "quorum-minus-one",
@@ -58,7 +58,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An off-by-one: half of the nodes was treated as a majority.",
     runbook: "last_committed",
     fix: "quorum = nodes/2 + 1, by integer division.",
-    variants: but(
+    variants: correctExcept(
       { quorumIsMajority: false },
       { quorumIsMajority: false, elects: "own-vote-if-lowest" },
     ),
@@ -71,7 +71,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The last comparison has swapped sides.",
     runbook: "role",
     fix: "Votes compare as (epoch, zxid, candidate), all ascending: the highest wins.",
-    variants: but({ higherCandidateWins: false }),
+    variants: correctExcept({ higherCandidateWins: false }),
   },
   {
     id: "vote-ignores-epoch",
@@ -82,7 +82,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The original page elects by (last_zxid, id) alone.",
     runbook: "history_len",
     fix: "A vote is (current_epoch, last_zxid, id), and freshness is (current_epoch, last_zxid).",
-    variants: but({ votesCarryEpoch: false }),
+    variants: correctExcept({ votesCarryEpoch: false }),
   },
   {
     id: "ahead-follows",
@@ -94,7 +94,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Discovery doesn't compare the histories.",
     runbook: "role",
     fix: "On NewEpoch, call start_election if the node's (current_epoch, last_zxid) is higher.",
-    variants: but({ aheadRefusesToFollow: false }),
+    variants: correctExcept({ aheadRefusesToFollow: false }),
   },
   {
     id: "ahead-ignored",
@@ -105,7 +105,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The leader's check seemed redundant.",
     runbook: "role",
     fix: "On AckEpoch before the end of discovery, call start_election if (ce, z) is higher than the leader's (current_epoch, last_zxid).",
-    variants: but({ leaderYieldsToAhead: false }),
+    variants: correctExcept({ leaderYieldsToAhead: false }),
   },
   {
     id: "any-quorum-elects",
@@ -117,7 +117,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The votes are counted in a map, and the maximum wins.",
     runbook: "role",
     fix: "Only count votes for the candidate of the node's own vote.",
-    variants: but({ elects: "any-quorum" }),
+    variants: correctExcept({ elects: "any-quorum" }),
   },
   {
     id: "no-vote-reply",
@@ -129,7 +129,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handler returns early unless the role is Looking.",
     runbook: "role",
     fix: "Reply Vote{leader}.",
-    variants: but({ answersLooking: false }),
+    variants: correctExcept({ answersLooking: false }),
   },
   {
     id: "epoch-from-current",
@@ -141,7 +141,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The handshake doesn't take the maximum with accepted_epoch.",
     runbook: "epochs",
     fix: "new_epoch = max(accepted_epoch, current_epoch, max_seen) + 1.",
-    variants: but({ newEpochAboveAccepted: false, newEpochAboveSeen: false }),
+    variants: correctExcept({ newEpochAboveAccepted: false, newEpochAboveSeen: false }),
   },
   {
     id: "epoch-ignores-rejections",
@@ -153,7 +153,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "max_seen isn't stored, or start_election clears it.",
     runbook: "epochs",
     fix: "Store the highest epoch of all RejectEpoch messages, and include it in the maximum.",
-    variants: but({ newEpochAboveSeen: false }),
+    variants: correctExcept({ newEpochAboveSeen: false }),
   },
   {
     id: "epoch-plus-two",
@@ -163,7 +163,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Incremented twice: once in the election, once in discovery.",
     runbook: "epochs",
     fix: "Add 1 once, in become_leader.",
-    variants: but({ epochStep: 2 }),
+    variants: correctExcept({ epochStep: 2 }),
   },
   {
     id: "leader-not-self-accepting",
@@ -174,7 +174,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "Only the followers' handler sets accepted_epoch, and the leader doesn't send itself a message.",
     runbook: "epochs",
     fix: "Set accepted_epoch = new_epoch in become_leader.",
-    variants: but(
+    variants: correctExcept(
       { leaderAcceptsOwnEpoch: false },
       { leaderAcceptsOwnEpoch: false, leaderIsOwnAcceptedFrom: false },
     ),
@@ -189,7 +189,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Both epochs are one field, or are set together.",
     runbook: "epochs",
     fix: "NewEpoch only sets accepted_epoch. NewLeader sets current_epoch, with the history.",
-    variants: but(
+    variants: correctExcept(
       { currentEpochOnNewEpoch: "set-before-check" },
       { currentEpochOnNewEpoch: "set-after-check" },
       { currentEpochOnNewEpoch: "set-before-reply" },
@@ -205,7 +205,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "There is one counter for the whole run.",
     runbook: "last_zxid",
     fix: "next_counter = 0 in become_leader: the first transaction of an epoch has counter 1.",
-    variants: but({ counterIsReset: false }),
+    variants: correctExcept({ counterIsReset: false }),
   },
   {
     id: "counter-from-zero",
@@ -215,7 +215,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "next_counter++ instead of ++next_counter.",
     runbook: "last_zxid",
     fix: "Increment first: the first transaction of an epoch has counter 1.",
-    variants: but({ firstCounter: 0 }),
+    variants: correctExcept({ firstCounter: 0 }),
   },
   {
     id: "propose-no-try-commit",
@@ -226,7 +226,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The quorum is only checked when an Ack arrives.",
     runbook: "last_committed",
     fix: "Call try_commit at the end of propose(): the leader alone may be a quorum.",
-    variants: but({ proposeTriesCommit: false }),
+    variants: correctExcept({ proposeTriesCommit: false }),
   },
   {
     id: "commit-quorum-excludes-self",
@@ -237,7 +237,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The leader's map of acknowledgements doesn't contain the leader itself.",
     runbook: "last_committed",
     fix: "Count the leader too: 1 + |{p : acked[p] >= z}| >= quorum.",
-    variants: but({ leaderCountsItself: false }),
+    variants: correctExcept({ leaderCountsItself: false }),
   },
   {
     id: "no-commit-broadcast",
@@ -247,7 +247,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Heartbeats also carry last_committed, so the missing broadcast isn't noticed.",
     runbook: "last_committed",
     fix: "Broadcast Commit{new_epoch, z} in try_commit.",
-    variants: but({ commitIsBroadcast: false }),
+    variants: correctExcept({ commitIsBroadcast: false }),
   },
   {
     id: "follower-ignores-commit",
@@ -257,7 +257,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "An empty handler that isn't noticed because of the heartbeats.",
     runbook: "last_committed",
     fix: "Call advance_commit(z) on Commit.",
-    variants: but({ commitAdvances: false }),
+    variants: correctExcept({ commitAdvances: false }),
   },
   {
     id: "heartbeat-no-commit",
@@ -267,7 +267,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Commits were assumed to always arrive.",
     runbook: "last_committed",
     fix: "Call advance_commit(done) on Heartbeat.",
-    variants: but({ heartbeatAdvancesCommit: false }),
+    variants: correctExcept({ heartbeatAdvancesCommit: false }),
   },
   {
     id: "heartbeat-no-reset",
@@ -278,7 +278,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Only proposals and commits count as signs of life.",
     runbook: "role",
     fix: "Call reset_timer(t) on Heartbeat.",
-    variants: but({ heartbeatResetsTimer: false }),
+    variants: correctExcept({ heartbeatResetsTimer: false }),
   },
   {
     id: "heartbeat-no-resync",
@@ -289,7 +289,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "Proposals were assumed to always arrive.",
     runbook: "history_len",
     fix: "On a Heartbeat with z > last_zxid, set synced = false and send AckEpoch to ask for the history.",
-    variants: but({ heartbeatResyncs: false }),
+    variants: correctExcept({ heartbeatResyncs: false }),
   },
   {
     id: "newleader-keeps-history",
@@ -299,7 +299,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The leader's history is only appended, or not adopted at all.",
     runbook: "history_len",
     fix: "On NewLeader, replace the history with the leader's.",
-    variants: but({ newLeaderReplacesHistory: false }),
+    variants: correctExcept({ newLeaderReplacesHistory: false }),
   },
   {
     id: "propose-filter-off",
@@ -311,7 +311,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
       "The network is FIFO, so the filter seems redundant. It is needed when messages are lost.",
     runbook: "history_len",
     fix: "Drop x.zxid <= last_zxid. After a gap, ask for the history.",
-    variants: but({ proposeDropsOld: false, proposeRefusesGap: false }),
+    variants: correctExcept({ proposeDropsOld: false, proposeRefusesGap: false }),
   },
   {
     id: "propose-filter-lax",
@@ -322,7 +322,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The zxid is only checked to be greater, not to be the successor.",
     runbook: "history_len",
     fix: "Only append the successor of last_zxid. After a gap, ask for the history.",
-    variants: but({ proposeRefusesGap: false }),
+    variants: correctExcept({ proposeRefusesGap: false }),
   },
   {
     id: "drop-when-leaderless",
@@ -333,6 +333,6 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
     cause: "The queue is emptied before the leader is determined.",
     runbook: "history_len",
     fix: "Keep commands in the queue until there is an established leader.",
-    variants: but({ commandsWaitForLeader: false }),
+    variants: correctExcept({ commandsWaitForLeader: false }),
   },
 ];

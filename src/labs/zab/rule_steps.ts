@@ -1,4 +1,8 @@
-import { clusterLoop, clusterPlaceSteps, injection } from "../cluster/cluster_rule_steps.ts";
+import {
+  clusterLoopSteps,
+  clusterPlaceSteps,
+  injectionSteps,
+} from "../cluster/cluster_rule_steps.ts";
 import { type ContentRule, type RuleSteps, stepsIn } from "../parts/rule_steps.ts";
 
 const steps = stepsIn("zab");
@@ -54,7 +58,7 @@ export const ruleSteps: RuleSteps = {
     ...["accepted_from", "max_seen", "vote_view", "epoch_acks", "leader_acks", "acked"],
     ...["discovered", "established", "next_counter", "heard"],
   ],
-  events: { injected: injection("zab"), delivered: arrival, lost: arrival },
+  events: { injected: injectionSteps("zab"), delivered: arrival, lost: arrival },
   contents: {
     "LookForLeader epoch": vote,
     "LookForLeader zxid": vote,
@@ -79,6 +83,6 @@ export const ruleSteps: RuleSteps = {
     "> vote": steps("LookForLeader.2"),
     "accepted_from = self": steps("become_leader.4"),
   },
-  loop: clusterLoop("zab"),
+  loop: clusterLoopSteps("zab"),
   broadcast: kernel("Ticks-and-messages.Broadcast"),
 };

@@ -1,11 +1,11 @@
 import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
 import {
-  byNode,
-  flag,
   flagColumn,
-  idOf,
-  idsOf,
+  formatByNode,
+  formatFlag,
+  formatNodeId,
+  formatNodeSet,
   integerColumn,
   textColumn,
 } from "../parts/hidden_words.ts";
@@ -42,21 +42,21 @@ export function hiddenRowOf(
   const nodes = node.acked.length;
   const zxid = (id: TransactionId): string => `${histories.epoch(id)}.${histories.counter(id)}`;
   return [
-    idOf(node.accepted_from),
+    formatNodeId(node.accepted_from),
     node.max_seen,
     `${node.vote_epoch}/${zxid(node.vote_zxid)}/${node.vote_candidate}`,
-    byNode(node.vote_view, (candidate) => (candidate < 0 ? null : String(candidate))),
-    idOf(node.leader),
-    flag(node.synced),
+    formatByNode(node.vote_view, (candidate) => (candidate < 0 ? null : String(candidate))),
+    formatNodeId(node.leader),
+    formatFlag(node.synced),
     electionDeadline(node),
     node.heartbeat_due,
     node.new_epoch,
-    idsOf(node.epoch_acks, nodes),
-    flag(node.discovered),
-    idsOf(node.leader_acks, nodes),
-    flag(node.established),
-    byNode(node.acked, (id) => (histories.historyLength(id) === 0 ? null : zxid(id))),
-    idsOf(node.heard, nodes),
+    formatNodeSet(node.epoch_acks, nodes),
+    formatFlag(node.discovered),
+    formatNodeSet(node.leader_acks, nodes),
+    formatFlag(node.established),
+    formatByNode(node.acked, (id) => (histories.historyLength(id) === 0 ? null : zxid(id))),
+    formatNodeSet(node.heard, nodes),
     node.next_counter,
     waiting,
   ];

@@ -4,8 +4,8 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import {
   describeDetection,
-  failingOf,
-  firstRulingOut,
+  failingScenariosOf,
+  firstSuiteDetecting,
   isKnownTo,
   type ListedSuite,
 } from "../../labs/parts/suite.ts";
@@ -60,7 +60,7 @@ export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocume
     is_observable,
     fails: suites.flatMap(({ suite, ...alias }) => {
       if (!isKnownTo(suite, bug.id)) return [];
-      const { always, sometimes } = failingOf(suite, bug.id);
+      const { always, sometimes } = failingScenariosOf(suite, bug.id);
       return [{ suite: suite.id, ...alias, always: [...always], sometimes: [...sometimes] }];
     }),
   };
@@ -74,7 +74,7 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
     lab === null
       ? `every lab: ${plural(bugs.length, "way")} a right dump is changed before it arrives`
       : `${lab.id}: ${plural(bugs.length, "known bug")}`;
-  const rows = bugs.map((bug) => [bug.id, bug.title, lab ? shownBy(lab, bug) : ""]);
+  const rows = bugs.map((bug) => [bug.id, bug.title, lab ? describeCaughtBy(lab, bug) : ""]);
   const lines = columnLines(rows).map((line) => `  ${line}`);
   return `${title}\n${lines.join("\n")}\n`;
 }
@@ -89,19 +89,21 @@ export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
     `  effect    ${effect}`,
     `  cause     ${cause}`,
     `  fix       ${fix}`,
-    ...(lab === null ? [] : [`  shown by  ${shownBy(lab, bug)}`, ...tryLines(lab, bug, assay)]),
+    ...(lab === null
+      ? []
+      : [`  shown by  ${describeCaughtBy(lab, bug)}`, ...tryLines(lab, bug, assay)]),
     "",
   ].join("\n");
 }
 
-function shownBy({ suites }: Lab, bug: Bug): string {
+function describeCaughtBy({ suites }: Lab, bug: Bug): string {
   if (!bug.is_observable) return "no scenario: it changes no dump and no digest";
   return describeDetection(suites, bug);
 }
 
 /** The command that examines a mutant with this bug, using a suite that catches it. */
 function tryLines({ id: lab, suites }: Lab, bug: Bug, assay: string): string[] {
-  const suite = firstRulingOut(suites, bug);
+  const suite = firstSuiteDetecting(suites, bug);
   if (suite === null) return [];
   const program = `'${assay} mutant ${lab} ${bug.id}'`;
   return [`  try it    ${assay} exam --lab ${lab} --suite ${suite.id} --program ${program}`];

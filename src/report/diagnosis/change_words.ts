@@ -1,6 +1,6 @@
 import type { MutationDescription } from "../../diagnose/hypotheses.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { withoutStop } from "../../labs/parts/narration.ts";
+import { withoutFullStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
 /** Describes a mutation that isn't a known bug, in the specification's terms. */
@@ -15,18 +15,18 @@ export interface ChangeDescription {
   readonly fix: string;
 }
 
-export function describeChange(lab: Lab, change: MutationDescription): ChangeDescription {
+export function describeMutation(lab: Lab, change: MutationDescription): ChangeDescription {
   const { rule, sentence, where } = change;
   if (rule === null) {
-    const title = withoutStop(sentence);
+    const title = withoutFullStop(sentence);
     return { title, sentence, detail: title, fix: fixOf(change, where) };
   }
   const place = lab.places?.[rule.place ?? ""];
-  const title = wrongIn(lab, rule) ?? "One rule is wrong";
+  const title = describeSymptom(lab, rule) ?? "One rule is wrong";
   if (place === undefined && rule.is_spoken) {
-    return { title, sentence, detail: withoutStop(sentence), fix: fixOf(change, where) };
+    return { title, sentence, detail: withoutFullStop(sentence), fix: fixOf(change, where) };
   }
-  const about = aboutOf(lab, change);
+  const about = describeAffectedPart(lab, change);
   const [own, right] = rule.values ?? [];
   const wrongValue = own === undefined ? null : `a value that should be ${right} is ${own}`;
   return {
@@ -41,15 +41,15 @@ export function describeChange(lab: Lab, change: MutationDescription): ChangeDes
 const OTHER_PLACES = 2;
 
 /** Describes the first of several mutations that no suite tells apart, and names the other sections that may be wrong instead. */
-export function describeAlike(
+export function describeEquivalentMutations(
   lab: Lab,
   own: MutationDescription,
   all: readonly MutationDescription[],
 ) {
-  const words = describeChange(lab, own);
+  const words = describeMutation(lab, own);
   const elsewhere = all.filter(({ section }) => section !== null && section !== own.section);
-  const others = [...new Set(elsewhere.map((one) => aboutOf(lab, one)))].filter(
-    (about) => about !== aboutOf(lab, own),
+  const others = [...new Set(elsewhere.map((one) => describeAffectedPart(lab, one)))].filter(
+    (about) => about !== describeAffectedPart(lab, own),
   );
   if (others.length === 0) return words;
   const named = others.slice(0, OTHER_PLACES).map((about) => `in ${about}`);
@@ -59,25 +59,30 @@ export function describeAlike(
 }
 
 /** Names the part of a program that a mutation affects. */
-function aboutOf({ places, scope }: Lab, { rule, where }: MutationDescription): string {
+function describeAffectedPart(
+  { places, scope }: Lab,
+  { rule, where }: MutationDescription,
+): string {
   const isMessage = scope.message_types.includes(where);
   return places?.[rule?.place ?? ""]?.about ?? (isMessage ? `the handling of ${where}` : where);
 }
 
 /** The lab's description of a broken rule's symptom; null if it has none. */
-function wrongIn({ places, broken_rules }: Lab, { breaks }: BrokenRule): string | null {
+function describeSymptom({ places, broken_rules }: Lab, { breaks }: BrokenRule): string | null {
   return places?.[breaks]?.wrong ?? broken_rules?.[breaks] ?? null;
 }
 
 /** Names the rule, field or parameter that these mutations break; null if unknown. */
 export function brokenBy(lab: Lab, changes: readonly MutationDescription[]): string | null {
-  const broken = changes.map(({ rule, where }) => (rule === null ? where : wrongIn(lab, rule)));
+  const broken = changes.map(({ rule, where }) =>
+    rule === null ? where : describeSymptom(lab, rule),
+  );
   return broken.find((one) => one !== null) ?? null;
 }
 
 /** The id of what {@link brokenBy} names. */
 export function brokenId(lab: Lab, changes: readonly MutationDescription[]): string | null {
-  const named = changes.find(({ rule }) => rule === null || wrongIn(lab, rule) !== null);
+  const named = changes.find(({ rule }) => rule === null || describeSymptom(lab, rule) !== null);
   if (named === undefined) return null;
   // Each wrong value of a constant is a separate cause: merging them would present one value as the only candidate.
   if (lab.timer_constants?.misreading(named.id)) return named.id;

@@ -8,11 +8,11 @@ import type { MutationDescription } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { isOfNoDump } from "../../labs/parts/runbook.ts";
-import { describeDeparture, describeHarm } from "../runs/departure_words.ts";
+import { isNotADumpRow } from "../../labs/parts/runbook.ts";
+import { describeBugDivergence, describeHarm } from "../runs/departure_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
-import { brokenBy, brokenId, describeAlike } from "./change_words.ts";
+import { brokenBy, brokenId, describeEquivalentMutations } from "./change_words.ts";
 
 /** Converts a diagnosis to a report's JSON. `program` is the command line that wrote the submission, if known. */
 export function diagnosisDocument(
@@ -51,9 +51,9 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     bug: bugs[0]?.id ?? null,
     with: bugs[1]?.id ?? null,
     detail: null,
-    ...wordsOf(lab, finding, program),
+    ...describeFinding(lab, finding, program),
     evidence: isSimilar ? SIMILAR : describeSupport(lab, support),
-    gives: givenBy(support),
+    gives: reproducedExtent(support),
     runbook: support.kind === "runbook" ? support.row.id : null,
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
     breaks_id: support.kind === "shape" ? support.shape.kind : broken,
@@ -69,7 +69,7 @@ export function effectsDocument(
   { scenario, departure, harm }: NonNullable<Finding["effects"]>,
 ): Pick<FindingDocument, "departure" | "harm"> {
   const { step, first, is_lasting, right: expected, wrong: actual, fields } = departure;
-  const sentences = describeDeparture(lab, departure, scenario);
+  const sentences = describeBugDivergence(lab, departure, scenario);
   return {
     departure: {
       scenario,
@@ -99,7 +99,7 @@ export function changeDocument({ rule: _, ...change }: MutationDescription): Cha
 }
 
 /** How much of a submission a cause reproduces; null if it was recognised without a run. */
-function givenBy(support: Support): FindingDocument["gives"] {
+function reproducedExtent(support: Support): FindingDocument["gives"] {
   switch (support.kind) {
     case "same-bytes":
       return "dump";
@@ -119,13 +119,17 @@ function givenBy(support: Support): FindingDocument["gives"] {
 type FindingWords = Pick<FindingDocument, "kind" | "title" | "explanation" | "fix"> &
   Partial<Pick<FindingDocument, "detail">>;
 
-function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string): FindingWords {
+function describeFinding(
+  lab: Lab,
+  { bugs, changes, support }: Finding,
+  program?: string,
+): FindingWords {
   if (support.kind === "runbook") {
     return {
       kind: null,
       title: `What usually causes this: ${support.row.where}`,
       explanation: support.row.culprit,
-      fix: isOfNoDump(support.row.id)
+      fix: isNotADumpRow(support.row.id)
         ? "Send the dump itself: check the file name."
         : `Find the first wrong ${lab.step_name}: run assay bisect, or POST /v1/labs/${lab.id}/bisect.`,
     };
@@ -144,11 +148,11 @@ function wordsOf(lab: Lab, { bugs, changes, support }: Finding, program?: string
     };
   }
   if (support.kind === "shape") return { kind: null, ...describeShape(support.shape) };
-  return causeWords(lab, { bugs, changes }, program);
+  return describeBugsOrMutations(lab, { bugs, changes }, program);
 }
 
 /** Describes the known bugs or, if there are none, the equivalent mutations. */
-export function causeWords(
+export function describeBugsOrMutations(
   lab: Lab,
   { bugs, changes }: Pick<Finding, "bugs" | "changes">,
   program?: string,
@@ -164,7 +168,7 @@ export function causeWords(
       fix: of((bug) => fixOf(bug, program)),
     };
   }
-  const { title, sentence, detail, fix } = describeAlike(lab, own, changes);
+  const { title, sentence, detail, fix } = describeEquivalentMutations(lab, own, changes);
   return {
     kind: own.of === "layout" ? "encoding" : "protocol",
     title,
@@ -227,7 +231,7 @@ function describeShape(shape: DifferenceShape): Omit<FindingWords, "kind"> & Par
   }
 }
 
-export function runToTellApart(scenario: string): string {
+export function describeDecidingScenario(scenario: string): string {
   return `Run scenario ${scenario}: it tells the possible causes apart.`;
 }
 
@@ -236,7 +240,7 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
     case "listing":
       return `Run assay bisect to find the first wrong ${step_name}.`;
     case "scenario":
-      return runToTellApart(next.id);
+      return describeDecidingScenario(next.id);
     case "suite":
       return `Run the suite ${next.id} with --digests and --events: it proves the cause or refutes it.`;
     case "events":

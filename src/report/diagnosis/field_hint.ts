@@ -17,7 +17,7 @@ export function isOnlyHint(culprit: Culprit): boolean {
 type Placed = Pick<Report, "first_divergence" | "files" | "versions" | "alignment">;
 
 /** Whether the files are from the user's own program. A built-in lab's report has `files` too, if bytes were ignored. */
-export function isOfOwnFiles({ files, versions }: Placed): boolean {
+export function comparesUserFiles({ files, versions }: Placed): boolean {
   return files !== undefined && versions.specification === "layout";
 }
 
@@ -27,7 +27,7 @@ export function isOfOwnFiles({ files, versions }: Placed): boolean {
  */
 export function describeRunbook(report: Placed, isBrief = false): string[] {
   const first = report.first_divergence;
-  if (first === null || isOfOwnFiles(report)) return [];
+  if (first === null || comparesUserFiles(report)) return [];
   const { culprit, published_row: published } = first;
   // The magic's row also covers a magic of the wrong length.
   const isOfMagic = culprit?.id === "magic" && (first.last_agreeing_field ?? "magic") === "magic";

@@ -31,7 +31,7 @@ export function isOnlyCause({ findings, shared, tried }: DiagnosisDocument): boo
  * The likely cause if no known bug fits: what the differences look like, and the runbook's entry for the first one. The runbook
  * is left out if bytes are only shifted, or if the diagnosis found that it does not apply.
  */
-export function likelyIn({
+export function likelyCauses({
   first_divergence,
   alignment,
   diagnosis,
@@ -62,7 +62,7 @@ export function isDamagedOnly({ kind, with: other, gives }: FindingDocument): bo
  * The name under which the simulation can be run with a finding: known protocol bugs, alone or with one in the encoding, a
  * mutation, or a misread parameter. null for anything else.
  */
-export function runnableIn(finding: FindingDocument): string | null {
+export function runnableBugId(finding: FindingDocument): string | null {
   return finding.kind === "protocol" ? nameIn(finding) : null;
 }
 

@@ -1,4 +1,4 @@
-import { lastOf, pathOf, type RulePath, stepsAtEnd } from "../../diagnose/rules/rule_paths.ts";
+import { lastRuleOf, pathOf, type RulePath, stepsAtEnd } from "../../diagnose/rules/rule_paths.ts";
 import {
   ruleOf,
   ruleStepsOf,
@@ -80,7 +80,7 @@ export function quoteOfSection(section: string): string[] {
  */
 export function shownSteps(path: RulePath, max: number): Step[] {
   const all = stepsAtEnd(path);
-  const { kind } = ruleOf(lastOf(path)) as Rule;
+  const { kind } = ruleOf(lastRuleOf(path)) as Rule;
   const marked = all.filter(({ id }) => path.steps.includes(id));
   const [hit] = marked.length > 0 ? marked : all;
   if (hit === undefined) return [];

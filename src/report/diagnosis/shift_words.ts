@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Shift, ShiftPlace } from "../../diff/align/shift.ts";
 import { WIDTHS } from "../../diff/align/widths.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import type { Report } from "../schema.ts";
 
 /** Describes inserted or lost bytes in a lab's dump. They shift the first wrong field, so its decoded value is meaningless. */
@@ -46,7 +46,7 @@ export function describeShift(report: Located, wording: Wording = {}): string | 
 export function describeShiftCause(shift: Shift) {
   const { kind, places, has_wrong_values } = shift;
   const lost = places.map((place) => place.lost.map(nameOf).join(" and ")).filter(Boolean);
-  const fitting = listed(
+  const fitting = joinList(
     places.map((place) => describePlace({ ...place, each: null })),
     "or",
   );
@@ -59,7 +59,7 @@ export function describeShiftCause(shift: Shift) {
     title:
       kind === "inserted"
         ? "The dump has bytes that the specification doesn't list"
-        : `The dump lacks ${lost.length === 0 ? "some bytes" : listed(lost, "or")}`,
+        : `The dump lacks ${lost.length === 0 ? "some bytes" : joinList(lost, "or")}`,
     evidence: evidence.join(". "),
     fix: "Write exactly the specification's fields, in their widths and without padding.",
   };

@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import type { DiagnosisDocument, PredictionsDocument } from "../schema.ts";
 import { isReproduced } from "./findings.ts";
 
@@ -23,7 +23,7 @@ export function describeTried(diagnosis: DiagnosisDocument, isCounted = true): s
       return `${plural(of, one, many)}${fits}`;
     });
   return [
-    ...(isFound ? counts : [`${listed(counts) || "nothing"}: none fits`]),
+    ...(isFound ? counts : [`${joinList(counts) || "nothing"}: none fits`]),
     ...(foretold === undefined ? [] : [describePredictions(foretold)]),
     ...(left_out.length === 0 ? [] : [`not tried: ${describeLeftOut(diagnosis)}`]),
   ].join("; ");

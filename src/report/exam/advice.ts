@@ -1,6 +1,6 @@
-import { listed } from "../../labs/parts/narration.ts";
-import { answerOf, isOfWriting, type ReportSummary } from "../answer.ts";
-import { examineAll } from "../next_step.ts";
+import { joinList } from "../../labs/parts/narration.ts";
+import { isEncodingOrTransport, type ReportSummary, summarizeReport } from "../answer.ts";
+import { suggestThoroughExam } from "../next_step.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import type { Case, Exam } from "./exam.ts";
@@ -33,14 +33,18 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   );
   if (first === undefined) return [];
   const more = others.map(({ program }) => program);
-  const { text, command } = examineAll("Rule out more bugs with a larger suite:", first, more);
+  const { text, command } = suggestThoroughExam(
+    "Rule out more bugs with a larger suite:",
+    first,
+    more,
+  );
   return [block("next", `${text} ${command}`)];
 }
 
 export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your program"): Block[] {
   if (flags.length === 0) return [];
   const which = flags.length === 1 ? "it" : "one of them";
-  const text = `These scenarios need ${listed(flags)}: ${who} refused every scenario with ${which}.`;
+  const text = `These scenarios need ${joinList(flags)}: ${who} refused every scenario with ${which}.`;
   return [block("flags", text)];
 }
 
@@ -48,13 +52,13 @@ export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your pr
  * The cause that a dump's bytes show without a simulation, such as unsorted keys or a misread flag; null if there is none. It holds
  * even if the program is random, or no simulated bug gives all its output.
  */
-export function answerSeenInDump(report: Report | null = null): ReportSummary | null {
+export function summarizeDumpCause(report: Report | null = null): ReportSummary | null {
   if (report === null) return null;
-  const summary = answerOf(report);
+  const summary = summarizeReport(report);
   const [first] = summary.causes;
   if (first?.findings[0]?.certainty !== "likely") return null;
   const seen = { ...summary, causes: [first] };
-  return isOfWriting(seen) || first.id === "other-parameter" ? seen : null;
+  return isEncodingOrTransport(seen) || first.id === "other-parameter" ? seen : null;
 }
 
 /** Puts the cause that a dump shows before the search's partial causes. Drops the first wrong event, which is only a consequence. */
@@ -68,7 +72,7 @@ export function withDumpCause(
 }
 
 /** The next step for a nondeterministic program whose dumps don't show the cause. */
-export function randomAdviceBlock(isHashOnly = false): Block {
+export function nondeterminismAdvice(isHashOnly = false): Block {
   const text = "Look for a hash map that is iterated in its own order, and sort its keys.";
   return block("next", text, isHashOnly ? ADD_DUMP : null);
 }

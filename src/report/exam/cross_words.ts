@@ -1,13 +1,13 @@
 import { hexOffset } from "../../base/hex.ts";
 import { plural } from "../../base/text/plural.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import { type Block, block } from "../words/block.ts";
 import { shownValue } from "../words/shown_value.ts";
 import { visible } from "../words/visible.ts";
 import type { Case, Cross, Exam, GroupDifference } from "./exam.ts";
 import { outcomeOf } from "./outcome.ts";
-import { foundInFiles, offsetInFiles } from "./verdict_text.ts";
+import { describeFilesFinding, offsetInFiles } from "./verdict_text.ts";
 
 /** Describes programs or files that were compared with each other. No sentence calls either side correct. */
 
@@ -19,7 +19,7 @@ const BASELINES = {
 
 /** `rust and go agree; cpp differs at 0x19: …`, then which programs match the lab's dump. One sentence per line. */
 export function describeCross(cross: Cross): string[] {
-  const overlaps = cross.also_agree.map((names) => `${listed(names)} also agree with each other`);
+  const overlaps = cross.also_agree.map((names) => `${joinList(names)} also agree with each other`);
   return [describeGroups(cross, describeDifference), ...overlaps, ...describeBaseline(cross)];
 }
 
@@ -36,7 +36,7 @@ export function describeGroups(
     const place = `${isPlain ? "" : ` from ${from}`}${describePlace(difference)}`;
     if (group.length === 1) return `${name} differs${place}`;
     const verb = also_agree.length === 0 ? "differ" : `${name} differs`;
-    return `${listed(group)} agree with each other, but ${verb}${place}`;
+    return `${joinList(group)} agree with each other, but ${verb}${place}`;
   });
   const failed = failures.map(({ name, trouble }) =>
     outcomeOf(trouble) === "failed"
@@ -44,22 +44,22 @@ export function describeGroups(
       : `${name} gave no answer (${trouble.kind})`,
   );
   if (must_reject && largest.length > 0)
-    return [`${listed(largest)} rejected the input`, ...failed].join("; ");
+    return [`${joinList(largest)} rejected the input`, ...failed].join("; ");
   return [...describeLargest(groups), ...differing, ...failed].join("; ");
 }
 
 function describeLargest(groups: Cross["groups"]): string[] {
   const [largest = []] = groups;
-  if (largest.length > 1) return [`${listed(largest)} agree`];
-  if (groups.length > 2) return [`${listed(groups.flat())} all differ`];
-  return groups.length === 1 ? [`only ${listed(largest)} answered`] : [];
+  if (largest.length > 1) return [`${joinList(largest)} agree`];
+  if (groups.length > 2) return [`${joinList(groups.flat())} all differ`];
+  return groups.length === 1 ? [`only ${joinList(largest)} answered`] : [];
 }
 
 function describeBaseline({ baseline, groups }: Cross): string[] {
   if (baseline === undefined || groups.length === 0) return [];
   const { agreeing, provenance, scenario } = baseline;
   const where = scenario === undefined ? "" : `, in scenario ${scenario}`;
-  const who = agreeing.length === 0 ? "none" : listed(agreeing);
+  const who = agreeing.length === 0 ? "none" : joinList(agreeing);
   return [
     `${who} ${agreeing.length > 1 ? "agree" : "agrees"} with ${BASELINES[provenance].source}${where}`,
   ];
@@ -82,7 +82,7 @@ function describeDifference(difference: GroupDifference): string {
   const at = ` at ${hexOffset(offsetInFiles(report, first))}: `;
   const shift = describeShift(report, { isReversed: is_swapped, hasFullPath: true });
   if (shift !== null) return at + shift;
-  const found = files && foundInFiles(report, first);
+  const found = files && describeFilesFinding(report, first);
   if (found) return `${at}${is_swapped ? `in ${actual}, ` : ""}${found}`;
 
   const both = (inActual: string, inExpected: string): string => {
@@ -156,6 +156,6 @@ export function crossBlocks(cases: Exam["cases"]): Block[] {
     .map(({ cross }) => (cross?.outputs ?? []).filter((output) => output.digests_command === null))
     .filter((outputs) => outputs.length > 0);
   const names = [...new Set(undigested.flat().map(({ name }) => name))];
-  const note = `${plural(undigested.length, "case")}: only the final state of ${listed(names)} was compared, without --digests`;
+  const note = `${plural(undigested.length, "case")}: only the final state of ${joinList(names)} was compared, without --digests`;
   return [block("note", names.length > 0 ? note : null), block("groups", ...lines)];
 }

@@ -13,18 +13,18 @@ import {
 import { ruleOfField, ruleOfLayout, ruleOfUntold } from "../../diagnose/rules/field_rule.ts";
 import type { Suspect } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { alignmentSentences } from "../files/alignment_words.ts";
-import { eventInShort } from "../runs/event_words.ts";
-import { type EventDifferenceDocument, eventBlocks, ruleOf } from "../runs/events_report.ts";
+import { describeEventBriefly } from "../runs/event_words.ts";
+import { type EventDifferenceDocument, ruleOf, wrongEventBlocks } from "../runs/events_report.ts";
 import { describeEventCause, describeFoundation, describeTimer } from "../runs/events_words.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import { labelled } from "../words/labelled.ts";
 import { shownExpected, shownValue } from "../words/shown_value.ts";
-import { inShort, type RuleInputs, wordsIn } from "./rule_values.ts";
+import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
 
 /** Describes the first wrong event or state in a program's output. */
 export interface DivergenceDescription {
@@ -60,7 +60,7 @@ export function eventDivergence(
   areStatesRight = false,
   interval: Interval | null = null,
 ): DivergenceDescription {
-  const rows = eventBlocks(lab, first);
+  const rows = wrongEventBlocks(lab, first);
   const { kind, cause, timer, foundation } = first;
   const section = ruleOf(first);
   const rule = ruleOfEvent(lab, first, areStatesRight, interval);
@@ -82,7 +82,7 @@ export function eventDivergence(
   // One wrong rule has many symptoms, so group by rule. A node's tick runs many rules, so there the event is part of the key.
   const isOfTick = cause.by === "tick" || cause.by === "timer";
   const what = isOfTick ? [kind, wrong["kind"], wrong["type"] ?? wrong["timer"]] : [];
-  const suspects = interval === null ? [] : runningIn(rule).toSorted();
+  const suspects = interval === null ? [] : entryRules(rule).toSorted();
   const how = timer === null ? what : [timer.kind, wrong["timer"]];
   return {
     kind: (timer?.constants
@@ -90,7 +90,7 @@ export function eventDivergence(
       : ["event", section, ...how, ...suspects]
     ).join(" "),
     timer,
-    sentence: `${sentenceOf(lab, first)}${untouched(lab, first, interval)}`,
+    sentence: `${sentenceOf(lab, first)}${describeUnexpectedChange(lab, first, interval)}`,
     confirmed:
       timer === null || timer.is_certain
         ? null
@@ -108,19 +108,23 @@ function storedLines(blocks: readonly Block[]): string[] {
   return blocks.flatMap(({ label, lines }) => labelled(label, ...lines));
 }
 
-function runningIn({ paths }: Suspect): string[] {
+function entryRules({ paths }: Suspect): string[] {
   return paths.map(({ rules }) => rules[0] as string);
 }
 
 /** Says that the program changed a hidden value, although no rule that sets it has run. Empty otherwise. */
-function untouched(lab: Lab, first: EventDifferenceDocument, interval: Interval | null): string {
+function describeUnexpectedChange(
+  lab: Lab,
+  first: EventDifferenceDocument,
+  interval: Interval | null,
+): string {
   const own = contentRuleOf(lab, first);
   if (!own || interval?.since == null || settersIn(interval, own).length > 0) return "";
   return ` It sent the right value in ${lab.step_name} ${interval.since}, and no rule changes ${own.column} in between.`;
 }
 
 /** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */
-export function leftAlone(
+export function describeWhyQuoted(
   { changed }: Suspect,
   quoted: QuotedRule | null,
   scenarios: number,
@@ -141,16 +145,16 @@ function inputsOf(
 }
 
 function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
-  return `In ${lab.step_name} ${first.tick} ${happening(lab, first)}.`;
+  return `In ${lab.step_name} ${first.tick} ${describeWrongEvent(lab, first)}.`;
 }
 
-function happening(lab: Lab, first: EventDifferenceDocument): string {
+function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
   const { kind, expected, actual, members, cause, timer } = first;
   const describe = (one: EventRecord | null): string =>
-    one === null ? "" : eventInShort(lab, one);
+    one === null ? "" : describeEventBriefly(lab, one);
   // Two messages may differ only in their contents or sequence number.
   const isAlike = describe(expected) === describe(actual) && expected?.["seq"] !== undefined;
-  const contentsOf = (one: EventRecord | null): string => inShort(one?.["contents"] ?? {});
+  const contentsOf = (one: EventRecord | null): string => formatContents(one?.["contents"] ?? {});
   const isSame = contentsOf(expected) === contentsOf(actual);
   const numbered = (one: EventRecord | null): string =>
     isAlike
@@ -240,11 +244,15 @@ export function stateDivergence(
   const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
   const why = timer === null ? "" : `: ${timerDivergence(lab, timer)}`;
   const reported =
-    timer !== null ? null : event === null ? arrivals(likely) : eventInShort(lab, event);
+    timer !== null
+      ? null
+      : event === null
+        ? describeArrivals(likely)
+        : describeEventBriefly(lab, event);
   const acts = [untold, reported].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
-    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${runningIn(rule).join()}`,
+    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
     sentence: `${when}${during} ${describeField(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
     confirmed: null,
     section: null,
@@ -293,7 +301,7 @@ function layoutDivergence(
 }
 
 /** `Accept and Heartbeat arrive`: any of several messages may have changed a state. Null without several. */
-function arrivals(causes: readonly StateCause[]): string | null {
+function describeArrivals(causes: readonly StateCause[]): string | null {
   const types = causes.flatMap(({ cause }) =>
     cause.by === "message" ? [String(cause.event?.["type"])] : [],
   );
@@ -301,7 +309,7 @@ function arrivals(causes: readonly StateCause[]): string | null {
   const kinds = [...new Set(types)];
   return kinds.length === 1
     ? `${types.length} ${kinds[0]} messages arrive`
-    : `${listed(kinds, "and")} arrive`;
+    : `${joinList(kinds, "and")} arrive`;
 }
 
 /** `commit_index of node 0`, which is easier to read than the field's path. */

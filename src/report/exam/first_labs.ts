@@ -22,7 +22,7 @@ export interface FirstScenario {
   readonly sha256: string;
 }
 
-export function firstLabsOf(labs: Labs): FirstLab[] {
+export function labPreviews(labs: Labs): FirstLab[] {
   return labs.map((lab) => ({
     id: lab.id,
     name: lab.name,

@@ -5,7 +5,7 @@ import { visible } from "../words/visible.ts";
 import type { Case, Exam } from "./exam.ts";
 import { failedLine } from "./exam_text.ts";
 import { stderrLines } from "./summary.ts";
-import { wrongInFiles } from "./verdict_text.ts";
+import { describeFilesDivergence } from "./verdict_text.ts";
 
 type RandomExam = NonNullable<Exam["random"]>;
 
@@ -40,12 +40,12 @@ export function renderRandomText(
       const name = savedCases?.get(flags);
       const rows = [
         ...labelled("flags", flags === "" ? "none" : visible(flags)),
-        ...aboutCase(one),
+        ...caseDetailLines(one),
         ...labelled("runs", `${runs} of ${random?.runs} went wrong in this way`),
         ...labelled("rerun", commandOf(exam, flags)),
         ...(name === undefined ? [] : labelled("kept", `as the case ${name}`)),
       ];
-      return [failedLine(prefixOf(program) + wrongIn(one), paint), ...indented(rows)];
+      return [failedLine(prefixOf(program) + describeFailure(one), paint), ...indented(rows)];
     });
   });
   const totals = programs.map((program) => {
@@ -60,14 +60,16 @@ export function renderRandomText(
 }
 
 /** What goes wrong, in one line. */
-function wrongIn({ report, trouble, note }: Case): string {
+function describeFailure({ report, trouble, note }: Case): string {
   if (trouble !== null) return visible(trouble.message);
   const first = report?.first_divergence ?? null;
-  return visible(report === null || first === null ? (note ?? "") : wrongInFiles(report, first));
+  return visible(
+    report === null || first === null ? (note ?? "") : describeFilesDivergence(report, first),
+  );
 }
 
 /** The layout's hint and the first wrong step, or what the program wrote to standard error. */
-function aboutCase({ report, trouble, note }: Case): string[] {
+function caseDetailLines({ report, trouble, note }: Case): string[] {
   if (trouble !== null) return stderrLines(trouble.stderr);
   const hint = report?.first_divergence?.culprit?.text;
   return [

@@ -26,7 +26,9 @@ export function valuesOfRule(
     ...(values === "" ? [] : [`${scope.row_name} ${node} before ${step_name} ${step}: ${values}`]),
     ...(contents === undefined
       ? []
-      : [`${message?.["type"]} of ${scope.row_name} ${message?.["from"]}: ${inShort(contents)}`]),
+      : [
+          `${message?.["type"]} of ${scope.row_name} ${message?.["from"]}: ${formatContents(contents)}`,
+        ]),
   ];
 }
 
@@ -40,15 +42,15 @@ function wordsFor(column: string): string[] {
 }
 
 /** `ballot 2.0, slot 4`: contents without their punctuation. */
-export function inShort(contents: unknown): string {
+export function formatContents(contents: unknown): string {
   return Object.entries(contents as object)
-    .map(([name, value]) => `${name} ${pair(value)}`)
+    .map(([name, value]) => `${name} ${formatValue(value)}`)
     .join(", ");
 }
 
-function pair(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value !== "object" || value === null) return String(value);
   const parts = Object.values(value);
   const isPair = parts.length === 2 && parts.every((part) => typeof part === "number");
-  return isPair ? parts.join(".") : `(${inShort(value)})`;
+  return isPair ? parts.join(".") : `(${formatContents(value)})`;
 }

@@ -1,11 +1,14 @@
 import { plural } from "../../base/text/plural.ts";
-import { withoutStop } from "../../labs/parts/narration.ts";
+import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Cause, NO_ANSWER, type ReportSummary } from "../answer.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 
 /** Summarizes the result of `explain`. `report` is null for the API, which doesn't run the program. */
-export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | null): ReportSummary {
+export function summarizeExplanation(
+  found: ExplainAnswer,
+  report: ExplainReport | null,
+): ReportSummary {
   const { status, explanations, explanations_total, closest, seen } = found;
   const isOnly = explanations_total === 1;
   const evidence = `This gives everything your program printed in ${plural(seen.scenarios, "scenario")}`;
@@ -17,7 +20,7 @@ export function answerOfExplain(found: ExplainAnswer, report: ExplainReport | nu
     ...causeOfSet(closest.changes),
     certainty: "consistent" as const,
     isOnly: false,
-    evidence: withoutStop(closest.sentence),
+    evidence: withoutFullStop(closest.sentence),
   };
   return {
     ...NO_ANSWER,
@@ -33,7 +36,7 @@ function causeOfSet(
   changes: readonly ExplainedChange[],
 ): Omit<Cause, "certainty" | "isOnly" | "evidence"> {
   const bugs = changes.map(({ bug }) => bug);
-  const title = changes.map((one) => withoutStop(one.title)).join(" + ");
+  const title = changes.map((one) => withoutFullStop(one.title)).join(" + ");
   const explanation = changes.map((one) => one.explanation).join(" Also: ");
   const isOfLayout = changes.every(({ changes: [first] }) => first?.of === "layout");
   return {
@@ -42,7 +45,7 @@ function causeOfSet(
     rule: bugs[0] === null ? ruleOfSection(changes[0]?.section ?? "") : null,
     kind: isOfLayout ? "encoding" : "protocol",
     title,
-    explanation: withoutStop(explanation) === title ? null : explanation,
+    explanation: withoutFullStop(explanation) === title ? null : explanation,
     fix: changes.map(({ fix }) => fix).join(" Also: "),
     findings: [],
   };

@@ -8,20 +8,20 @@ import type { Closest } from "../../diagnose/several.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import {
-  causeWords,
   changeDocument,
+  describeBugsOrMutations,
   effectsDocument,
   leftOutDocument,
   SIMILAR,
 } from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
-import { accountDocument } from "../runs/trace_schema.ts";
+import { stepSummaryDocument } from "../runs/trace_schema.ts";
 import type { ExplainAnswer, ExplainedChange } from "./explain_schema.ts";
 
 type Answered = ExplainAnswer["explanations"][number];
 
 /** Builds the response of `explain`. `origin` is the oracle's address; null for a local run. */
-export function explainAnswer(
+export function explainResponse(
   found: ProgramExplanation,
   versions: Versions,
   origin: string | null,
@@ -111,7 +111,7 @@ function firstWrongDocument({
       step === null
         ? `${name} fails. Its states were not compared, so the first wrong ${lab.step_name} is unknown.`
         : `${name}: the first wrong ${lab.step_name} is ${step}.`,
-    account: account && accountDocument(account),
+    account: account && stepSummaryDocument(account),
     rules: rules.map((rule) => ({ ...rule })),
   };
 }
@@ -146,7 +146,7 @@ function explainedChange(
   one: Finding | Hypothesis,
 ): ExplainedChange {
   const { bugs = [], changes = [], changes_total = 0 } = named.get(one) ?? {};
-  const { title, explanation, fix } = causeWords(lab, { bugs, changes });
+  const { title, explanation, fix } = describeBugsOrMutations(lab, { bugs, changes });
   const ruled = bugs.length === 0 ? changes[0] : changes.find(({ section }) => section !== null);
   return {
     bug: bugs[0]?.id ?? null,
@@ -194,10 +194,10 @@ function closestDocument(
 }
 
 function questionDocument({ kind, scenarios, why }: Question): NonNullable<ExplainAnswer["next"]> {
-  return { ask: kind, scenarios: scenarios.map(asked), why: describeReason(why) };
+  return { ask: kind, scenarios: scenarios.map(requestedScenario), why: describeReason(why) };
 }
 
-function asked(scenario: Scenario) {
+function requestedScenario(scenario: Scenario) {
   return {
     scenario: scenario.listed?.id ?? null,
     parameters: { ...scenario.parameters },

@@ -4,7 +4,7 @@ import { linesOf } from "../words/block.ts";
 import { paragraphs } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
 import type { ExplainAnswer, ExplainReport } from "./explain_schema.ts";
-import { answerScreen, explainScreen, type Screen } from "./explain_text.ts";
+import { explainScreen, responseScreen, type Screen } from "./explain_text.ts";
 
 /** The report of `assay explain` as GitHub-flavoured Markdown: for a job summary. */
 export function renderExplainMarkdown(lab: Lab, report: ExplainReport, isDetailed = false): string {
@@ -12,8 +12,12 @@ export function renderExplainMarkdown(lab: Lab, report: ExplainReport, isDetaile
 }
 
 /** The API's `explain` response as Markdown. */
-export function renderAnswerMarkdown(lab: Lab, answer: ExplainAnswer, isDetailed = false): string {
-  return markdown(answerScreen(lab, answer), isDetailed);
+export function renderResponseMarkdown(
+  lab: Lab,
+  answer: ExplainAnswer,
+  isDetailed = false,
+): string {
+  return markdown(responseScreen(lab, answer), isDetailed);
 }
 
 /** Puts the body in a code fence, so that a program's output is never read as markup. */

@@ -4,7 +4,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { NotBuffered } from "../../diagnose/check/check_submission.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
-import { type Edit, type EditPattern, likeness } from "../../diff/align/edits.ts";
+import { type Edit, type EditPattern, similarityKey } from "../../diff/align/edits.ts";
 import type {
   ElementNames,
   FieldSample,
@@ -29,11 +29,11 @@ export function alignmentDocument(
   if (alignment === null || "skipped" in alignment) return null;
   const { edits, patterns, reordered, swapped } = alignment;
   const listed = patterns.slice(0, LIMITS.listed_patterns);
-  const recurring = new Set(listed.map(({ edit }) => likeness(edit)));
+  const recurring = new Set(listed.map(({ edit }) => similarityKey(edit)));
   return {
     edits: edits
       .slice(0, LIMITS.listed_edits)
-      .map((edit) => editDocument(edit, recurring.has(likeness(edit)))),
+      .map((edit) => editDocument(edit, recurring.has(similarityKey(edit)))),
     edits_total: edits.length,
     edits_cap: LIMITS.listed_edits,
     patterns: listed.map(patternDocument),
@@ -111,7 +111,7 @@ function editDocument(edit: Edit, isInPattern: boolean): AlignmentDocument["edit
     node: site.node,
     expected_bytes: hex(expected.subarray(0, LIMITS.edit_bytes)),
     actual_bytes: hex(actual.subarray(0, LIMITS.edit_bytes)),
-    description: sentence(edit, site.path, "one"),
+    description: describeEdit(edit, site.path, "one"),
     ...(isInPattern && { is_in_pattern: true }),
     ...(leaf && {
       expected_text: shortValue({ leaf, bytes: expected }),
@@ -124,19 +124,19 @@ function patternDocument({ edit, count }: EditPattern): AlignmentDocument["patte
   const { kind, total } = edit.site;
   const subject =
     count === total ? `each of the ${total} ${kind}` : `${count} of the ${total} ${kind}`;
-  const description = sentence(edit, subject, count === total ? "each" : "some");
+  const description = describeEdit(edit, subject, count === total ? "each" : "some");
   return { kind, edit: edit.root.kind, description, count, total };
 }
 
 /** What happened to `subject`: to `one` field or element, to `each` of a kind, or to `some` of them. */
-function sentence(
+function describeEdit(
   { root, detail, expected, actual }: Edit,
   subject: string,
   number: "one" | "each" | "some",
 ): string {
   const [is, isWith] = number === "some" ? ["are", " each"] : ["is", ""];
   const removed = plural(expected.length, "byte");
-  const inserted = `${amount(actual)} ${actual.length === 1 ? "was" : "were"} inserted`;
+  const inserted = `${describeBytes(actual)} ${actual.length === 1 ? "was" : "were"} inserted`;
   switch (detail.what) {
     case "inserted-beside": {
       const end = detail.isAtEnd ? ", at the end of the dump" : "";
@@ -157,7 +157,7 @@ function sentence(
       const part = { start: "at the start of", end: "at the end of", inside: "inside" }[
         detail.part
       ];
-      return `${amount(expected)} ${expected.length === 1 ? "is" : "are"} missing ${part} ${subject}`;
+      return `${describeBytes(expected)} ${expected.length === 1 ? "is" : "are"} missing ${part} ${subject}`;
     }
     case "rest-missing": {
       const rest =
@@ -175,8 +175,8 @@ function sentence(
     case "bytes": {
       const isOne = expected.length === 1;
       const [range, verb] = isOne ? [subject, "is"] : [`${subject} to ${detail.last}`, "are"];
-      if (actual.length === 0) return `${amount(expected)} ${verb} missing at ${range}`;
-      const show = actual.length === expected.length ? shown : amount;
+      if (actual.length === 0) return `${describeBytes(expected)} ${verb} missing at ${range}`;
+      const show = actual.length === expected.length ? shown : describeBytes;
       return `${range} ${verb} ${show(actual)} instead of ${show(expected)}`;
     }
     case "fields-replaced":
@@ -207,7 +207,7 @@ function printedText(bytes: Uint8Array): string {
 function replacement(leaf: Leaf, expected: Uint8Array, actual: Uint8Array): string {
   const isSameSize = expected.length === actual.length;
   if (!isSameSize && !isTextType(leaf.type)) {
-    return `replaced: ${amount(actual)} instead of ${amount(expected)}`;
+    return `replaced: ${describeBytes(actual)} instead of ${describeBytes(expected)}`;
   }
   // Show a long block from its first difference on.
   const isBlock = isSameSize && leaf.type === "hex" && expected.length > SHOWN_BYTES;
@@ -295,7 +295,7 @@ function endOfPart({ type }: Leaf, bytes: Uint8Array, max: number): number {
 }
 
 /** `3 bytes (00 00 00)` */
-function amount(bytes: Uint8Array): string {
+function describeBytes(bytes: Uint8Array): string {
   return `${plural(bytes.length, "byte")} (${shown(bytes)})`;
 }
 

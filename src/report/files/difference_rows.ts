@@ -1,17 +1,17 @@
 import type { Diff, Difference } from "../../diff/difference.ts";
-import { isSameStep, kindOf, pathText } from "../../formats/path.ts";
+import { isSameStep, pathText, wildcardPath } from "../../formats/path.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import {
-  describeApart,
   describeDiff,
   describeLocation,
   describeLookAlike,
   describeOthers,
   describePlace,
+  explainDifference,
   isAllLines,
   partOfLine,
-  spelled,
+  respelledPart,
   textsOf,
 } from "./difference_words.ts";
 import { disambiguate } from "./disambiguate.ts";
@@ -42,7 +42,7 @@ export function differenceRows(diff: Diff): DifferenceRows {
 export function ignorableNames({ differences, total }: Diff): (string | null)[] {
   return differences.map((one) => {
     if (one.form !== null) return one.form;
-    const kind = kindOf(one.path);
+    const kind = wildcardPath(one.path);
     const member = kind.slice(0, kind.findLastIndex((step) => "name" in step) + 1);
     // --ignore can't name a list's order, or just the elements that one file lacks.
     const isElement = member.length < kind.length;
@@ -52,7 +52,7 @@ export function ignorableNames({ differences, total }: Diff): (string | null)[] 
     if (kind.some((step) => "any" in step) && total > differences.length) return null;
     const isHidden = ({ path }: Difference) =>
       path.length >= member.length &&
-      kindOf(path).every((step, i) => isSameStep(step, member[i] ?? step));
+      wildcardPath(path).every((step, i) => isSameStep(step, member[i] ?? step));
     return differences.some((other) => other !== one && isHidden(other)) ? null : pathText(kind);
   });
 }
@@ -81,11 +81,11 @@ function rowOf(difference: Difference, all: readonly Difference[]): DifferenceRo
     path: isAllLines(path) ? "the lines" : describePlace(path),
     expected: difference.expected && right + first,
     actual: difference.actual && wrong + first,
-    remark: `${what === "changed" ? describeApart(difference) : ""} ${remark}`.trim(),
+    remark: `${what === "changed" ? explainDifference(difference) : ""} ${remark}`.trim(),
   };
 }
 
 function describeForm(difference: Difference): string {
   if (partOfLine(difference) !== null) return difference.form ?? "";
-  return `same ${spelled(difference)}, other spelling`;
+  return `same ${respelledPart(difference)}, other spelling`;
 }

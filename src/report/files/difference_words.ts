@@ -3,13 +3,13 @@ import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import { ALL_LINES, kindOf, type Path, pathText, type Step } from "../../formats/path.ts";
+import { ALL_LINES, type Path, pathText, type Step, wildcardPath } from "../../formats/path.ts";
 import { MEMBER_ORDER, VALUE_SPELLING } from "../../formats/selection.ts";
 import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
-import { describeLinesApart, describeNumbersApart } from "./numbers_apart.ts";
+import { explainLineDifference, explainNumberDifference } from "./numbers_apart.ts";
 
 /** The sentences for the differences of every format. */
 
@@ -63,7 +63,7 @@ export function describeDifference(difference: Difference): string {
     case "respelled": {
       const part = partOfLine(difference);
       if (part !== null) return describePart(difference, `${part} ${place}`);
-      const subject = `${place} has the same ${spelled(difference)}, but its spelling`;
+      const subject = `${place} has the same ${respelledPart(difference)}, but its spelling`;
       return describeSpelling(difference, subject);
     }
     case "changed":
@@ -134,7 +134,7 @@ export function isAllLines(path: Path): boolean {
   return path.length === 1 && path[0] === ALL_LINES;
 }
 
-export function spelled({ region }: Difference): string {
+export function respelledPart({ region }: Difference): string {
   return region === "lead" ? "name" : "value";
 }
 
@@ -162,7 +162,7 @@ function describeChange(difference: Difference): string {
     const content = pathText(path) || "the content";
     return `from its byte ${innerOffsets?.[1]} on, ${content} ${describePair(difference, SHOWN_CHARACTERS, "has")}`;
   }
-  const pair = describePair(difference) + describeApart(difference);
+  const pair = describePair(difference) + explainDifference(difference);
   const first = `${describePlace(path)} ${pair}`;
   if (count === 1) return first;
   const [member, among] = describeLocation(difference);
@@ -202,10 +202,10 @@ function isEntry(step: Step | undefined): boolean {
 }
 
 /** Suggests why two numbers differ. Also handles two lines that differ in one number. */
-export function describeApart(difference: Difference): string {
+export function explainDifference(difference: Difference): string {
   if (difference.mayBeSame) return " (may be the same value; --proto would tell)";
   const isLine = isAllLines(difference.path.slice(0, -1));
-  return (isLine ? describeLinesApart : describeNumbersApart)(...textsOf(difference));
+  return (isLine ? explainLineDifference : explainNumberDifference)(...textsOf(difference));
 }
 
 /** Names the differing part of a line, such as `the end of`, to go before its path; null for other differences. */
@@ -306,7 +306,7 @@ export function describeLocation({
 }: Difference): [member: string, among: string] {
   const list = path.findLastIndex((step) => !("name" in step));
   const member = describePath(path.slice(list + 1));
-  if (among === null) return [member && describePath(kindOf(path)), plural(count, "place")];
+  if (among === null) return [member && describePath(wildcardPath(path)), plural(count, "place")];
   const shared = among.hasAdded ? " that both files have" : "";
   const all = elementsOf(path.slice(0, list + 1), among.elements) + shared;
   return [member, count === among.elements ? `all ${all}` : `${count} of ${all}`];
@@ -319,5 +319,5 @@ function elementsOf(element: Path, count: number): string {
   const elements = isEntry(element.at(-1))
     ? plural(count, "entry", "entries")
     : plural(count, "element");
-  return `${elements}${list.length === 0 ? "" : ` of ${describePath(kindOf(list))}`}`;
+  return `${elements}${list.length === 0 ? "" : ` of ${describePath(wildcardPath(list))}`}`;
 }

@@ -5,7 +5,7 @@ const TWINS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤ�
 const LATIN = "aeiopcyxABEKMHOPCTXoABEZHIKMNOPTYX";
 
 /** Reduces a text to what a reader can see. */
-function lookOf(text: string): string {
+function appearanceOf(text: string): string {
   return visible(text)
     .replace(/\p{Default_Ignorable_Code_Point}/gu, "")
     .replace(/\p{Zs}/gu, " ")
@@ -20,7 +20,7 @@ export function describeAlikeNames(
 ): string | null {
   // A path quotes a name that isn't plain ASCII, and that alone doesn't show what differs.
   const keyOf = (name: string) =>
-    lookOf(name.replace(/\p{Cf}/gu, ""))
+    appearanceOf(name.replace(/\p{Cf}/gu, ""))
       .replace(/\["(.*?)"\]/g, ".$1")
       .replace(/^\./, "");
   const byLook = new Map(actual.map((name) => [keyOf(name), name]));
@@ -34,11 +34,11 @@ export function describeAlikeNames(
 
 /** Prepares two texts for printing side by side. If they look alike, differing non-ASCII characters are shown as code points. */
 export function disambiguate([one = "", other = ""]: readonly string[]): [string, string] {
-  return lookOf(one) === lookOf(other) ? withCodePoints(one, other) : [one, other];
+  return appearanceOf(one) === appearanceOf(other) ? withCodePoints(one, other) : [one, other];
 }
 
 function withCodePoints(one: string, other: string): [string, string] {
-  const [before, after] = equalWords([...one], [...other]);
+  const [before, after] = commonAffixLengths([...one], [...other]);
   const spelled = (text: string) =>
     [...text]
       .map((character, i, { length }) => {
@@ -51,7 +51,7 @@ function withCodePoints(one: string, other: string): [string, string] {
 }
 
 /** The lengths of two lists' common prefix and common suffix, which don't overlap. */
-export function equalWords(
+export function commonAffixLengths(
   oneWords: readonly string[],
   otherWords: readonly string[],
 ): [number, number] {

@@ -65,7 +65,7 @@ function subjectOf(cause: FilesCause, fields: string): string {
 }
 
 /** `units[].len_name counts characters instead of bytes in 10 elements` */
-export function describeCounted({ unit, counts }: CountedLengths): string[] {
+export function describeLengthUnits({ unit, counts }: CountedLengths): string[] {
   return [...counts].map(([field, count]) => {
     const often = field.includes("[]") ? ` in ${plural(count, "element")}` : "";
     return `${field} counts ${unit} instead of bytes${often}`;

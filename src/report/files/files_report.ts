@@ -3,7 +3,7 @@ import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { KeyedDifferences } from "../../diff/layout/keyed_differences.ts";
 import type { LayoutFindings } from "../../diff/layout/layout_findings.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION } from "../../labs/version.ts";
-import { differences, divergence } from "../comparison_document.ts";
+import { differencesDocument, divergenceDocument } from "../comparison_document.ts";
 import type { Report } from "../schema.ts";
 import { NOT_EXPECTED } from "../words/phrases.ts";
 import { alignmentDocument, skippedDocument } from "./alignment_words.ts";
@@ -35,7 +35,7 @@ export function reportOfFiles(
   const { cause = null, wrong, has_ignored, parseResults } = findings.layout ?? {};
   const { name, sha256 } = layout ?? NO_LAYOUT;
   const aligned = alignmentDocument(alignment);
-  const first = firstOf(findings);
+  const first = firstDivergence(findings);
   const report = {
     schema_version: SCHEMA_VERSION,
     verdict: comparison.verdict,
@@ -47,7 +47,7 @@ export function reportOfFiles(
     expected: { sha256: findings.expected.sha256, size_bytes: findings.expected.bytes.length },
     actual: { sha256: findings.actual.sha256, size_bytes: findings.actual.bytes.length },
     first_divergence: first,
-    differences: movedDifferences(differences(comparison), base),
+    differences: movedDifferences(differencesDocument(comparison), base),
     violations: [],
     alignment: aligned && {
       ...aligned,
@@ -148,7 +148,7 @@ function elementsOf(
   }
   return {
     total: keyed.total,
-    first: first && firstOfKeyed(keyed, first),
+    first: first && firstKeyedPath(keyed, first),
     differences: keyed.differences.map((one) => {
       const { what, path, expected, actual } = one;
       return { what, path, expected, actual, description: describeDifference(one) };
@@ -158,7 +158,7 @@ function elementsOf(
 }
 
 /** The path of the first difference: a missing or added element, or the first wrong field. */
-function firstOfKeyed(
+function firstKeyedPath(
   { differences }: KeyedDifferences,
   { offset, field }: NonNullable<Report["first_divergence"]>,
 ): string | null {
@@ -174,13 +174,18 @@ function firstOfKeyed(
     : ((whole[0] ?? differences.find(({ place }) => place === block))?.path ?? null);
 }
 
-function firstOf({ comparison, base, layout, text }: FilesFindings): Report["first_divergence"] {
+function firstDivergence({
+  comparison,
+  base,
+  layout,
+  text,
+}: FilesFindings): Report["first_divergence"] {
   const wrong = layout?.wrong ?? null;
   const { kind = "", culprit = null } = wrong ?? {};
   const row =
     culprit === null ? null : { id: kind, where: kind, culprit, source: "published" as const };
   const values = wrong && { expected_value: wrong.expected, actual_value: wrong.actual };
-  const first = divergence(comparison, { row, published_row: null }, values ?? undefined);
+  const first = divergenceDocument(comparison, { row, published_row: null }, values ?? undefined);
   if (first === null) return null;
   const offset = first.offset + base;
   const moved = {

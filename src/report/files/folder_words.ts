@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import { filesSentence, renderVerdict, wrongInFiles } from "../exam/verdict_text.ts";
+import { describeFilesDivergence, filesSentence, renderVerdict } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
 import { columnLines, indented } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
@@ -19,7 +19,7 @@ export interface WrongFile {
 export function findingOf(report: Report): string {
   const { files, first_divergence: first } = report;
   if (first === null) return files === undefined ? renderVerdict(report) : filesSentence(report);
-  return wrongInFiles(report, first);
+  return describeFilesDivergence(report, first);
 }
 
 /** A table of files and their first differences. Files with the same finding share a row. */
@@ -42,7 +42,7 @@ export interface PartlyEqual {
 }
 
 /** Summarizes the notes on files that match despite differing bytes. Each note names only its first file. */
-export function describePartialFit(files: readonly PartlyEqual[]): string[] {
+export function describePartlyEqual(files: readonly PartlyEqual[]): string[] {
   if (files.length === 0) return [];
   const all = files.flatMap(({ name, notes }) => notes.map((note) => ({ name, note })));
   const notes = [...Map.groupBy(all, ({ note }) => note)].map(([note, [first, ...more]]) => {

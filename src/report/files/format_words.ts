@@ -33,7 +33,7 @@ export function formatDocument(
   }
   const broken = leadingParseError(found);
   const reported = [
-    ...(broken === null ? [] : [describeBroken(broken)]),
+    ...(broken === null ? [] : [describeInvalidJson(broken)]),
     ...describeDiff(reportedDifferences(found)),
     ...(hasOtherEncoding ? [describeEncoding(...contents)] : []),
   ];
@@ -83,7 +83,7 @@ function varyingDocument(found: FormatDiff): Pick<Files, "varying"> {
   };
 }
 
-function describeBroken({ file, found, before, line, column }: BrokenJson): string {
+function describeInvalidJson({ file, found, before, line, column }: BrokenJson): string {
   const invalid = `the ${file === "expected" ? "expected file" : "file"} is not valid JSON`;
   if (found === null) return `${invalid}: it ends too early`;
   const after = before === null ? "" : ` after ${quoted(before)}`;
@@ -108,7 +108,9 @@ export function formatNotes(found: FormatDiff | null): string[] {
     ...formNotes(diff),
     ...floatNotes(diff),
     ...notes.map(describeNote),
-    ...(isNoted ? [`${isJson ? "" : "compared as text, because "}${describeBroken(broken)}`] : []),
+    ...(isNoted
+      ? [`${isJson ? "" : "compared as text, because "}${describeInvalidJson(broken)}`]
+      : []),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { ResizedField } from "../../diff/layout/resized_field.ts";
 import type { Report } from "../schema.ts";
 import { differenceDocument, floatsDocument } from "./diff_document.ts";
 import { describeDifference, floatNotes } from "./difference_words.ts";
-import { describeCounted } from "./files_cause_words.ts";
+import { describeLengthUnits } from "./files_cause_words.ts";
 
 type Files = NonNullable<Report["files"]>;
 type ReportedMembers = Pick<
@@ -68,7 +68,7 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
       const file = i === 0 ? expected : actual;
       // The cause explains why the layout doesn't fit.
       if (i === 1 && cause !== null) return [];
-      if (i === 1 && counted !== null) return describeCounted(counted);
+      if (i === 1 && counted !== null) return describeLengthUnits(counted);
       const all =
         parseError === null ? breaches : [`can't be read to its end: ${parseError}`, ...breaches];
       const notes = all.map((note) => `${file}: ${note}`);

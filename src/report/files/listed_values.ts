@@ -1,7 +1,7 @@
 import { hex, hexOffset } from "../../base/hex.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
-import { wrappedIn } from "../../diff/binary/inner_names.ts";
+import { wrappedContentKind } from "../../diff/binary/inner_names.ts";
 import type { OpenedFile } from "../../diff/binary/opened_file.ts";
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
 import { Broken } from "../../formats/binary/broken.ts";
@@ -79,7 +79,9 @@ function* rowsOfNode(
     if (style) yield { ...row, end, kind: "value", value };
     const seen = new Map<string, number>();
     const wrapped =
-      node === tree.root && wrappedIn([tree]) !== null ? memberOf(tree, node, CONTENT) : NONE;
+      node === tree.root && wrappedContentKind([tree]) !== null
+        ? memberOf(tree, node, CONTENT)
+        : NONE;
     for (const [i, part] of parts.entries()) {
       const step =
         shape === "list" ? stepToElement(tree, node, part, i) : stepToMember(tree.name(part), seen);
@@ -127,7 +129,7 @@ export function* valuesAsText(file: OpenedFile): Generator<string> {
 
 /** Names and values, a line each. The last line has the hash, or git would hide a change that no value shows. */
 export function* valuesByName(file: OpenedFile, sha256: string): Generator<string> {
-  yield* inChunks(rowsOf(file), (row) => `${describeRow(row)}\n`);
+  yield* joinInChunks(rowsOf(file), (row) => `${describeRow(row)}\n`);
   yield `SHA-256 of the file: ${sha256}\n`;
 }
 
@@ -135,7 +137,7 @@ export function* valuesByName(file: OpenedFile, sha256: string): Generator<strin
 export function* valuesAsJson(file: OpenedFile): Generator<string> {
   yield `{"format":${JSON.stringify(file.read?.format ?? null)},"fields":[`;
   let separator = "";
-  yield* inChunks(rowsOf(file), ({ inside, start, end, path, kind, value, style }) => {
+  yield* joinInChunks(rowsOf(file), ({ inside, start, end, path, kind, value, style }) => {
     const field = {
       offset: start,
       size_bytes: end - start,
@@ -161,7 +163,7 @@ export function listParseErrors(file: OpenedFile): string[] {
   return parseErrors;
 }
 
-function* inChunks(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {
+function* joinInChunks(rows: Iterable<Row>, textOf: (row: Row) => string): Generator<string> {
   let text = "";
   for (const row of rows) {
     text += textOf(row);

@@ -7,13 +7,17 @@ import type { Report } from "../schema.ts";
 const FEW_STEPS = 1000;
 
 /** ` (2 ulp)` if rounding may explain the distance of two floats; else empty. */
-function describeSteps(expected: number, actual: number, type: NumberType): string {
+function describeUlp(expected: number, actual: number, type: NumberType): string {
   const { ulp } = distanceOf(expected, actual, type);
   return ulp === 0 || ulp > FEW_STEPS ? "" : ` (${ulp} ulp)`;
 }
 
 /** Suggests why two numeric fields, given as hex, differ: rounding, a conversion or an overflow. Empty if none fits. */
-export function describeFieldsApart(type: string | null, expected: string, actual: string): string {
+export function explainFieldDifference(
+  type: string | null,
+  expected: string,
+  actual: string,
+): string {
   const [, size, order] = /^f([48])([lb]e)$/.exec(type ?? "") ?? [];
   if (size === undefined) return describeLostBits(type, expected, actual);
   if ([expected, actual].some(({ length }) => length !== 2 * Number(size))) return "";
@@ -22,29 +26,29 @@ export function describeFieldsApart(type: string | null, expected: string, actua
     const view = new DataView(bytes.buffer);
     return size === "4" ? view.getFloat32(0, order === "le") : view.getFloat64(0, order === "le");
   };
-  return describeSteps(floatOf(expected), floatOf(actual), size === "4" ? "f4" : "f8");
+  return describeUlp(floatOf(expected), floatOf(actual), size === "4" ? "f4" : "f8");
 }
 
 const WHOLE = /^-?\d+$/;
 const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
 
 /** Suggests why two numbers in text or JSON differ: an integer conversion, an overflow or float64 rounding. Empty if none fits. */
-export function describeNumbersApart(...texts: [expected: string, actual: string]): string {
+export function explainNumberDifference(...texts: [expected: string, actual: string]): string {
   if (!texts.every((text) => NUMBER.test(text) && Number.isFinite(Number(text)))) return "";
   const [right, wrong] = texts.map(wholeNumberOf);
-  const conversion = right == null || wrong == null ? "" : describeSlip(right, wrong);
+  const conversion = right == null || wrong == null ? "" : describeConversion(right, wrong);
   if (conversion !== "") return conversion;
   if (right != null && wrong != null && texts.every((text) => WHOLE.test(text))) {
     return describeOverflow(right, wrong, 64) || describeOverflow(right, wrong, 32);
   }
   if (Object.is(Number(texts[0]), Number(texts[1]))) return " (equal as 64-bit floats)";
-  return describeSteps(Number(texts[0]), Number(texts[1]), "f8");
+  return describeUlp(Number(texts[0]), Number(texts[1]), "f8");
 }
 
 /** Like {@link explainNumberDifference}, for two lines that differ in one number. */
-export function describeLinesApart(expected: string, actual: string): string {
+export function explainLineDifference(expected: string, actual: string): string {
   const [word, other] = wrongWords(expected, actual);
-  return word === undefined || other ? "" : describeNumbersApart(word.expected, word.actual);
+  return word === undefined || other ? "" : explainNumberDifference(word.expected, word.actual);
 }
 
 /** The exact value of a number of JSON, such as `12`, `12.0` or `1.2e1`; null if it isn't whole. */
@@ -65,7 +69,7 @@ function isRounded(exact: bigint, rounded: bigint): boolean {
 }
 
 /** Names the conversion that turns the expected integer into the actual one; empty if none does. `bits` is their width. */
-function describeSlip(expected: bigint, actual: bigint, bits = 64): string {
+function describeConversion(expected: bigint, actual: bigint, bits = 64): string {
   if (isRounded(expected, actual)) return " (as if rounded to a double, above 2^53)";
   // An unsigned field may hold a negative number too.
   const signed = expected < 1n << BigInt(bits) ? BigInt.asIntN(bits, expected) : expected;
@@ -91,7 +95,7 @@ function describeLostBits(type: string | null, expected: string, actual: string)
   };
   const half = 2 * digits;
   const [right, wrong] = [numberOf(expected), numberOf(actual)];
-  const conversion = describeSlip(right, wrong, 2 * half);
+  const conversion = describeConversion(right, wrong, 2 * half);
   // Skip overflows for 16-bit fields: the low byte matches by chance 1 time in 256.
   return conversion !== "" || size === "2" ? conversion : describeOverflow(right, wrong, half);
 }

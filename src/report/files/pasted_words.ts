@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
-import { wrongInFiles } from "../exam/verdict_text.ts";
+import { describeFilesDivergence } from "../exam/verdict_text.ts";
 import type { Report } from "../schema.ts";
 import { reportedOffset } from "./files_summary.ts";
 
@@ -42,5 +42,5 @@ export function describePastedHint(
 function describeFirst(report: Report): string {
   const first = report.first_divergence;
   if (first === null) return "they differ";
-  return `byte ${reportedOffset(report.files) ?? first.offset}: ${wrongInFiles(report, first)}`;
+  return `byte ${reportedOffset(report.files) ?? first.offset}: ${describeFilesDivergence(report, first)}`;
 }

@@ -32,12 +32,12 @@ const ENTITIES: Readonly<Record<string, string>> = {
 };
 
 /** Escapes HTML metacharacters and invisible characters. */
-export function escaped(text: string): string {
+export function escapeHtml(text: string): string {
   return visible(text).replace(/[&<>"']/g, (character) => ENTITIES[character] as string);
 }
 
-export function escapedLines(lines: readonly string[]): string {
-  return lines.map(escaped).join("\n");
+export function escapeHtmlLines(lines: readonly string[]): string {
+  return lines.map(escapeHtml).join("\n");
 }
 
 /** A complete HTML file. `style` is appended to the default CSS. */
@@ -48,14 +48,14 @@ export function htmlDocument(title: string, parts: readonly string[], style = ""
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>
 ${STYLE}${style}
 </style>
 </head>
 <body>
 <main>
-<h1>${escaped(title)}</h1>
+<h1>${escapeHtml(title)}</h1>
 ${parts.filter((part) => part !== "").join("\n")}
 </main>
 </body>

@@ -1,12 +1,12 @@
 import { plural } from "../../base/text/plural.ts";
 import { utf8Length } from "../../base/utf8_bytes.ts";
-import { listed } from "../../labs/parts/narration.ts";
-import { concludingLines } from "../exam/conclusion.ts";
+import { joinList } from "../../labs/parts/narration.ts";
+import { conclusionLines } from "../exam/conclusion.ts";
 import { crossTable } from "../exam/cross_words.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
 import {
   adviceLines,
-  agreements,
+  describeSharedFailures,
   firstBadCases,
   firstFailures,
   mergedExam,
@@ -14,9 +14,9 @@ import {
 import {
   caseLines,
   caseSummary,
+  describeOutcome,
   examFailures,
   isBad,
-  outcomeWords,
   reproducedBy,
   shownDivergence,
   shownName,
@@ -24,7 +24,7 @@ import {
   totalsLine,
 } from "../exam/summary.ts";
 import { visible } from "../words/visible.ts";
-import { escaped } from "./html_document.ts";
+import { escapeHtml } from "./html_document.ts";
 import { programsTable } from "./programs_text.ts";
 
 /**
@@ -42,7 +42,7 @@ const MAX_LISTED_FAILURES = 10;
 export function renderMarkdown(exam: Exam): string {
   const heading = `## ${TOOL}: ${verdict(exam)}\n\n${totalsLine(exam)}`;
   return summary(
-    [heading, fencedLines(concludingLines(exam)), casesTable(exam.cases)],
+    [heading, fencedLines(conclusionLines(exam)), casesTable(exam.cases)],
     exam,
     exam.cases,
   );
@@ -122,7 +122,7 @@ export function table(
 
 function row(one: Case): string[] {
   const place = shownDivergence(one.report);
-  const cells = [code(shownName(one.name)), outcomeWords(one), place?.offset ?? ""];
+  const cells = [code(shownName(one.name)), describeOutcome(one), place?.offset ?? ""];
   for (const text of [place?.field, place?.expected, place?.actual]) {
     cells.push(text === undefined ? "" : code(text));
   }
@@ -181,7 +181,7 @@ export function fenced(text: string, language = "text"): string {
 function report(one: Case): string {
   return [
     "<details>",
-    `<summary><code>${escaped(`${shownName(one.name)}: ${caseSummary(one)}`)}</code></summary>`,
+    `<summary><code>${escapeHtml(`${shownName(one.name)}: ${caseSummary(one)}`)}</code></summary>`,
     "",
     fenced(caseLines(one, { isDetailed: true }).join("\n")),
     "",
@@ -208,7 +208,7 @@ export function renderProgramsMarkdown(value: ProgramsExam): string {
     firstFailures(value)
       .map((one) => `- ${code(one.name)}: ${code(one.summary)}<br>${code(one.command)}`)
       .join("\n"),
-    agreements(value).map(code).join("\n\n"),
+    describeSharedFailures(value).map(code).join("\n\n"),
     fencedLines(adviceLines(value)),
   ];
   // The other reports are mostly the same mistake again.
@@ -217,7 +217,7 @@ export function renderProgramsMarkdown(value: ProgramsExam): string {
 
 function programsVerdict({ programs }: ProgramsExam): string {
   const bad = programs.filter(({ exam }) => exam.cases.some(({ outcome }) => isBad(outcome)));
-  if (bad.length > 0) return `${listed(bad.map(({ name }) => name))} did not pass`;
+  if (bad.length > 0) return `${joinList(bad.map(({ name }) => name))} did not pass`;
   if (programs.some(({ exam }) => exam.stale_entries.length > 0)) {
     return "the known-failing list has stale entries";
   }

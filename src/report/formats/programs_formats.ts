@@ -1,5 +1,10 @@
 import type { Case, ProgramsExam } from "../exam/exam.ts";
-import { adviceLines, agreements, firstBadCases, mergedExam } from "../exam/programs_exam.ts";
+import {
+  adviceLines,
+  describeSharedFailures,
+  firstBadCases,
+  mergedExam,
+} from "../exam/programs_exam.ts";
 import { renderGithub } from "./github.ts";
 import { renderProgramsJunit } from "./junit.ts";
 import { renderProgramsMarkdown } from "./markdown.ts";
@@ -20,7 +25,8 @@ export const PROGRAMS_FORMATS: Readonly<
   junit: renderProgramsJunit,
   sarif: renderProgramsSarif,
   github: renderProgramsGithub,
-  tap: (value) => renderTap(mergedExam(value), [...agreements(value), ...adviceLines(value)]),
+  tap: (value) =>
+    renderTap(mergedExam(value), [...describeSharedFailures(value), ...adviceLines(value)]),
 };
 
 /** GitHub shows only ten errors, so each program's first error comes first. */
@@ -29,5 +35,8 @@ function renderProgramsGithub(value: ProgramsExam): string {
   const first = firstBadCases(value);
   const isFirst = ({ name }: Case): boolean => first.some((one) => one.name === name);
   const cases = [...first, ...merged.cases.filter((one) => !isFirst(one))];
-  return renderGithub({ ...merged, cases }, [...agreements(value), ...adviceLines(value)]);
+  return renderGithub({ ...merged, cases }, [
+    ...describeSharedFailures(value),
+    ...adviceLines(value),
+  ]);
 }

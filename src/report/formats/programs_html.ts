@@ -1,12 +1,17 @@
 import { plural } from "../../base/text/plural.ts";
-import { listed } from "../../labs/parts/narration.ts";
+import { joinList } from "../../labs/parts/narration.ts";
 import { describeHints } from "../diagnosis/field_hint.ts";
 import type { Case, Exam, ProgramsExam } from "../exam/exam.ts";
-import { agreements, commandOfCase, type SharedCase, sharedCases } from "../exam/programs_exam.ts";
+import {
+  commandOfCase,
+  describeSharedFailures,
+  type SharedCase,
+  sharedCases,
+} from "../exam/programs_exam.ts";
 import {
   caseSummary,
+  describeOutcome,
   isBad,
-  outcomeWords,
   shownCommand,
   shownDivergence,
   shownName,
@@ -14,7 +19,7 @@ import {
   totalsLine,
 } from "../exam/summary.ts";
 import { examParts } from "./html.ts";
-import { escaped, htmlDocument, table } from "./html_document.ts";
+import { escapeHtml, htmlDocument, table } from "./html_document.ts";
 
 /** The table scrolls sideways on a phone, with the names of the cases in view. A checkbox hides cases that pass, without a script. */
 const STYLE = `
@@ -36,10 +41,10 @@ h2{overflow-wrap:anywhere}`;
  */
 export function renderProgramsHtml(value: ProgramsExam): string {
   const { programs } = value;
-  const title = `${TOOL}: ${listed(programs.map(({ name }) => name))}`;
+  const title = `${TOOL}: ${joinList(programs.map(({ name }) => name))}`;
   const cases = sharedCases(value);
-  const passedCount = cases.filter(isRight).length;
-  const heads = ["case", ...programs.map(({ name }) => escaped(name))];
+  const passedCount = cases.filter(allPassed).length;
+  const heads = ["case", ...programs.map(({ name }) => escapeHtml(name))];
   const filter =
     passedCount === 0 || passedCount === cases.length
       ? ""
@@ -48,7 +53,7 @@ export function renderProgramsHtml(value: ProgramsExam): string {
     title,
     [
       ...programs.map(totals),
-      ...agreements(value).map((sentence) => `<p>${escaped(sentence)}</p>`),
+      ...describeSharedFailures(value).map((sentence) => `<p>${escapeHtml(sentence)}</p>`),
       filter,
       `<div class="matrix">${table(
         heads,
@@ -56,7 +61,7 @@ export function renderProgramsHtml(value: ProgramsExam): string {
       )}</div>`,
       ...programs.map(
         ({ name, exam }) =>
-          `<details><summary><b>${escaped(name)}</b>: all reports</summary>\n${examParts(exam).join("\n")}\n</details>`,
+          `<details><summary><b>${escapeHtml(name)}</b>: all reports</summary>\n${examParts(exam).join("\n")}\n</details>`,
       ),
     ],
     STYLE,
@@ -65,7 +70,7 @@ export function renderProgramsHtml(value: ProgramsExam): string {
 
 type ExaminedProgram = ProgramsExam["programs"][number];
 
-function isRight({ results }: SharedCase): boolean {
+function allPassed({ results }: SharedCase): boolean {
   return results.every((one) => one?.outcome === "passed");
 }
 
@@ -73,27 +78,27 @@ function totals({ name, exam }: ExaminedProgram): string {
   const { machine } = exam;
   const isMatch = exam.cases.length > 0 && !exam.cases.some(({ outcome }) => isBad(outcome));
   const where = machine === undefined ? "" : `, on ${machine}`;
-  return `<p class="verdict${isMatch ? " match" : ""}">${escaped(`${name}: ${totalsLine(exam)}${where}`)}</p>`;
+  return `<p class="verdict${isMatch ? " match" : ""}">${escapeHtml(`${name}: ${totalsLine(exam)}${where}`)}</p>`;
 }
 
 function row(shared: SharedCase, programs: readonly ExaminedProgram[]): string {
   const cells = shared.results.map((one, i) => cell(one, (programs[i] as ExaminedProgram).exam));
-  const state = isRight(shared) ? ' class="right"' : "";
-  return `<tr${state}><th scope="row">${escaped(shownName(shared.name))}</th>${cells.join("")}</tr>`;
+  const state = allPassed(shared) ? ' class="right"' : "";
+  return `<tr${state}><th scope="row">${escapeHtml(shownName(shared.name))}</th>${cells.join("")}</tr>`;
 }
 
 function cell(one: Case | null, exam: Exam): string {
   if (one === null) return "<td>not run</td>";
   if (!isBad(one.outcome)) {
-    return `<td${one.outcome === "passed" ? ' class="ok"' : ""}>${escaped(outcomeWords(one))}</td>`;
+    return `<td${one.outcome === "passed" ? ' class="ok"' : ""}>${escapeHtml(describeOutcome(one))}</td>`;
   }
   const hints = one.report === null ? [] : describeHints(one.report);
   const command = one.report === null ? shownCommand(one) : commandOfCase(exam, one);
   const parts = [
-    `<p>${escaped(caseSummary(one))}</p>`,
-    ...hints.map((hint) => `<p>${escaped(hint)}</p>`),
-    `<pre>${escaped(command)}</pre>`,
+    `<p>${escapeHtml(caseSummary(one))}</p>`,
+    ...hints.map((hint) => `<p>${escapeHtml(hint)}</p>`),
+    `<pre>${escapeHtml(command)}</pre>`,
   ];
-  const field = shownDivergence(one.report)?.field ?? outcomeWords(one);
-  return `<td class="bad"><details><summary>${escaped(field)}</summary>${parts.join("")}</details></td>`;
+  const field = shownDivergence(one.report)?.field ?? describeOutcome(one);
+  return `<td class="bad"><details><summary>${escapeHtml(field)}</summary>${parts.join("")}</details></td>`;
 }

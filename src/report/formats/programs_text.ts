@@ -1,14 +1,14 @@
 import type { Case, ProgramsExam } from "../exam/exam.ts";
-import { failedLine, lackingLines, machineLines } from "../exam/exam_text.ts";
+import { caveatLines, failedLine, machineLines } from "../exam/exam_text.ts";
 import {
   adviceLines,
-  agreements,
+  describeSharedFailures,
   firstFailures,
   labelledExams,
   mergedExam,
   sharedCases,
 } from "../exam/programs_exam.ts";
-import { examFailures, outcomeWords, shownName, totalsLine } from "../exam/summary.ts";
+import { describeOutcome, examFailures, shownName, totalsLine } from "../exam/summary.ts";
 import { offsetInFiles } from "../exam/verdict_text.ts";
 import { columnLines, labelled, paragraphs, UNPAINTED } from "../words/labelled.ts";
 
@@ -25,9 +25,9 @@ export function renderProgramsText(value: ProgramsExam, paint = UNPAINTED): stri
       `${name.padEnd(width)}${summary}`,
       `${" ".repeat(width)}${command}`,
     ]),
-    agreements(value).flatMap((sentence) => labelled("agree", sentence)),
+    describeSharedFailures(value).flatMap((sentence) => labelled("agree", sentence)),
     labelledExams(value).flatMap((exam, i) =>
-      exam.folder === undefined ? [] : lackingLines(exam, programs[i]?.name),
+      exam.folder === undefined ? [] : caveatLines(exam, programs[i]?.name),
     ),
     examFailures(mergedExam(value)).map(({ message }) => failedLine(message, paint)),
     machineLines(programs.map(({ exam }) => exam)),
@@ -56,5 +56,5 @@ function cell(one: Case | null): string {
   const offset = report?.first_divergence
     ? offsetInFiles(report, report.first_divergence)
     : undefined;
-  return `${outcomeWords(one)}${offset === undefined ? "" : `, byte ${offset}`}`;
+  return `${describeOutcome(one)}${offset === undefined ? "" : `, byte ${offset}`}`;
 }

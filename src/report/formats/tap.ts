@@ -1,4 +1,4 @@
-import { concludingLines } from "../exam/conclusion.ts";
+import { conclusionLines } from "../exam/conclusion.ts";
 import type { Case, Exam } from "../exam/exam.ts";
 import {
   caseLines,
@@ -40,7 +40,7 @@ export function renderTap(exam: Exam, more: readonly string[] = []): string {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));
   }
-  lines.push(...[...concludingLines(exam), ...more].map((line) => `# ${line}`));
+  lines.push(...[...conclusionLines(exam), ...more].map((line) => `# ${line}`));
   lines.push(`# ${totalsLine(exam)}`);
   return `${lines.join("\n")}\n`;
 }

@@ -3,13 +3,13 @@ import { isReproducing } from "../../diagnose/findings.ts";
 import type { Recognised } from "../../diagnose/recognise.ts";
 import type { ShownValue } from "../../diagnose/shown_parameters.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { listed, named, spanned } from "../../labs/parts/narration.ts";
+import { describeStepRange, joinList, nounWithIds } from "../../labs/parts/narration.ts";
 import { WRONG_STEP } from "../diagnosis/findings.ts";
 import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 
 /** `5 nodes and at least 30 proposals` */
-export function describeShown(shown: readonly ShownValue[]): string {
+export function describeShownParameters(shown: readonly ShownValue[]): string {
   return shown
     .map(({ name, value, is_least }) => {
       const noun = value === 1 ? name.replace(/s$/, "") : name;
@@ -20,7 +20,7 @@ export function describeShown(shown: readonly ShownValue[]): string {
 
 /** Says that the scenario of a dump is one of several. */
 export function describeAlsoFits(others: readonly string[]): string {
-  return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${listed(others)} too.`;
+  return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)} too.`;
 }
 
 /** Why a dump or hash that is correct in scenario `id` gets no verdict without a scenario. */
@@ -53,7 +53,7 @@ export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): s
  * Whether a known cause explains the submission in the guessed scenario. If the dump violates no invariant, a mutation isn't enough,
  * because some mutations give the same dump as another seed.
  */
-export function isExplained(report: Report): boolean {
+export function isGuessExplained(report: Report): boolean {
   const { violations, alignment, differences, diagnosis } = report;
   // The fields have moved, but they have this scenario's values.
   if (report.first_divergence?.shift?.has_wrong_values === false) return true;
@@ -80,7 +80,7 @@ const REPORTED_STEPS = 3;
 /** A parameter that lists steps: `3 requests in ticks 400 and 720`. */
 function describeTimes(name: string, stepName: string, steps: readonly number[]): string {
   const distinct = [...new Set(steps)].sort((a, b) => a - b);
-  const when = distinct.length > REPORTED_STEPS ? "" : ` in ${named(stepName, distinct)}`;
+  const when = distinct.length > REPORTED_STEPS ? "" : ` in ${nounWithIds(stepName, distinct)}`;
   return `${plural(steps.length, name)}${when}`;
 }
 
@@ -90,7 +90,7 @@ export function describeRun(scenario: Scenario): string {
   const cuts = lab.cuts?.cutsIn(scenario) ?? [];
   const reported = cuts.map(({ words, from, until }) => {
     const isWhole = from === 0 && until === steps;
-    return isWhole ? words : `${words} in ${spanned(lab.step_name, from, until)}`;
+    return isWhole ? words : `${words} in ${describeStepRange(lab.step_name, from, until)}`;
   });
   return [
     ...query

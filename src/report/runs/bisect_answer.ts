@@ -8,11 +8,11 @@ import type { Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { isExplained } from "../answer.ts";
-import { blocksOf } from "../blocks.ts";
+import { summaryBlocks } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
-import { answerOfDiagnosis } from "../next_step.ts";
+import { summarizeDiagnosis } from "../next_step.ts";
 import {
   diagnosisSchema,
   schemaVersion,
@@ -23,8 +23,8 @@ import {
 } from "../schema.ts";
 import { asDetails, block, textOf } from "../words/block.ts";
 import { describeVersions } from "../words/versions_words.ts";
-import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, describeSubject, subjectDocument } from "./trace_words.ts";
+import { accountSchema, stepSummaryDocument } from "./trace_schema.ts";
+import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
 
 /** The requests and responses of a bisection. */
 
@@ -91,7 +91,7 @@ export const bisectAnswerSchema = z
 export type BisectAnswer = z.infer<typeof bisectAnswerSchema>;
 
 /** Builds the response to one round of a bisection. `origin` is the oracle's address. */
-export function bisectAnswer(
+export function bisectResponse(
   { scenario, of, checked, finding, divergent, diagnosis }: BisectionFindings,
   versions: Versions,
   origin: string | null,
@@ -121,7 +121,7 @@ export function bisectAnswer(
         agrees_again: found.agrees_again,
         is_first: found.is_first,
       },
-    account: divergent && accountDocument(divergent.account),
+    account: divergent && stepSummaryDocument(divergent.account),
     diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
     versions,
     reproduce: {
@@ -169,7 +169,7 @@ function describeFinding(
 }
 
 /** Renders the response as text that ends with a newline. */
-export function renderBisectAnswer(
+export function renderBisectResponse(
   { lab }: Scenario,
   found: BisectAnswer,
   isDetailed = false,
@@ -177,8 +177,8 @@ export function renderBisectAnswer(
   const { status, message, known, next, diagnosis, account, reproduce } = found;
   const { first_divergence: first, versions } = found;
   const right = known.filter(({ agrees }) => agrees).length;
-  const summary = answerOfDiagnosis(diagnosis, "these states", false);
-  const step = account === null ? [] : accountLines(lab, account as StepSummary);
+  const summary = summarizeDiagnosis(diagnosis, "these states", false);
+  const step = account === null ? [] : stepSummaryLines(lab, account as StepSummary);
   const groups = [
     [
       block("run", next?.command),
@@ -187,7 +187,7 @@ export function renderBisectAnswer(
         "append",
         next && `${next.step} <the 64 hex digits>  to your lines, and send them all again`,
       ),
-      ...blocksOf(summary),
+      ...summaryBlocks(summary),
       block("rerun", reproduce.program, reproduce.curl),
     ],
     asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(summary)),

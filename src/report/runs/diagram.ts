@@ -2,7 +2,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type EventMark, isTimer, kindOf, type LocalEvent } from "../../labs/parts/events.ts";
 import type { TraceWindow } from "../../labs/trace/window.ts";
 import { queryOf } from "../build.ts";
-import { escaped } from "../formats/html_document.ts";
+import { escapeHtml } from "../formats/html_document.ts";
 import { visible } from "../words/visible.ts";
 import { eventAsRow } from "./event_words.ts";
 import {
@@ -75,7 +75,7 @@ export function diagram(scenario: Scenario, window: TraceWindow, mark: number | 
   const width = Math.max(LEFT + (until - from) * pitch + RIGHT, MIN_WIDTH);
   const isMarked = mark !== null && mark >= from && mark < until;
   const legend = legendOf(scenario, window, isMarked ? mark : null);
-  const { rows, markup: legendMarkup } = placed(legend, width);
+  const { rows, markup: legendMarkup } = layOutLegend(legend, width);
   const top = LEGEND_Y + rows * LEGEND_ROW + AXIS_GAP + AXIS_TO_LANE;
   const bottom = top + Math.max(0, nodes - 1) * LANE_GAP;
   const short = { delivered: 8, lost: 18 };
@@ -92,12 +92,12 @@ export function diagram(scenario: Scenario, window: TraceWindow, mark: number | 
   const [plotWidth, plotHeight] = [(until - from) * pitch, bottom - top + 2 * AXIS_TO_LANE];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="assay-title assay-description">`,
-    `<title id="assay-title">${escaped(title)}</title>`,
-    `<desc id="assay-description">${escaped(description)}</desc>`,
+    `<title id="assay-title">${escapeHtml(title)}</title>`,
+    `<desc id="assay-description">${escapeHtml(description)}</desc>`,
     `<style>${STYLE}</style>`,
     `<defs>${MARKERS}<clipPath id="assay-window"><rect x="${LEFT}" y="${top - AXIS_TO_LANE}" width="${plotWidth}" height="${plotHeight}"/></clipPath></defs>`,
     `<rect class="paper" width="${width}" height="${height}"/>`,
-    `<text class="heading" x="16" y="${HEADING_Y}">${escaped(title)}</text>`,
+    `<text class="heading" x="16" y="${HEADING_Y}">${escapeHtml(title)}</text>`,
     legendMarkup,
     ...axis(frame),
     ...(isMarked ? markOf(frame, mark, lab.step_name) : []),
@@ -128,7 +128,7 @@ function markOf(frame: Frame, mark: number, stepName: string): string[] {
   return [
     `<rect class="band" x="${at - (pitch >> 1)}" y="${top - 24}" width="${pitch}" height="${bottom - top + 48}"/>`,
     `<path class="mark" d="M${at} ${top - 24}V${bottom + MARK_LABEL}"/>`,
-    `<text class="marked" x="${at + (isLate ? -6 : 6)}" y="${bottom + MARK_LABEL}" text-anchor="${isLate ? "end" : "start"}">${escaped(stepName)} ${mark}</text>`,
+    `<text class="marked" x="${at + (isLate ? -6 : 6)}" y="${bottom + MARK_LABEL}" text-anchor="${isLate ? "end" : "start"}">${escapeHtml(stepName)} ${mark}</text>`,
   ];
 }
 
@@ -148,7 +148,7 @@ function lanes(frame: Frame, { lab }: Scenario): string[] {
       const end = step === until ? LEFT + (until - from) * frame.pitch : xOf(frame, step);
       const name = `${lab.scope.row_name} ${node}: ${value}`;
       lines.push(
-        `<path class="s${colourOfState(lab.scope, value)}" d="M${begin} ${yOf(frame, node)}H${end}"><title>${escaped(name)}</title></path>`,
+        `<path class="s${colourOfState(lab.scope, value)}" d="M${begin} ${yOf(frame, node)}H${end}"><title>${escapeHtml(name)}</title></path>`,
       );
       start = step;
     }
@@ -172,7 +172,7 @@ function arrows(frame: Frame, lab: Lab): string[] {
     const number = types.indexOf(type);
     const { x1, y1, ...end } = arrowOf(frame, message, before * PARALLEL);
     const [x2, y2] = [Math.floor(end.x2), Math.floor(end.y2)];
-    const title = `<title>${escaped(eventAsRow(lab, message))}</title>`;
+    const title = `<title>${escapeHtml(eventAsRow(lab, message))}</title>`;
     const line = `d="M${x1} ${y1}L${x2} ${y2}"`;
     const isDense = countOf(message) > DENSE * (frame.window.until - frame.window.from);
     const classes = `t${number % MESSAGE_COLOURS.length}${dashOf(number)}${isDense ? " dense" : ""}`;
@@ -208,14 +208,14 @@ function marks(frame: Frame, { lab }: Scenario): string[] {
       if (changes.length === 0) continue;
       const title = `${lab.scope.row_name} ${node} in ${lab.step_name} ${step}: ${changes.join(", ")}`;
       lines.push(
-        `<circle class="change" cx="${xOf(frame, step)}" cy="${yOf(frame, node)}" r="3"><title>${escaped(title)}</title></circle>`,
+        `<circle class="change" cx="${xOf(frame, step)}" cy="${yOf(frame, node)}" r="3"><title>${escapeHtml(title)}</title></circle>`,
       );
     }
   }
   const timers = timerNames(window.events);
   for (const event of window.events) {
     const shape = shapeOf(lab, event, timers, xOf(frame, event.tick), yOf(frame, event.node));
-    lines.push(`<g>${shape}<title>${escaped(eventAsRow(lab, event))}</title></g>`);
+    lines.push(`<g>${shape}<title>${escapeHtml(eventAsRow(lab, event))}</title></g>`);
   }
   return lines;
 }
@@ -256,7 +256,7 @@ function labels(frame: Frame, { lab }: Scenario): string[] {
   const lines = Array.from(
     { length: nodes },
     (_, node) =>
-      `<text class="lane" x="${LEFT - 12}" y="${yOf(frame, node) + 4}">${escaped(lab.scope.row_name)} ${node}</text>`,
+      `<text class="lane" x="${LEFT - 12}" y="${yOf(frame, node) + 4}">${escapeHtml(lab.scope.row_name)} ${node}</text>`,
   );
   const ends = new Map<number, number>();
   for (const event of frame.window.events) {
@@ -269,7 +269,7 @@ function labels(frame: Frame, { lab }: Scenario): string[] {
     );
     if (place === undefined) continue;
     ends.set(place, at + half + CHARACTER);
-    lines.push(`<text class="label" x="${at}" y="${place}">${escaped(text)}</text>`);
+    lines.push(`<text class="label" x="${at}" y="${place}">${escapeHtml(text)}</text>`);
   }
   return lines;
 }
@@ -327,7 +327,10 @@ function legendMarks({ events: kinds }: Lab, { events }: TraceWindow): EventMark
 }
 
 /** Lays out the legend, wrapping it to `width`. */
-function placed(items: readonly LegendItem[], width: number): { rows: number; markup: string } {
+function layOutLegend(
+  items: readonly LegendItem[],
+  width: number,
+): { rows: number; markup: string } {
   let [at, row] = [16, 0];
   const lines = items.map(({ swatch, text }) => {
     const itemWidth = SWATCH + text.length * CHARACTER + ITEM_GAP;
@@ -336,7 +339,7 @@ function placed(items: readonly LegendItem[], width: number): { rows: number; ma
       row++;
     }
     const height = LEGEND_Y + row * LEGEND_ROW;
-    const line = `<g transform="translate(${at} ${height})">${swatch}<text class="legend" x="${SWATCH}" y="4">${escaped(text)}</text></g>`;
+    const line = `<g transform="translate(${at} ${height})">${swatch}<text class="legend" x="${SWATCH}" y="4">${escapeHtml(text)}</text></g>`;
     at += itemWidth;
     return line;
   });

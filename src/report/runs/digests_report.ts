@@ -7,7 +7,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { StepSummary } from "../../labs/trace/account.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { isExplained, type ReportSummary } from "../answer.ts";
-import { blocksOf } from "../blocks.ts";
+import { summaryBlocks } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { ruleAddresses } from "../diagnosis/specification_address.ts";
@@ -23,8 +23,8 @@ import {
 } from "../schema.ts";
 import { asDetails, type Block, block, textOf } from "../words/block.ts";
 import { describeVersions } from "../words/versions_words.ts";
-import { accountDocument, accountSchema } from "./trace_schema.ts";
-import { accountLines, describeSubject, subjectDocument } from "./trace_words.ts";
+import { accountSchema, stepSummaryDocument } from "./trace_schema.ts";
+import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
 
 export const digestsReportSchema = z
   .strictObject({
@@ -128,7 +128,7 @@ export function digestsReport(
       is_exact,
       shift: divergence.shift && { ...divergence.shift, from: divergence.step },
     },
-    account: account && accountDocument(account),
+    account: account && stepSummaryDocument(account),
     diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
     versions,
     reproduce: {
@@ -177,11 +177,11 @@ export function digestsBlocks(
   const { lab } = scenario;
   const { verdict, account, diagnosis, reproduce } = report;
   if (verdict === "match") return [];
-  const step = account === null ? [] : accountLines(lab, account as StepSummary);
+  const step = account === null ? [] : stepSummaryLines(lab, account as StepSummary);
   return [
     [
       ...placeBlocks(lab, report),
-      ...blocksOf(summary),
+      ...summaryBlocks(summary),
       block("next", partAdvice(scenario, report)),
       block("rerun", reproduce.program, reproduce.curl),
     ],

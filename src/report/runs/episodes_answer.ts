@@ -2,7 +2,7 @@ import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { spanned } from "../../labs/parts/narration.ts";
+import { describeStepRange } from "../../labs/parts/narration.ts";
 import type { Episodes } from "../../labs/trace/episodes.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import { schemaVersion, subjectFields, versionsSchema } from "../schema.ts";
@@ -30,7 +30,7 @@ export const episodesSchema = z
   })
   .meta({ id: "Episodes", description: "A right run, told as episodes" });
 
-export function episodesAnswer(
+export function episodesResponse(
   { lab, listed, parameters }: Scenario,
   episodes: Episodes,
   versions: Versions,
@@ -56,7 +56,7 @@ export function episodesAnswer(
 /** Renders each episode's title with its sentences below. Ends with a newline. */
 export function episodesAsText({ step_name }: Pick<Lab, "step_name">, episodes: Episodes): string {
   const lines = episodes.listed.flatMap(({ from, until, title, sentences }) => [
-    `${spanned(step_name, from, until)}: ${title}`,
+    `${describeStepRange(step_name, from, until)}: ${title}`,
     ...sentences.map((sentence) => `    ${sentence}`),
   ]);
   const more = episodes.total - episodes.listed.length;

@@ -5,7 +5,7 @@ import {
 } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
-import { capital } from "../../labs/parts/narration.ts";
+import { capitalise } from "../../labs/parts/narration.ts";
 
 /** Describes events for the terminal, the API and the web UI. They come from a simulation or from a program's event log. */
 
@@ -13,7 +13,7 @@ type Words = Pick<Lab, "events" | "scope" | "messages">;
 type AnyEvent = EventRecord | ListedEvent;
 
 /** What happens, as a clause: `node 1 sends RequestVote to node 0`. */
-export function eventInShort({ events, scope }: Words, event: AnyEvent): string {
+export function describeEventBriefly({ events, scope }: Words, event: AnyEvent): string {
   const record = event as EventRecord;
   const { kind, type, timer } = record;
   const [from, to, node] = ["from", "to", "node"].map((of) => `${scope.row_name} ${record[of]}`);
@@ -27,16 +27,16 @@ export function eventInShort({ events, scope }: Words, event: AnyEvent): string 
 /** The event's sentence: `Node 0 gets RequestVote from node 1, which asks for a vote in term 1.` */
 export function describeEvent(lab: Words, event: AnyEvent): string {
   const { kind, type, contents } = event as EventRecord;
-  const clause = capital(eventInShort(lab, event));
+  const clause = capitalise(describeEventBriefly(lab, event));
   const form = lab.messages?.find(({ name }) => name === type);
   if (form === undefined || kind === "lost") return `${clause}.`;
-  return `${clause}${kind === "sent" ? " and" : ", which"} ${filled(form.says, contents)}.`;
+  return `${clause}${kind === "sent" ? " and" : ", which"} ${fillTemplate(form.says, contents)}.`;
 }
 
 /** The event with all its values, for comparing it with another one. */
 export function eventAsRow(lab: Words, event: AnyEvent): string {
   const { kind, from, to, type, contents, seq, sent } = event as EventRecord;
-  if (!LISTED_MESSAGES.includes(kind)) return eventInShort(lab, event);
+  if (!LISTED_MESSAGES.includes(kind)) return describeEventBriefly(lab, event);
   const origin = sent === undefined ? "" : `, sent in ${sent}`;
   return `${kind} ${from} -> ${to}  ${type} ${JSON.stringify(contents)}  (seq ${seq}${origin})`;
 }
@@ -45,7 +45,7 @@ const VALUE = /\{([\w.]+)\}/g;
 const CHOICE = /\{([\w.]+)\?((?:[^{}|]|\{[\w.]+\})*)\|((?:[^{}|]|\{[\w.]+\})*)\}/g;
 
 /** Fills a template of {@link MessageForm.says}. The values come last, so that a program's own text is never read as a template. */
-function filled(template: string, contents: unknown): string {
+function fillTemplate(template: string, contents: unknown): string {
   const at = (path: string) =>
     path.split(".").reduce((value, name) => (value as EventRecord | undefined)?.[name], contents);
   return template

@@ -5,12 +5,12 @@ import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Arrived, FoundationDefect } from "../../labs/parts/events.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
-import { eventInShort } from "./event_words.ts";
+import { describeEventBriefly } from "./event_words.ts";
 
 type Words = Pick<Lab, "events" | "scope" | "step_name">;
 
 export function describeEventCause(lab: Words, { by, event }: EventCause, of: EventRecord): string {
-  if (event !== null) return eventInShort(lab, event);
+  if (event !== null) return describeEventBriefly(lab, event);
   if (by === "arrival")
     return "the network decides whether, when and in which order messages arrive";
   const node = `${lab.scope.row_name} ${of["node"] ?? of["from"]}`;
@@ -25,7 +25,7 @@ export function describeTimer(
   { kind, tick, cause, is_certain, constants }: TimerCause,
 ): string {
   const { step_name } = lab;
-  const doing = cause?.event ? `, when ${eventInShort(lab, cause.event)}` : "";
+  const doing = cause?.event ? `, when ${describeEventBriefly(lab, cause.event)}` : "";
   const who = is_certain ? "your program" : "perhaps your program";
   const or = is_certain ? "" : ". Or a timer constant is wrong";
   switch (kind) {

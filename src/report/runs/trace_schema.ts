@@ -77,7 +77,7 @@ export const accountSchema = z
   .meta({ id: "Account", description: "What a right run does in one step" });
 
 /** Converts a step's summary to JSON. */
-export function accountDocument(account: StepSummary): z.infer<typeof accountSchema> {
+export function stepSummaryDocument(account: StepSummary): z.infer<typeof accountSchema> {
   const { events, changes, ...totals } = account;
   return { ...totals, events: events.map(eventDocument), changes: [...changes] };
 }
@@ -92,12 +92,12 @@ const traceLineSchemas = new WeakMap<Lab, z.ZodType>();
 export function traceLineSchema(lab: Lab): z.ZodType {
   const known = traceLineSchemas.get(lab);
   if (known !== undefined) return known;
-  const schema = ofScope(lab);
+  const schema = buildTraceLineSchema(lab);
   traceLineSchemas.set(lab, schema);
   return schema;
 }
 
-function ofScope(lab: Lab): z.ZodType {
+function buildTraceLineSchema(lab: Lab): z.ZodType {
   const {
     id,
     scope: { columns, hidden = [], row_name },

@@ -34,14 +34,14 @@ export function* traceAsNdjson(lab: Lab, lines: readonly TraceLine[]): Generator
 
 /** {@link renderTraceChunks} as one string. */
 export function traceAsText(lab: Lab, lines: readonly TraceLine[]): string {
-  return [...traceInChunks(lab, lines)].join("");
+  return [...renderTraceChunks(lab, lines)].join("");
 }
 
 /**
  * Renders a trace as a table with a row for each step and node. `*` marks the nodes that changed, and each step is followed by its
  * events. Ends with a newline.
  */
-export function* traceInChunks(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
+export function* renderTraceChunks(lab: Lab, lines: readonly TraceLine[]): Generator<string> {
   const { scope, step_name } = lab;
   const columns = tracedColumns(scope, "all").slice(
     0,

@@ -4,7 +4,7 @@ import type { StepSummary } from "../../labs/trace/account.ts";
 import { eventAsRow } from "./event_words.ts";
 
 /** Describes what a correct run does in a step, and which fields it changes. */
-export function accountLines(lab: Lab, account: StepSummary): string[] {
+export function stepSummaryLines(lab: Lab, account: StepSummary): string[] {
   const { step, events, events_total, changes, changes_total } = account;
   const quiet = `no message arrives and no timer runs out${changes_total === 0 ? "" : "; the nodes act by themselves"}`;
   return [

@@ -28,7 +28,7 @@ export function asDetails(blocks: readonly Block[], isDetail = true): Block[] {
 }
 
 /** A list that is cut to `max` lines, except with `--details`. */
-export function shortened(label: string, lines: readonly string[], max: number): Block[] {
+export function truncatedBlocks(label: string, lines: readonly string[], max: number): Block[] {
   const hidden = lines.length - max;
   if (hidden <= 0) return [{ label, lines }];
   const first = max === 0 ? [] : [...lines.slice(0, max), `and ${hidden} more in the details`];

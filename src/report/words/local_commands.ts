@@ -1,6 +1,6 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { dumpFileLine } from "../../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../../labs/parts/dumping_line.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
 import { visible } from "./visible.ts";
@@ -35,11 +35,11 @@ function optionsOf({ lab, listed, query, after }: Scenario): string {
 
 /** The members `program` and `command` of a report's `reproduce`. */
 export function programLines(command: string, after: number | null) {
-  return { program: dumpFileLine(command, after), command };
+  return { program: dumpToFileCommand(command, after), command };
 }
 
 /** The commands that reproduce a local report. Without a server there is no link to the web UI. */
-export function reproducedHere(
+export function localReproduceCommands(
   assay: string,
   scenario: Scenario,
   own: ReturnType<typeof programLines>,

@@ -1,6 +1,6 @@
 import type { HANDLERS } from "./engine.ts";
 import type { JobAnswer, JobError, Tell } from "./protocol.ts";
-import { isGone, renew } from "./renewal.ts";
+import { isModuleLoadError, reloadOnce } from "./renewal.ts";
 
 type Handlers = typeof HANDLERS;
 
@@ -29,7 +29,11 @@ let thread: Worker | null = null;
 let nextJobId = 0;
 
 /** Runs a job in the engine's thread. Rejects with an EngineError. */
-export function ask<N extends JobName>(name: N, input: Given<N>, tell?: Tell): Promise<Result<N>> {
+export function runJob<N extends JobName>(
+  name: N,
+  input: Given<N>,
+  tell?: Tell,
+): Promise<Result<N>> {
   thread ??= start();
   const id = nextJobId++;
   thread.postMessage({ id, name, input });
@@ -37,7 +41,7 @@ export function ask<N extends JobName>(name: N, input: Given<N>, tell?: Tell): P
 }
 
 /** Cancels all pending jobs by terminating the engine's thread. Their promises never settle. */
-export function abandon(): void {
+export function cancelJobs(): void {
   if (pendingJobs.size === 0) return;
   thread?.terminate();
   thread = null;
@@ -54,13 +58,13 @@ function start(): Worker {
     isStarted = true;
     if ("error" in data) {
       const { error } = data;
-      if (!error.items.some(({ detail }) => isGone(detail)) || !renew()) {
+      if (!error.items.some(({ detail }) => isModuleLoadError(detail)) || !reloadOnce()) {
         job?.reject(new EngineError(error));
       }
     } else job?.resolve(data.result as never);
   });
   worker.addEventListener("error", ({ message }) => {
-    if (!isStarted && renew()) return;
+    if (!isStarted && reloadOnce()) return;
     // The next job starts a new thread, and fails in the same way if the problem persists.
     if (!isStarted && thread === worker) thread = null;
     const detail = `the engine could not be started or has failed: ${message}`;

@@ -1,15 +1,19 @@
 import { finished } from "../../base/work.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
-import { differingValues, reactionsOfStep, valuesIn } from "../../diagnose/events/reactions.ts";
+import {
+  differingValues,
+  reactionsOfStep,
+  readNodeValues,
+} from "../../diagnose/events/reactions.ts";
 import type { StepDifference } from "../../diagnose/events/step_difference.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
-import { capital } from "../../labs/parts/narration.ts";
-import { fieldName, memberApart } from "../../report/runs/departure_words.ts";
-import { describeEvent, eventInShort } from "../../report/runs/event_words.ts";
+import { capitalise } from "../../labs/parts/narration.ts";
+import { fieldName, firstDifferingMember } from "../../report/runs/departure_words.ts";
+import { describeEvent, describeEventBriefly } from "../../report/runs/event_words.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import type { DrawnEvent, LogTail } from "../model/story_event.ts";
-import { deadlineOf } from "../model/timeline.ts";
+import { electionDeadlineColumn } from "../model/timeline.ts";
 import type { ComparedSide, ComparedStep } from "./protocol.ts";
 
 /** All nodes of a run at one moment. */
@@ -28,7 +32,7 @@ interface ShownStep {
 }
 
 /** Prepares one step of two runs for drawing, with their differences marked. */
-export function bothRunsIn(correct: Scenario, other: Scenario, shown: ShownStep): ComparedStep {
+export function compareRunsAt(correct: Scenario, other: Scenario, shown: ShownStep): ComparedStep {
   const { lab } = correct;
   const { step, difference } = shown;
   const stops = shown.isWithin ? difference?.reactions : undefined;
@@ -63,8 +67,8 @@ export function bothRunsIn(correct: Scenario, other: Scenario, shown: ShownStep)
 function snapshotIn(scenario: Scenario, step: number, reactions = 0): Snapshot {
   const { lab } = scenario;
   const run = scenario.start();
-  const now = (): Snapshot => {
-    const values = valuesIn(run, lab);
+  const takeSnapshot = (): Snapshot => {
+    const values = readNodeValues(run, lab);
     const logs = values.map((_, node) => [...(run.log?.(node, null) ?? [])].reverse());
     return { values, logs: run.log === undefined ? [] : logs };
   };
@@ -72,10 +76,10 @@ function snapshotIn(scenario: Scenario, step: number, reactions = 0): Snapshot {
     finished(advance(run, Math.min(step, run.steps)));
     let found: Snapshot | undefined;
     const onEnd = (_: unknown, index: number) => {
-      if (index === reactions - 1) found = now();
+      if (index === reactions - 1) found = takeSnapshot();
     };
     if (step < run.steps) reactionsOfStep(run, lab, { withHidden: false, onEnd });
-    return found ?? now();
+    return found ?? takeSnapshot();
   } finally {
     run.release?.();
   }
@@ -96,9 +100,9 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
   const which = side === "right" ? "expected" : "actual";
   // Different events can have the same description, because it omits some values of the message.
   const isAlike = right && wrong && describeEvent(lab, right) === describeEvent(lab, wrong);
-  const member = isAlike ? memberApart(right, wrong) : null;
+  const member = isAlike ? firstDifferingMember(right, wrong) : null;
   if (event && member) {
-    const sentence = `${capital(eventInShort(lab, event))}, with ${member.name} ${member[which]}.`;
+    const sentence = `${capitalise(describeEventBriefly(lab, event))}, with ${member.name} ${member[which]}.`;
     return { ...drawn, sentence };
   }
   if (event) return { ...drawn, sentence: describeEvent(lab, event) };
@@ -110,16 +114,19 @@ function eventOf(lab: Lab, difference: StepDifference | null, side: "right" | "w
 /** `entries` are the ids of log entries to show, besides the first one that differs. */
 function pictureOf(lab: Lab, own: Snapshot, other: Snapshot, entries: readonly string[]) {
   const { scope, votes, tracking } = lab;
-  const deadline = deadlineOf(lab);
-  const still = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
+  const deadline = electionDeadlineColumn(lab);
+  const constantTrack = (value: ScopeValue = "") => ({ steps: [-1], values: [value] });
   const all = [...own.logs, ...other.logs].flat();
   const places = entries.flatMap((id) => all.find((one) => one.id === id)?.place ?? []);
   return {
-    tracks: own.values.map((values) => scope.columns.map(({ name }) => still(values[name]))),
-    timers: deadline === undefined ? [] : own.values.map((values) => still(values[deadline])),
+    tracks: own.values.map((values) =>
+      scope.columns.map(({ name }) => constantTrack(values[name])),
+    ),
+    timers:
+      deadline === undefined ? [] : own.values.map((values) => constantTrack(values[deadline])),
     support: votes && {
       word: votes.word,
-      tracks: own.values.map((values, node) => still(votes.of(node, values))),
+      tracks: own.values.map((values, node) => constantTrack(votes.of(node, values))),
     },
     logs: comparedLogs(own.logs, other.logs, places).map((log) => ({
       ...log,

@@ -2,11 +2,11 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { GivenFile, SetDump } from "./protocol.ts";
-import { recognisedRun } from "./recognised_run.ts";
+import { recogniseRun } from "./recognised_run.ts";
 import { labOf } from "./subject.ts";
 
 /** Finds the scenario of each file. Null unless they are dumps of one program in different scenarios of the lab. */
-export async function dumpSet(input: {
+export async function recogniseDumpSet(input: {
   readonly lab: string;
   readonly files: readonly GivenFile[];
 }): Promise<SetDump[] | null> {
@@ -16,7 +16,7 @@ export async function dumpSet(input: {
   for (const { name, bytes } of input.files) {
     const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;
     const submission = { dump: bytes, sha256: null, runLog: null, likely: null };
-    const run = named === undefined ? await recognisedRun(submission) : null;
+    const run = named === undefined ? await recogniseRun(submission) : null;
     if (named === undefined && run?.subject.lab !== lab.id) return null;
     const scenario =
       named ?? (run?.is_guess && !run.is_fitting ? null : run?.subject.scenario) ?? null;

@@ -15,14 +15,14 @@ interface Early {
 const early = (globalThis as unknown as { readonly early: Early }).early;
 
 /** Marks the web UI as ready, and replays the last early click. */
-export function ready(): void {
+export function markReady(): void {
   early.isReady = true;
   delete document.documentElement.dataset["linked"];
   if (early.clicked?.isConnected) early.clicked.click();
 }
 
 /** Buffers files for the next view that accepts files. */
-export function keepFiles(files: readonly File[]): void {
+export function bufferFiles(files: readonly File[]): void {
   early.files.push(...files);
 }
 
@@ -33,6 +33,6 @@ export function takeEarlyFiles(): File[] {
   return early.files.splice(0);
 }
 
-export function leaveFiles(): void {
+export function resumeBuffering(): void {
   early.isTaken = false;
 }

@@ -5,7 +5,7 @@ import { recognise } from "../../diagnose/recognise.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { firstOf, type Subject, subjectOf } from "../../report/page_url.ts";
+import { defaultSubject, type Subject, subjectOf } from "../../report/page_url.ts";
 
 /** Another scenario or step for which the submission would be correct. */
 export interface Elsewhere {
@@ -19,7 +19,7 @@ export interface Elsewhere {
  * Lists the other scenarios and steps that the diagnosis matched. If there are none but the dump reveals other parameters, returns
  * the closest listed scenario.
  */
-export async function elsewhereOf(
+export async function findOtherMatches(
   { expected, diagnosis }: Findings,
   dump: Uint8Array | null,
 ): Promise<Elsewhere[]> {
@@ -27,7 +27,9 @@ export async function elsewhereOf(
   const findings = diagnosis?.findings ?? [];
   // If the top finding is a mutation, that is likelier than a wrong scenario.
   const isMutation = findings[0]?.changes.length && findings[0].bugs.length === 0;
-  const found = isMutation ? [] : findings.flatMap((finding) => questionsOf(scenario, finding));
+  const found = isMutation
+    ? []
+    : findings.flatMap((finding) => matchesOfFinding(scenario, finding));
   const hasOtherParameters = findings.some(
     ({ support }) => support.kind === "shape" && support.shape.kind === "other-parameter",
   );
@@ -35,26 +37,26 @@ export async function elsewhereOf(
   const closest = await recognise(dump, REGISTRY);
   if (closest === null || closest.scenario === null || closest.scenario.id === scenario.listed?.id)
     return [];
-  return [listedIn(closest.lab, closest.scenario, null)];
+  return [listedMatch(closest.lab, closest.scenario, null)];
 }
 
-function listedIn(
+function listedMatch(
   { id, name }: Lab,
   scenario: SuiteScenario | null,
   bug: string | null,
 ): Elsewhere {
   const title = scenario === null ? name : `${name}, scenario ${scenario.id}`;
-  return { subject: { ...firstOf(id), scenario: scenario?.id ?? null }, title, bug };
+  return { subject: { ...defaultSubject(id), scenario: scenario?.id ?? null }, title, bug };
 }
 
-function questionsOf(scenario: Scenario, { certainty, support }: Finding): Elsewhere[] {
-  if (support.kind === "other-magic") return [listedIn(support.lab, support.scenario, null)];
+function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): Elsewhere[] {
+  if (support.kind === "other-magic") return [listedMatch(support.lab, support.scenario, null)];
   if (certainty !== "proven" && certainty !== "reproduces") return [];
   switch (support.kind) {
     case "listed-hash": {
       const { lab, scenario: other } = support;
       const bug = lab === scenario.lab ? nameOfScenario({ listed: other, query: [] }) : null;
-      return [listedIn(lab, other, bug)];
+      return [listedMatch(lab, other, bug)];
     }
     case "other-scenarios":
       return support.found.map(({ what, scenario: other }) => ({

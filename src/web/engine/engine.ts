@@ -37,7 +37,10 @@ async function expectedOf(subject: Subject): Promise<Expected> {
 /** The findings for the last submission. The diagnosis is requested after the verdict is shown, and builds on them. */
 let lastFindings: Findings | null = null;
 
-async function verified({ subject, submission: { dump, sha256 }, origin }: Checked, until: Stage) {
+async function verifyUntil(
+  { subject, submission: { dump, sha256 }, origin }: Checked,
+  until: Stage,
+) {
   const { verifyWithFindings } = await import("../../front_door/verify.ts");
   const expected = await expectedOf(subject);
   const context = { registry: REGISTRY, until, origin, earlier: lastFindings };
@@ -55,7 +58,7 @@ function withoutSureCause(report: Report): Report {
 }
 
 /** Wraps a handler so that its module loads on the first call. */
-function loaded<G, R>(load: () => Promise<(input: G, tell: Tell) => R>) {
+function lazyHandler<G, R>(load: () => Promise<(input: G, tell: Tell) => R>) {
   return async (input: G, tell: Tell = () => {}) => (await load())(input, tell);
 }
 
@@ -63,14 +66,14 @@ function loaded<G, R>(load: () => Promise<(input: G, tell: Tell) => R>) {
 export const HANDLERS = {
   lab: async ({ lab }: { readonly lab: string }) => labSummary(await labOf(lab)),
 
-  recognise: loaded(async () => (await import("./recognised_run.ts")).recognisedRun),
+  recognise: lazyHandler(async () => (await import("./recognised_run.ts")).recogniseRun),
 
-  dump_set: loaded(async () => (await import("./dump_set.ts")).dumpSet),
+  dump_set: lazyHandler(async () => (await import("./dump_set.ts")).recogniseDumpSet),
 
   /** The report without its diagnosis, which takes longer. */
   async verify(input: Checked): Promise<Verified> {
     const [{ report, findings }, { sidesOf }] = await Promise.all([
-      verified(input, "alignment"),
+      verifyUntil(input, "alignment"),
       import("./sides.ts"),
     ]);
     const { expected, alignment } = findings;
@@ -84,27 +87,32 @@ export const HANDLERS = {
   async explain(input: Checked & { readonly beside?: string | null }): Promise<Explained> {
     let exam = null;
     if (input.beside) {
-      const { examOfSet } = await import("./exam_of_set.ts");
-      const { expected, submission } = (await verified(input, "alignment")).findings;
+      const { diagnoseDumpSet: examOfSet } = await import("./exam_of_set.ts");
+      const { expected, submission } = (await verifyUntil(input, "alignment")).findings;
       exam = await examOfSet(expected.scenario, submission.sha256, input.beside);
     }
-    const { report, findings } = await verified(input, exam?.diagnosis ? "alignment" : "diagnosis");
+    const { report, findings } = await verifyUntil(
+      input,
+      exam?.diagnosis ? "alignment" : "diagnosis",
+    );
     if (exam?.diagnosis) {
       const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
       return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
     }
-    const { elsewhereOf } = await import("./elsewhere.ts");
+    const { findOtherMatches: elsewhereOf } = await import("./elsewhere.ts");
     const otherMatches = await elsewhereOf(findings, input.submission.dump);
     if (exam === null) return { report, otherMatches, dumpSetNote: null };
     const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
     return { report: withoutSureCause(report), otherMatches, dumpSetNote };
   },
 
-  events: loaded(async () => (await import("./reported_listing.ts")).reportEventLog),
+  events: lazyHandler(async () => (await import("./reported_listing.ts")).reportEventLog),
 
-  digests: loaded(async () => (await import("./reported_listing.ts")).reportDigests),
+  digests: lazyHandler(async () => (await import("./reported_listing.ts")).reportDigests),
 
-  are_events_right: loaded(async () => (await import("./reported_listing.ts")).areEventsRight),
+  are_events_right: lazyHandler(
+    async () => (await import("./reported_listing.ts")).areEventsCorrect,
+  ),
 
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: About) {
@@ -115,20 +123,20 @@ export const HANDLERS = {
     return isFirst ? run({ bugs: [{ bug, variant: 0 }] }) : wrongDumpOf(scenario.lab, dump, run);
   },
 
-  compare: loaded(async () => (await import("./compare_files.ts")).comparedFiles),
+  compare: lazyHandler(async () => (await import("./compare_files.ts")).compareFiles),
 
-  group: loaded(async () => (await import("./group_files.ts")).groupFiles),
+  group: lazyHandler(async () => (await import("./group_files.ts")).groupFiles),
 
   async timeline(input: Suspected) {
     const { timelineOf } = await import("../model/timeline.ts");
     return timelineOf(await scenarioOfRun(input, "simulated"));
   },
 
-  departure: loaded(async () => (await import("./suspected_run.ts")).departureOfBug),
+  departure: lazyHandler(async () => (await import("./suspected_run.ts")).compareWithBug),
 
-  compared_step: loaded(async () => (await import("./suspected_run.ts")).comparedStep),
+  compared_step: lazyHandler(async () => (await import("./suspected_run.ts")).compareStep),
 
-  diagram: loaded(async () => (await import("./diagram.ts")).diagramAround),
+  diagram: lazyHandler(async () => (await import("./diagram.ts")).diagramAround),
 
   /** A scenario's network cuts, whether nodes or links can be cut, the recipients of client requests, and its command line. */
   async cuts({ subject, unplugged }: WithCuts) {
@@ -150,14 +158,14 @@ export const HANDLERS = {
     const { subject, unplugged, retained, added } = input;
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
-    return checkedRecut(scenario, cuts?.changed({ ...scenario, unplugged }, retained, added));
+    return validateRecut(scenario, cuts?.changed({ ...scenario, unplugged }, retained, added));
   },
 
   /** Switches a node or link off or on. */
   async switched({ subject, unplugged, change }: WithCuts & { readonly change: CutSwitch }) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
-    return checkedRecut(scenario, cuts?.switched({ ...scenario, unplugged }, change));
+    return validateRecut(scenario, cuts?.switched({ ...scenario, unplugged }, change));
   },
 
   /** Describes the run's events, starting at step `from`. */
@@ -190,7 +198,7 @@ export const HANDLERS = {
 };
 
 /** Validates a scenario with edited cuts, and normalises its parameters. Throws if the lab rejects them. */
-function checkedRecut({ lab }: Scenario, recut: Recut | undefined): Recut {
+function validateRecut({ lab }: Scenario, recut: Recut | undefined): Recut {
   if (recut === undefined) throw new Error(`nothing can be cut off in ${lab.id}`);
   const { query } = lab.scenario(new Map(Object.entries(recut.parameters)));
   return { ...recut, parameters: Object.fromEntries(query) };

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { checkProgram, withEffectsIn } from "../../diagnose/check/check_program.ts";
+import { checkProgram, withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
@@ -19,7 +19,7 @@ let last: { readonly key: string; readonly exam: ExamOfSet } | null = null;
  * Diagnoses a wrong dump together with the same program's dumps of other scenarios, like `assay exam`. `beside` lists those dumps as
  * comma-separated `ID` (correct) or `ID:HASH`. Returns null if it names no other scenario of the lab.
  */
-export async function examOfSet(
+export async function diagnoseDumpSet(
   own: Scenario,
   sha256: string,
   beside: string,
@@ -40,7 +40,9 @@ export async function examOfSet(
   if (last?.key === key) return last.exam;
   const found = await checkProgram({ lab, cases }, { work: LIMITS.exam_work });
   const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
-  const diagnosis = isFound ? diagnosisDocument(lab, await withEffectsIn({ cases }, found)) : null;
+  const diagnosis = isFound
+    ? diagnosisDocument(lab, await withFirstFailureEffects({ cases }, found))
+    : null;
   // The exam's wording covers all of a program's output, but only dumps were compared here, even if events came with them.
   for (const one of diagnosis?.findings ?? [])
     one.evidence = `gives exactly your ${cases.length} dumps`;

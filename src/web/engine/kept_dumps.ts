@@ -12,7 +12,7 @@ async function folder(): Promise<FileSystemDirectoryHandle> {
 }
 
 /** Resolves to false if the browser can't store the dump. */
-export async function keepDump(sha256: string, dump: Uint8Array): Promise<boolean> {
+export async function storeDump(sha256: string, dump: Uint8Array): Promise<boolean> {
   try {
     const directory = await folder();
     const file = await directory.getFileHandle(sha256, { create: true });
@@ -45,7 +45,7 @@ export async function loadStoredDump(sha256: string): Promise<Uint8Array | null>
   }
 }
 
-export async function forgetDumps(): Promise<void> {
+export async function deleteStoredDumps(): Promise<void> {
   try {
     await (await navigator.storage.getDirectory()).removeEntry(FOLDER, { recursive: true });
   } catch {

@@ -1,9 +1,9 @@
 import { type Recognised, recognise, recogniseHash } from "../../diagnose/recognise.ts";
-import { isPossible } from "../../diagnose/shown_parameters.ts";
+import { fitsParameters } from "../../diagnose/shown_parameters.ts";
 import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { firstOf, type Subject } from "../../report/page_url.ts";
+import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import type { RecognisedSubject, RunLogFile, Submitted } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
@@ -14,14 +14,14 @@ interface Given extends Submitted {
 }
 
 /** The lab and the likeliest scenario of a submission; null if it fits no lab. */
-export async function recognisedRun(input: Given): Promise<RecognisedSubject | null> {
-  const found = await recognisedIn(input);
+export async function recogniseRun(input: Given): Promise<RecognisedSubject | null> {
+  const found = await recogniseSubmission(input);
   if (found === null) return null;
   const { lab, scenario, others = [], ...rest } = found;
-  const possible = listedScenarios(lab).filter((one) => isPossible(one, found.shown));
+  const possible = listedScenarios(lab).filter((one) => fitsParameters(one, found.shown));
   return {
     ...rest,
-    subject: { ...firstOf(lab.id), scenario: scenario?.id ?? null },
+    subject: { ...defaultSubject(lab.id), scenario: scenario?.id ?? null },
     parseError: input.dump && dumpParseError(lab.field_map, input.dump),
     isTruncated: input.dump !== null && endsEarly(lab.field_map, input.dump),
     others: others.map(({ id }) => id),
@@ -29,9 +29,16 @@ export async function recognisedRun(input: Given): Promise<RecognisedSubject | n
   };
 }
 
-async function recognisedIn({ dump, sha256, runLog, likely }: Given): Promise<Recognised | null> {
+async function recogniseSubmission({
+  dump,
+  sha256,
+  runLog,
+  likely,
+}: Given): Promise<Recognised | null> {
   if (runLog !== null) {
-    const { recogniseDigests } = await import("../../diagnose/check/recognise_digests.ts");
+    const { recogniseRunLog: recogniseDigests } = await import(
+      "../../diagnose/check/recognise_digests.ts"
+    );
     const isListed = likely !== null && likely.scenario !== null;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
     return recogniseDigests(runLog.runLog, runLog.of, REGISTRY, before);

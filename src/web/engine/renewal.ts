@@ -11,12 +11,12 @@ const BUILD = document.querySelector<HTMLScriptElement>("script[type=module]")?.
 /** How browsers report a module that can't be loaded. */
 const GONE = /dynamically imported module|module script failed/i;
 
-export function isGone(detail: string): boolean {
+export function isModuleLoadError(detail: string): boolean {
   return GONE.test(detail);
 }
 
 /** Reloads the page. Returns false if this build has already done so, as it wouldn't help again. */
-export function renew(): boolean {
+export function reloadOnce(): boolean {
   try {
     if (sessionStorage.getItem(LEFT) === BUILD) return false;
     sessionStorage.setItem(LEFT, BUILD);
@@ -29,7 +29,7 @@ export function renew(): boolean {
 }
 
 /** Whether the page was reloaded from another build. Returns true only once. */
-export function wasRenewed(): boolean {
+export function wasReloaded(): boolean {
   try {
     const previousBuild = sessionStorage.getItem(LEFT);
     if (previousBuild === null || previousBuild === BUILD) return false;

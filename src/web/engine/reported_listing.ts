@@ -75,7 +75,10 @@ export async function reportDigests({ subject, runLog, diagnoses }: Listed): Pro
   };
 }
 
-export async function areEventsRight({ subject, runLog }: About & { readonly runLog: Uint8Array }) {
+export async function areEventsCorrect({
+  subject,
+  runLog,
+}: About & { readonly runLog: Uint8Array }) {
   const run = await scenarioOfSubject(subject);
   return eventsMatch(run, wholeRun(run), (push) => push(runLog), { maxLines: UNBOUNDED });
 }

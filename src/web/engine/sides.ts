@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { finished } from "../../base/work.ts";
 import type { Findings } from "../../diagnose/check/check_submission.ts";
 import type { Alignment } from "../../diff/align/align.ts";
-import { tile } from "../../diff/align/edit_script.ts";
+import { withEqualRanges } from "../../diff/align/edit_script.ts";
 import { type NamedDump, pairFields } from "../../diff/align/field_partners.ts";
 import { DividedBlocks } from "../../diff/stream/divided_blocks.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
@@ -10,11 +10,11 @@ import { isReadable } from "../../formats/dump/fields.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { bitFieldsOf } from "../model/bit_fields.ts";
-import { cellOf, columnsByOffset, columnsOf, cutColumns, wrongBytes } from "../model/columns.ts";
+import { cellOf, columnsByOffset, columnsOf, sliceColumns, wrongBytes } from "../model/columns.ts";
 import { differencesOf } from "../model/differences.ts";
 import { fieldsOfDump } from "../model/dump_fields.ts";
-import { valuesOf } from "../model/field_values.ts";
-import { fieldsByLayout, inRows } from "../model/own_fields.ts";
+import { cacheValues } from "../model/field_values.ts";
+import { fieldsByLayout, sidesWithoutLayout } from "../model/own_fields.ts";
 import type { Sides } from "./protocol.ts";
 
 type Changes = Alignment["changes"];
@@ -32,9 +32,9 @@ export function sidesOf(
   const actualOnly = actual && isReadable(map, actual) ? sidesOf(map, actual, null, null) : null;
   const parsedActual = actualOnly && {
     ...actualOnly,
-    ...paired([map, expected], [map, actualOnly.expected], changes),
+    ...pairDumpFields([map, expected], [map, actualOnly.expected], changes),
   };
-  const columns = columnsBy(expected, actual, parsedActual?.changes ?? changes);
+  const columns = alignColumns(expected, actual, parsedActual?.changes ?? changes);
   return { expected, actual, columns, fields: fieldsOfDump(map, expected), parsedActual };
 }
 
@@ -45,14 +45,14 @@ export function sidesOfFiles(
   options = { ignored: new Set<string>(), hasKeys: false },
 ): Sides | null {
   if (isTooLarge(expected, actual)) return null;
-  if (!read) return inRows(expected, actual, columnsBy(expected, actual, changes));
+  if (!read) return sidesWithoutLayout(expected, actual, alignColumns(expected, actual, changes));
   const source = new LayoutFields(read);
   const canPair =
     other?.parseError === null && !read.parseError && other.unnamed_end <= read.unnamed_end;
   const pairs = canPair
-    ? paired([source, expected], [new LayoutFields(other), other.dump], changes)
+    ? pairDumpFields([source, expected], [new LayoutFields(other), other.dump], changes)
     : null;
-  const columns = columnsBy(expected, actual, pairs?.changes ?? changes);
+  const columns = alignColumns(expected, actual, pairs?.changes ?? changes);
   const divided = new DividedBlocks(source, {
     isWrong: wrongBytes(columns, expected, actual),
     isWhole: (field) => actual === null || pairs?.resized.has(field) === true,
@@ -69,7 +69,7 @@ export function sidesOfFiles(
   };
   const differing = new Set(differencesOf(sides).map(({ field }) => field));
   const bits = bitFieldsOf(read, sides, differing);
-  return { ...sides, values: { ...valuesOf(source.leaves, sides, differing), bits } };
+  return { ...sides, values: { ...cacheValues(source.leaves, sides, differing), bits } };
 }
 
 /** For large files: the number of cells shown before the first difference, and in total. */
@@ -77,10 +77,13 @@ const [BEFORE, PART] = [64, 64 * 1024];
 
 /** An excerpt of large files around `offset` in the actual file, or around the gap before that byte. It has no field names. */
 export function sidesAround(offset: number, ...shown: Shown): Sides {
-  const all = columnsBy(...shown);
+  const all = alignColumns(...shown);
   const cell = cellOf(all, "actual", offset - 1) ?? 0;
   const from = Math.max(0, cell - (cell % 16) - BEFORE);
-  return { ...inRows(shown[0], shown[1], cutColumns(all, from, from + PART)), isExcerpt: true };
+  return {
+    ...sidesWithoutLayout(shown[0], shown[1], sliceColumns(all, from, from + PART)),
+    isExcerpt: true,
+  };
 }
 
 export function changesIn(alignment: Findings["alignment"]): Changes {
@@ -92,12 +95,12 @@ function isTooLarge(expected: Uint8Array, actual: Uint8Array | null): boolean {
 }
 
 /** Puts inserted and lost bytes beside gaps. Without changes, bytes are compared by offset. */
-function columnsBy(...[expected, actual, changes]: Shown) {
-  if (changes !== null) return columnsOf(tile(changes, expected.length));
+function alignColumns(...[expected, actual, changes]: Shown) {
+  if (changes !== null) return columnsOf(withEqualRanges(changes, expected.length));
   return columnsByOffset(expected.length, (actual ?? expected).length);
 }
 
 /** Pairs the corresponding fields of two dumps. Gaps can't show reordering, so reordered elements are paired by index. */
-function paired(expected: NamedDump, actual: NamedDump, changes: Changes) {
+function pairDumpFields(expected: NamedDump, actual: NamedDump, changes: Changes) {
   return finished(pairFields(expected, actual, changes ?? "index"));
 }

@@ -5,7 +5,7 @@ import {
   differingValues,
   type Reaction,
   reactionsOfStep,
-  valuesIn,
+  readNodeValues,
 } from "../../diagnose/events/reactions.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Run, Scenario } from "../../labs/lab.ts";
@@ -33,7 +33,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   const logs = new LogEnds(run, lab);
   const lastSteps = new Map<string, number>();
   /** Records a reaction's sentence, and returns it. Returns null if the reaction isn't worth showing. */
-  const newsIn = (reaction: Reaction, isChanging: boolean): string | null => {
+  const sentenceIfNew = (reaction: Reaction, isChanging: boolean): string | null => {
     const sentence = sentenceOf(lab, reaction);
     if (sentence === null) return isChanging ? "The state changes without an event." : null;
     const last = lastSteps.get(sentence) ?? Number.NEGATIVE_INFINITY;
@@ -45,25 +45,25 @@ export function storyOf(scenario: Scenario, from: number): Story {
     const changes = differingValues(before, after);
     const touched = new Set([...changes.map((one) => one.node), node ?? []].flat());
     const isLogged = logs.record(touched, after, step, events.length);
-    const sentence = newsIn(reaction, isLogged || changes.length > 0);
-    if (sentence !== null) events.push({ ...drawnOf(lab, reaction), sentence, changes });
+    const sentence = sentenceIfNew(reaction, isLogged || changes.length > 0);
+    if (sentence !== null) events.push({ ...drawnEventOf(lab, reaction), sentence, changes });
   };
-  const lookAtAll = (step: number): void => {
-    const values = valuesIn(run, lab, false);
+  const recordAllLogs = (step: number): void => {
+    const values = readNodeValues(run, lab, false);
     logs.record(values.keys(), values, step, events.length - 1);
   };
   try {
     // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't depend on `from`.
     while (run.step_index < Math.min(from - REPEATED, run.steps)) run.step();
     while (run.step_index < Math.min(from, run.steps)) {
-      for (const one of reactionsOfStep(run, lab, { withHidden: false })) newsIn(one, false);
+      for (const one of reactionsOfStep(run, lab, { withHidden: false })) sentenceIfNew(one, false);
     }
-    lookAtAll(from - 1);
+    recordAllLogs(from - 1);
     const max = workOf(run) + LIMITS.told_messages;
     while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < max) {
       const [start, ...rest] = reactionsOfStep(run, lab, { withHidden: false, onEnd: tell });
       // A large cluster's state isn't captured after each reaction, so read its logs once per step.
-      if (start?.after.length === 0 && rest.length > 0) lookAtAll(start.step);
+      if (start?.after.length === 0 && rest.length > 0) recordAllLogs(start.step);
     }
     return { from, until: Math.max(from, run.step_index), events, logs: logs.changes };
   } finally {
@@ -78,7 +78,7 @@ function sentenceOf(lab: Lab, { trigger, events }: Reaction): string | null {
   return reported.map((event) => describeEvent(lab, event)).join(" ") || null;
 }
 
-function drawnOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "changes"> {
+function drawnEventOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence" | "changes"> {
   const { step, node, trigger, events } = reaction;
   const handled = trigger !== null && isMessage(trigger) ? trigger : null;
   const messages = handled ? [handled] : trigger === null ? events.filter(isSending) : [];

@@ -1,7 +1,7 @@
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import {
-  failingOf,
+  failingScenariosOf,
   isKnownTo,
   ownScenarios,
   type Suite,
@@ -40,7 +40,7 @@ export async function suiteSummary(lab: Lab, suite: Suite) {
   const scenarios = scenariosOf(lab, suite, suite.scenarios);
   const known = lab.bugs.filter((bug) => isKnownTo(suite, bug.id));
   const bugs = known.map((bug) => {
-    const { always, sometimes } = failingOf(suite, bug.id);
+    const { always, sometimes } = failingScenariosOf(suite, bug.id);
     // Includes scenarios that catch only some variants of the bug.
     const catching = scenarios
       .map((one) => one.id)

@@ -5,11 +5,11 @@ import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_s
 import { differenceInStep } from "../../diagnose/events/step_difference.ts";
 import type { Harm } from "../../diagnose/harm.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { capital, withoutStop } from "../../labs/parts/narration.ts";
-import { describeChange } from "../../report/diagnosis/change_words.ts";
-import { firstOf, type Subject } from "../../report/page_url.ts";
+import { capitalise, withoutFullStop } from "../../labs/parts/narration.ts";
+import { describeMutation } from "../../report/diagnosis/change_words.ts";
+import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import { describeHarm } from "../../report/runs/departure_words.ts";
-import { bothRunsIn } from "./compared_step.ts";
+import { compareRunsAt } from "./compared_step.ts";
 import type { About, ComparedStep, Departure } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
@@ -20,7 +20,7 @@ interface WithBug extends About {
 }
 
 /** Finds where the run with a bug diverges from the correct run. */
-export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise<Departure> {
+export async function compareWithBug({ subject, bug, sha256 }: WithBug): Promise<Departure> {
   const scenario = await scenarioOfSubject(subject);
   const { lab } = scenario;
   // No limit: nobody else waits for this thread, and a search that gave up would be reported as a correct run.
@@ -31,12 +31,12 @@ export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise
   const hasOwnLength = simulated.steps !== scenario.steps;
   return {
     bug: name,
-    ...(await wordsOf(changed)),
+    ...(await describeBug(changed)),
     kind,
     steps: hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null,
     planned: [cutsOf(scenario), cutsOf(simulated)],
     divergence: departure && {
-      ...bothRunsIn(scenario, simulated, {
+      ...compareRunsAt(scenario, simulated, {
         step: departure.step,
         difference: departure,
         isWithin: true,
@@ -50,35 +50,37 @@ export async function departureOfBug({ subject, bug, sha256 }: WithBug): Promise
 function shownHarm(lab: Lab, own: Subject, harm: Harm): Departure["harm"] {
   const { scenario, query, isHere, step } = harm;
   const parameters = scenario === null ? Object.fromEntries(query) : {};
-  const subject = isHere ? { ...own, after: null } : { ...firstOf(lab.id), scenario, parameters };
+  const subject = isHere
+    ? { ...own, after: null }
+    : { ...defaultSubject(lab.id), scenario, parameters };
   return { subject, isHere, tick: step, sentence: describeHarm(lab, harm) };
 }
 
 /** For a mutation of the simulation, the explanation is in plain words, and the title quotes Assay's own code. */
-async function wordsOf({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
+async function describeBug({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
   const { mutations } = await ChangedRuns.of(lab);
   const number = mutations?.numberOf(name);
   const change = number && (await mutations?.describe())?.[number - 1];
   if (!change) return { title, explanation };
-  const words = describeChange(lab, {
+  const words = describeMutation(lab, {
     ...change,
     of: "simulation",
     word: change.where,
     source: "",
   });
   return {
-    title: `In Assay's simulation, ${withoutStop(explanation)}`,
-    explanation: `${words.title}.${words.detail === null ? "" : ` ${capital(words.detail)}.`}`,
+    title: `In Assay's simulation, ${withoutFullStop(explanation)}`,
+    explanation: `${words.title}.${words.detail === null ? "" : ` ${capitalise(words.detail)}.`}`,
   };
 }
 
 /** Both runs after a step. */
-export async function comparedStep(
+export async function compareStep(
   input: Omit<WithBug, "sha256"> & { readonly step: number },
 ): Promise<ComparedStep> {
   const { subject, bug, step } = input;
   const correct = await scenarioOfSubject(subject);
   const [{ simulated }] = await changedScenarios(correct, bug);
   const difference = finished(differenceInStep(correct, simulated, step));
-  return bothRunsIn(correct, simulated, { step, difference, isWithin: false });
+  return compareRunsAt(correct, simulated, { step, difference, isWithin: false });
 }

@@ -15,10 +15,10 @@ type Handler = (input: unknown, tell: Tell) => unknown;
 let queue: Promise<void> = Promise.resolve();
 
 self.addEventListener("message", ({ data }: MessageEvent<JobRequest>) => {
-  queue = queue.then(() => answer(data));
+  queue = queue.then(() => handleJob(data));
 });
 
-async function answer({ id, name, input }: JobRequest): Promise<void> {
+async function handleJob({ id, name, input }: JobRequest): Promise<void> {
   const tell: Tell = (percent) => self.postMessage({ id, percent });
   try {
     self.postMessage({ id, result: await (HANDLERS[name] as Handler)(input, tell) });

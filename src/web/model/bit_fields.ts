@@ -1,7 +1,7 @@
-import { leafFrom } from "../../formats/kaitai/layout/field_kinds.ts";
+import { leafAtBit } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Sides } from "../engine/protocol.ts";
-import { besides } from "./columns.ts";
+import { actualBytesBeside } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";
 
 /** A dump may have millions of bit fields. This limit on decoded ones applies separately to equal and to differing bytes. */
@@ -27,8 +27,8 @@ export function bitFieldsOf(
     const actualBytes =
       actual === null || side === "same"
         ? null
-        : besides(columns, actual, bit >>> 3, endOf(fields, field));
-    const other = actualBytes && leafFrom(leaf, bit & 7).shown?.(actualBytes);
+        : actualBytesBeside(columns, actual, bit >>> 3, endOf(fields, field));
+    const other = actualBytes && leafAtBit(leaf, bit & 7).shown?.(actualBytes);
     if (isUnused && (other ?? expected) === expected) continue;
     const all = found.get(field) ?? [];
     all.push({ name: read.name(at), expected, actual: other ?? expected });

@@ -26,7 +26,7 @@ export interface Hit {
 }
 
 /** Parses the search text. For invalid text, returns an error that says what was expected. */
-export function readQuery(
+export function parseQuery(
   kind: SearchKind,
   text: string,
 ): SearchQuery | { readonly error: string } {
@@ -66,11 +66,11 @@ export function find(
   if (query.kind === "value") return findValue(sides, differing, query.value, cell, direction);
   const { size } = sides.columns;
   /** Distance to a match in cells, from 1 to `size`: the starting cell itself comes last. */
-  const way = (hit: Hit): number => ((hit.cell - cell) * direction + 2 * size - 1) % size;
+  const distanceTo = (hit: Hit): number => ((hit.cell - cell) * direction + 2 * size - 1) % size;
   const hits = (["expected", "actual"] as const).flatMap(
     (side) => findBytes(sides, side, query.bytes, cell, direction) ?? [],
   );
-  return hits.sort((one, other) => way(one) - way(other))[0] ?? null;
+  return hits.sort((one, other) => distanceTo(one) - distanceTo(other))[0] ?? null;
 }
 
 function hitOf({ columns }: Sides, side: Hit["side"], offset: number): Hit | null {

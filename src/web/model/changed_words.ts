@@ -1,4 +1,4 @@
-import { equalWords } from "../../report/files/disambiguate.ts";
+import { commonAffixLengths } from "../../report/files/disambiguate.ts";
 
 /** A word, a signed decimal number, or any other single character. Chinese and Japanese have no spaces, so they split by character. */
 const WORD =
@@ -10,7 +10,7 @@ const WORD =
  */
 export function changedWords(one: string, other: string): [string[], string[]] {
   const [oneWords, otherWords] = [one.match(WORD) ?? [], other.match(WORD) ?? []];
-  const [before, after] = equalWords(oneWords, otherWords);
+  const [before, after] = commonAffixLengths(oneWords, otherWords);
   const differs = (i: number) => oneWords[i] !== otherWords[i];
   const isMarked = (i: number) =>
     differs(i) || (oneWords[i] === " " && differs(i - 1) && differs(i + 1));

@@ -105,7 +105,7 @@ export function cellOf({ runs }: Columns, side: keyof Cell, offset: number): num
 }
 
 /** The bytes of the actual dump that are beside bytes `from` .. `until` of the expected one. */
-export function besides(
+export function actualBytesBeside(
   columns: Columns,
   actual: Uint8Array,
   from: number,
@@ -143,7 +143,7 @@ export function spanOf({ runs }: Columns, side: keyof Cell): [from: number, unti
 }
 
 /** Keeps the cells from `from` up to `until`, renumbered from 0. Byte offsets don't change. */
-export function cutColumns({ runs }: Columns, from: number, until: number): Columns {
+export function sliceColumns({ runs }: Columns, from: number, until: number): Columns {
   const segments = runs.map(
     ({ cell, expected_offset, actual_offset, expected_size, actual_size }) => {
       const before = (end: number, size: number) => Math.min(Math.max(0, end - cell), size);

@@ -1,6 +1,6 @@
 import { PAIRED, UNNAMED } from "../../diff/align/field_partners.ts";
 import type { Sides } from "../engine/protocol.ts";
-import { besides, cellOf, cellsOf, wrongBytes } from "./columns.ts";
+import { actualBytesBeside, cellOf, cellsOf, wrongBytes } from "./columns.ts";
 import { endOf, fieldAt, fieldCount, sizeOfField, startOf } from "./dump_fields.ts";
 
 /** A difference: a field, or extra bytes that belong to no field of the expected dump. */
@@ -35,7 +35,7 @@ export function differencesOf(sides: Sides): MarkedDifference[] {
   const { columns, fields, expected, actual, parsedActual } = sides;
   if (actual === null) return [];
   const isWrong = wrongBytes(columns, expected, actual);
-  const found = extrasOf(sides);
+  const found = findExtraBytes(sides);
   for (let field = 0; field < fieldCount(fields); field++) {
     const [start, end] = [startOf(fields, field), endOf(fields, field)];
     const partner = parsedActual?.partners[field] ?? -1;
@@ -45,13 +45,13 @@ export function differencesOf(sides: Sides): MarkedDifference[] {
     if (isSame || fields.ignored.has(field)) continue;
     const { from, until } = cellsOfField(sides, field);
     const isGap = partner < 0 && cellsOf(columns, from, from + 1)[0]?.actual === null;
-    const is_missing = isGap && besides(columns, actual, start, end).length === 0;
+    const is_missing = isGap && actualBytesBeside(columns, actual, start, end).length === 0;
     found.push({ from, until, field, near: field, is_missing });
   }
   return found.sort((a, b) => a.from - b.from);
 }
 
-function extrasOf({ columns, fields, parsedActual }: Sides): MarkedDifference[] {
+function findExtraBytes({ columns, fields, parsedActual }: Sides): MarkedDifference[] {
   const found: MarkedDifference[] = [];
   for (const { cell, expected_offset, expected_size, actual_offset, actual_size } of columns.runs) {
     if (expected_size > 0) continue;
@@ -72,7 +72,11 @@ function extrasOf({ columns, fields, parsedActual }: Sides): MarkedDifference[] 
 }
 
 /** The index of the next difference after `cell`, or the last before it, wrapping around at the end; null if there is none. */
-export function neighbour(all: readonly MarkedDifference[], cell: number, direction: 1 | -1) {
+export function adjacentDifference(
+  all: readonly MarkedDifference[],
+  cell: number,
+  direction: 1 | -1,
+) {
   if (all.length === 0) return null;
   const next = all.findLastIndex(({ from }) => (direction === 1 ? from <= cell : from < cell)) + 1;
   return (direction === 1 ? next : next - 1 + all.length) % all.length;

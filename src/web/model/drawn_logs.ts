@@ -1,5 +1,5 @@
 import type { LogEntry } from "../../labs/parts/log_entry.ts";
-import { compareNumbers, listed } from "../../labs/parts/narration.ts";
+import { compareDottedNumbers, joinList } from "../../labs/parts/narration.ts";
 import { type LogChange, type LogTail, maxTailEntries, type Story } from "./story_event.ts";
 
 /** An entry of a node's log, ready to draw. */
@@ -44,7 +44,10 @@ export function drawnLogs(
     const own = before.get(node)?.log ?? [];
     const known = log.length < maxTailEntries(hasMessages) ? 1 : (log[0]?.place ?? 1);
     const entries = log.map((entry) => ({ ...entry, change: changeOf(entry, own) }));
-    const dropped = droppedOf(own, log).map((entry) => ({ ...entry, change: "dropped" as const }));
+    const dropped = droppedEntries(own, log).map((entry) => ({
+      ...entry,
+      change: "dropped" as const,
+    }));
     return { node, entries, dropped, known, committed, last: log.at(-1) ?? null };
   });
   const changed = logs.flatMap(({ entries }) => entries.findLast((one) => one.change)?.place ?? []);
@@ -54,7 +57,7 @@ export function drawnLogs(
   const focus = (changed.length > 0 ? changed : named).sort((a, b) => b - a).slice(0, 1);
   const ends = logs.map(({ entries, dropped }) => Math.max(endOf(entries), endOf(dropped)));
   const own = nodes.flatMap((node) => endOf(after.get(node)?.log ?? []) || []);
-  const max = Math.min(maxColumns, entriesFor(story.logs.map(({ log }) => log)));
+  const max = Math.min(maxColumns, columnCountFor(story.logs.map(({ log }) => log)));
   const places = placesAround(focus.length > 0 ? focus : own, Math.max(0, ...ends), max);
   return logs.map((log) => ({ ...log, places, focus, entries: within(log.entries, places) }));
 }
@@ -82,7 +85,7 @@ export function comparedLogs(
   const marked = (logs: readonly LogTail[], twins: readonly LogTail[]) =>
     logs.map((log, node) => {
       const byPlace = new Map(twins[node]?.map((one) => [one.place, one]));
-      return log.map((one) => compared(one, twins[node] ? byPlace.get(one.place) : one));
+      return log.map((one) => markIfDifferent(one, twins[node] ? byPlace.get(one.place) : one));
     });
   const ownLogs = marked(own, others);
   const both = [...ownLogs, ...marked(others, own)];
@@ -92,7 +95,7 @@ export function comparedLogs(
   const wanted = [...first, ...focus];
   const end = Math.max(1, ...ends);
   // Two runs share the width.
-  const max = Math.min(end, 3, Math.max(new Set(wanted).size, Math.ceil(entriesFor(both) / 2)));
+  const max = Math.min(end, 3, Math.max(new Set(wanted).size, Math.ceil(columnCountFor(both) / 2)));
   const places = placesAround(
     wanted.length > 0 ? wanted : [Math.min(end, Math.min(...ends) + 1)],
     end,
@@ -105,12 +108,12 @@ export function comparedLogs(
 }
 
 /** Marks an entry that differs from its counterpart in the other run. Adds a note unless the command or term shows how. */
-function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
+function markIfDifferent(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
   const { id, command, reign, isCommitted, accepted } = entry;
   const differs = (note: string[] = []) => ({ ...entry, change: "differs" as const, note });
   if (twin?.command !== command) return differs();
   if (JSON.stringify(accepted) !== JSON.stringify(twin.accepted)) {
-    return differs(reign ? ["accepted", shown(command)] : describeAccepted(accepted));
+    return differs(reign ? ["accepted", commandLabel(command)] : describeAccepted(accepted));
   }
   if (isCommitted !== twin.isCommitted) return differs([isCommitted ? "committed" : "pending"]);
   if (reign !== twin.reign) return differs(reign ? [] : describeAccepted(undefined));
@@ -119,7 +122,7 @@ function compared(entry: LogEntry, twin: LogEntry | undefined): DrawnEntry {
 
 const describeAccepted = (accepted: LogEntry["accepted"]) => [
   "accepted",
-  ...(accepted ? [shown(accepted.command), "under", accepted.reign] : ["nothing"]),
+  ...(accepted ? [commandLabel(accepted.command), "under", accepted.reign] : ["nothing"]),
 ];
 
 /** Writes the note under an entry. It says how the entry differs from another run, or that its node accepted another value. */
@@ -128,7 +131,7 @@ export function noteOn({ note = [], accepted, reign }: DrawnEntry, word?: string
 }
 
 /** How many entries of each log are drawn: fewer if a command or a term is long. */
-export function entriesFor(logs: readonly LogTail[]): number {
+export function columnCountFor(logs: readonly LogTail[]): number {
   const entries = logs.flat();
   if (entries.some(({ command }) => command.length > 8)) return 3;
   return entries.some(({ command, reign }) => command.length > 5 || reign.length > 2)
@@ -143,7 +146,9 @@ const COLOURS = 6;
 export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]) {
   const drawn = logs.flatMap(({ entries, dropped }) => [...entries, ...dropped]);
   const colours = new Map<string, number>();
-  for (const term of new Set(drawn.flatMap(({ reign }) => reign || []).sort(compareNumbers))) {
+  for (const term of new Set(
+    drawn.flatMap(({ reign }) => reign || []).sort(compareDottedNumbers),
+  )) {
     const taken = [...colours.values()].slice(1 - COLOURS);
     let colour = Number.parseInt(term, 10) % COLOURS;
     while (taken.includes(colour)) colour = (colour + 1) % COLOURS;
@@ -165,7 +170,7 @@ function changeOf(entry: LogEntry, before: LogTail): DrawnEntry["change"] {
 }
 
 /** Entries that were removed from a log, excluding those that are merely too old for the recorded tail. */
-function droppedOf(before: LogTail, after: LogTail): LogEntry[] {
+function droppedEntries(before: LogTail, after: LogTail): LogEntry[] {
   const first = after[0]?.place ?? 0;
   return before.filter((one) => one.place >= first && !after.some((entry) => isSame(one, entry)));
 }
@@ -183,10 +188,10 @@ function logsAfter({ logs }: Story, step: number, event: number): Map<number, Lo
 /** `cmd-0 of term 1, committed; cmd-1 of term 2, not committed; drops cmd-3 of term 1`. `word` is `term` here. */
 export function describeLog({ entries, dropped, last }: DrawnLog, word?: string): string {
   const names = (all: readonly DrawnEntry[]) =>
-    listed(
+    joinList(
       all.map((entry) => {
         const [{ command, reign }, note] = [entry, noteOn(entry, word).join(" ")];
-        return `${shown(command)}${word && reign ? ` of ${word} ${reign}` : ""}${note && ` (${note})`}`;
+        return `${commandLabel(command)}${word && reign ? ` of ${word} ${reign}` : ""}${note && ` (${note})`}`;
       }),
     );
   const parts = [
@@ -216,6 +221,6 @@ export function describeEnd(
 }
 
 /** An empty command is shown as "no-op". */
-export function shown(command: string): string {
+export function commandLabel(command: string): string {
   return command === "" ? "no-op" : command;
 }

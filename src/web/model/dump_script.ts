@@ -1,4 +1,4 @@
-import { dumpingLine } from "../../labs/parts/dumping_line.ts";
+import { dumpCommand } from "../../labs/parts/dumping_line.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 
 /** The name of the file that {@link dumpScript} writes for a scenario. The web UI recognises the scenario by this name. */
@@ -20,7 +20,7 @@ mkdir -p dumps
 save() {
   dump=dumps/$1 events=dumps/\${1%.bin}.events
   shift
-  ${dumpingLine('"$@"', null)} > "$dump" || echo "the run for $dump failed" >&2
+  ${dumpCommand('"$@"', null)} > "$dump" || echo "the run for $dump failed" >&2
   "$@" --events > "$events" 2>/dev/null && return
   if grep -q '^{' "$events"; then echo "the run for $events failed" >&2; else rm -f "$events"; fi
 }

@@ -7,7 +7,7 @@ import { decodeValue } from "../../formats/dump/value.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { shownValue } from "../../report/words/shown_value.ts";
 import type { Sides } from "../engine/protocol.ts";
-import { besides } from "./columns.ts";
+import { actualBytesBeside } from "./columns.ts";
 import type { MarkedDifference } from "./differences.ts";
 import { endOf, fieldCount, keyedPathOf, leafOf, sizeOfField, startOf } from "./dump_fields.ts";
 
@@ -15,22 +15,23 @@ import { endOf, fieldCount, keyedPathOf, leafOf, sizeOfField, startOf } from "./
 export const SHOWN_BYTES = 32;
 
 /** Collects the display texts that differ from the plain decoded values. `leaves` must still have their formatting functions. */
-export function valuesOf(
+export function cacheValues(
   leaves: readonly Leaf[],
   both: Sides,
   differing: ReadonlySet<number | null>,
 ) {
   const { fields } = both;
   const cached = { expected: new Map<number, string>(), actual: new Map<number, string>() };
-  const keep = (side: Side, field: number): void => {
+  const cache = (side: Side, field: number): void => {
     const [leaf, size] = [leafOf(fields, field), sizeOfField(fields, field)];
     const bytes = bytesOf(both, side, field);
     const text = bytes.length < size ? undefined : leaves[leaf.index]?.shown?.(bytes);
     if (text !== undefined && text !== String(decodeValue(leaf, bytes, size)))
       cached[side].set(field, text);
   };
-  for (let field = 0; field < fieldCount(fields); field++) keep("expected", field);
-  for (const field of differing) if (field !== null && !ownOf(both, field)) keep("actual", field);
+  for (let field = 0; field < fieldCount(fields); field++) cache("expected", field);
+  for (const field of differing)
+    if (field !== null && !actualFieldOf(both, field)) cache("actual", field);
   return cached;
 }
 
@@ -51,7 +52,7 @@ export function describePath(sides: Sides, field: number): string {
 type Side = "expected" | "actual";
 
 /** The corresponding field in the separately parsed actual dump, as arguments for {@link bytesOf}; null if there is none. */
-function ownOf({ parsedActual }: Sides, field: number): [Sides, "expected", number] | null {
+function actualFieldOf({ parsedActual }: Sides, field: number): [Sides, "expected", number] | null {
   const partner = parsedActual?.partners[field] ?? -1;
   return parsedActual && partner >= 0 ? [parsedActual, "expected", partner] : null;
 }
@@ -59,15 +60,19 @@ function ownOf({ parsedActual }: Sides, field: number): [Sides, "expected", numb
 /** The bytes of a field in one dump; none if that dump lacks them. */
 export function bytesOf(sides: Sides, side: Side, field: number): Uint8Array {
   const { expected, actual, fields, columns } = sides;
-  const [start, end, own] = [startOf(fields, field), endOf(fields, field), ownOf(sides, field)];
+  const [start, end, own] = [
+    startOf(fields, field),
+    endOf(fields, field),
+    actualFieldOf(sides, field),
+  ];
   if (side === "expected") return expected.subarray(start, end);
   if (own !== null) return bytesOf(...own);
-  return actual === null ? new Uint8Array() : besides(columns, actual, start, end);
+  return actual === null ? new Uint8Array() : actualBytesBeside(columns, actual, start, end);
 }
 
 /** ` (at log[3].term)` if the actual dump has a field at another path, after missing or added elements; else empty. */
-export function otherPlace(sides: Sides, field: number): string {
-  const [own, , partner = 0] = ownOf(sides, field) ?? [];
+export function describeActualPath(sides: Sides, field: number): string {
+  const [own, , partner = 0] = actualFieldOf(sides, field) ?? [];
   if (own === undefined) return "";
   const path = keyedPathOf(own.fields, partner);
   return path === keyedPathOf(sides.fields, field) ? "" : ` (at ${path})`;
@@ -78,13 +83,13 @@ export function describeValue(sides: Sides, side: Side, field: number): string {
   const [{ fields, values }, bytes] = [sides, bytesOf(sides, side, field)];
   const bits = reportedBits(sides, field);
   if (bits.length > 0) return bits.map((one) => one[side]).join(", ");
-  const own = side === "actual" ? ownOf(sides, field) : null;
+  const own = side === "actual" ? actualFieldOf(sides, field) : null;
   if (own !== null) return describeValue(...own);
   const [leaf, expectedBytes] = [leafOf(fields, field), bytesOf(sides, "expected", field)];
   const size = expectedBytes.length;
   if (bytes.length > 0 && bytes.length < size) {
     const part = `only ${bytes.length} of ${size} bytes`;
-    const whole = widened(leaf.type, bytes, size);
+    const whole = zeroExtend(leaf.type, bytes, size);
     return whole === null ? part : `${decodeValue(leaf, whole, size)} (${part})`;
   }
   const cached = values?.[areEqual(bytes, expectedBytes) ? "expected" : side].get(field);
@@ -98,7 +103,7 @@ export function describeValue(sides: Sides, side: Side, field: number): string {
 }
 
 /** Zero-extends an unsigned integer of 1, 2 or 4 bytes to `size` bytes; null for anything else. */
-function widened(type: string, bytes: Uint8Array, size: number): Uint8Array | null {
+function zeroExtend(type: string, bytes: Uint8Array, size: number): Uint8Array | null {
   if (!isIntegerType(type) || ![1, 2, 4].includes(bytes.length)) return null;
   const { isSigned, isLittleEndian } = INTEGERS[type];
   if (isSigned) return null;
@@ -125,6 +130,6 @@ export function describeDifference(
     return { field: place, expected: "", actual: `${plural(until - from, "byte")} too many` };
   }
   const [path, expected] = [describePath(sides, field), describeValue(sides, "expected", field)];
-  const actual = describeValue(sides, "actual", field) + otherPlace(sides, field);
+  const actual = describeValue(sides, "actual", field) + describeActualPath(sides, field);
   return { field: path, expected, actual: is_missing ? "missing" : actual };
 }

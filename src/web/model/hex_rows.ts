@@ -51,18 +51,21 @@ export function rowsAround(
 }
 
 export function lineAt({ ranges }: HexRows, line: number): Line {
-  const found = lastWith(ranges, (one) => one.line <= line);
+  const found = findLastRange(ranges, (one) => one.line <= line);
   return found.is_hidden ? { hidden: found.rows } : { row: found.row + line - found.line };
 }
 
 /** The line of a row, or the line that hides it. */
 export function lineOf({ ranges }: HexRows, row: number): number {
   if (ranges.length === 0) return 0;
-  const found = lastWith(ranges, (one) => one.row <= row);
+  const found = findLastRange(ranges, (one) => one.row <= row);
   return found.is_hidden ? found.line : found.line + row - found.row;
 }
 
-function lastWith(ranges: readonly RowRange[], isBefore: (one: RowRange) => boolean): RowRange {
+function findLastRange(
+  ranges: readonly RowRange[],
+  isBefore: (one: RowRange) => boolean,
+): RowRange {
   const found = lastWhere(ranges.length, (i) => isBefore(ranges[i] as RowRange));
   return ranges[Math.max(0, found)] as RowRange;
 }

@@ -13,30 +13,35 @@ export function momentOf(steps: number, step: number, event: number | null): Mom
 }
 
 /** The step that a click on a span selects. Skips the idle steps before `first`, the run's first active step. */
-export function openedAt({ from, until }: Span, first: number): number {
+export function openingStep({ from, until }: Span, first: number): number {
   return from < first && first < until ? first : from;
 }
 
 /** The span to highlight at `tick`: the clicked span if it opens there, else the last span that contains `tick`. */
-export function markedIn<T extends Span>(spans: T[], tick: number, first: number, clicked?: T) {
-  if (clicked && openedAt(clicked, first) === tick) return clicked;
+export function highlightedSpan<T extends Span>(
+  spans: T[],
+  tick: number,
+  first: number,
+  clicked?: T,
+) {
+  if (clicked && openingStep(clicked, first) === tick) return clicked;
   return spans.findLast(({ from, until }) => from <= tick && tick < until);
 }
 
 /** Returns null unless the text is a whole number. */
-export function typedStep(text: string): number | null {
+export function parseStep(text: string): number | null {
   return /^\s*\d+\s*$/.test(text) ? Number(text) : null;
 }
 
 /** The steps in which some value of a node changes, in ascending order. */
-export function changesOf({ tracks }: Timeline): number[] {
+export function stepsWithChanges({ tracks }: Timeline): number[] {
   const all = new Set(tracks.flat().flatMap((track) => track.steps));
   return [...all].filter((step) => step >= 0).sort((a, b) => a - b);
 }
 
 /** The first step in which anything happens: a message arrives, a node acts, or a value changes. */
-export function firstStepOf(timeline: Timeline): number {
-  const found = [changesOf(timeline)[0], timeline.first_event ?? undefined];
+export function firstActiveStep(timeline: Timeline): number {
+  const found = [stepsWithChanges(timeline)[0], timeline.first_event ?? undefined];
   const steps = found.filter((step) => step !== undefined);
   return steps.length === 0 ? 0 : Math.min(...steps);
 }

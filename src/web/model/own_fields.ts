@@ -8,7 +8,7 @@ import { type Columns, spanOf, wrongBytes } from "./columns.ts";
 import { type Fields, fieldsOfDump, pathOf, type SentLeaf } from "./dump_fields.ts";
 
 /** Leaves out the functions, which can't be sent between threads. */
-function sentLeaf({ whole, ...leaf }: Leaf): SentLeaf {
+function toCloneableLeaf({ whole, ...leaf }: Leaf): SentLeaf {
   const sent = Object.entries(leaf).filter(([, value]) => typeof value !== "function");
   return { ...(Object.fromEntries(sent) as unknown as SentLeaf), is_part: whole !== undefined };
 }
@@ -29,7 +29,7 @@ export function fieldsByLayout(
     if (isIgnored || options.ignored.has(pathOf(fields, field))) ignored.add(field);
   }
   const keys = options.hasKeys ? keysOf(read) : undefined;
-  return { ...fields, leaves: fields.leaves.map(sentLeaf), ignored, keys };
+  return { ...fields, leaves: fields.leaves.map(toCloneableLeaf), ignored, keys };
 }
 
 /** Builds the `keys` of {@link Fields}. */
@@ -46,7 +46,11 @@ function keysOf(read: ReadFields): Map<string, string> {
 }
 
 /** Splits a file without a layout into unnamed fields of at most one row. Each run of differing bytes starts a new field. */
-export function inRows(expected: Uint8Array, actual: Uint8Array | null, columns: Columns): Sides {
+export function sidesWithoutLayout(
+  expected: Uint8Array,
+  actual: Uint8Array | null,
+  columns: Columns,
+): Sides {
   const isWrong = wrongBytes(columns, expected, actual);
   const [from, until] = spanOf(columns, "expected");
   const starts: number[] = [];
@@ -57,7 +61,7 @@ export function inRows(expected: Uint8Array, actual: Uint8Array | null, columns:
   }
   const count = starts.push(until) - 1;
   const fields: Fields = {
-    leaves: [sentLeaf(unnamedLeaf(0))],
+    leaves: [toCloneableLeaf(unnamedLeaf(0))],
     starts: Int32Array.from(starts),
     leaf_indexes: new Uint16Array(count),
     indexes: new Int32Array(0),

@@ -57,7 +57,7 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
       const second = b && (is_second_xored ? xored(b.bytes, a?.bytes) : b.bytes);
       const parts = [a?.bytes, second, ...texts.map(({ bytes }) => bytes)];
       const all = [utf8Bytes(`${JSON.stringify(head)}\n`), ...parts.filter((part) => part != null)];
-      return through(new CompressionStream("deflate-raw"), concatenated(all));
+      return transformBytes(new CompressionStream("deflate-raw"), concatenated(all));
     }),
   );
   const [shortest] = packed.sort((one, other) => one.length - other.length);
@@ -70,7 +70,7 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
 export async function unpackFiles(text: string): Promise<FileSet> {
   const packed = fromBase64Url(text);
   if (packed === null) throw new Error("no base64url");
-  const all = await through(new DecompressionStream("deflate-raw"), packed);
+  const all = await transformBytes(new DecompressionStream("deflate-raw"), packed);
   const end = all.indexOf(0x0a);
   const head: Head = JSON.parse(new TextDecoder().decode(all.subarray(0, end)));
   if (head.assay !== 1) throw new Error("another version");
@@ -91,13 +91,13 @@ export async function unpackFiles(text: string): Promise<FileSet> {
     return { name, text: new TextDecoder().decode(bytes) };
   });
   const options = optionsFrom(({ name, kind }) =>
-    name === "layout" || head[name] === undefined ? undefined : asKind(kind, head[name]),
+    name === "layout" || head[name] === undefined ? undefined : coerceOption(kind, head[name]),
   );
   return { files: [a, b], layouts, ...options };
 }
 
 /** Anybody can write a link, so its values may have any type. Throws if an option that needs an array has none. */
-function asKind(kind: CompareOption["kind"], value: unknown): OptionValue {
+function coerceOption(kind: CompareOption["kind"], value: unknown): OptionValue {
   if (kind === "flag") return value === true;
   if (kind === "text") return String(value);
   if (kind === "list") return (value as unknown[]).map(String);
@@ -109,7 +109,7 @@ function xored(bytes: Uint8Array, other: Uint8Array = new Uint8Array()): Uint8Ar
 }
 
 /** Collects the output of a stream, up to a limit: a short link may unpack to gigabytes. */
-async function through(
+async function transformBytes(
   stream: CompressionStream | DecompressionStream,
   bytes: Uint8Array,
 ): Promise<Uint8Array> {

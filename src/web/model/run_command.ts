@@ -27,7 +27,7 @@ const AFTER = "--dump-after";
 const SCENARIO = "--scenario";
 
 /** Reads the flags of the command that ran a program, which may be anywhere in the text. Returns null if the text has no flags. */
-export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
+export function parseRunCommand(text: string, lab: Flagged): NamedRun | null {
   const { program, parameters } = lab;
   const names = new Map([
     ...parameters.map(({ flag, name }) => [flag, name] as const),
@@ -36,7 +36,7 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
   // Many programs take a scenario id with this flag. In some labs, it is an ordinary parameter instead.
   if (!names.has(SCENARIO)) names.set(SCENARIO, SCENARIO);
   const known = [...names.keys(), ...OUTPUTS];
-  const words = commandsIn(text)
+  const words = splitCommands(text)
     .map((command) => argumentsIn(command.flatMap(splitFlag), program))
     .find((one) => one.length > 0);
   if (words === undefined) return null;
@@ -79,7 +79,7 @@ export function runCommandIn(text: string, lab: Flagged): NamedRun | null {
 }
 
 /** Splits a text into commands and their words, without redirections. */
-function commandsIn(text: string): string[][] {
+function splitCommands(text: string): string[][] {
   const commands: string[][] = [[]];
   let isFile = false;
   for (const [part] of text.replace(CONTINUED, " ").matchAll(PARTS)) {
@@ -111,7 +111,10 @@ function isFlag(word: string): boolean {
 }
 
 /** The lab whose program a command runs; undefined if there is none. */
-export function labRunBy<L extends { readonly program: string }>(text: string, labs: readonly L[]) {
+export function labOfCommand<L extends { readonly program: string }>(
+  text: string,
+  labs: readonly L[],
+) {
   const words = text.split(/[^\w-]+/);
   return labs.find(({ program }) => words.includes(program));
 }

@@ -28,7 +28,7 @@ export function widthOf(
  * Chooses the best layout that fits. `digits` is the width of the offsets. Side by side beats stacked, and text beats 16 bytes a
  * row.
  */
-export function shapeOf(width: number, isPair: boolean, digits: number): Shape {
+export function choosePaneShape(width: number, isPair: boolean, digits: number): Shape {
   const sides = isPair ? 2 : 1;
   const fits = (bytes: Shape["bytes"], hasText: boolean, count: number): boolean =>
     (count * widthOf({ bytes, has_text: hasText }, digits) + (count - 1) * GAP) * CHARACTER +

@@ -1,4 +1,4 @@
-import { lastOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
+import { lastRuleOf, type RulePath } from "../../diagnose/rules/rule_paths.ts";
 import { ruleOf } from "../../diagnose/rules/rule_table.ts";
 import type { RuleId } from "../../labs/parts/rule_id.ts";
 import {
@@ -23,7 +23,7 @@ const LINES = 12;
 
 /** The last rule of a path, with the path's steps marked. */
 export function shownRule(path: RulePath): ShownRule | null {
-  const rule = ruleOf(lastOf(path));
+  const rule = ruleOf(lastRuleOf(path));
   if (rule === undefined) return null;
   const steps = shownSteps(path, LINES);
   const paragraphs = steps.map(({ id, text }) => ({

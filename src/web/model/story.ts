@@ -2,20 +2,28 @@ import { plural } from "../../base/text/plural.ts";
 import { LONGEST_TIMER } from "../../labs/cluster/election_deadline.ts";
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
-import { capital, compareNumbers, counted } from "../../labs/parts/narration.ts";
+import {
+  capitalise,
+  compareDottedNumbers,
+  nounWithIdsOrCount,
+} from "../../labs/parts/narration.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 import type { StoryEvent } from "./story_event.ts";
-import { leadingOf, type Timeline, type Track, valueAt } from "./timeline.ts";
+import { leaderStateOf, type Timeline, type Track, valueAt } from "./timeline.ts";
 
 /** The index in `events` of a step's event number `place`, or else of its first event; null if the step has no events. */
-export function eventIn(events: readonly StoryEvent[], step: number, place: number): number | null {
+export function findEventIndex(
+  events: readonly StoryEvent[],
+  step: number,
+  place: number,
+): number | null {
   const first = events.findIndex((event) => event.step === step);
   if (first < 0) return null;
   return events[first + place]?.step === step ? first + place : first;
 }
 
 /** The next or previous event; null at the ends of the story. */
-export function eventBeside(
+export function adjacentEventIndex(
   events: readonly StoryEvent[],
   step: number,
   at: number | null,
@@ -45,7 +53,7 @@ export function describeChanges({ changes }: StoryEvent, row_name: string): stri
   }));
   return [...Map.groupBy(perNode, ({ text }) => text)].map(([text, alike]) => {
     const nodes = alike.map(({ node }) => node);
-    return `${capital(counted(row_name, nodes))}: ${text}`;
+    return `${capitalise(nounWithIdsOrCount(row_name, nodes))}: ${text}`;
   });
 }
 
@@ -78,7 +86,7 @@ export interface DrawnMoment {
  * The moment after an event. Before the last event of a step, it is within the step. In a lab without messages, a step is a single
  * operation, so its result is drawn at once.
  */
-export function drawnAt(
+export function momentAfterEvent(
   events: readonly StoryEvent[],
   at: number,
   { state, reign, message_types }: Pick<Scope, "state" | "reign" | "message_types">,
@@ -120,7 +128,7 @@ export interface StagedRun {
 }
 
 /** The state, term and votes to draw for a node. `left` is the remaining fraction of its timer ring. */
-export function shownOf(
+export function nodeAppearance(
   { tracks, timers, support }: StagedRun["timeline"],
   { scope }: StagedRun["lab"],
   node: number,
@@ -128,23 +136,23 @@ export function shownOf(
 ) {
   const { step, moved, reigns, heard } = moment;
   const { columns, reign } = scope;
-  const shownIn = (column: string | undefined, at = step, of = node): string | null => {
+  const columnText = (column: string | undefined, at = step, of = node): string | null => {
     const track = tracks[of]?.[columns.findIndex(({ name }) => name === column)];
     return track === undefined ? null : String(valueAt(track, at));
   };
-  const state = moved?.get(node) ?? shownIn(scope.state) ?? "";
+  const state = moved?.get(node) ?? columnText(scope.state) ?? "";
   const timer = timers[node];
   const due = timer && Number(valueAt(timer, moved?.has(node) ? step + 1 : step));
   const left = due === undefined ? null : (due - step) / LONGEST_TIMER;
-  const leading = leadingOf(scope);
+  const leading = leaderStateOf(scope);
   // A leader shows its votes only in the step in which it wins.
   const hasLed =
-    state === leading && shownIn(scope.state, heard ? step : Math.max(-1, step - 1)) === leading;
+    state === leading && columnText(scope.state, heard ? step : Math.max(-1, step - 1)) === leading;
   const voters = support?.tracks[node];
   const votes = voters === undefined || hasLed ? 0 : votesAt(voters, node, moment);
   const all = votes === 0 ? [] : [...tracks.keys()];
-  const reignOf = (of: number) => reigns?.get(of) ?? shownIn(reign?.column, step, of) ?? "";
-  const later = all.filter((of) => compareNumbers(reignOf(of), reignOf(node)) > 0);
+  const termOf = (of: number) => reigns?.get(of) ?? columnText(reign?.column, step, of) ?? "";
+  const later = all.filter((of) => compareDottedNumbers(termOf(of), termOf(node)) > 0);
   // Most nodes have moved on, and give no more votes in this term.
   const isStale = 2 * later.length > tracks.length;
   const [word, quorum] = [support?.word ?? "", (tracks.length >> 1) + 1];
@@ -156,7 +164,7 @@ export function shownOf(
     isLeading: state === leading,
     isStale,
     votes: votes === 0 ? "" : count,
-    reign: reign === undefined ? null : `${reign.word} ${reignOf(node)}`,
+    reign: reign === undefined ? null : `${reign.word} ${termOf(node)}`,
     left: left === null ? null : Math.max(0, Math.min(1, left)),
   };
 }
@@ -167,7 +175,7 @@ export function cutStep(step: number, steps: number, isEventSelected: boolean): 
 }
 
 /** Whether the button of a node or link is pressed; "mixed" if only one direction is cut. */
-export function pressedOf(
+export function pressedState(
   cut: ReadonlySet<string>,
   unplugged: ReadonlySet<number>,
   nodes: number,

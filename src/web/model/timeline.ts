@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { valuesIn, WATCHED_NODES } from "../../diagnose/events/reactions.ts";
+import { readNodeValues, WATCHED_NODES } from "../../diagnose/events/reactions.ts";
 import type { Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf } from "../../labs/parts/events.ts";
 import { lastWhere } from "./last_where.ts";
@@ -48,13 +48,13 @@ export function timelineOf(scenario: Scenario): Timeline {
   });
   const first = run.scope();
   const tracks = first.map((row) => row.map((value) => ({ steps: [-1], values: [value] })));
-  const deadline = deadlineOf(lab);
+  const deadline = electionDeadlineColumn(lab);
   const timers: { steps: number[]; values: ScopeValue[] }[] = [];
   const votes = first.length <= WATCHED_NODES ? lab.votes : undefined;
   const voters = first.map((): (typeof timers)[number] => ({ steps: [], values: [] }));
   const readHidden = (step: number) => {
     if (deadline === undefined) return;
-    for (const [node, values] of valuesIn(run, lab).entries()) {
+    for (const [node, values] of readNodeValues(run, lab).entries()) {
       timers[node] ??= { steps: [], values: [] };
       add(timers[node], step, values[deadline] as ScopeValue);
       if (votes && voters[node]) add(voters[node], step, votes.of(node, values));
@@ -86,26 +86,26 @@ function add(track: { steps: number[]; values: ScopeValue[] }, step: number, val
 }
 
 /** The hidden column with the step in which the election timer runs out. */
-export function deadlineOf({ timers }: Lab): string | undefined {
+export function electionDeadlineColumn({ timers }: Lab): string | undefined {
   return timers?.find(({ name }) => name === "election")?.deadline;
 }
 
 /** The lab's name for the leader state. */
-export function leadingOf({ columns, state }: Pick<Lab["scope"], "columns" | "state">) {
+export function leaderStateOf({ columns, state }: Pick<Lab["scope"], "columns" | "state">) {
   return columns.find(({ name }) => name === state)?.values?.at(-1);
 }
 
 /** The index of the value that a track has after a step; -1 before the first. */
-function placeAt({ steps }: Track, step: number): number {
+function indexAt({ steps }: Track, step: number): number {
   return lastWhere(steps.length, (index) => (steps[index] as number) <= step);
 }
 
 export function valueAt(track: Track, step: number): ScopeValue {
-  return track.values[placeAt(track, step)] as ScopeValue;
+  return track.values[indexAt(track, step)] as ScopeValue;
 }
 
 /** Keeps steps that are at least `gap` apart, since marks on top of each other can't be told apart. */
-export function thinned(steps: readonly number[], gap: number): number[] {
+export function thinOut(steps: readonly number[], gap: number): number[] {
   let last = -Infinity;
   return steps.filter((step) => {
     if (step - last < gap) return false;

@@ -1,16 +1,16 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { FirstLab } from "../../report/exam/first_labs.ts";
 import { Frame } from "./frame.tsx";
-import { shownFirst, Welcome } from "./verify/welcome.tsx";
+import { initialSubject, Welcome } from "./verify/welcome.tsx";
 
-const nothing = (): void => {};
+const noop = (): void => {};
 
 /** The build doesn't know where the web UI is deployed. `App` replaces this address. */
 const DEFAULT_ORIGIN = "http://127.0.0.1:8787";
 
 /** The first screen, which the build writes into the HTML. `App` renders the same with working buttons. */
 export function firstScreen(labs: readonly FirstLab[]): VNode {
-  const subject = shownFirst(labs);
+  const subject = initialSubject(labs);
   return (
     <Frame tab="verify" sharedState={{ subject }} theme={<Button>Theme: auto</Button>}>
       <Welcome
@@ -23,11 +23,11 @@ export function firstScreen(labs: readonly FirstLab[]): VNode {
             Copy<span class="unseen"> {label}</span>
           </Button>
         )}
-        onLab={nothing}
-        onFiles={nothing}
-        onExample={nothing}
-        onScript={nothing}
-        onTwoFiles={nothing}
+        onLab={noop}
+        onFiles={noop}
+        onExample={noop}
+        onScript={noop}
+        onTwoFiles={noop}
       />
     </Frame>
   );

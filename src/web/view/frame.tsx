@@ -33,7 +33,7 @@ export function Frame({
   };
   return (
     <>
-      <button type="button" class="skip" onClick={skip}>
+      <button type="button" class="skip" onClick={skipToContent}>
         Skip to the content
       </button>
       <header class="shell">
@@ -57,6 +57,6 @@ export function Frame({
 }
 
 /** An ordinary skip link would change the URL fragment, which holds the web UI's state. */
-function skip(): void {
+function skipToContent(): void {
   document.getElementById("content")?.focus();
 }

@@ -4,7 +4,7 @@ import { Ajv } from "ajv";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ArgumentError, type Arguments, checkArgument } from "../../../src/api/mcp/arguments.ts";
-import { answerMcp } from "../../../src/api/mcp/server.ts";
+import { handleMcp } from "../../../src/api/mcp/server.ts";
 import { toolsOf } from "../../../src/api/mcp/tools.ts";
 import { LEGACY, META, MODERN } from "../../../src/api/mcp/transport.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
@@ -14,7 +14,7 @@ import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 const LABS = ["zab", "kv"];
 const TOOLS = toolsOf(LABS);
 const byAssay = (request: Request, message: Arguments | Arguments[]) =>
-  answerMcp(request, message, LABS, async ({ path }) => new Response(path));
+  handleMcp(request, message, LABS, async ({ path }) => new Response(path));
 
 const sdk = createMcpHandler(
   () => {

@@ -3,7 +3,7 @@ import {
   drawFlags,
   flagText,
   shrinkFlags,
-  simplerFlags,
+  simplifyFlags,
 } from "../../../src/cli/random_flags/drawn_flags.ts";
 import { readPattern, wordsOfFile } from "../../../src/cli/random_flags/flag_pattern.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -91,7 +91,7 @@ describe("shrinking", () => {
 
   test("only tries flags that fit the pattern", () => {
     const pattern = readPattern(["--a", "5..9", "--name", "text:2..4"]);
-    const steps = [...simplerFlags(drawFlags(pattern, draws()))].map(flagText);
+    const steps = [...simplifyFlags(drawFlags(pattern, draws()))].map(flagText);
     for (const flags of steps) expect(flags).toMatch(/^(--a [5-9])? ?(--name .{2,})?$/u);
   });
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { examSchema } from "../../../src/report/exam/exam.ts";
 import { orchardFolder, orchardProgram } from "../orchard_program.ts";
-import { script, temporaryFolder, within, write } from "../support.ts";
+import { runCli, script, temporaryFolder, write } from "../support.ts";
 
 const folder = temporaryFolder();
 const lab = orchardFolder(folder);
@@ -12,7 +12,7 @@ const late = orchardProgram(folder, "late", "[ $day -gt 40 ] && height=9");
 
 const random = (program, ...more) => {
   const options = ["--lab", lab, "--reference", reference, "--program", program, "--count", "20"];
-  return within(["random", ...options, ...more]);
+  return runCli(["random", ...options, ...more]);
 };
 
 describe("random flags", () => {
@@ -33,7 +33,7 @@ describe("random flags", () => {
       String.raw`[ "$1" = 3 ] && printf '\0a\0X' || printf '\0X\0b'`,
     );
     const programs = ["--reference", right, "--program", wrong];
-    const { stdout } = await within([
+    const { stdout } = await runCli([
       "random",
       "--lab",
       temporaryFolder(),
@@ -50,7 +50,7 @@ describe("random flags", () => {
   });
 
   test("have texts that UTF-8 and UTF-16 sort differently", async () => {
-    const { stdout } = await within(["random", "--lab", lab, "--list", "--", "text:20..20"]);
+    const { stdout } = await runCli(["random", "--lab", lab, "--list", "--", "text:20..20"]);
     expect(stdout).toMatch(/[\ue000-\uffff]/);
     expect(stdout).toMatch(/[\u{10000}-\u{10ffff}]/u);
   });
@@ -58,9 +58,9 @@ describe("random flags", () => {
   test("come from random.txt, and depend only on the seed", async () => {
     write(lab, "random.txt", "--days 0..200\n");
     const [once, again, other] = [
-      await within(["random", "--lab", lab, "--list"]),
-      await within(["random", "--lab", lab, "--list", "--seed", "1"]),
-      await within(["random", "--lab", lab, "--list", "--seed", "2"]),
+      await runCli(["random", "--lab", lab, "--list"]),
+      await runCli(["random", "--lab", lab, "--list", "--seed", "1"]),
+      await runCli(["random", "--lab", lab, "--list", "--seed", "2"]),
     ];
     expect(once.stdout).toBe(again.stdout);
     expect(once.stdout).not.toBe(other.stdout);
@@ -97,7 +97,7 @@ describe("random flags", () => {
     const { stdout } = await random(late, "--keep", "--", "--days", "0..200");
     expect(stdout).toContain("kept      as the case random-1\n");
     expect(readFileSync(join(lab, "cases.tsv"), "utf8")).toMatch(/\n--days 41\trandom-1\n$/);
-    const exam = await within(["exam", "--lab", lab, "--program", late, "--scenario", "random-1"]);
+    const exam = await runCli(["exam", "--lab", lab, "--program", late, "--scenario", "random-1"]);
     expect(exam.code).toBe(1);
   });
 
@@ -123,12 +123,12 @@ test("a program may write its dump to a file, or to a folder", async () => {
   const saving = script(folder, "saving.sh", `out=$1; shift\n${reference} "$@" --dump > "$out"`);
   const parts = script(folder, "parts.sh", `mkdir "$1"; echo "$3" > "$1/days"; echo 7 > "$1/b"`);
   const words = ["exam", "--lab", lab, "--reference", reference];
-  const right = await within([...words, "--program", `${saving} {dump}`, "--", "--days", "30"]);
+  const right = await runCli([...words, "--program", `${saving} {dump}`, "--", "--days", "30"]);
   expect(right.code).toBe(0);
   const other = `${parts} {dump}`;
   const both = ["exam", "--lab", lab, "--reference", other, "--program", `${other} `];
-  const same = await within([...both, "--", "--days", "30"]);
+  const same = await runCli([...both, "--", "--days", "30"]);
   expect(same.stdout).toContain("1 passed");
-  const nothing = await within([...words, "--program", "true {dump}", "--", "--days", "30"]);
+  const nothing = await runCli([...words, "--program", "true {dump}", "--", "--days", "30"]);
   expect(nothing.stdout).toContain("the program wrote no file at {dump}");
 });

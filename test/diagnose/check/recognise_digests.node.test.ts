@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
-import { recogniseDigests } from "../../../src/diagnose/check/recognise_digests.ts";
-import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { recogniseRunLog } from "../../../src/diagnose/check/recognise_digests.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { digestsOf } from "../../../src/labs/digests/digests.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
@@ -11,7 +11,7 @@ import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
 const reported = async (text: string, of: "digests" | "events") => {
-  const found = await recogniseDigests(utf8Bytes(text), of, REGISTRY);
+  const found = await recogniseRunLog(utf8Bytes(text), of, REGISTRY);
   return found && `${found.lab.id} ${found.scenario?.id}`;
 };
 
@@ -29,7 +29,7 @@ test.each<[Lab, string]>([
       digests.push(`${step} ${step > 180 ? "0".repeat(64) : sha256.toUpperCase()}\r\n`);
     }
     expect(await reported(digests.join(""), "digests")).toBe(`${lab.id} ${id}`);
-    const events = [...listedEvents(scenario, { from: 0, until: 200 })].join("");
+    const events = [...streamEventLog(scenario, { from: 0, until: 200 })].join("");
     expect(await reported(events, "events")).toBe(`${lab.id} ${id}`);
   },
 );
@@ -37,7 +37,7 @@ test.each<[Lab, string]>([
 test("the digests of an unlisted scenario show its lab, nodes and rounds", async () => {
   const own = { seed: "11", nodes: "3", rounds: "600", proposals: "4" };
   const scenario = raft.scenario(new Map(Object.entries(own)));
-  const found = await recogniseDigests(await digestsTo(scenario, 600), "digests", REGISTRY);
+  const found = await recogniseRunLog(await digestsTo(scenario, 600), "digests", REGISTRY);
   expect(found).toMatchObject({ lab: raft, scenario: null });
   expect(found?.shown.map(({ name, value }) => [name, value])).toEqual([
     ["nodes", 3],
@@ -46,7 +46,7 @@ test("the digests of an unlisted scenario show its lab, nodes and rounds", async
 });
 
 test("truncated digests are recognised", async () => {
-  const found = await recogniseDigests(
+  const found = await recogniseRunLog(
     await digestsTo(published(raft, "B"), 700),
     "digests",
     REGISTRY,
@@ -59,12 +59,12 @@ test("digests without a correct line are assigned to the previous scenario if th
   const only = [REGISTRY[0]] as const;
   const of = (length: number) => {
     const lines = Array.from({ length }, (_, step) => `${step} ${"0".repeat(64)}\n`);
-    return recogniseDigests(utf8Bytes(lines.join("")), "digests", only, before);
+    return recogniseRunLog(utf8Bytes(lines.join("")), "digests", only, before);
   };
   const guess = { lab: zab, scenario: before.listed, is_guess: true, is_certain: false };
   expect(await of(before.steps)).toMatchObject(guess);
   expect(await of(before.steps - 5)).toBeNull();
-  const events = await recogniseDigests(utf8Bytes('{"kind":"sent"}\n'), "events", only, before);
+  const events = await recogniseRunLog(utf8Bytes('{"kind":"sent"}\n'), "events", only, before);
   expect(events).toMatchObject(guess);
 });
 
@@ -83,7 +83,7 @@ test("other text isn't recognised", async () => {
 
 test("events are recognised even if the first one is a tick late", async () => {
   const scenario = published(raft, "A");
-  const late = [...listedEvents(scenario, { from: 0, until: 300 })]
+  const late = [...streamEventLog(scenario, { from: 0, until: 300 })]
     .join("")
     .replace(/"tick":(\d+)/g, (_, tick) => `"tick":${Number(tick) + 1}`);
   expect(await reported(late, "events")).toBe("raft A");

@@ -6,10 +6,10 @@ import { fieldsOf } from "../../../src/formats/dump/fields.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import { REGISTRY } from "../../../src/labs/registry.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
-import { reportOf, reportOfGiven } from "../../../src/report/build.ts";
+import { reportOf, reportOfTwoDumps } from "../../../src/report/build.ts";
 import { describeRunbook } from "../../../src/report/diagnosis/field_hint.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
-import { readAnswer } from "../../../src/report/read_answer.ts";
+import { parseResponse } from "../../../src/report/read_answer.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { asVersion02 } from "../../../src/report/upgrade_response.ts";
@@ -135,7 +135,7 @@ describe.each(LABS.map(({ id }) => id))("%s", (id) => {
     const { lab, dump } = scenario;
     const wrong = changed(scenario, kind, by);
     const verified = await reportOn(scenario, wrong);
-    const compared = reportOfGiven(await checkDumps(lab, [dump, wrong]), verified.versions, "");
+    const compared = reportOfTwoDumps(await checkDumps(lab, [dump, wrong]), verified.versions, "");
     for (const report of [verified, compared]) {
       expect(idsOf(report)).toEqual(ids);
       const { culprit, published_row } = report.first_divergence;
@@ -196,6 +196,6 @@ test("a report without published_row is read, and shows its one row", async () =
   const report = await reportOnChange("zab", "nodes[].history_len");
   const { first_divergence } = asVersion02(report);
   expect(first_divergence).not.toHaveProperty("published_row");
-  const { value } = readAnswer(reportSchema, { ...report, first_divergence });
+  const { value } = parseResponse(reportSchema, { ...report, first_divergence });
   expect(renderText(value)).toBe(renderText(report));
 });

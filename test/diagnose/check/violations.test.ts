@@ -7,7 +7,7 @@ import { submissionOf } from "../../../src/diagnose/check/submission.ts";
 import { violationsOf } from "../../../src/diagnose/check/violations.ts";
 import { fieldsOf } from "../../../src/formats/dump/fields.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
-import { runOf, seal, simulate } from "../../../src/labs/expected.ts";
+import { runOf, simulate, toExpected } from "../../../src/labs/expected.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
 import { registryOf } from "../../../src/labs/lab_entry.ts";
@@ -540,7 +540,7 @@ describe("a report", () => {
   const versions = versionsOf(zab);
 
   test("says which invariants a wrong dump breaks", async () => {
-    const expected = await seal(scenario, B);
+    const expected = await toExpected(scenario, B);
     const dump = damaged(zab, B, {
       "nodes[2].last_committed.counter": 21,
       "nodes[3].last_committed.counter": 22,
@@ -568,7 +568,7 @@ describe("a report", () => {
   });
 
   test("mentions no invariants for a match or a hash", async () => {
-    const expected = await seal(scenario, B);
+    const expected = await toExpected(scenario, B);
     const match = await checkSubmission(
       expected,
       await submissionOf(expected, B),
@@ -587,7 +587,7 @@ describe("a report", () => {
   });
 
   test("mentions no invariants and no next step for a dump of another lab", async () => {
-    const expected = await seal(published(zab, "A"), simulate(published(zab, "A")));
+    const expected = await toExpected(published(zab, "A"), simulate(published(zab, "A")));
     const given = await submissionOf(expected, simulate(published(raft, "A")));
     const registry = registryOf([zab, raft]);
     expect((await checkSubmission(expected, given, "place", registry)).violations).toEqual([]);

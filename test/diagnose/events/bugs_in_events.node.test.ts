@@ -6,8 +6,11 @@ import {
   EventComparator,
   type EventDifference,
 } from "../../../src/diagnose/events/event_comparator.ts";
-import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
-import { lastSetting, timerCause } from "../../../src/diagnose/events/timer_cause.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import {
+  findLastDeadlineSetting,
+  findTimerCause,
+} from "../../../src/diagnose/events/timer_cause.ts";
 import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
@@ -137,7 +140,7 @@ const ELSEWHERE: Readonly<Record<string, Elsewhere>> = {
 };
 
 const eventLogOf = (scenario: Scenario, options: RunOptions = {}): string =>
-  [...listedEvents(scenario, { from: 0, until: scenario.steps }, { options })].join("");
+  [...streamEventLog(scenario, { from: 0, until: scenario.steps }, { options })].join("");
 
 /** A bug's first wrong event, in the shortest scenario that has one; null if none has. */
 async function firstWrong(
@@ -165,8 +168,9 @@ function withSetting(scenario: Scenario, first: EventDifference | null): EventDi
   const isMissing = first.kind !== "additional";
   const event = isMissing ? first.expected : first.actual;
   if (event?.["kind"] !== "timer") return first;
-  const found = finished(timerCause(scenario, { event, isMissing, next: first.late_timer }));
-  const cause = found?.cause ?? (isMissing ? null : finished(lastSetting(scenario, event))?.cause);
+  const found = finished(findTimerCause(scenario, { event, isMissing, next: first.late_timer }));
+  const cause =
+    found?.cause ?? (isMissing ? null : finished(findLastDeadlineSetting(scenario, event))?.cause);
   return cause ? { ...first, cause } : first;
 }
 

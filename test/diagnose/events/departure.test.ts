@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { finished } from "../../../src/base/work.ts";
 import { changedScenarios } from "../../../src/diagnose/changed_scenario.ts";
-import { findDeparture } from "../../../src/diagnose/events/departure.ts";
+import { findRunDivergence } from "../../../src/diagnose/events/departure.ts";
 import { nameOfScenario } from "../../../src/diagnose/other_scenario.ts";
 import { scenarioById, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { runOf } from "../../../src/labs/expected.ts";
@@ -42,7 +42,7 @@ testRows(1, LABS)(
           const name = `${changed.name} in ${scenario.command}`;
           expect(changed.kind, name).toBe(kind === "encoding" ? "written" : "run");
           if (kind === "encoding") continue;
-          const step = finished(findDeparture(scenario, changed.scenario))?.first ?? null;
+          const step = finished(findRunDivergence(scenario, changed.scenario))?.first ?? null;
           const state = firstOtherState(scenario, changed.scenario);
           if (state !== null) expect(step ?? Number.NaN, name).toBeLessThanOrEqual(state);
           if (step !== null) departed++;
@@ -76,8 +76,8 @@ test("two bugs together, a misreading and another scenario can be run by name", 
   const alone = await run("leader-not-self-accepting");
   expect(both.name).toBe("leader-not-self-accepting:0+role-u32:0");
   // A different encoding doesn't change the run itself.
-  expect(finished(findDeparture(scenario, both.simulated))).toEqual(
-    finished(findDeparture(scenario, alone.scenario)),
+  expect(finished(findRunDivergence(scenario, both.simulated))).toEqual(
+    finished(findRunDivergence(scenario, alone.scenario)),
   );
   expect(areEqual(runOf(both.scenario).dump(), runOf(alone.scenario).dump())).toBe(false);
 
@@ -99,6 +99,6 @@ test("a run that only ends earlier has no difference", async () => {
   const scenario = scenarioById(findLab("kv"), "A");
   const [shorter] = await changedScenarios(scenario, "parameters:ops:minus-one");
   expect(shorter.scenario.steps).toBe(scenario.steps - 1);
-  expect(finished(findDeparture(scenario, shorter.simulated))).toBeNull();
-  expect(finished(findDeparture(shorter.simulated, scenario))).toBeNull();
+  expect(finished(findRunDivergence(scenario, shorter.simulated))).toBeNull();
+  expect(finished(findRunDivergence(shorter.simulated, scenario))).toBeNull();
 });

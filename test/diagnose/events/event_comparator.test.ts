@@ -7,7 +7,7 @@ import {
   EventComparator,
   type EventComparison,
 } from "../../../src/diagnose/events/event_comparator.ts";
-import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Lab, Scenario } from "../../../src/labs/lab.ts";
@@ -19,7 +19,7 @@ import {
   eventsReportSchema,
   renderEventsReport,
 } from "../../../src/report/runs/events_report.ts";
-import { counted } from "../../support/counted_runs.ts";
+import { trackRuns } from "../../support/counted_runs.ts";
 import { sampled } from "../../support/deep.ts";
 import { ring } from "../../support/ring/index.ts";
 import { published } from "../../support/scenarios.ts";
@@ -27,7 +27,7 @@ import { published } from "../../support/scenarios.ts";
 const A = published(zab, "A");
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 const linesOf = (scenario: Scenario): string[] =>
-  [...listedEvents(scenario, whole(scenario))].join("").split("\n").slice(0, -1);
+  [...streamEventLog(scenario, whole(scenario))].join("").split("\n").slice(0, -1);
 const RIGHT = linesOf(A);
 const firstOf = (lab: Lab): Scenario =>
   lab.scenario(new Map(Object.entries(lab.suites[0].scenarios[0]?.parameters ?? {})));
@@ -360,8 +360,8 @@ test("counts as many wrong lines as are allowed, and rejects one more", {
 
 test("a step with too many events is an error, both when printing and when comparing", async () => {
   const allowed = { max: 1000, maxInStep: 13 };
-  const listed = () => [...listedEvents(A, whole(A), { ...allowed, maxInStep: 12 })].join("");
-  expect([...listedEvents(A, whole(A), allowed)].join("")).toBe(text(RIGHT));
+  const listed = () => [...streamEventLog(A, whole(A), { ...allowed, maxInStep: 12 })].join("");
+  expect([...streamEventLog(A, whole(A), allowed)].join("")).toBe(text(RIGHT));
   expect(listed).toThrow("more than 12 events in one step (the limit was reached at step");
   const comparator = new EventComparator(A, whole(A), { maxInStep: 12 });
   await expect(comparator.push(new TextEncoder().encode(text(RIGHT)))).rejects.toThrow(
@@ -371,7 +371,7 @@ test("a step with too many events is an error, both when printing and when compa
 });
 
 test("a comparison always releases its runs", async () => {
-  const { scenario, held } = counted(A);
+  const { scenario, held } = trackRuns(A);
   const bytes = new TextEncoder().encode(text(RIGHT));
   const checked = await checkEvents(scenario, whole(A), (push) => push(bytes));
   expect([checked.comparison.verdict, checked.state, held()]).toEqual(["match", null, 0]);
@@ -394,7 +394,7 @@ test("a comparison always releases its runs", async () => {
     },
   };
   const large = published(zab, "B");
-  const other = counted({ ...large });
+  const other = trackRuns({ ...large });
   await checkEvents(other.scenario, whole(large), async () => {}, { runContext: busy }).catch(
     () => {},
   );
@@ -456,7 +456,7 @@ describe("the report", () => {
 
   test("says what is wrong, which rule applies and how to reproduce it", async () => {
     const options = { bugs: [{ bug: "epoch-plus-two", variant: 0 }] };
-    const lines = [...listedEvents(A, whole(A), { options })].join("").trimEnd().split("\n");
+    const lines = [...streamEventLog(A, whole(A), { options })].join("").trimEnd().split("\n");
     const report = await reportOn(A, lines);
     const words = renderEventsReport(A, report, true);
     expect(words).toContain("MISMATCH  zab scenario A: line 34, tick 4: wrong event\n");

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { eventLine, type ListedEvent } from "../../../src/diagnose/events/event_lines.ts";
-import { listedEvents, observeAll } from "../../../src/diagnose/events/events_of_run.ts";
+import { observeAll, streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import type { RunEvent } from "../../../src/labs/parts/events.ts";
 import { raft } from "../../../src/labs/raft/index.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { eventLineSchema } from "../../../src/report/runs/events_schema.ts";
-import { counted } from "../../support/counted_runs.ts";
+import { trackRuns } from "../../support/counted_runs.ts";
 import { sampled } from "../../support/deep.ts";
 import { anyScenario } from "../../support/random.ts";
 import { ring } from "../../support/ring/index.ts";
@@ -16,7 +16,7 @@ import { published } from "../../support/scenarios.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });
 const linesOf = (scenario: Scenario, range = whole(scenario)): string[] =>
-  [...listedEvents(scenario, range)].join("").split("\n").slice(0, -1);
+  [...streamEventLog(scenario, range)].join("").split("\n").slice(0, -1);
 
 /** The beginning of a random scenario, so that a test doesn't get too many events. */
 const few = (scenario: Scenario) => ({ from: 0, until: Math.min(scenario.steps, 700) });
@@ -116,14 +116,14 @@ test("a message's members are in the order of the contract", () => {
 });
 
 test("a run is released at its end, after an error, and if the caller stops early", () => {
-  const { scenario, held } = counted(published(zab, "A"));
+  const { scenario, held } = trackRuns(published(zab, "A"));
   expect(linesOf(scenario).length).toBeGreaterThan(100);
   expect(held()).toBe(0);
-  expect(() => [...listedEvents(scenario, whole(scenario), { max: 20 })]).toThrow(
+  expect(() => [...streamEventLog(scenario, whole(scenario), { max: 20 })]).toThrow(
     "more than 20 events (the limit was reached at step 3); expected until at most 3",
   );
   expect(held()).toBe(0);
-  const [first] = listedEvents(scenario, whole(scenario));
+  const [first] = streamEventLog(scenario, whole(scenario));
   expect(typeof first).toBe("string");
   expect(held()).toBe(0);
 });
@@ -131,7 +131,7 @@ test("a run is released at its end, after an error, and if the caller stops earl
 test("lists exactly as many events as are allowed", () => {
   const scenario = published(zab, "A");
   const { length } = linesOf(scenario);
-  const reported = [...listedEvents(scenario, whole(scenario), { max: length })].join("");
+  const reported = [...streamEventLog(scenario, whole(scenario), { max: length })].join("");
   expect(reported.split("\n").length - 1).toBe(length);
-  expect(() => [...listedEvents(scenario, whole(scenario), { max: length - 1 })]).toThrow();
+  expect(() => [...streamEventLog(scenario, whole(scenario), { max: length - 1 })]).toThrow();
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
-import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { deadlinesWith, EXPECTED_TIMING } from "../../../src/labs/cluster/timing.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
@@ -13,7 +13,7 @@ function scenarioOf(lab: string, rounds = 2500): Scenario {
 }
 
 function logOf(scenario: Scenario, options: RunOptions, from = 0): string {
-  return [...listedEvents(scenario, { from, until: scenario.steps }, { options })].join("");
+  return [...streamEventLog(scenario, { from, until: scenario.steps }, { options })].join("");
 }
 
 function check(scenario: Scenario, log: string, { from = 0, diagnoses = false } = {}) {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { EventRecord } from "../../../src/diagnose/events/event_lines.ts";
-import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import type { FoundationDefect } from "../../../src/labs/parts/events.ts";
@@ -8,7 +8,7 @@ import { published } from "../../support/scenarios.ts";
 
 function findDefect(scenario: Scenario, options: RunOptions = {}): FoundationDefect | null {
   const watch = scenario.lab.event_rules.foundation?.(scenario.values);
-  const text = [...listedEvents(scenario, { from: 0, until: scenario.steps }, { options })].join(
+  const text = [...streamEventLog(scenario, { from: 0, until: scenario.steps }, { options })].join(
     "",
   );
   for (const line of text.split("\n").slice(0, -1)) watch?.take(JSON.parse(line) as EventRecord);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { checkEvents } from "../../../src/diagnose/check/check_events.ts";
-import { listedEvents } from "../../../src/diagnose/events/events_of_run.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { stateCauses } from "../../../src/diagnose/events/state_cause.ts";
-import { timerBehind } from "../../../src/diagnose/events/state_timer.ts";
+import { inferWrongTimer } from "../../../src/diagnose/events/state_timer.ts";
 import type { TimerCause } from "../../../src/diagnose/events/timer_cause.ts";
 import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
@@ -29,7 +29,7 @@ async function causeOf(lab: Lab, bug: string): Promise<TimerCause | null> {
     .toSorted((a, b) => a.steps - b.steps);
   for (const scenario of scenarios) {
     const options = { bugs: [{ bug, variant: 0 }] };
-    const eventLog = [...listedEvents(scenario, whole(scenario), { options })].join("");
+    const eventLog = [...streamEventLog(scenario, whole(scenario), { options })].join("");
     const cause = await causeIn(scenario, eventLog);
     if (cause !== null) return cause;
   }
@@ -54,7 +54,7 @@ describe("a timer that expires in the wrong tick", () => {
     const scenario = raft.scenario(
       new Map(Object.entries({ seed: "0", nodes: "1", rounds: "400", proposals: "0" })),
     );
-    const [first] = [...listedEvents(scenario, whole(scenario))].join("").split("\n");
+    const [first] = [...streamEventLog(scenario, whole(scenario))].join("").split("\n");
     const { tick, ...event } = JSON.parse(first as string);
     const at = (later: number): string =>
       `${JSON.stringify({ kind: event.kind, tick: tick + later, node: 0, timer: "election" })}\n`;
@@ -87,7 +87,7 @@ test("a wrong state can also be traced to a timer", () => {
   );
   expect(before).toBe("0");
   const behind = (isUnchanged: boolean) =>
-    finished(timerBehind(scenario, { step, node, isUnchanged }, causes));
+    finished(inferWrongTimer(scenario, { step, node, isUnchanged }, causes));
   expect(behind(true)).toMatchObject({ isMissing: true, cause: { is_certain: false } });
   expect(behind(false)).toBeNull();
 });

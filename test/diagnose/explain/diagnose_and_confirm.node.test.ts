@@ -11,7 +11,13 @@ import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { diagnosisDocument } from "../../../src/report/diagnosis/diagnosis_words.ts";
-import { examEvidence, having, hypothesis, type Program, seenOf } from "../../support/evidence.ts";
+import {
+  examEvidence,
+  findHypothesis,
+  hashRun,
+  type Program,
+  programWith,
+} from "../../support/evidence.ts";
 
 const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
 
@@ -29,7 +35,7 @@ async function said(
       async observe(scenarios) {
         asked.push(...scenarios);
         const seen = scenarios.map(async (scenario) => {
-          const { dump_sha256, digests_sha256: listing_sha256 } = await seenOf(program(scenario));
+          const { dump_sha256, digests_sha256: listing_sha256 } = await hashRun(program(scenario));
           const digests_sha256 = listings ? listing_sha256 : null;
           const events_sha256 = listings
             ? await eventsSha256(kv, program(scenario), undefined)
@@ -52,7 +58,9 @@ const LONG = { timeout: 300_000 };
 
 describe("a bug that explains all suites", LONG, () => {
   test("is proven if it predicts the program in fresh scenarios", { tags: "deep" }, async () => {
-    const { diagnosis, asked } = await said(having(await hypothesis(kv, "bug:commit-late/0")));
+    const { diagnosis, asked } = await said(
+      programWith(await findHypothesis(kv, "bug:commit-late/0")),
+    );
     expect(sayings(diagnosis)).toEqual(["proven: commit-late"]);
     const { runs = 0, wrong = 0 } = diagnosis.foretold ?? {};
     expect(runs).toBeGreaterThanOrEqual(TO_PREDICT.runs);
@@ -62,7 +70,7 @@ describe("a bug that explains all suites", LONG, () => {
   });
 
   test("is dropped if it predicts a fresh run wrongly", { tags: "deep" }, async () => {
-    const late = having(await hypothesis(kv, "bug:commit-late/0"));
+    const late = programWith(await findHypothesis(kv, "bug:commit-late/0"));
     // A program that only rarely behaves differently from the bug.
     const isOdd = ({ listed, steps }: Scenario): boolean => listed === null && steps % 16 === 5;
     const program: Program = (scenario) => (isOdd(scenario) ? scenario.start() : late(scenario));
@@ -72,7 +80,7 @@ describe("a bug that explains all suites", LONG, () => {
   test("isn't proven by final hashes, even if all predictions are correct", {
     tags: "deep",
   }, async () => {
-    const program = having(await hypothesis(kv, "bug:commit-late/0"));
+    const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
     const { diagnosis, asked } = await said(program, { listings: false });
     expect(asked.length).toBeGreaterThanOrEqual(TO_PREDICT.runs);
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
@@ -82,7 +90,7 @@ describe("a bug that explains all suites", LONG, () => {
     tags: "deep",
   }, async () => {
     // Changes that are equivalent in all suites are run separately in fresh scenarios.
-    const program = having(await hypothesis(kv, "`firstDeletingKind` is `4`"));
+    const program = programWith(await findHypothesis(kv, "`firstDeletingKind` is `4`"));
     const budget = { ...PATIENT, bytes: 2 ** 26 };
     const { diagnosis, asked } = await said(program, { budget });
     expect(asked.length).toBe(TO_PREDICT.runs);
@@ -96,7 +104,7 @@ describe("a bug that explains all suites", LONG, () => {
   });
 
   test("isn't proven if time runs out first", { tags: "deep" }, async () => {
-    const program = having(await hypothesis(kv, "bug:commit-late/0"));
+    const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
     const { diagnosis } = await said(program, { isOver: () => true });
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
     expect(diagnosis.next).toEqual({ kind: "fresh", runs: 0, wrong: 0 });
@@ -105,7 +113,7 @@ describe("a bug that explains all suites", LONG, () => {
 
 test("a bug is ruled out if the program's states match it but its messages don't", async () => {
   // Models a program whose events report a different key, while its states match the bug's.
-  const late = having(await hypothesis(kv, "bug:commit-late/0"));
+  const late = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const evidence = await examEvidence(kv, late, "published");
   const [first, ...others] = evidence.cases;
   const cases = [{ ...(first as CaseEvidence), events: "0".repeat(64) }, ...others];
@@ -115,7 +123,7 @@ test("a bug is ruled out if the program's states match it but its messages don't
 });
 
 test("without events, nothing is proven, and the next step is to print them", async () => {
-  const late = having(await hypothesis(kv, "bug:commit-late/0"));
+  const late = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const { cases } = await examEvidence(kv, late, "thorough");
   const seen = cases.map((one) => ({ ...one, events: null }));
   const { findings, next } = await diagnoseEvidence({ lab: kv, cases: seen }, PATIENT);
@@ -126,7 +134,7 @@ test("without events, nothing is proven, and the next step is to print them", as
 test("a program isn't run in fresh scenarios unless it was run in all suites", {
   tags: "deep",
 }, async () => {
-  const program = having(await hypothesis(kv, "bug:commit-late/0"));
+  const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
   const { cases } = await examEvidence(kv, program, "published");
   expect(cases.length).toBeLessThan(listedScenarios(kv).length);
   const evidence: Evidence = { lab: kv, cases };

@@ -5,14 +5,14 @@ import { listedScenarios, scenarioOfSuite } from "../../../src/labs/define.ts";
 import { findLab } from "../../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../../src/labs/lab.ts";
 import { versionsOf } from "../../../src/labs/version.ts";
-import { explainAnswer } from "../../../src/report/explain/explain_document.ts";
-import { renderAnswerMarkdown } from "../../../src/report/explain/explain_markdown.ts";
+import { explainResponse } from "../../../src/report/explain/explain_document.ts";
+import { renderResponseMarkdown } from "../../../src/report/explain/explain_markdown.ts";
 import {
   explainAnswerSchema,
   explainReportSchema,
 } from "../../../src/report/explain/explain_schema.ts";
-import { renderAnswerText, renderExplainText } from "../../../src/report/explain/explain_text.ts";
-import { finalOf, seenOf } from "../../support/evidence.ts";
+import { renderExplainText, renderResponseText } from "../../../src/report/explain/explain_text.ts";
+import { finalHashOf, hashRun } from "../../support/evidence.ts";
 
 const kv = findLab("kv");
 
@@ -32,10 +32,10 @@ async function observe(
   { listings }: Output,
 ): Promise<Observation & { readonly all: readonly string[] | null }> {
   const run = scenario.start(options);
-  const seen = listings ? await seenOf(run) : null;
+  const seen = listings ? await hashRun(run) : null;
   return {
     scenario,
-    sha256: seen?.dump_sha256 ?? (await finalOf(run)),
+    sha256: seen?.dump_sha256 ?? (await finalHashOf(run)),
     digests_sha256: seen?.digests_sha256 ?? null,
     digests: null,
     all: seen?.digests ?? null,
@@ -106,13 +106,13 @@ describe("the explanation of a program", () => {
 
   test("comes with the step from which its run differs, in JSON and in text", async () => {
     const found = last(await conversation(kv, having("gap-refused")));
-    const answer = explainAnswer(found, await versionsOf(kv), null);
+    const answer = explainResponse(found, await versionsOf(kv), null);
     const { scenario, step, sentences } = answer.explanations[0]?.departure ?? {};
     expect({ scenario, step }).toEqual({
       scenario: answer.first_wrong?.scenario,
       step: answer.first_wrong?.step,
     });
-    expect(renderAnswerText(kv, answer)).toContain(`\n  effect    ${sentences[0]}\n`);
+    expect(renderResponseText(kv, answer)).toContain(`\n  effect    ${sentences[0]}\n`);
   });
 
   test("is two bugs if no single one fits", { tags: "deep" }, async () => {
@@ -164,10 +164,10 @@ describe("an answer", () => {
   ])("fits its schema, and renders as text and Markdown: %s", async (_, options, rounds) => {
     const answers = await conversation(kv, options);
     const found = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
-    const answer = explainAnswer(found, await versionsOf(kv), "https://oracle.test");
+    const answer = explainResponse(found, await versionsOf(kv), "https://oracle.test");
     expect(explainAnswerSchema.parse(answer)).toEqual(answer);
-    expect(renderAnswerText(kv, answer)).toContain(answer.message);
-    expect(renderAnswerMarkdown(kv, answer)).toMatch(/^## \w/);
+    expect(renderResponseText(kv, answer)).toContain(answer.message);
+    expect(renderResponseMarkdown(kv, answer)).toMatch(/^## \w/);
     if (answer.first_wrong !== null) {
       expect(answer.page).toMatch(/^https:\/\/oracle\.test\/#explore\?lab=kv&.*tick=\d+$/);
     }
@@ -176,7 +176,7 @@ describe("an answer", () => {
 
 test("the report starts with the first mismatch, its rule and how often it was seen", async () => {
   const seen = (await conversation(kv, having("gap-refused"))).at(1) as ProgramExplanation;
-  const answer = explainAnswer(seen, await versionsOf(kv), null);
+  const answer = explainResponse(seen, await versionsOf(kv), null);
   const divergence = {
     sentence: "In operation 3 this is missing: Put k0 = 1.",
     section: 'kv.md, "Operations"',

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { readCases } from "../../../src/diagnose/recorded/read_cases.ts";
 import {
-  goldenOf,
   openRecordedLab,
+  readGoldenDump,
   recordedCase,
 } from "../../../src/diagnose/recorded/recorded_lab.ts";
 import { checkRecorded, checkRecordedHash } from "../../../src/front_door/check_recorded.ts";
@@ -24,7 +24,7 @@ function open(files: ReadonlyMap<string, string | Uint8Array>) {
 async function checked(dump: Uint8Array) {
   const lab = await open(orchardFiles());
   const one = recordedCase(lab, "orchard/spring");
-  const right = await goldenOf(lab, one);
+  const right = await readGoldenDump(lab, one);
   return checkRecorded(lab, one, right, dump, "dump.bin", REPRODUCE);
 }
 
@@ -45,7 +45,7 @@ test("a wrong hash proves nothing if a field may differ", async () => {
   const hashOf = async () => {
     const lab = await open(files);
     const one = recordedCase(lab, "spring");
-    const right = await goldenOf(lab, one);
+    const right = await readGoldenDump(lab, one);
     expect(checkRecordedHash(lab, one, right, right.sha256, REPRODUCE).verdict).toBe("match");
     return checkRecordedHash(lab, one, right, "0".repeat(64), REPRODUCE);
   };
@@ -98,7 +98,7 @@ test.each([
   const files = orchardFiles();
   if (content === null) files.delete(file);
   else files.set(file, content);
-  const used = open(files).then((lab) => goldenOf(lab, recordedCase(lab, "spring")));
+  const used = open(files).then((lab) => readGoldenDump(lab, recordedCase(lab, "spring")));
   await expect(used).rejects.toThrow(message);
 });
 

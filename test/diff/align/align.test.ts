@@ -4,7 +4,7 @@ import { concatenated } from "../../../src/base/bytes.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { finished } from "../../../src/base/work.ts";
 import * as align from "../../../src/diff/align/align.ts";
-import { tile } from "../../../src/diff/align/edit_script.ts";
+import { withEqualRanges } from "../../../src/diff/align/edit_script.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -41,7 +41,7 @@ test("if both dumps parse, only whole elements are reported as missing or extra"
       ({ dump }) => dump,
     );
     for (const actual of others.slice(0, 4)) {
-      const found = finished(align.aligningDumps(field_map, expected as Uint8Array, actual));
+      const found = finished(align.alignDumps(field_map, expected as Uint8Array, actual));
       if ("skipped" in found) continue;
       const moved = found.edits.filter(({ root }) => /inserted|removed/.test(root.kind));
       const fields = moved.filter(({ site, detail }) => {
@@ -661,7 +661,7 @@ describe("recognises damage:", () => {
           expect(changes !== null).toBe(isInOrder);
           if (changes === null) return;
           expect(apply(alignment, dump, actual)).toEqual(actual);
-          const parts = tile(changes, dump.length).flatMap((segment) => {
+          const parts = withEqualRanges(changes, dump.length).flatMap((segment) => {
             const inExpected = dump.subarray(
               segment.expected_offset,
               segment.expected_offset + segment.expected_size,

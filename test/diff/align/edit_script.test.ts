@@ -7,7 +7,7 @@ import {
   costByOffset,
   costOf,
   scriptByOffset,
-  tile,
+  withEqualRanges,
   withReplacements,
 } from "../../../src/diff/align/edit_script.ts";
 import type { Costs } from "../../../src/diff/align/wavefront.ts";
@@ -107,9 +107,9 @@ describe("an edit script", () => {
     fc.assert(
       fc.property(bytes, bytes, costs, (expected, actual, of) => {
         const script = alignBytes(expected, actual, of, ROOMY) ?? [];
-        expectTiling(tile(script, expected.length), expected, actual);
+        expectTiling(withEqualRanges(script, expected.length), expected, actual);
         const byOffset = scriptByOffset(expected, actual);
-        expectTiling(tile(byOffset, expected.length), expected, actual);
+        expectTiling(withEqualRanges(byOffset, expected.length), expected, actual);
         expect(costByOffset(expected, actual, of)).toBe(costOf(byOffset, of));
         expect(costOf(script, of)).toBeLessThanOrEqual(costOf(byOffset, of));
       }),

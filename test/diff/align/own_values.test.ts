@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { checkDumps } from "../../../src/diagnose/check/check_dumps.ts";
-import { withOwnValues } from "../../../src/diff/align/own_values.ts";
+import { withActualValues } from "../../../src/diff/align/own_values.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { simulate } from "../../../src/labs/expected.ts";
 import { findLab } from "../../../src/labs/index.ts";
-import { reportOfGiven } from "../../../src/report/build.ts";
+import { reportOfTwoDumps } from "../../../src/report/build.ts";
 
 const zab = findLab("zab");
 const right = simulate(scenarioById(zab, "D"));
@@ -30,7 +30,11 @@ test.each([
     { "history[0].payload": null, "history[4].zxid.counter": 9 },
   ],
 ])("after %s, listed fields show the actual dump's values", async (_, actual, others) => {
-  const { differences } = reportOfGiven(await checkDumps(zab, [right, actual], true), VERSIONS, "");
+  const { differences } = reportOfTwoDumps(
+    await checkDumps(zab, [right, actual], true),
+    VERSIONS,
+    "",
+  );
   const listed = differences?.groups.flatMap(({ fields }) => fields) ?? [];
   const unequal = listed
     .filter((one) => one.actual_value !== one.expected_value)
@@ -43,6 +47,6 @@ test("without an alignment, a dump that can't be read has no values", async () =
   const actual = spliced(wrong, END, 0, 0xff);
   const { comparison } = await checkDumps(zab, [right, actual], true);
   const dumps = { map: zab.field_map, expected: right, actual, alignment: null };
-  const listed = withOwnValues(comparison, dumps).groups.flatMap(({ fields }) => fields);
+  const listed = withActualValues(comparison, dumps).groups.flatMap(({ fields }) => fields);
   expect(new Set(listed.map(({ actual_value }) => actual_value))).toEqual(new Set([null]));
 });

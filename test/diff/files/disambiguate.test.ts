@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { reported } from "../../support/reported.ts";
+import { reportLines } from "../../support/reported.ts";
 
 /** Each character of the texts stands for one byte. */
 async function reportOn(expected: string, actual: string) {
@@ -51,7 +51,9 @@ test.each([1000, 4094, 9000])(
 test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\t"'])(
   "%s is read as a JSON value",
   async (value) => {
-    const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { ignoredPaths: ["b"] });
+    const lines = await reportLines('{"a":1,"b":2}', `{"a":1,"b":${value}}`, {
+      ignoredPaths: ["b"],
+    });
     expect(lines[0]).toBe("everything that is compared agrees");
   },
 );
@@ -59,7 +61,9 @@ test.each(["1.2.3", "01", "1.", "+1", "-", "e", "NaN", "-Infinity", '"\\q"', '"\
 test.each(["tru", "nan", "inf", "None", "0x1f", "'a'", "[1,]", "{a:1}", "2/**/"])(
   "%s isn't read as a JSON value, even in an ignored member",
   async (value) => {
-    const lines = await reported('{"a":1,"b":2}', `{"a":1,"b":${value}}`, { ignoredPaths: ["b"] });
+    const lines = await reportLines('{"a":1,"b":2}', `{"a":1,"b":${value}}`, {
+      ignoredPaths: ["b"],
+    });
     expect(lines[0]).toContain("not valid JSON");
   },
 );

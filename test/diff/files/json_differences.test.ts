@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import { differenceRows } from "../../../src/report/files/difference_rows.ts";
-import { found, jsonDiff } from "../../support/json_diff.ts";
-import { reported } from "../../support/reported.ts";
+import { describeJsonDiff, jsonDiff } from "../../support/json_diff.ts";
+import { reportLines } from "../../support/reported.ts";
 
 const MAP = "; if they come from a hash map, sort them in both programs";
 const ORDER_NOTE =
@@ -22,7 +22,7 @@ const text = JSON.stringify(STATE);
 test("a key is quoted unless its name is a plain word", async () => {
   const units = [1, 2, 3].map((id) => ({ "unit id": id, hp: 9 }));
   const texts = [units, units.slice(1)].map((all) => JSON.stringify({ units: all }));
-  expect(await reported(texts[0] as string, texts[1] as string)).toEqual([
+  expect(await reportLines(texts[0] as string, texts[1] as string)).toEqual([
     'units["unit id"=1] is missing',
   ]);
 });
@@ -73,15 +73,15 @@ test.each([
     ["only white space between the values of the JSON differs"],
   ],
 ])("JSON is compared by its values: %s", async (_, actual, lines) => {
-  expect(await reported(text, actual)).toEqual(lines);
+  expect(await reportLines(text, actual)).toEqual(lines);
 });
 
 test("lists of any length are compared by their values", async () => {
   const hp = new Array(150_000).fill(0);
-  expect(await reported(JSON.stringify({ hp }), JSON.stringify({ hp: hp.with(5, 7) }))).toEqual([
+  expect(await reportLines(JSON.stringify({ hp }), JSON.stringify({ hp: hp.with(5, 7) }))).toEqual([
     "hp[5] is 7, expected 0",
   ]);
-  expect(await reported(JSON.stringify(hp), JSON.stringify([1, ...hp.with(99, 2)]))).toEqual([
+  expect(await reportLines(JSON.stringify(hp), JSON.stringify([1, ...hp.with(99, 2)]))).toEqual([
     "[0] is 1, expected 0",
     "besides   [100] is there, but not expected: 2",
   ]);
@@ -100,11 +100,11 @@ test.each([
     'line[1].gas is 1, expected "0x1"; gas differs in all 3 lines',
   ],
 ])("a difference that recurs is reported once: %s", async (_, part, other, sentence) => {
-  expect(await reported(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
+  expect(await reportLines(STEPS, STEPS.replace(part, other))).toEqual([sentence]);
 });
 
 test("a wrong value comes before the order of members, and the advice is given once", async () => {
-  expect(await reported('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
+  expect(await reportLines('{"v":1,"a":{"y":1,"x":2}}', '{"a":{"x":2,"y":1},"v":2}')).toEqual([
     "v is 2, expected 1",
     `besides   the members of the file are in another order: "v" should come before "a"${MAP}`,
     'a has the same 2 members in another order: "y" should come before "x"',
@@ -112,14 +112,14 @@ test("a wrong value comes before the order of members, and the advice is given o
 });
 
 test("if only the order of members differs, the verdict says that the values are the same", async () => {
-  expect(await reported(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
+  expect(await reportLines(STEPS, STEPS.replace(/("pc":.),("gas":"...")/g, "$2,$1"))).toEqual([
     'the values are the same, but members are in another order in all 3 lines: in line[1], "pc" should come before "gas"',
     ORDER_NOTE,
   ]);
 });
 
 test("an added member comes before the order of members", async () => {
-  expect((await reported('{"a":1,"b":2}', '{"b":2,"a":1,"c":3}'))[0]).toBe(
+  expect((await reportLines('{"a":1,"b":2}', '{"b":2,"a":1,"c":3}'))[0]).toBe(
     "c is there, but not expected",
   );
 });
@@ -127,7 +127,7 @@ test("an added member comes before the order of members", async () => {
 test("members in a different order in many places don't crowd out a wrong value", async () => {
   const textOf = (inner: string, v: number) =>
     `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${inner}`)},"v":${v}}`;
-  const [first] = await reported(textOf('{"a":1,"b":2}', 1), textOf('{"b":2,"a":1}', 5));
+  const [first] = await reportLines(textOf('{"a":1,"b":2}', 1), textOf('{"b":2,"a":1}', 5));
   expect(first).toBe("v is 5, expected 1");
 });
 
@@ -136,7 +136,7 @@ test.each([
   ['{"l":[{"y":2,"x":5},3],"a":1}', "l[0].x is 5, expected 1"],
   ['{"l":[3,{"y":2,"x":1}],"a":1}', `l has the same 2 elements in another order${MAP}`],
 ])("the order of members can be ignored, and hides nothing else: %s", async (actual, first) => {
-  const lines = await reported('{"a":1,"l":[{"x":1,"y":2},3]}', actual, {
+  const lines = await reportLines('{"a":1,"l":[{"x":1,"y":2},3]}', actual, {
     ignoredPaths: ["member order"],
   });
   expect(lines[0]).toBe(first);
@@ -145,7 +145,7 @@ test.each([
 
 test("a missing line is found though all others lack a member", async () => {
   const actual = STEPS.replaceAll(',"refund":0', "").replace(/.*"pc":2.*\n/, "");
-  expect(await reported(STEPS, actual)).toEqual([
+  expect(await reportLines(STEPS, actual)).toEqual([
     "refund is missing in all 2 lines",
     'besides   line[2] is missing: {"pc":2,"gas":"0x2","refund":0}',
   ]);
@@ -171,11 +171,11 @@ describe("names choose what is compared", () => {
       ],
     ],
   ])("%j", async (names, lines) => {
-    expect(await reported(STEPS, actual, names)).toEqual(lines);
+    expect(await reportLines(STEPS, actual, names)).toEqual(lines);
   });
 
   test("but can't exclude everything", async () => {
-    await expect(reported(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(
+    await expect(reportLines(STEPS, actual, { only: ["line[].pcc"] })).rejects.toThrow(
       NothingCompared,
     );
   });
@@ -195,22 +195,22 @@ describe("names choose what is compared", () => {
     [{ ignoredPaths: ["line[].x"] }, LISTED, "3", ["changed x"]],
     [{ ignoredPaths: ['[""]'] }, '{"":2,"g":1}', "1", ["changed g"]],
   ])("%j selects no other part of %j, if %s is wrong", (names, text, value, differences) => {
-    expect(found(text, text.replace(value, "9"), names)).toEqual(differences);
+    expect(describeJsonDiff(text, text.replace(value, "9"), names)).toEqual(differences);
   });
 
   test("also in a file with a single line", async () => {
     const [first = ""] = STEPS.split("\n");
     const names = { ignoredPaths: ["line[].refund"] };
-    expect(await reported(first, first.replace("0}", "1}"), names)).toContain(SAME);
+    expect(await reportLines(first, first.replace("0}", "1}"), names)).toContain(SAME);
   });
 });
 
 test("each value of a duplicate member name is compared", async () => {
-  expect(await reported('{"a":1,"a":2}', '{"a":1,"a":3}')).toEqual(["a (2nd) is 3, expected 2"]);
+  expect(await reportLines('{"a":1,"a":2}', '{"a":1,"a":3}')).toEqual(["a (2nd) is 3, expected 2"]);
 });
 
 test("an escaped name equals its unescaped form", async () => {
-  expect(await reported('{"Zoë": 1, "b": 2}', '{"Zo\\u00eb": 1, "b": 3}')).toEqual([
+  expect(await reportLines('{"Zoë": 1, "b": 2}', '{"Zo\\u00eb": 1, "b": 3}')).toEqual([
     "b is 3, expected 2",
     'besides   ["Zoë"] has the same name, but its spelling is "Zo\\u00eb", expected "Zoë"',
   ]);
@@ -235,7 +235,7 @@ describe("another spelling of the same value", () => {
     ["9007199254740993", "9.007199254740993e15"],
   ])("is a mismatch unless it is ignored: %s and %s", (right, wrong) => {
     const texts = [`{"v":${right}}`, `{"v":${wrong}}`] as const;
-    expect(found(...texts)).toEqual(["respelled v"]);
+    expect(describeJsonDiff(...texts)).toEqual(["respelled v"]);
     expect(jsonDiff(...texts, IGNORED)).toMatchObject({
       isSame: true,
       ignored: [{ name: "value spelling" }],
@@ -243,7 +243,7 @@ describe("another spelling of the same value", () => {
   });
 
   test("is reported with advice", async () => {
-    expect(await reported('{"v":1}', '{"v":1.0}')).toEqual([
+    expect(await reportLines('{"v":1}', '{"v":1.0}')).toEqual([
       "the values are the same, but the spelling of v is 1.0, expected 1",
       "note      write values the same way in both programs, or ignore their spelling: --ignore 'value spelling'",
     ]);
@@ -267,7 +267,7 @@ describe("another spelling of the same value", () => {
     [String.raw`"\\x"`, String.raw`"\x"`],
     ['"x"', String.raw`"\x"`],
   ])("is never confused with a different value: %s and %s", (right, wrong) => {
-    expect(found(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED)).toEqual(["changed v"]);
+    expect(describeJsonDiff(`{"v":${right}}`, `{"v":${wrong}}`, IGNORED)).toEqual(["changed v"]);
   });
 
   test("is recognised for any string", () => {
@@ -284,7 +284,9 @@ describe("another spelling of the same value", () => {
   });
 
   test("doesn't hide a wrong value of the same member", async () => {
-    expect(await reported('[{"r":1},{"r":2},{"r":3}]', '[{"r":1.0},{"r":2.0},{"r":5.0}]')).toEqual([
+    expect(
+      await reportLines('[{"r":1},{"r":2},{"r":3}]', '[{"r":1.0},{"r":2.0},{"r":5.0}]'),
+    ).toEqual([
       "[2].r is 5.0, expected 3",
       "besides   [0].r has the same value, but its spelling is 1.0, expected 1; the spelling differs in 2 of 3 elements",
     ]);
@@ -293,15 +295,15 @@ describe("another spelling of the same value", () => {
   test("in many places doesn't crowd out a wrong value", async () => {
     const textOf = (one: string, v: number) =>
       `{${Array.from({ length: 30 }, (_, i) => `"o${i}":${one}`)},"v":${v}}`;
-    expect((await reported(textOf("1", 1), textOf("1.0", 5)))[0]).toBe("v is 5, expected 1");
+    expect((await reportLines(textOf("1", 1), textOf("1.0", 5)))[0]).toBe("v is 5, expected 1");
   });
 
   test("doesn't hide which element is missing", async () => {
-    expect((await reported("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
+    expect((await reportLines("[1,2,3,4]", "[1.0,3.0,4.0]"))[0]).toBe("[1] is missing: 2");
   });
 
   test("is ignored in names too, independently of member order", async () => {
-    expect(await reported('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
+    expect(await reportLines('{"<":1,"b":2}', String.raw`{"b":2,"\u003c":1}`, IGNORED)).toEqual([
       'the values are the same, but the members of the file are in another order: "<" should come before "b"',
       "ignored   value spelling differs (--ignore)",
       ORDER_NOTE,
@@ -310,11 +312,11 @@ describe("another spelling of the same value", () => {
 });
 
 test("the whole file has a name in sentences", async () => {
-  expect(await reported('{"a":1}', "[1]")).toEqual(['the file is [1], expected {"a":1}']);
+  expect(await reportLines('{"a":1}', "[1]")).toEqual(['the file is [1], expected {"a":1}']);
 });
 
 test("a name that no file has gets a suggestion", async () => {
-  expect(await reported(STEPS, STEPS.replace("1", "7"), { ignoredPaths: ["pc"] })).toContain(
+  expect(await reportLines(STEPS, STEPS.replace("1", "7"), { ignoredPaths: ["pc"] })).toContain(
     "note      neither file has pc; did you mean line[].pc?",
   );
 });
@@ -322,8 +324,8 @@ test("a name that no file has gets a suggestion", async () => {
 test("float differences are summarised as bounds that work as a tolerance", async () => {
   const texts = ["[0.3,1,9.5]", "[0.30000000000000004,1.0000001,9.5]"] as const;
   const bounds = "by at most abs=1.1e-7, rel=1e-7; furthest at [1]";
-  expect(await reported(...texts)).toContain(`note      2 floats differ, ${bounds}`);
-  expect(await reported(...texts, { tolerance: { absolute: 1.1e-7 } })).toEqual([
+  expect(await reportLines(...texts)).toContain(`note      2 floats differ, ${bounds}`);
+  expect(await reportLines(...texts, { tolerance: { absolute: 1.1e-7 } })).toEqual([
     SAME,
     "ignored   [] differs (--tolerance)",
     `note      2 floats differ within the tolerance, ${bounds}`,
@@ -332,7 +334,9 @@ test("float differences are summarised as bounds that work as a tolerance", asyn
 
 test("lines of JSON are compared by their values", async () => {
   const lines = '{"tick":1}\n{"tick":2,"hp":3}\n';
-  expect(await reported(lines, lines.replace("3", "4"))).toEqual(["line[2].hp is 4, expected 3"]);
+  expect(await reportLines(lines, lines.replace("3", "4"))).toEqual([
+    "line[2].hp is 4, expected 3",
+  ]);
 });
 
 test("two JSON texts differ exactly if their values or the order of members differ", () => {
@@ -353,7 +357,7 @@ test.each([
   ['\ufeff{"a":1,"b":2}', [], [MARK]],
   ['\ufeff{"a":7,"b":2}', ["a"], expect.arrayContaining([MARK])],
 ])("JSON is read after a byte order mark: %j", async (actual, fields, lines) => {
-  expect(await reported('{"a":1,"b":2}', actual, { ignoredPaths: fields })).toEqual(lines);
+  expect(await reportLines('{"a":1,"b":2}', actual, { ignoredPaths: fields })).toEqual(lines);
 });
 
 const INVALID = "the file is not valid JSON:";
@@ -369,8 +373,8 @@ test.each([
 ])(
   "invalid JSON is the finding, with its position: %j and %j",
   async (right, wrong, parseError) => {
-    expect((await reported(right, wrong))[0]).toBe(`${INVALID} ${parseError}`);
-    expect((await reported(wrong, right))[0]).toBe(
+    expect((await reportLines(right, wrong))[0]).toBe(`${INVALID} ${parseError}`);
+    expect((await reportLines(wrong, right))[0]).toBe(
       `the expected file is not valid JSON: ${parseError}`,
     );
   },
@@ -382,7 +386,7 @@ test.each([
 ])(
   "invalid JSON is only a note if the line difference is more useful: %j and %j",
   async (right, wrong, first) => {
-    const lines = await reported(right, wrong);
+    const lines = await reportLines(right, wrong);
     expect(lines[0]).toBe(first);
     expect(lines.at(-1)).toContain(`compared as text, because ${INVALID} unexpected`);
   },
@@ -391,7 +395,7 @@ test.each([
 test("a long line is cut around its difference, and quotes in it need no backslash", async () => {
   const line = (word: string) => `${"x".repeat(80)} say "${word}"${"z".repeat(80)}`;
   const part = (word: string) => `...xx say "${word}"${"z".repeat(50)}...`;
-  expect(await reported(line("a"), line("b"))).toEqual([
+  expect(await reportLines(line("a"), line("b"))).toEqual([
     `line[1] is ${part("b")}, expected ${part("a")}`,
   ]);
 });
@@ -402,7 +406,7 @@ describe("elements that only one file has", () => {
   const changed = (all: typeof orders, id: number, change: object) =>
     all.map((one) => (one.id === id ? { ...one, ...change } : one));
   const reportedFor = (actual: object[], names = {}) =>
-    reported(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
+    reportLines(JSON.stringify({ orders }), JSON.stringify({ orders: actual }), names);
   const rowsOf = (actual: object[]) => {
     return differenceRows(jsonDiff(JSON.stringify(orders), JSON.stringify(actual))).rows;
   };
@@ -446,7 +450,7 @@ describe("elements that only one file has", () => {
   });
 
   test("are only counted beyond the limit", async () => {
-    const [, others] = await reported(JSON.stringify([...Array(30).keys()]), "[0]");
+    const [, others] = await reportLines(JSON.stringify([...Array(30).keys()]), "[0]");
     expect(others).toMatch(/also missing: \[2\], \[3\], .*, \[21\] and 8 more$/);
   });
 
@@ -462,10 +466,10 @@ test.each(["\n  ", "\r\n\t", "\t"])(
   "a value indented by %j is reported on one line",
   async (gap) => {
     const list = `[${gap}"a  b",${gap}{${gap}"c": 1${gap}}${gap}]`;
-    expect(await reported(`{"tags":${list}}`, '{"tags":null}')).toEqual([
+    expect(await reportLines(`{"tags":${list}}`, '{"tags":null}')).toEqual([
       'tags is null, expected ["a  b", {"c": 1}]',
     ]);
-    expect(await reported("[1, 2]", `[1, ${list}, 2]`)).toEqual([
+    expect(await reportLines("[1, 2]", `[1, ${list}, 2]`)).toEqual([
       '[1] is there, but not expected: ["a  b", {"c": 1}]',
     ]);
   },

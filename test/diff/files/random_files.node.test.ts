@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
 import { Choices } from "../../support/judge/choices.ts";
-import { falsehoods, judgeSamples, smallestOf } from "../../support/judge/run_samples.ts";
+import {
+  describeSmallestSample,
+  findFalseStatements,
+  judgeSamples,
+} from "../../support/judge/run_samples.ts";
 import { SUBJECTS, type Subject } from "../../support/judge/subjects.ts";
 
 test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
@@ -8,7 +12,7 @@ test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
   async (_, subject) => {
     const { groups } = await judgeSamples(subject, 1, 0, Math.ceil(700 * subject.share));
     const [first] = groups.values();
-    expect(first && (await smallestOf(subject, first))).toBeUndefined();
+    expect(first && (await describeSmallestSample(subject, first))).toBeUndefined();
   },
 );
 
@@ -33,6 +37,6 @@ const RARE = [
 test.each(RARE)("reports about rare %s with seed %i are true", async (name, seed, samples) => {
   const [subject] = SUBJECTS.filter((one) => one.name === name) as [Subject<unknown>];
   for (const sample of samples) {
-    expect(await falsehoods(subject, Choices.random(seed, sample))).toEqual([]);
+    expect(await findFalseStatements(subject, Choices.random(seed, sample))).toEqual([]);
   }
 });

@@ -6,7 +6,7 @@ import { LineMask } from "../../../src/formats/lines/line_mask.ts";
 import { diff } from "../../../src/library.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { differences } from "../../support/differences.ts";
-import { reported } from "../../support/reported.ts";
+import { reportLines } from "../../support/reported.ts";
 
 const IGNORED = { ignoredPaths: ["timestamps"] };
 const SAID = "ignored   the time in timestamps differs (--ignore)";
@@ -59,8 +59,8 @@ test("lines with other timestamps are reported once, and hide no other differenc
 
 test("logs match only if their timestamps are ignored, and the report says so", async () => {
   const [a, b] = [log(10, ["up"]), log(11, ["up"])];
-  expect(await reported(a, b)).toEqual(["the time in line[1] is 11:00:10, expected 10:00:10"]);
-  expect(await reported(a, b, IGNORED)).toEqual(["everything that is compared agrees", SAID]);
+  expect(await reportLines(a, b)).toEqual(["the time in line[1] is 11:00:10, expected 10:00:10"]);
+  expect(await reportLines(a, b, IGNORED)).toEqual(["everything that is compared agrees", SAID]);
   expect(await differences(a + a, (b + b).replace("\n", "\r\n"))).toEqual([
     ["timestamps", "line[1]", "10:00:10", "11:00:10", 2],
     ["line ends", "line[1]", "LF", "CR LF"],
@@ -68,27 +68,27 @@ test("logs match only if their timestamps are ignored, and the report says so", 
 });
 
 test("a different order is reported from the first line that has moved", async () => {
-  const [first] = await reported(log(9, [..."abcde"]), log(11, [..."abedc"]), IGNORED);
+  const [first] = await reportLines(log(9, [..."abcde"]), log(11, [..."abedc"]), IGNORED);
   expect(first).toMatch(/^the file has the same 5 lines in another order, from line 3 on/);
 });
 
 test("a missing line among similar lines isn't mistaken for changed timestamps", async () => {
   const beats = log(10, Array(30).fill("beat"));
-  expect(await reported(beats, beats.replace("10:00:12 beat\n", "").replace(":39", ":59"))).toEqual(
-    [
-      'line[3] is missing: "10:00:12 beat"',
-      'besides   line[29] is "10:00:59 beat", expected "10:00:39 beat"',
-    ],
-  );
+  expect(
+    await reportLines(beats, beats.replace("10:00:12 beat\n", "").replace(":39", ":59")),
+  ).toEqual([
+    'line[3] is missing: "10:00:12 beat"',
+    'besides   line[29] is "10:00:59 beat", expected "10:00:39 beat"',
+  ]);
 });
 
 test("in JSON, ignoring timestamps refers to a member of that name", async () => {
   const json = (hour: number) => `{"timestamps":${hour},"at":"${hour}:00:00"}`;
-  expect(await reported(json(10), json(11), IGNORED)).toEqual([
+  expect(await reportLines(json(10), json(11), IGNORED)).toEqual([
     'at is "11:00:00", expected "10:00:00"',
     "ignored   timestamps differs (--ignore)",
   ]);
-  const [, note] = await reported('{"at":"10:00:00"}', '{"at":"11:00:00"}', IGNORED);
+  const [, note] = await reportLines('{"at":"10:00:00"}', '{"at":"11:00:00"}', IGNORED);
   expect(note).toContain("in JSON, name the member with the time");
 });
 

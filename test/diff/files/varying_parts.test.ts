@@ -4,7 +4,7 @@ import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
 import { LineMask } from "../../../src/formats/lines/line_mask.ts";
 import { diff } from "../../../src/library.ts";
 import { renderText } from "../../../src/report/text.ts";
-import { reported } from "../../support/reported.ts";
+import { reportLines } from "../../support/reported.ts";
 
 function reportOf(a: string, b: string, ignore: string[] = []) {
   return diff({ name: "a", bytes: utf8Bytes(a) }, { name: "b", bytes: utf8Bytes(b) }, { ignore });
@@ -26,7 +26,7 @@ test("a word that differs in every line is reported once, and hides no other dif
   const a = log((i) => `9:00:00 pid=7 fee=${i}`);
   const b = log((i) => `10:00:00 pid=33 fee=${i === 30 ? 0 : i}`);
   const other = 'line[31] is "<time> pid=<any> fee=0", expected "<time> pid=<any> fee=30"';
-  expect(await reported(a, b)).toEqual([
+  expect(await reportLines(a, b)).toEqual([
     other,
     expect.stringContaining("the time in line[1]"),
     "the pid= value in line[1] is 33, expected 7; it differs in 39 of 40 lines",
@@ -37,7 +37,7 @@ test("a word that differs in every line is reported once, and hides no other dif
   const rest = await reportOf(a, b, ["timestamps"]);
   expect(rest.files?.varying).toEqual({ names: ["pid="], lines: 39, first_other_line: 31 });
   expect(rest.first_divergence?.offset).toBe(b.indexOf("33"));
-  expect(await reported(a, b, { ignoredPaths: ["pid=", "timestamps"] })).toEqual([
+  expect(await reportLines(a, b, { ignoredPaths: ["pid=", "timestamps"] })).toEqual([
     other,
     "ignored   the value after pid= differs (--ignore)",
     expect.stringContaining("the time in timestamps differs (--ignore)"),

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { alignmentLimits } from "../../../src/diff/align/align.ts";
 import { compareByLayout } from "../../../src/diff/layout/compare_by_layout.ts";
-import { readBoth } from "../../../src/diff/layout/read_both.ts";
+import { readAndCompare } from "../../../src/diff/layout/read_both.ts";
 import { FieldKinds } from "../../../src/formats/kaitai/layout/field_kinds.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 
@@ -53,7 +53,7 @@ test.each([
   ["a missing ship", SHIPS.toSpliced(100, 1)],
 ])("for %s, most elements aren't read", (_, ships) => {
   const files = [EXPECTED, dumpOf(ships)] as const;
-  const { differences } = finished(readBoth(new FieldKinds(layout), files, 64));
+  const { differences } = finished(readAndCompare(new FieldKinds(layout), files, 64));
   expect(differences.expected.size).toBeLessThan(300);
 });
 
@@ -101,7 +101,7 @@ test.each([
     Uint8Array.from([version, ...items.with(-1, [0, 6]).flat()]),
   ] as const;
   const kinds = new FieldKinds(readLayout("t.ksy", VERSIONED, () => null));
-  const { difference, differences } = finished(readBoth(kinds, files, 16));
+  const { difference, differences } = finished(readAndCompare(kinds, files, 16));
   expect(differences.expected.size < 300).toBe(isSkipped);
   expect(differences.expected.path(difference.expected)).toBe(path);
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { equalEnds } from "../../../src/diff/align/edit_script.ts";
-import { recurringBytes } from "../../../src/diff/raw/recurring_bytes.ts";
+import { findRecurringBytes } from "../../../src/diff/raw/recurring_bytes.ts";
 import { diff } from "../../../src/library.ts";
 
 const differingAt = (offsets: readonly number[]) =>
@@ -42,7 +42,7 @@ test("a fixed distance holds for every byte that differs", () => {
       (first, step, records, others) => {
         const offsets = [...records.map((n) => first + n * step), ...others];
         const files = differingAt(offsets);
-        const reported = recurringBytes(...files, equalEnds(...files));
+        const reported = findRecurringBytes(...files, equalEnds(...files));
         if (reported === null) return;
         found++;
         const { offset, size, distance, places, isUnbroken } = reported;

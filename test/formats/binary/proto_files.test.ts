@@ -3,7 +3,7 @@ import protobuf from "protobufjs";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { runInSlices } from "../../../src/base/run_context.ts";
-import { givenProto } from "../../../src/front_door/given_proto.ts";
+import { parseProtoOption } from "../../../src/front_door/given_proto.ts";
 import {
   differencesOf,
   expectEveryByteToCount,
@@ -18,7 +18,7 @@ const record = (members) => new Map(Object.entries(members));
 const FORMS = ["value spelling", "member order"];
 
 async function read(proto, file, message) {
-  return readAs((await runInSlices(givenProto(proto, message))).reader, file);
+  return readAs((await runInSlices(parseProtoOption(proto, message))).reader, file);
 }
 
 const ORDER = {
@@ -80,7 +80,7 @@ test.each(Object.keys(SCALARS))("reads each %s that protobufjs writes", async (t
   const proto = proto3(
     `message M { optional ${type} one = 1; repeated ${type} packed = 2; repeated ${type} apart = 3 [packed = false]; }`,
   );
-  const { reader } = await runInSlices(givenProto(proto));
+  const { reader } = await runInSlices(parseProtoOption(proto));
   const M = protobuf.parse(proto[0].text).root.lookupType("M");
   const given = (value) =>
     type === "bool" ? value === "true" : type.endsWith("64") ? String(value) : value;

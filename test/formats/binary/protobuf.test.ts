@@ -2,7 +2,7 @@ import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
-import { readFile } from "../../../src/formats/binary/binary_tree.ts";
+import { parseBinary } from "../../../src/formats/binary/binary_tree.ts";
 import { PROTOBUF } from "../../../src/formats/binary/protobuf.ts";
 import {
   differencesOf,
@@ -88,7 +88,7 @@ test.each([
 
 test("too many records reach the limit", () => {
   const bytes = fromHex("0801".repeat(100));
-  const { parseError } = finished(readFile(PROTOBUF, bytes, PROTOBUF.prepare([bytes], 10), 10));
+  const { parseError } = finished(parseBinary(PROTOBUF, bytes, PROTOBUF.prepare([bytes], 10), 10));
   expect(parseError).toMatchObject({ isLimit: true, message: "it has more than 10 values" });
 });
 

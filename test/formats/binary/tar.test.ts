@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { packTar } from "modern-tar";
 import { describe, expect, test } from "vitest";
-import { readFile } from "../../../src/formats/binary/binary_tree.ts";
+import { parseBinary } from "../../../src/formats/binary/binary_tree.ts";
 import { TAR } from "../../../src/formats/binary/tar.ts";
 import { differencesOf, readAs, reportOn, sentencesOn, verdictOn } from "../../support/binary.ts";
 
@@ -229,7 +229,7 @@ test.each([
 test("reading many entries pauses", () => {
   const pausesIn = (count) => {
     const file = tar(...Array.from({ length: count }, (_, i) => entry({ name: `${i}` })));
-    return [...readFile(TAR, file, false, 100_000)].length;
+    return [...parseBinary(TAR, file, false, 100_000)].length;
   };
   expect([pausesIn(10), pausesIn(1000)]).toEqual([0, 4]);
 });

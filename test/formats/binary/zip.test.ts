@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { Zip, ZipDeflate, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { readFile } from "../../../src/formats/binary/binary_tree.ts";
+import { parseBinary } from "../../../src/formats/binary/binary_tree.ts";
 import { inflaterFor } from "../../../src/formats/binary/inflate.ts";
 import { ZIP } from "../../../src/formats/binary/zip.ts";
 import {
@@ -264,7 +264,7 @@ test("5,000 entries give one sentence", { tags: ["deep"] }, async () => {
 test("reading many entries pauses, with a directory and without one", () => {
   const zipOf = (count) =>
     zipSync(Object.fromEntries(Array.from({ length: count }, (_, i) => [i, new Uint8Array(0)])));
-  const pausesIn = (file) => [...readFile(ZIP, file, undefined, 100_000)].length;
+  const pausesIn = (file) => [...parseBinary(ZIP, file, undefined, 100_000)].length;
   const many = zipOf(1000);
   expect([zipOf(10), many, many.subarray(0, -1)].map(pausesIn)).toEqual([0, 8, 4]);
 });

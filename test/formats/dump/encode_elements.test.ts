@@ -10,8 +10,8 @@ import {
   u32le,
   u64le,
 } from "../../../src/formats/dump/layout.ts";
-import { inColumn } from "../../../src/formats/dump/number_columns.ts";
-import { lengthOfNumbered, numbered } from "../../../src/formats/dump/numbered_text.ts";
+import { columnGetter } from "../../../src/formats/dump/number_columns.ts";
+import { lengthOfNumbered, numberedText } from "../../../src/formats/dump/numbered_text.ts";
 
 /** An element of a table. `isKnown` says whether the encoder can use the table's columns. */
 interface Row {
@@ -28,16 +28,16 @@ const TEXTS = Int32Array.from([
 const NUMBERS = TEXTS.map((number) => -3 * number);
 const ORDER = TEXTS.map((_, i) => TEXTS.length - 1 - i);
 
-const turned = inColumn<Row>(
+const turned = columnGetter<Row>(
   () => NUMBERS,
   () => ORDER,
 );
-const own = inColumn<Row>(({ isKnown }) => (isKnown ? TEXTS : null));
+const own = columnGetter<Row>(({ isKnown }) => (isKnown ? TEXTS : null));
 const nameOf = ({ id }: Row): string =>
   (TEXTS[id] as number) < 0 ? "".padEnd(id % 7, "?") : `PREFIX${TEXTS[id]}`;
 
 function layoutOf(prefix: string): Layout<boolean> {
-  const name = numbered(prefix, own, (row) => nameOf(row).replace("PREFIX", prefix));
+  const name = numberedText(prefix, own, (row) => nameOf(row).replace("PREFIX", prefix));
   return [
     repeat(
       "rows",

@@ -5,7 +5,7 @@ import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
 import { dumpParseError } from "../../../src/formats/dump/fields.ts";
 import {
-  edited,
+  editLayout,
   enum8,
   flag,
   group,
@@ -111,7 +111,7 @@ describe("an optional part", () => {
   });
 
   test("can be edited by known bugs", () => {
-    const without = edited(layout, (field, kind) =>
+    const without = editLayout(layout, (field, kind) =>
       kind === "nodes[].snapshot.term" ? [] : [field],
     );
     const value = [{ vote: 0, snapshot: { index: 7, term: 1 } }];

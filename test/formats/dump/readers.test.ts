@@ -5,14 +5,14 @@ import { utf8Length } from "../../../src/base/utf8_bytes.ts";
 import { finished } from "../../../src/base/work.ts";
 import { alignFields } from "../../../src/diff/align/align.ts";
 import { FieldTable } from "../../../src/diff/align/field_table.ts";
-import { findOrder } from "../../../src/diff/align/order.ts";
+import { findOrderChanges } from "../../../src/diff/align/order.ts";
 import { Comparator } from "../../../src/diff/stream/comparator.ts";
 import { checkLayout } from "../../../src/formats/dump/check_layout.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import { FieldMap } from "../../../src/formats/dump/field_map.ts";
 import {
   bytes,
-  edited,
+  editLayout,
   f64le,
   flag,
   group,
@@ -30,7 +30,7 @@ import {
   u32be,
   utf8,
 } from "../../../src/formats/dump/layout.ts";
-import { retyped } from "../../../src/formats/dump/layout_bugs.ts";
+import { withType } from "../../../src/formats/dump/layout_bugs.ts";
 import { isNumberType, isTextType } from "../../../src/formats/dump/value.ts";
 import { sharedRows } from "../../../src/labs/parts/runbook.ts";
 import { changesBetween } from "../../../src/labs/trace/changes.ts";
@@ -175,17 +175,20 @@ describe("the changes between two states", () => {
 describe("an alignment", () => {
   const dump = encode(layout, sensors);
   const retypedAt = (kind: string, type: IntegerField<never>["type"]) =>
-    edited(layout, (field, here) =>
-      here === kind ? [retyped(field as IntegerField<unknown>, type)] : [field],
+    editLayout(layout, (field, here) =>
+      here === kind ? [withType(field as IntegerField<unknown>, type)] : [field],
     );
 
   test("finds only the fields of an optional part that are really swapped", () => {
-    const swapped = edited(layout, (field, kind) =>
+    const swapped = editLayout(layout, (field, kind) =>
       kind === "sensors[].alarm" && field.kind === "optional"
         ? [{ ...field, fields: field.fields.toReversed() }]
         : [field],
     );
-    const { swaps } = findOrder(finished(FieldTable.of(map, dump)), encode(swapped, sensors));
+    const { swaps } = findOrderChanges(
+      finished(FieldTable.of(map, dump)),
+      encode(swapped, sensors),
+    );
     expect(
       swaps.map(({ first, second, visibleAt: showing, total }) => [
         first.kind,

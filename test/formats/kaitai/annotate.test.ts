@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import {
-  annotatedJson,
-  annotatedText,
-  namesAndValues,
+  annotateAsJson,
+  annotateAsText,
+  listNamesAndValues,
 } from "../../../src/formats/kaitai/naming/annotate_dump.ts";
 import type { DumpParseResult } from "../../../src/formats/kaitai/walk/list_fields.ts";
 
-type Rendering = typeof annotatedText;
+type Rendering = typeof annotateAsText;
 
 function written(render: Rendering, layout: string, dump: string) {
   const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (pair) => Number(`0x${pair}`));
@@ -39,14 +39,14 @@ types:
 `;
 
 test("a structure that stands for one value is shown as that value", () => {
-  expect(written(annotatedText, ORDER, "ac02 0c1e 0304").text).toBe(
+  expect(written(annotateAsText, ORDER, "ac02 0c1e 0304").text).toBe(
     `0x00  ac 02                    n = 300
 0x02  0c 1e                    at = "12:30"
 0x04  03                       place.x = 3
 0x05  04                       place.y = 4
 `,
   );
-  const { fields } = JSON.parse(written(annotatedJson, ORDER, "ac02 0c1e 0304").text);
+  const { fields } = JSON.parse(written(annotateAsJson, ORDER, "ac02 0c1e 0304").text);
   expect(fields[3]).toMatchObject({ offset: 1, field: "n.groups[1].bits", type: "b7", value: 2 });
 });
 
@@ -67,7 +67,7 @@ types:
 
 test("instances that have a position are listed once, after the other fields", () => {
   const { text, reading: parseResult } = written(
-    annotatedText,
+    annotateAsText,
     TABLE,
     "04 02 ffff 0800 0804 616200",
   );
@@ -93,7 +93,7 @@ test("names and values stay the same if something before them grows", () => {
 meta: {id: t, encoding: UTF-8}
 seq: [{id: name, type: strz}, {id: hp, type: u1}, {id: ram, size: 40}, {id: n, type: u1}]`;
   const ram = `${"00".repeat(32)}${"11".repeat(8)}`;
-  const lines = (dump: string) => written(namesAndValues, layout, dump).text.split("\n");
+  const lines = (dump: string) => written(listNamesAndValues, layout, dump).text.split("\n");
   const before = lines(`6100 05 ${ram} 07`);
   expect(before).toEqual([
     'name = "a"',
@@ -118,7 +118,7 @@ test.each([
   ["{a:hex} 0x{b:hex}", BYTES, 'x = "0x41 0x42" [4142]\n'],
   ["{a:str}", "seq: [{id: a, size: 2}]", 'x = "AB" [4142]\n'],
 ])("the caption %s", (caption, rest, text) => {
-  expect(written(namesAndValues, captioned(caption, rest), "4142").text).toBe(text);
+  expect(written(listNamesAndValues, captioned(caption, rest), "4142").text).toBe(text);
 });
 
 test.each([
@@ -146,14 +146,14 @@ test.each([
     last = longer(last);
     dumps.push(...last);
   }
-  const annotations = new Set(dumps.map((dump) => written(namesAndValues, layout, dump).text));
+  const annotations = new Set(dumps.map((dump) => written(listNamesAndValues, layout, dump).text));
   expect(annotations.size).toBe(dumps.length);
 });
 
 test("a bit field that is marked as signed is shown with its sign", () => {
   const layout = (type: string) => `seq: [{id: dx, type: ${type}, -assay-signed: true}]`;
   const shown = (dump: string) =>
-    /dx\W+?(-?\d+)/.exec(written(namesAndValues, layout("b5"), dump).text)?.[1];
+    /dx\W+?(-?\d+)/.exec(written(listNamesAndValues, layout("b5"), dump).text)?.[1];
   expect(["f0", "78", "80"].map(shown)).toEqual(["-2", "15", "-16"]);
-  expect(() => written(namesAndValues, layout("u1"), "f0")).toThrow("on a bit field");
+  expect(() => written(listNamesAndValues, layout("u1"), "f0")).toThrow("on a bit field");
 });

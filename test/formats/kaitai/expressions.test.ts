@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fieldsRead } from "./fields_read.ts";
+import { describeFields } from "./fields_read.ts";
 
 /** A field that is there only if the expression holds. */
 function holds(expression: string): boolean {
@@ -27,7 +27,7 @@ enums:
   animal: {4: dog, 7: cat, 9: true}
 `;
   const dump = "ffffffffffffffff fd 0509 c3a962 07 0000c03f";
-  return fieldsRead(layout, dump).some((field) => field.includes(" there "));
+  return describeFields(layout, dump).some((field) => field.includes(" there "));
 }
 
 test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fieldsRead } from "./fields_read.ts";
+import { describeFields } from "./fields_read.ts";
 
 const META = "meta: {id: t, endian: le, encoding: UTF-8}\n";
 
@@ -136,7 +136,7 @@ enums: {e: {1: one}}`,
 ];
 
 test.each(READ)("%s", (_, layout, dump, fields) => {
-  expect(fieldsRead(META + layout, dump)).toEqual(fields);
+  expect(describeFields(META + layout, dump)).toEqual(fields);
 });
 
 test("a layout can import other files", () => {
@@ -148,8 +148,8 @@ test("a layout can import other files", () => {
     texts[path] === undefined ? null : { file: `${path}.ksy`, text: texts[path] };
   const layout =
     "meta: {id: t, imports: [lib/unit]}\nseq: [{id: u, type: unit}, {id: w, type: u1, enum: kind::e}]";
-  expect(fieldsRead(layout, "0102", read)).toEqual(["0..1 u.k.v 1", "1..2 w 2"]);
-  expect(() => fieldsRead(layout, "01")).toThrow(
+  expect(describeFields(layout, "0102", read)).toEqual(["0..1 u.k.v 1", "1..2 w 2"]);
+  expect(() => describeFields(layout, "01")).toThrow(
     "t.ksy:1: the import lib/unit isn't there; expected the file lib/unit.ksy",
   );
 });
@@ -270,7 +270,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ],
     ["", "t.ksy:1: this isn't a layout"],
   ])("%s", (layout, message) => {
-    expect(() => fieldsRead(layout, "01")).toThrow(message);
+    expect(() => describeFields(layout, "01")).toThrow(message);
   });
 });
 
@@ -297,6 +297,6 @@ describe("if a dump can't be read, the error names the field", () => {
     ],
     ["seq: [{id: a, size: b}]\ninstances: {b: {value: c}, c: {value: b}}", "00", "needs itself"],
   ])("%s", (layout, dump, message) => {
-    expect(() => fieldsRead(layout, dump)).toThrow(message);
+    expect(() => describeFields(layout, dump)).toThrow(message);
   });
 });

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
-import { formsOf, inOneLine, readPasted } from "../../../src/formats/pasted/read_pasted.ts";
+import { detectNotations, inOneLine, readPasted } from "../../../src/formats/pasted/read_pasted.ts";
 
 /** The notation of each text, and its bytes in hex or its parse error. */
 function read(texts: string[], named?) {
-  return formsOf(texts, named).map((form, i) => {
+  return detectNotations(texts, named).map((form, i) => {
     const bytes = form && readPasted(texts[i], form, 1000);
     if (bytes === null) return null;
     const parseError = `${bytes.line}:${bytes.column} ${bytes.message}`;
@@ -171,7 +171,7 @@ test.each([
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 70, size: "max" }), (bytes) => {
       const text = print(bytes);
-      const line = inOneLine(text, formsOf([text], named)[0], bytes);
+      const line = inOneLine(text, detectNotations([text], named)[0], bytes);
       expect([text, line].map((one) => read([one], named)[0][1])).toEqual([hex(bytes), hex(bytes)]);
     }),
     { seed: 1, numRuns: 200 },

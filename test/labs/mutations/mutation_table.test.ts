@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
-import { dataOf } from "../../../scripts/support/mutation_file.ts";
-import { keyOf, type MutationTable, tableOf } from "../../../src/labs/parts/mutation_table.ts";
+import { serializeMutationTable } from "../../../scripts/support/mutation_file.ts";
+import {
+  keyOf,
+  type MutationTable,
+  parseMutationTable,
+} from "../../../src/labs/parts/mutation_table.ts";
 
 const of = (...ids: string[]): string[] => ids.map(keyOf);
 
@@ -23,5 +27,7 @@ test("a table is read back as it was written", () => {
       },
     ],
   };
-  expect(tableOf(JSON.parse(JSON.stringify(dataOf(table))))).toEqual(table);
+  expect(parseMutationTable(JSON.parse(JSON.stringify(serializeMutationTable(table))))).toEqual(
+    table,
+  );
 });

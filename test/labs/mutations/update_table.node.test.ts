@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { updated } from "../../../scripts/support/update_table.ts";
+import { updateTable } from "../../../scripts/support/update_table.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Lab } from "../../../src/labs/lab.ts";
@@ -14,7 +14,7 @@ const table = readTable(raft.id) as MutationTable;
 /** Updates a table of raft. With a single known bug, only a few classes must run. */
 async function update(before: MutationTable, bug: string): Promise<MutationTable> {
   const lab = { ...raft, bugs: raft.bugs.filter(({ id }) => id === bug) };
-  return updated(lab, (await mutationsOf(raft)) as Mutations, before, { progress: () => {} });
+  return updateTable(lab, (await mutationsOf(raft)) as Mutations, before, { progress: () => {} });
 }
 
 const linked = ({ classes }: MutationTable, id: string) =>

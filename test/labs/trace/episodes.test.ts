@@ -6,7 +6,7 @@ import { findLab } from "../../../src/labs/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
 import { isTimer } from "../../../src/labs/parts/events.ts";
 import type { Episode } from "../../../src/labs/parts/narration.ts";
-import { compareNumbers } from "../../../src/labs/parts/narration.ts";
+import { compareDottedNumbers } from "../../../src/labs/parts/narration.ts";
 import { type Episodes, episodesOf } from "../../../src/labs/trace/episodes.ts";
 import { type TraceLine, traceOf } from "../../../src/labs/trace/lines.ts";
 import { sampled } from "../../support/deep.ts";
@@ -91,7 +91,7 @@ function checkElection(lab: Cluster, { title, from, until, sentences }: Episode,
 /** Checks that each term or ballot occurs once, and that an episode about several of them has the right count. */
 function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness): void {
   const all = seen.candidacies(lab);
-  const numbers = [...new Set(all.map(({ number }) => number))].sort(compareNumbers);
+  const numbers = [...new Set(all.map(({ number }) => number))].sort(compareDottedNumbers);
   const reported = elections.flatMap(({ title }) => {
     const several = title.match(/^\w+s ([\d.]+) to ([\d.]+): nodes? .+ stands? (\d+) times/);
     if (several === null) return [title.match(/^\w+ ([\d.]+):/)?.[1] as string];
@@ -100,7 +100,7 @@ function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness
     expect(all.filter(({ number }) => own.includes(number)).length, title).toBe(Number(times));
     return own;
   });
-  expect(reported.sort(compareNumbers)).toEqual(numbers);
+  expect(reported.sort(compareDottedNumbers)).toEqual(numbers);
   const { leading, number } = CLUSTERS[lab];
   for (const { title } of elections) {
     const nobody = title.match(/^\w+ ([\d.]+): nobody wins, /);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { seal, simulate } from "../../../src/labs/expected.ts";
+import { simulate, toExpected } from "../../../src/labs/expected.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { published } from "../../support/scenarios.ts";
 
@@ -7,11 +7,11 @@ import { published } from "../../support/scenarios.ts";
 
 test("most seeds give the same dump as a published zab scenario, so the hashes don't pin the seed", async () => {
   for (const { id, parameters } of zab.scenarios) {
-    const right = (await seal(published(zab, id), simulate(published(zab, id)))).sha256;
+    const right = (await toExpected(published(zab, id), simulate(published(zab, id)))).sha256;
     let same = 0;
     for (let seed = 0; seed < 40; seed++) {
       const other = zab.scenario(new Map(Object.entries({ ...parameters, seed: String(seed) })));
-      if ((await seal(other, simulate(other))).sha256 === right) same++;
+      if ((await toExpected(other, simulate(other))).sha256 === right) same++;
     }
     expect(same, id).toBeGreaterThan(20);
   }

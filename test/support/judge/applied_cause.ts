@@ -1,9 +1,9 @@
 import type { FilesCause } from "../../../src/diff/layout/causes/files_cause.ts";
-import { isOfOtherOrder } from "./applied_order.ts";
+import { isOrderCauseTrue } from "./applied_order.ts";
 import type { Pair } from "./file_check.ts";
 import { typeName } from "./model.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
-import { bytesOfFloat, bytesOfWhole, NO_HABITS, writePattern } from "./write_values.ts";
+import { encodeFloat, encodeInteger, NO_HABITS, writePattern } from "./write_values.ts";
 
 /** A cause that changes individual fields, regardless of their position. */
 type FieldCause = Exclude<FilesCause, { kind: "padding" | "element-order" }>;
@@ -14,21 +14,21 @@ export function isCausedBy(
   { layout, values, files: [expected, actual] }: Pair,
   parsedFiles: readonly [ParseResult, ParseResult],
 ): boolean {
-  if (cause.kind === "element-order") return isOfOtherOrder(cause, parsedFiles);
+  if (cause.kind === "element-order") return isOrderCauseTrue(cause, parsedFiles);
   if (cause.kind === "padding") {
     const quirks = { ...NO_HABITS, padded: cause.fields };
-    return isWritten(writePattern(layout, values, quirks, true), actual);
+    return matchesPattern(writePattern(layout, values, quirks, true), actual);
   }
   const [parsed] = parsedFiles;
   // A switch may have the same path in several types, and only one of them is meant.
   const holders = new Set(parsed.leaves.map(({ holder }) => holder));
   return [null, ...holders].some((holder) =>
-    isWritten(withCause(parsed, expected, cause, holder), actual),
+    matchesPattern(applyCause(parsed, expected, cause, holder), actual),
   );
 }
 
 /** The file's bytes with the cause applied. Ignored bytes are null. */
-function withCause(
+function applyCause(
   { leaves }: ParseResult,
   file: Uint8Array,
   cause: FieldCause,
@@ -42,14 +42,14 @@ function withCause(
     const bytes = [...file.subarray(Math.max(done, leaf.start), leaf.end)];
     if (isBits && leaf.ignored !== null && leaf.start < done) written[written.length - 1] = null;
     const isAffected = !isBits && leaf.kind !== null && (holder === null || holder === leaf.holder);
-    const other = isAffected ? otherBytes(leaf, bytes, cause, leaves) : bytes;
+    const other = isAffected ? applyCauseToField(leaf, bytes, cause, leaves) : bytes;
     written.push(...(leaf.ignored === null ? other : other.map(() => null)));
     done = Math.max(done, leaf.end);
   }
   return written;
 }
 
-function otherBytes(
+function applyCauseToField(
   leaf: Leaf,
   bytes: number[],
   cause: FieldCause,
@@ -68,8 +68,8 @@ function otherBytes(
       const width = Number(/\d/.exec(cause.actual)?.[0]);
       const isLittle = cause.actual.endsWith("le");
       return kind.is === "whole"
-        ? bytesOfWhole({ bytes: width, isLittle }, value as bigint)
-        : bytesOfFloat({ bytes: width === 4 ? 4 : 8, isLittle }, value as number);
+        ? encodeInteger({ bytes: width, isLittle }, value as bigint)
+        : encodeFloat({ bytes: width === 4 ? 4 : 8, isLittle }, value as number);
     }
     case "nul": {
       const change = cause.isAdded ? 1 : -1;
@@ -78,13 +78,13 @@ function otherBytes(
       if (text === null || kind?.is !== "whole" || !cause.fields.includes(kindPath(text))) {
         return bytes;
       }
-      return bytesOfWhole(kind, (value as bigint) + BigInt(change));
+      return encodeInteger(kind, (value as bigint) + BigInt(change));
     }
     case "length": {
       const text = isAffected ? textCountedBy(leaf, leaves)?.value : null;
       if (typeof text !== "string" || kind?.is !== "whole") return bytes;
       const count = cause.unit === "characters" ? [...text].length : text.length;
-      return bytesOfWhole(kind, BigInt(count));
+      return encodeInteger(kind, BigInt(count));
     }
   }
 }
@@ -105,7 +105,7 @@ function textCountedBy(length: Leaf, leaves: readonly Leaf[]): Leaf | null {
 }
 
 /** Whether a file matches a byte pattern, in which null matches any number of bytes. */
-export function isWritten(bytes: readonly (number | null)[], file: Uint8Array): boolean {
+export function matchesPattern(bytes: readonly (number | null)[], file: Uint8Array): boolean {
   // A regular expression would take hours for some files with many ignored fields.
   const [first = "", ...parts] = bytes
     .map((byte) => (byte === null ? ANY : String.fromCharCode(byte)))

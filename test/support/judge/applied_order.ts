@@ -8,7 +8,7 @@ type Lists = ReadonlyMap<string, Key[]>;
 type OrderCause = Extract<FilesCause, { kind: "element-order" }>;
 
 /** Whether only the order of some lists differs, and whether both files have them in the orders that the cause names. */
-export function isOfOtherOrder(
+export function isOrderCauseTrue(
   { fields: [list = ""], key, expected, actual }: OrderCause,
   parsedFiles: readonly [ParseResult, ParseResult],
 ): boolean {

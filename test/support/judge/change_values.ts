@@ -31,7 +31,7 @@ const HABITS: readonly Habits[] = [
 const ORDERS: readonly OrderName[] = ["descending", "text", "little-endian bytes", "length"];
 
 /** Generates the actual file: mostly the same state with a few changes, sometimes with an encoding bug or damaged bytes. */
-export function makeOther(choices: Choices, layout: Layout, values: Values): Uint8Array {
+export function makeActualFile(choices: Choices, layout: Layout, values: Values): Uint8Array {
   const changed = structuredClone(values) as Changed;
   let written = layout;
   let quirks: Habits | undefined;
@@ -41,7 +41,7 @@ export function makeOther(choices: Choices, layout: Layout, values: Values): Uin
   for (let i = 0; i < changes; i++) {
     const kind = choices.below(14);
     if (kind < 8) changeField(choices, choices.pick(slotsOf(layout.main, changed)));
-    else if (kind === 8) written = otherWriting(choices, written);
+    else if (kind === 8) written = changeIntegerEncoding(choices, written);
     else if (kind === 9) quirks = choices.pick(HABITS);
     else if (kind === 10) damages++;
     else if (kind === 12) quirks = { ...NO_HABITS, padded: paddedTypes(choices, layout) };
@@ -49,7 +49,7 @@ export function makeOther(choices: Choices, layout: Layout, values: Values): Uin
     else changeCount(choices, slotsOf(layout.main, changed));
   }
   let bytes = [...writeValues(written, changed, quirks)];
-  for (; damages > 0; damages--) bytes = damaged(choices, bytes);
+  for (; damages > 0; damages--) bytes = damage(choices, bytes);
   return Uint8Array.from(bytes);
 }
 
@@ -77,7 +77,7 @@ function changeField(choices: Choices, { field, values }: Slot): void {
   const { id, kind, repeat, key } = field;
   const value = values[id] as Value;
   if (repeat === null) {
-    values[id] = otherValue(choices, kind, value);
+    values[id] = mutateValue(choices, kind, value);
     return;
   }
   const list = [...(value as readonly Value[])];
@@ -110,12 +110,12 @@ function changeField(choices: Choices, { field, values }: Slot): void {
       }
       break;
     default:
-      if (place < list.length) list[place] = otherValue(choices, kind, list[place] as Value);
+      if (place < list.length) list[place] = mutateValue(choices, kind, list[place] as Value);
   }
   values[id] = list;
 }
 
-function otherValue(choices: Choices, kind: Kind, value: Value): Value {
+function mutateValue(choices: Choices, kind: Kind, value: Value): Value {
   if (kind.is === "text" && choices.below(2) === 0) {
     // Insert, delete or replace a letter.
     const letters = [...(value as string)];
@@ -175,7 +175,7 @@ function changeCount(choices: Choices, slots: readonly Slot[]): void {
 }
 
 /** The layout of a program that writes one field with another width or byte order. */
-function otherWriting(choices: Choices, layout: Layout): Layout {
+function changeIntegerEncoding(choices: Choices, layout: Layout): Layout {
   const fields = numbersIn(layout.main);
   if (fields.length === 0) return layout;
   const field = choices.pick(fields);
@@ -183,7 +183,7 @@ function otherWriting(choices: Choices, layout: Layout): Layout {
   const isWider = choices.below(2) === 0;
   const bytes = isWider ? choices.pick([4, 8, 2, 1] as const) : kind.bytes;
   const isLittle = isWider ? kind.isLittle : !kind.isLittle;
-  return { ...layout, main: replaced(layout.main, field, { ...kind, bytes, isLittle }) };
+  return { ...layout, main: replaceFieldKind(layout.main, field, { ...kind, bytes, isLittle }) };
 }
 
 /** The layout with another type, such as `u4le`, for the numbers of the type `old` at some paths: `units[].hp`. */
@@ -221,11 +221,11 @@ function numbersIn({ fields }: Structure): Field[] {
   });
 }
 
-function replaced(structure: Structure, field: Field, kind: Kind): Structure {
+function replaceFieldKind(structure: Structure, field: Field, kind: Kind): Structure {
   const inKind = (one: Kind): Kind => {
-    if (one.is === "structure") return { ...one, type: replaced(one.type, field, kind) };
+    if (one.is === "structure") return { ...one, type: replaceFieldKind(one.type, field, kind) };
     if (one.is !== "switch") return one;
-    return { ...one, cases: one.cases.map((type) => type && replaced(type, field, kind)) };
+    return { ...one, cases: one.cases.map((type) => type && replaceFieldKind(type, field, kind)) };
   };
   const fields = structure.fields.map((one) =>
     one === field ? { ...one, kind } : { ...one, kind: inKind(one.kind) },
@@ -234,7 +234,7 @@ function replaced(structure: Structure, field: Field, kind: Kind): Structure {
 }
 
 /** Simulates transport corruption: removes, adds or changes bytes. */
-function damaged(choices: Choices, bytes: readonly number[]): number[] {
+function damage(choices: Choices, bytes: readonly number[]): number[] {
   const place = choices.below(bytes.length + 1);
   switch (choices.below(5)) {
     case 1:

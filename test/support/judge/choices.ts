@@ -63,7 +63,7 @@ export class Choices {
 }
 
 /** Shrinks a list of choices to the smallest found that still fails. Calls `fails` at most `tries` times. */
-export async function smallest(
+export async function shrink(
   choices: readonly number[],
   fails: (list: readonly number[]) => Promise<readonly number[] | null>,
   tries = 4000,

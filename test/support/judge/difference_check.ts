@@ -57,7 +57,7 @@ export function checkDifferences(
     checker.check("values of differing fields", areThere, reported);
     const widthsOf = (leaves: readonly Leaf[]) => String(leaves.map(({ raw }) => raw.length));
     if (isUnused && (hasUnmatched || widthsOf(one) !== widthsOf(other))) continue;
-    checker.check("differences left out", countOther(one, other) <= found.length, reported);
+    checker.check("differences left out", countUnmatched(one, other) <= found.length, reported);
   }
 }
 
@@ -94,7 +94,7 @@ function hasValue(leaves: readonly Leaf[], value: unknown): boolean {
 }
 
 /** How many expected values the actual file lacks, regardless of order. */
-function countOther(expected: readonly Leaf[], actual: readonly Leaf[]): number {
+function countUnmatched(expected: readonly Leaf[], actual: readonly Leaf[]): number {
   const left = actual.map(({ raw }) => raw);
   return expected.filter(({ raw }) => {
     const at = left.indexOf(raw);

@@ -1,6 +1,6 @@
 import type { Edit } from "../../../src/diff/align/edits.ts";
 import type { ParseResult } from "./read_values.ts";
-import { isIn } from "./right_answer.ts";
+import { isWithin } from "./right_answer.ts";
 
 /** Whether an edit's byte range in the expected file agrees with the field that the edit names. */
 export function isAtSite(
@@ -29,7 +29,8 @@ export function isAtSite(
     case "elements-missing":
       return (
         start === place.start &&
-        start + size === parsed.leaves.findLast(({ path }) => isIn(path ?? "", detail.last))?.end
+        start + size ===
+          parsed.leaves.findLast(({ path }) => isWithin(path ?? "", detail.last))?.end
       );
     default:
       return place.start <= start && start <= place.end;
@@ -41,7 +42,7 @@ function placeOf(
   { leaves }: ParseResult,
   path: string,
 ): { readonly start: number; readonly end: number } | null {
-  const inside = leaves.filter((leaf) => isIn(leaf.path ?? "", path));
+  const inside = leaves.filter((leaf) => isWithin(leaf.path ?? "", path));
   // Bit fields may share a byte.
   if (inside.some(({ kind }) => kind?.is === "bits")) return null;
   const [first, last] = [inside[0], inside.at(-1)];

@@ -15,7 +15,7 @@ export interface Examined {
   readonly line: string;
 }
 
-export async function examined(
+export async function runAssay(
   files: TwoFiles,
   layout: LayoutFile | null = null,
   ignored: readonly string[] = [],

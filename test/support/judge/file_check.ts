@@ -5,19 +5,19 @@ import type { LayoutFile } from "../../../src/formats/kaitai/layout/read_layout.
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 import { leadingDifference } from "../../../src/report/files/files_summary.ts";
 import type { Report } from "../../../src/report/schema.ts";
-import { isCausedBy, isWritten } from "./applied_cause.ts";
+import { isCausedBy, matchesPattern } from "./applied_cause.ts";
 import { withType } from "./change_values.ts";
 import { checkDifferences } from "./difference_check.ts";
 import { isAtSite } from "./edit_check.ts";
-import { Doubts, examined, type Falsehood, type TwoFiles } from "./examined.ts";
+import { Doubts, type Falsehood, runAssay, type TwoFiles } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 import { type Layout, layoutText, type Values } from "./model.ts";
 import {
-  countIn,
+  countAcrossElements,
   countOf,
   elementsOf,
-  isOfOtherShape,
   leafNamed,
+  shapeDiffers,
   unnamedIn,
 } from "./named_elements.ts";
 import {
@@ -27,9 +27,9 @@ import {
   readValues,
   withoutLeftovers,
 } from "./read_values.ts";
-import { isIn, type RightAnswer, rightAnswer, type WrongField } from "./right_answer.ts";
-import { isShownAs, isUnclear } from "./shown_value.ts";
-import { isLonger, isPlace, isTrue } from "./true_statement.ts";
+import { findCorrectAnswer, isWithin, type RightAnswer, type WrongField } from "./right_answer.ts";
+import { haveSameValue, isShownAs } from "./shown_value.ts";
+import { isDivergenceOffset, isLonger, isStatementTrue } from "./true_statement.ts";
 
 /** Two files, their layout, and the ignored paths. */
 export interface Pair {
@@ -52,8 +52,8 @@ export function layoutFile(layout: Layout): LayoutFile {
 /** Compares two files, and checks the report against their values. Returns the false statements. */
 export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   const { layout, files, ignored } = pair;
-  const answer = rightAnswer(layout, files, ignored);
-  const { findings, report, line } = await examined(files, layoutFile(layout), ignored);
+  const answer = findCorrectAnswer(layout, files, ignored);
+  const { findings, report, line } = await runAssay(files, layoutFile(layout), ignored);
   // Whether a list differs if only its ignored count does is a matter of taste.
   if (report.verdict === "match" && answer.isSameElsewhere) return [];
   const checker = new Doubts(line, describeAnswer(answer));
@@ -70,7 +70,8 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   if (areNamed && areInPlace) checkDifferences(report, answer, files, checker);
   const reported = report.first_divergence;
   if (first === null || reported === null) return checker.wrong;
-  const isAt = (offset: number | null | undefined) => isPlace(offset ?? -1, answer, files[1]);
+  const isAt = (offset: number | null | undefined) =>
+    isDivergenceOffset(offset ?? -1, answer, files[1]);
   checker.check("offset of the first wrong field", isAt(reported.offset), reported.offset);
   if (!(report.verdict === "trailing-bytes" && isLonger(answer, files[0]))) {
     checkField(reported, answer, files[1], checker);
@@ -98,7 +99,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
   checker.check("form of the first line", read !== null);
   if (read === null) return checker.wrong;
   checker.check("byte in the first line", isAt(read.byte));
-  checker.check(`first line: ${read.said.what}`, isTrue(read.said, answer, files));
+  checker.check(`first line: ${read.said.what}`, isStatementTrue(read.said, answer, files));
   return checker.wrong;
 }
 
@@ -134,9 +135,9 @@ function checkField(
   const { field, expected_value, actual_value } = reported;
   // If a structure doesn't parse, the report may name any of its fields.
   const isWhole = expected === null && actual?.kind === null && path !== null;
-  if (isWhole && isIn(field, path)) return;
+  if (isWhole && isWithin(field, path)) return;
   // Where only one file has a structure, that can be named as a whole.
-  if (path !== null && (expected === null || actual === null) && isIn(path, field)) return;
+  if (path !== null && (expected === null || actual === null) && isWithin(path, field)) return;
   if (expected?.holder !== actual?.holder) return;
   if (isUnnamed && field.startsWith("@")) return;
   const isNamed = field === path;
@@ -144,7 +145,7 @@ function checkField(
   if (!isNamed) return;
   const values = [expected_value, actual_value];
   // Only bytes outside the value differ, such as those after its terminator.
-  if (isUnclear(expected, actual)) {
+  if (haveSameValue(expected, actual)) {
     checker.check("the same value twice", expected_value !== actual_value, values);
     return;
   }
@@ -153,7 +154,7 @@ function checkField(
     isShownAs(expected, expected_value),
     values,
   );
-  const isCut = isOver(actual, file);
+  const isCut = isAtEndOfFile(actual, file);
   checker.check(
     "actual value of the first wrong field",
     isCut || isShownAs(actual, actual_value),
@@ -180,7 +181,7 @@ function checkFindings(
       withoutLeftovers(actual, pair.files[1]),
     ] as const;
     const { changes } = alignment;
-    const areCorrect = isChanged(changes, files) || isChanged(changes, pair.files);
+    const areCorrect = changesGiveActual(changes, files) || changesGiveActual(changes, pair.files);
     checker.check("changes", areCorrect, changes);
   }
   if (widths !== null) {
@@ -208,7 +209,7 @@ function checkFindings(
       checker.check(`unnamed bytes of an element: ${what}`, isCorrect, difference);
       continue;
     }
-    const isThere = [countOf, countIn].some((count) => {
+    const isThere = [countOf, countAcrossElements].some((count) => {
       const [one, other] = [count(expected, path), count(read, path)];
       return what === "missing" ? one > other : what === "added" ? one < other : one > 0;
     });
@@ -217,8 +218,8 @@ function checkFindings(
     const [has, lacks] = what === "added" ? [read, expected] : [expected, read];
     const isOther =
       (one !== null && other !== null && one.holder !== other.holder) ||
-      (what !== "different" && isOfOtherShape(path, has, lacks)) ||
-      isOtherAround(path, [expected, read]) ||
+      (what !== "different" && shapeDiffers(path, has, lacks)) ||
+      outerElementDiffers(path, [expected, read]) ||
       keyed?.differences.some((one) => one.path === path && one.what !== what) ||
       isExchanged(difference, keyed?.differences ?? [], has);
     checker.check(`element: ${what}`, isThere || isOther === true, difference);
@@ -263,7 +264,7 @@ function isTrueOfUnnamed(
 }
 
 /** Whether the outer element of a path such as `fleets[1].ships[id=7]` differs between the files, for example after an insertion. */
-function isOtherAround(path: string, parsedFiles: readonly ParseResult[]): boolean {
+function outerElementDiffers(path: string, parsedFiles: readonly ParseResult[]): boolean {
   const [, list = "", index] = /^([^[]*)\[(\d+)\]./.exec(path) ?? [];
   if (index === undefined) return false;
   const [one, other] = parsedFiles.map((parsed) => elementsOf(parsed, list)[Number(index)]);
@@ -271,7 +272,7 @@ function isOtherAround(path: string, parsedFiles: readonly ParseResult[]): boole
 }
 
 /** Whether the expected file with all changes is the actual one. */
-function isChanged(
+function changesGiveActual(
   changes: NonNullable<Alignment["changes"]>,
   [expected, actual]: TwoFiles,
 ): boolean {
@@ -282,11 +283,11 @@ function isChanged(
     written.push(...actual.subarray(actual_offset, actual_offset + actual_size));
     done = expected_offset + expected_size;
   }
-  return isWritten([...written, ...expected.subarray(done)], actual);
+  return matchesPattern([...written, ...expected.subarray(done)], actual);
 }
 
 /** Whether a file ends where the field begins. */
-function isOver(leaf: Leaf | null, file: Uint8Array): boolean {
+function isAtEndOfFile(leaf: Leaf | null, file: Uint8Array): boolean {
   return leaf === null || leaf.start === file.length;
 }
 
@@ -295,10 +296,10 @@ function describeAnswer({ first, ignored }: RightAnswer): string {
   if (first === null) return `match${more}`;
   const { expected, actual, offset } = first;
   const path = first.path ?? "the rest of the file";
-  return `byte ${offset}: ${path} is ${shown(actual)}, expected ${shown(expected)}${more}`;
+  return `byte ${offset}: ${path} is ${formatLeaf(actual)}, expected ${formatLeaf(expected)}${more}`;
 }
 
-function shown(leaf: Leaf | null): string {
+function formatLeaf(leaf: Leaf | null): string {
   if (leaf === null) return "missing";
   const { value } = leaf;
   if (value instanceof Uint8Array) return `bytes ${leaf.raw}`;
@@ -319,13 +320,13 @@ function areIgnored(
 ): boolean {
   const leaves = [...expected.leaves, ...actual.leaves];
   const vary = (path: string) =>
-    new Set(leaves.flatMap((leaf) => (isIn(withoutIndexes(leaf.path), path) ? leaf.raw : [])))
+    new Set(leaves.flatMap((leaf) => (isWithin(withoutIndexes(leaf.path), path) ? leaf.raw : [])))
       .size > 1;
   const [reported, all, before] = [listed, ignored.all, ignored.before].map((paths) =>
     paths.map(withoutIndexes),
   ) as [string[], string[], string[]];
   return (
-    reported.every((path) => all.some((field) => isIn(field, path)) || vary(path)) &&
-    before.every((field) => reported.some((path) => isIn(field, path)))
+    reported.every((path) => all.some((field) => isWithin(field, path)) || vary(path)) &&
+    before.every((field) => reported.some((path) => isWithin(field, path)))
   );
 }

@@ -1,8 +1,8 @@
 import type { Diff } from "../../../src/diff/difference.ts";
 import { pathText } from "../../../src/formats/path.ts";
-import { Doubts, examined, type Falsehood } from "./examined.ts";
+import { Doubts, type Falsehood, runAssay } from "./examined.ts";
 import { readFirstLine, type Said } from "./first_line.ts";
-import { type Json, type JsonFile, type Member, spelled } from "./json_model.ts";
+import { compactJson, type Json, type JsonFile, type Member } from "./json_model.ts";
 
 /** Two JSON values and their serialised texts. */
 export interface JsonPair {
@@ -32,27 +32,34 @@ type Two = readonly [expected: Json, actual: Json];
 /** Compares two JSON texts, and checks the findings against their values. */
 export async function checkJson({ areLines, values, files }: JsonPair): Promise<Falsehood[]> {
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
-  const { findings, report, line } = await examined(texts);
+  const { findings, report, line } = await runAssay(texts);
   // Changed values are reported first, then members that only the actual file has, then spellings, then the order of members.
-  const [normalExpected, normalActual] = [respelled(values[0]), respelled(values[1])];
+  const [normalExpected, normalActual] = [
+    normalizeSpelling(values[0]),
+    normalizeSpelling(values[1]),
+  ];
   const stages: Two[] = [
     [normalExpected, withoutExtra(normalActual, normalExpected)],
     [normalExpected, normalActual],
     values,
   ];
   const [expected, actual] =
-    stages.find(([one, other]) => firstIn(one, other, "") !== null) ?? values;
-  const firsts = [firstIn(expected, actual, ""), firstIn(actual, expected, "")];
+    stages.find(([one, other]) => firstDifferingPath(one, other, "") !== null) ?? values;
+  const firsts = [
+    firstDifferingPath(expected, actual, ""),
+    firstDifferingPath(actual, expected, ""),
+  ];
   const checker = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
   checker.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.format === "json" ? findings.text.diff : null;
-  const found = json && inModel(json, areLines);
+  const found = json && toModelDifferences(json, areLines);
   if (report.verdict === "match") return checker.wrong;
   checker.check("read as JSON", found != null);
   if (found == null) return checker.wrong;
   for (const difference of found.differences) {
     const { places, what, offset, path } = difference;
-    if (places === 1) checker.check(`json ${what}`, isTrue(difference, values), difference);
+    if (places === 1)
+      checker.check(`json ${what}`, isDifferenceTrue(difference, values), difference);
     const value = difference.actual === null || what !== "value" ? null : valueAt(values[1], path);
     const [start] = (value && files[1].places.get(value)) ?? [offset];
     checker.check("byte of a value", start === offset, difference);
@@ -68,7 +75,9 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   checker.check("form of the first line", read !== null);
   if (read === null) return checker.wrong;
   const statement =
-    "path" in read.said && areLines ? { ...read.said, path: inList(read.said.path) } : read.said;
+    "path" in read.said && areLines
+      ? { ...read.said, path: toListPath(read.said.path) }
+      : read.said;
   const startOf = (path: string) => {
     const value = valueAt(values[1], path);
     return (value && files[1].places.get(value)?.[0]) ?? Infinity;
@@ -77,24 +86,24 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
   const isShorter = statement.what === "short" && files[0].text.startsWith(files[1].text);
   checker.check(
     `first line: ${statement.what}`,
-    isLonger || isShorter || isFirst(statement, firsts, startOf, found),
+    isLonger || isShorter || namesFirstDifference(statement, firsts, startOf, found),
   );
   return checker.wrong;
 }
 
 /** Converts a JSON Lines path to a list path: `line[2].hp` becomes `[1].hp`. */
-function inList(path: string): string {
+function toListPath(path: string): string {
   return path === "line"
     ? ""
     : path.replace(/^line(?:\[(\d+)\])?/, (_, line) => (line === undefined ? "" : `[${line - 1}]`));
 }
 
-function inModel({ differences, total }: Diff, areLines: boolean): JsonDifferences {
+function toModelDifferences({ differences, total }: Diff, areLines: boolean): JsonDifferences {
   return {
     total,
     differences: differences.map(({ what, path, expected, actual, offsets, count, order }) => ({
       what: order?.of ?? (what === "respelled" ? "spelling" : "value"),
-      path: areLines ? inList(pathText(path)) : pathText(path),
+      path: areLines ? toListPath(pathText(path)) : pathText(path),
       expected: expected?.text ?? null,
       actual: actual?.text ?? null,
       offset: offsets[1],
@@ -108,10 +117,13 @@ function isSingle({ places }: JsonDifference): boolean {
 }
 
 /** Replaces `1.0` with `1` everywhere. No other two values of the model differ only in spelling. */
-function respelled(value: Json): Json {
+function normalizeSpelling(value: Json): Json {
   if (value.is === "plain") return value.text === "1.0" ? { ...value, text: "1" } : value;
-  if (value.is === "array") return { ...value, items: value.items.map(respelled) };
-  const members = value.members.map((member) => ({ ...member, value: respelled(member.value) }));
+  if (value.is === "array") return { ...value, items: value.items.map(normalizeSpelling) };
+  const members = value.members.map((member) => ({
+    ...member,
+    value: normalizeSpelling(member.value),
+  }));
   return { ...value, members };
 }
 
@@ -129,14 +141,14 @@ function withoutExtra(value: Json, other: Json | undefined): Json {
 }
 
 /** The path of the first difference, in the order of `one`, with parts that only `other` has last; null if there is none. */
-function firstIn(one: Json, other: Json, path: string): string | null {
+function firstDifferingPath(one: Json, other: Json, path: string): string | null {
   if (one.is === "plain" || one.is !== other.is) {
-    return spelled(one) === spelled(other) ? null : path;
+    return compactJson(one) === compactJson(other) ? null : path;
   }
   const [parts, others] = [partsOf(one, path), partsOf(other, path)];
   for (const [at, value] of [...parts, ...others]) {
     const [expected, actual] = [parts.get(at), others.get(at)];
-    const found = expected && actual ? firstIn(expected, actual, at) : value && at;
+    const found = expected && actual ? firstDifferingPath(expected, actual, at) : value && at;
     if (found !== null) return found;
   }
   return null;
@@ -183,12 +195,12 @@ function memberOf(value: Json, name: string | undefined): Json | null {
 /** Whether a value is written as `text`, whatever the white space. Long values may be cut. */
 function isSpelled(value: Json | null, text: string): boolean {
   if (value === null) return false;
-  const [own, other] = [spelled(value), text].map((one) => one.replaceAll(/\s/g, ""));
+  const [own, other] = [compactJson(value), text].map((one) => one.replaceAll(/\s/g, ""));
   return own === other || (other?.length ?? 0) > 40;
 }
 
 /** Whether the files have the reported values. The path refers to the actual file, or to the expected file for a missing element. */
-function isTrue(
+function isDifferenceTrue(
   { what, path, expected, actual }: JsonDifference,
   [inExpected, inActual]: Two,
 ): boolean {
@@ -226,26 +238,29 @@ function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: Tw
     else return true;
   }
   const isOrdered = members === "" && values.length === differences.length;
-  const [one, other] = [without(inExpected, lost), changed(inActual, changes) + members];
+  const [one, other] = [
+    serializeWithout(inExpected, lost),
+    serializeWith(inActual, changes) + members,
+  ];
   return isOrdered ? one === other : sorted(one) === sorted(other);
 }
 
 /** A state as text, without some of its values. */
-function without(value: Json, lost: ReadonlySet<Json>): string {
-  return changed(value, new Map([...lost].map((one) => [one, null])));
+function serializeWithout(value: Json, lost: ReadonlySet<Json>): string {
+  return serializeWith(value, new Map([...lost].map((one) => [one, null])));
 }
 
 /** A state as text, with other texts for some of its values; null leaves them out. */
-function changed(value: Json, changes: ReadonlyMap<Json, string | null>): string {
+function serializeWith(value: Json, changes: ReadonlyMap<Json, string | null>): string {
   const other = changes.get(value);
   if (other !== undefined) return (other ?? "").replaceAll(/\s/g, "");
   if (value.is === "plain") return value.text.replaceAll(/\s/g, "");
   const isRetained = (part: Json) => changes.get(part) !== null;
   if (value.is === "array") {
-    return `[${value.items.filter(isRetained).map((item) => changed(item, changes))}]`;
+    return `[${value.items.filter(isRetained).map((item) => serializeWith(item, changes))}]`;
   }
   const members = value.members.filter((member: Member) => isRetained(member.value));
-  const texts = members.map((member) => `${name(member)}:${changed(member.value, changes)}`);
+  const texts = members.map((member) => `${name(member)}:${serializeWith(member.value, changes)}`);
   return `{${texts}}`;
 }
 
@@ -259,7 +274,7 @@ function sorted(text: string): string {
 }
 
 /** Whether the first line names the first difference, or the list or object that contains it. */
-function isFirst(
+function namesFirstDifference(
   statement: Said,
   firsts: readonly (string | null)[],
   startOf: (path: string) => number,

@@ -96,12 +96,12 @@ export function writeJson(root: Json, style: JsonStyle): JsonFile {
 }
 
 /** The value as compact JSON, for comparisons. */
-export function spelled(value: Json): string {
+export function compactJson(value: Json): string {
   return writeJson(value, "compact").text.trim();
 }
 
 /** A copy of the value with one random change. */
-export function changedJson(choices: Choices, root: Json): Json {
+export function mutateJson(choices: Choices, root: Json): Json {
   const all: Json[] = [];
   const collect = (value: Json): void => {
     all.push(value);
@@ -111,7 +111,7 @@ export function changedJson(choices: Choices, root: Json): Json {
   collect(root);
   const target = choices.pick(all);
   const change = (value: Json): Json => {
-    if (value === target) return otherJson(choices, value);
+    if (value === target) return mutateNode(choices, value);
     if (value.is === "array") return { ...value, items: value.items.map(change) };
     if (value.is === "plain") return value;
     const members = value.members.map((member) => ({ ...member, value: change(member.value) }));
@@ -120,7 +120,7 @@ export function changedJson(choices: Choices, root: Json): Json {
   return change(root);
 }
 
-function otherJson(choices: Choices, value: Json): Json {
+function mutateNode(choices: Choices, value: Json): Json {
   if (value.is === "plain") return plain(choices.pick([...PLAIN, ...LONG]));
   const isArray = value.is === "array";
   const make = (index: number) =>

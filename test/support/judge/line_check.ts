@@ -1,6 +1,6 @@
 import type { Difference } from "../../../src/diff/difference.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, examined, type Falsehood } from "./examined.ts";
+import { Doubts, type Falsehood, runAssay } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 
 /** Two texts, their encodings, and the values of `--ignore`. */
@@ -30,7 +30,7 @@ export function makeTexts(choices: Choices): TextPair {
   };
 }
 
-function saved(text: string, encoding: Encoding): Uint8Array {
+function encodeText(text: string, encoding: Encoding): Uint8Array {
   const marked = encoding === "UTF-8" ? text : `\ufeff${text}`;
   return new Uint8Array(Buffer.from(marked, encoding === "UTF-16" ? "utf16le" : "utf8"));
 }
@@ -110,8 +110,8 @@ const maskTimes = (text = "") => text.replaceAll(/\d\d:\d\d:\d\d/g, "@");
 
 /** Compares two texts, and checks the findings against their lines. */
 export async function checkText({ texts, encodings, ignored }: TextPair): Promise<Falsehood[]> {
-  const files = [saved(texts[0], encodings[0]), saved(texts[1], encodings[1])] as const;
-  const { findings, report, line } = await examined(files, null, ignored);
+  const files = [encodeText(texts[0], encodings[0]), encodeText(texts[1], encodings[1])] as const;
+  const { findings, report, line } = await runAssay(files, null, ignored);
   const lines = texts.map(linesIn) as [Line[], Line[]];
   const comparedText = (one?: Line) =>
     one &&
@@ -129,7 +129,7 @@ export async function checkText({ texts, encodings, ignored }: TextPair): Promis
   if (findings.text === null) return checker.wrong;
   const { differences, total } = findings.text.diff;
   for (const difference of differences) {
-    checker.check(`line ${difference.what}`, isTrue(difference, lines), difference);
+    checker.check(`line ${difference.what}`, isDifferenceTrue(difference, lines), difference);
   }
   if (total === differences.length) {
     checker.check("lines that nothing is said about", areRestSame(differences, lines), differences);
@@ -139,7 +139,7 @@ export async function checkText({ texts, encodings, ignored }: TextPair): Promis
   checker.check("form of the first line", read !== null);
   // The byte is in the first line that differs. Lines that are ignored in part may be paired in other ways.
   const offsetOf = (i: number) =>
-    saved(
+    encodeText(
       lines[1]
         .slice(0, i)
         .map(({ text, end }) => text + end)
@@ -160,7 +160,7 @@ function indexesOf({ expected, actual }: Difference, lines: Lines): number[] {
 }
 
 /** Whether the files have the lines that a difference reports. */
-function isTrue(difference: Difference, lines: Lines): boolean {
+function isDifferenceTrue(difference: Difference, lines: Lines): boolean {
   const { what, path, form, expected, actual } = difference;
   if (what === "moved") return true;
   const [i = -1, j = -1] = indexesOf(difference, lines);

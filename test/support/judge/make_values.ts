@@ -38,7 +38,7 @@ export function makeElement(
 export function makeValue(choices: Choices, kind: Kind): Value {
   switch (kind.is) {
     case "whole":
-      return makeWhole(choices, kind);
+      return makeInteger(choices, kind);
     case "float":
       return choices.pick([0, 1, 0.5, -2, 0.1, 1e30, 100]);
     case "bits":
@@ -69,7 +69,7 @@ function mostOf(extent: Extent): number {
   return extent.by === "size" ? Math.floor((extent.size - 1) / 3) : 9;
 }
 
-function makeWhole(choices: Choices, { bytes, isSigned, below }: WholeKind): bigint {
+function makeInteger(choices: Choices, { bytes, isSigned, below }: WholeKind): bigint {
   if (below !== null) return BigInt(choices.below(below));
   const bits = BigInt(8 * bytes);
   const small = BigInt(choices.below(6));

@@ -1,5 +1,5 @@
 import type { Leaf, ParseResult } from "./read_values.ts";
-import { isIn, leafAt } from "./right_answer.ts";
+import { isWithin, leafAt } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
 
 /** The list in a keyed path: `ships` for `ships[id=7].hp`; null if the path has no key. */
@@ -8,7 +8,7 @@ export function listOf(path: string): string | null {
 }
 
 /** Resolves a keyed path to indexed paths, such as `ships[id=7]` to `ships[3]`: one for each matching element in the file. */
-export function placesIn({ leaves, failedPath }: ParseResult, path: string): string[] {
+export function resolvePath({ leaves, failedPath }: ParseResult, path: string): string[] {
   const [, list, key, quoted, plain, rest = ""] =
     /^(.*?)\[(\w+)=(?:=("(?:[^"\\]|\\.)*")|([^\]]*))\](.*)$/.exec(path) ?? [];
   const value: string | undefined = quoted === undefined ? plain : JSON.parse(quoted);
@@ -20,10 +20,10 @@ export function placesIn({ leaves, failedPath }: ParseResult, path: string): str
           const isOfList = element.startsWith(list) && /^\[\d+\]$/.test(element.slice(list.length));
           const isKey = isOfList && leaf.path === `${element}.${key}`;
           return isKey && isShownAs(leaf, value) && !isOtherValue(leaf, value ?? "")
-            ? placesIn({ leaves, failedPath }, element + rest)
+            ? resolvePath({ leaves, failedPath }, element + rest)
             : [];
         });
-  return elements.filter((place) => leaves.some((leaf) => isIn(leaf.path ?? "", place)));
+  return elements.filter((place) => leaves.some((leaf) => isWithin(leaf.path ?? "", place)));
 }
 
 /** Whether a key's value differs from `shown`, even if its hex digits match. Skips strings that may be shown with escapes. */
@@ -33,7 +33,7 @@ function isOtherValue({ value }: Leaf, shown: string): boolean {
 }
 
 /** Sums {@link countOf} over all elements of the outermost list, because a missing element shifts the later indexes. */
-export function countIn(parsed: ParseResult, path: string): number {
+export function countAcrossElements(parsed: ParseResult, path: string): number {
   const [, list, rest = ""] = /^([^[]*)\[\d+\](.+)$/s.exec(path) ?? [];
   if (list === undefined) return countOf(parsed, path);
   return elementsOf(parsed, list).reduce(
@@ -45,18 +45,18 @@ export function countIn(parsed: ParseResult, path: string): number {
 /** The number of elements that match a keyed path, or the length of the list if the path ends in an index. */
 export function countOf(parsed: ParseResult, path: string): number {
   const list = /^(.*)\[\d+\]$/s.exec(path)?.[1];
-  const [place] = list === undefined ? [] : placesIn(parsed, list);
-  return place === undefined ? placesIn(parsed, path).length : elementsOf(parsed, place).length;
+  const [place] = list === undefined ? [] : resolvePath(parsed, list);
+  return place === undefined ? resolvePath(parsed, path).length : elementsOf(parsed, place).length;
 }
 
 export function leafNamed(parsed: ParseResult, path: string): Leaf | null {
-  const [place] = placesIn(parsed, path);
+  const [place] = resolvePath(parsed, path);
   return place === undefined ? null : leafAt(parsed, place);
 }
 
 /** The bytes without a name at the end of a structure. */
 export function unnamedIn(parsed: ParseResult, structure: string): Leaf | null {
-  const [place] = placesIn(parsed, structure);
+  const [place] = resolvePath(parsed, structure);
   return parsed.leaves.find(({ around }) => place !== undefined && around === place) ?? null;
 }
 
@@ -78,12 +78,14 @@ export function elementsOf({ leaves }: ParseResult, list: string, isShown = isCo
 }
 
 /** Whether the path has a different shape (field, structure or list) in each file, as the cases of a switch can. */
-export function isOfOtherShape(path: string, has: ParseResult, lacks: ParseResult): boolean {
+export function shapeDiffers(path: string, has: ParseResult, lacks: ParseResult): boolean {
   const [one, other] = [has, lacks].map((parsed) => {
-    const [place] = placesIn(parsed, path);
+    const [place] = resolvePath(parsed, path);
     if (place === undefined) return null;
     // The character after the path gives the shape: none for a field, a dot for a structure, a bracket for a list.
-    return parsed.leaves.find((leaf) => isIn(leaf.path ?? "", place))?.path?.charAt(place.length);
+    return parsed.leaves
+      .find((leaf) => isWithin(leaf.path ?? "", place))
+      ?.path?.charAt(place.length);
   });
   return one !== null && other !== null && one !== other;
 }

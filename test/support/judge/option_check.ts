@@ -68,27 +68,27 @@ export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
     ({ comparison }) => (comparison.verdict === "match" ? "match" : "mismatch"),
     (error) => (error instanceof NothingCompared ? "nothing" : Promise.reject(error)),
   );
-  const expected = rightVerdict(pair);
+  const expected = expectedVerdict(pair);
   const checker = new Doubts(verdict, expected);
   checker.check(`${verdict} with options`, verdict === expected);
   return checker.wrong;
 }
 
-function rightVerdict(pair: ChosenPair): string {
+function expectedVerdict(pair: ChosenPair): string {
   const { files, values, ignored, only, forms, tolerance } = pair;
   if (files[0].text === files[1].text) return "match";
   if (ignored.length + only.length + forms.length === 0 && tolerance === null) return "mismatch";
   const isChosen = (at: Steps) =>
-    only.some((path) => leadsTo(path, at) && path.length === at.length);
+    only.some((path) => covers(path, at) && path.length === at.length);
   const compared = values
     .flatMap((value) => memberPaths(value, []))
-    .filter((at) => isChosen(at) && !ignored.some((path) => leadsTo(path, at)));
+    .filter((at) => isChosen(at) && !ignored.some((path) => covers(path, at)));
   if (only.length > 0 && compared.length === 0) return "nothing";
   return agree(pair, ...values, []) ? "match" : "mismatch";
 }
 
 /** Whether `at` matches the path or lies below it. */
-function leadsTo(path: Steps, at: Steps): boolean {
+function covers(path: Steps, at: Steps): boolean {
   return path.every((step, i) => (step === null ? typeof at[i] === "number" : step === at[i]));
 }
 
@@ -100,8 +100,8 @@ function agree(
 ): boolean {
   const { ignored, only, forms } = pair;
   const isLeftOut = (place: Steps) =>
-    ignored.some((path) => leadsTo(path, place)) ||
-    (only.length > 0 && !only.some((path) => leadsTo(path.slice(0, place.length), place)));
+    ignored.some((path) => covers(path, place)) ||
+    (only.length > 0 && !only.some((path) => covers(path.slice(0, place.length), place)));
   if (isLeftOut(at)) return true;
   if (one?.is === "plain" && other?.is === "plain") return areAlike(pair, one.text, other.text);
   if (one?.is === "array" && other?.is === "array") {
@@ -114,7 +114,7 @@ function agree(
   const [expected = [], actual = []] = [one, other].map(({ members }) =>
     members.map(({ name }) => name).filter((name) => !isLeftOut([...at, name])),
   );
-  const isWhole = only.length === 0 || only.some((path) => leadsTo(path, at));
+  const isWhole = only.length === 0 || only.some((path) => covers(path, at));
   if (isWhole && !forms.includes("member order") && `${expected}` !== `${actual}`) return false;
   // An object may have duplicate names. Pair them in order.
   return [...expected, ...actual].every((name) => {

@@ -1,13 +1,13 @@
 import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
-import { unknownField } from "../../../src/formats/kaitai/naming/named_field.ts";
+import { describeUnknownField } from "../../../src/formats/kaitai/naming/named_field.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, examined, type Falsehood } from "./examined.ts";
+import { Doubts, type Falsehood, runAssay } from "./examined.ts";
 import { layoutFile, type Pair } from "./file_check.ts";
-import { placesIn } from "./named_elements.ts";
+import { resolvePath } from "./named_elements.ts";
 import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
-import { isIn, rightAnswer } from "./right_answer.ts";
+import { findCorrectAnswer, isWithin } from "./right_answer.ts";
 
 /** Two dumps, and a path that names an element by its key. */
 export interface KeyedPair extends Pair {
@@ -37,30 +37,31 @@ export function choosePath(choices: Choices, pair: Pair): KeyedPair {
 export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
   const { files, path } = pair;
   const layout = layoutFile(pair.layout);
-  const { report, line } = await examined(files, layout);
+  const { report, line } = await runAssay(files, layout);
   const checker = new Doubts(line, "a path stands for its fields");
-  const printed = printedIn(report);
-  for (const one of printed) checker.check("refused path", unknownField(layout, one) === null, one);
+  const printed = reportedPaths(report);
+  for (const one of printed)
+    checker.check("refused path", describeUnknownField(layout, one) === null, one);
   const parsedFiles = files.map((file) => readValues(pair.layout, file));
   if (parsedFiles.some(({ failedPath }) => failedPath !== null)) return checker.wrong;
   // Skip paths with indexes, which may differ between the files.
   const keyed = printed.find((one) => one.includes("=") && !/\[\d/.test(one));
   if (keyed !== undefined && !keyed.endsWith(`.${/\[(\w+)=[^[]*$/.exec(keyed)?.[1]}`)) {
-    const again = await examined(files, layout, [keyed]);
-    checker.check("ignored path is told", !printedIn(again.report).includes(keyed), keyed);
+    const again = await runAssay(files, layout, [keyed]);
+    checker.check("ignored path is told", !reportedPaths(again.report).includes(keyed), keyed);
   }
   if (path === null) return checker.wrong;
-  const [expected = [], actual = []] = parsedFiles.map((parsed) => placesIn(parsed, path));
+  const [expected = [], actual = []] = parsedFiles.map((parsed) => resolvePath(parsed, path));
   const isNamed = (leaf: Leaf, places: readonly string[]) =>
-    places.some((place) => isIn(leaf.path ?? leaf.around ?? "", place));
+    places.some((place) => isWithin(leaf.path ?? leaf.around ?? "", place));
   const agree = (isChosen: boolean) => {
     const [one, other] = [expected, actual].map((places, i) =>
       valuesOf(parsedFiles[i] as ParseResult, (leaf) => isNamed(leaf, places) === isChosen),
     );
     return one === other;
   };
-  const isMatch = (await examined(files, layout, [path])).report.verdict === "match";
-  const answer = rightAnswer(pair.layout, files, expected);
+  const isMatch = (await runAssay(files, layout, [path])).report.verdict === "match";
+  const answer = findCorrectAnswer(pair.layout, files, expected);
   if (`${expected}` === `${actual}` && answer.first === null)
     checker.check("no match", isMatch, path);
   else if (isMatch && !answer.isSameElsewhere) checker.check("match", agree(false), path);
@@ -74,7 +75,7 @@ export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
 }
 
 /** The paths in a report, except for unnamed bytes. */
-function printedIn({ files }: Report): string[] {
+function reportedPaths({ files }: Report): string[] {
   const reported = [...(files?.differences ?? []), ...(files?.elements?.differences ?? [])];
   return reported.map(({ path }) => path).filter((path) => !path.includes("@"));
 }

@@ -27,13 +27,13 @@ export interface WrongField {
 }
 
 /** Parses both files with the layout, drops ignored fields, and compares the rest field by field. */
-export function rightAnswer(
+export function findCorrectAnswer(
   layout: Layout,
   [expected, actual]: readonly [Uint8Array, Uint8Array],
   names: readonly string[] = [],
 ): RightAnswer {
   const parsedFiles = [expected, actual].map((file) =>
-    settings(readValues(layout, file), names),
+    markIgnored(readValues(layout, file), names),
   ) as [ParseResult, ParseResult];
   const mayDiffer = (leaf: Leaf) => leaf.ignored !== null;
   // Unused bits are only compared if both files have the same number of them at that path.
@@ -56,7 +56,7 @@ export function rightAnswer(
       (leaf) =>
         mayDiffer(leaf) &&
         leaf.start < ([one, other][i]?.start ?? Infinity) &&
-        !(list !== null && isIn(leaf.path ?? "", list)),
+        !(list !== null && isWithin(leaf.path ?? "", list)),
     ),
   );
   const all = parsedFiles.map(({ leaves }) => leaves.filter(mayDiffer));
@@ -64,7 +64,7 @@ export function rightAnswer(
     expected: parsedFiles[0],
     actual: parsedFiles[1],
     first,
-    ignored: { before: differing(before, true), all: differing(all, false) },
+    ignored: { before: differingPaths(before, true), all: differingPaths(all, false) },
     isSameElsewhere:
       expected.length === actual.length &&
       inExpected.every(({ start, end }) => areEqual(expected, actual, start, end)),
@@ -83,10 +83,13 @@ function wrongField(
   const [expected, actual] =
     path === null
       ? next
-      : [fieldLike(parsedFiles[0], path, next, one), fieldLike(parsedFiles[1], path, next, other)];
+      : [
+          counterpartAt(parsedFiles[0], path, next, one),
+          counterpartAt(parsedFiles[1], path, next, other),
+        ];
   // A whole structure may be unreadable.
   const inside = parsedFiles[0].leaves.find(
-    (leaf) => leaf.path !== path && isIn(leaf.path ?? "", path ?? "?"),
+    (leaf) => leaf.path !== path && isWithin(leaf.path ?? "", path ?? "?"),
   );
   const whole = inside && actual?.kind === null ? { ...inside, end: files[0].length } : null;
   const [inExpected, inActual] = [expected ?? whole, actual ?? other];
@@ -112,7 +115,7 @@ function wrongField(
  * The file's field at the path; null if it isn't the counterpart of the other file's field. That happens if an ignored switch gives
  * the files different types, or only one file ignores the field. `own`, the next field to compare, always counts.
  */
-function fieldLike(
+function counterpartAt(
   parsed: ParseResult,
   path: string,
   next: readonly (Leaf | null)[],
@@ -135,7 +138,7 @@ export function leafAt({ leaves }: ParseResult, path: string): Leaf | null {
 }
 
 /** Whether a path is `outer`, or belongs to it. */
-export function isIn(path: string, outer: string): boolean {
+export function isWithin(path: string, outer: string): boolean {
   return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 }
 
@@ -157,7 +160,10 @@ export function haveSameBytes(one: Leaf | null, other: Leaf | null): boolean {
 }
 
 /** The paths of fields with other bytes, and if `areInBoth` is false, of fields that only one file has. */
-function differing([expected = [], actual = []]: readonly Leaf[][], areInBoth: boolean): string[] {
+function differingPaths(
+  [expected = [], actual = []]: readonly Leaf[][],
+  areInBoth: boolean,
+): string[] {
   const [known, found] = [expected, actual].map(
     (all) => new Map(all.map((leaf) => [nameOf(leaf), leaf.raw])),
   );
@@ -177,7 +183,7 @@ function nameOf({ path, around }: Leaf): string {
 export const GIVEN = "--ignore";
 
 /** Marks the fields in `names` as ignored. A field that doesn't parse is never ignored. */
-function settings({ leaves, failedPath }: ParseResult, names: readonly string[]): ParseResult {
+function markIgnored({ leaves, failedPath }: ParseResult, names: readonly string[]): ParseResult {
   const isFree = (leaf: Leaf, i: number) =>
     isNamed(leaf.path ?? leaf.around ?? "", names) &&
     !(failedPath !== null && i === leaves.length - 1);

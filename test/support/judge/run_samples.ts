@@ -1,4 +1,4 @@
-import { Choices, smallest } from "./choices.ts";
+import { Choices, shrink } from "./choices.ts";
 import type { Falsehood } from "./examined.ts";
 import type { Subject } from "./subjects.ts";
 
@@ -38,7 +38,7 @@ export async function judgeSamples<Sample>(
 ): Promise<Judged> {
   for (let sample = from; sample < until; sample++) {
     const choices = Choices.random(seed, sample);
-    const found = await falsehoods(subject, choices);
+    const found = await findFalseStatements(subject, choices);
     for (const { kind } of found) judged.add(kind, choices.made, sample);
     if (found.length > 0) judged.failed++;
     judged.changes += choices.changes;
@@ -47,7 +47,7 @@ export async function judgeSamples<Sample>(
 }
 
 /** Generates and checks one sample. Returns the false statements; a crash counts as one. */
-export async function falsehoods<Sample>(
+export async function findFalseStatements<Sample>(
   subject: Subject<Sample>,
   choices: Choices,
 ): Promise<readonly Falsehood[]> {
@@ -61,13 +61,13 @@ export async function falsehoods<Sample>(
 }
 
 /** The smallest sample found that gives the same kind of false statement, as text. */
-export async function smallestOf<Sample>(
+export async function describeSmallestSample<Sample>(
   subject: Subject<Sample>,
   { kind, made }: Pick<Group, "kind" | "made">,
 ): Promise<string> {
   const found = async (choices: Choices) =>
-    (await falsehoods(subject, choices)).find((one) => one.kind === kind);
-  const minimal = await smallest(made, async (list) => {
+    (await findFalseStatements(subject, choices)).find((one) => one.kind === kind);
+  const minimal = await shrink(made, async (list) => {
     const choices = Choices.again(list);
     return (await found(choices)) === undefined ? null : choices.made;
   });

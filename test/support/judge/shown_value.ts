@@ -1,7 +1,7 @@
 import type { Leaf } from "./read_values.ts";
 
 /** Whether two fields have the same value. Their bytes may still differ, for example after a terminator. */
-export function isUnclear(one: Leaf | null, other: Leaf | null): boolean {
+export function haveSameValue(one: Leaf | null, other: Leaf | null): boolean {
   return one !== null && other !== null && String(one.value) === String(other.value);
 }
 

@@ -1,15 +1,15 @@
-import { makeOther } from "./change_values.ts";
+import { makeActualFile } from "./change_values.ts";
 import type { Choices } from "./choices.ts";
 import type { Falsehood } from "./examined.ts";
 import { checkFiles, type Pair } from "./file_check.ts";
 import { checkFolders, type FolderPair, makeFolders } from "./folder_check.ts";
 import { checkJson, type JsonPair } from "./json_check.ts";
 import {
-  changedJson,
   type Json,
   type JsonStyle,
   makeJson,
   makeUnit,
+  mutateJson,
   writeJson,
 } from "./json_model.ts";
 import { checkText, makeTexts, type TextPair } from "./line_check.ts";
@@ -35,7 +35,7 @@ export interface Subject<Sample> {
 }
 
 /** Picks a path for `--ignore`: a field, or a structure or list around it. */
-function namesIn(choices: Choices, layout: Layout, file: Uint8Array): string[] {
+function pickIgnoredPaths(choices: Choices, layout: Layout, file: Uint8Array): string[] {
   const paths = readValues(layout, file).leaves.flatMap(({ path }) => path ?? []);
   if (paths.length === 0) return [];
   const path = choices.pick(paths).replaceAll(/\[\d+\]/g, choices.below(2) === 0 ? "[]" : "$&");
@@ -52,13 +52,13 @@ const DUMPS: Subject<Pair> = {
     const values = makeValues(choices, layout.main);
     const expected = writeValues(layout, values);
     choices.part();
-    let actual = makeOther(choices, layout, values);
+    let actual = makeActualFile(choices, layout, values);
     // Retry if the random changes had no effect.
     for (let tries = 0; tries < 3 && Buffer.compare(actual, expected) === 0; tries++) {
-      actual = makeOther(choices, layout, values);
+      actual = makeActualFile(choices, layout, values);
     }
     const files = [expected, actual] as const;
-    const ignored = choices.rarely(5) ? namesIn(choices, layout, expected) : [];
+    const ignored = choices.rarely(5) ? pickIgnoredPaths(choices, layout, expected) : [];
     return { layout, values, files, ignored };
   },
   check: checkFiles,
@@ -80,7 +80,7 @@ const PATHS: Subject<KeyedPair> = {
 const STYLES: readonly JsonStyle[] = ["compact", "spaced", "indented"];
 
 /** Whether the value can be written as JSON Lines: at least two elements, each an object or an array. */
-function isOfLines(value: Json): boolean {
+function fitsJsonLines(value: Json): boolean {
   return (
     value.is === "array" && value.items.length > 1 && value.items.every(({ is }) => is !== "plain")
   );
@@ -101,8 +101,8 @@ const JSON_TEXTS: Subject<JsonPair> = {
     let actual: Json = expected;
     for (let changes = choices.below(3); changes > 0; changes--) {
       choices.changes++;
-      const other = changedJson(choices, actual);
-      if (!areLines || isOfLines(other)) actual = other;
+      const other = mutateJson(choices, actual);
+      if (!areLines || fitsJsonLines(other)) actual = other;
       if (actual.is === "plain") actual = expected;
     }
     const otherStyle = !areLines && choices.rarely(4) ? choices.pick(STYLES) : style;

@@ -1,6 +1,6 @@
 import type { Difference } from "../../../src/diff/difference.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, examined, type Falsehood } from "./examined.ts";
+import { Doubts, type Falsehood, runAssay } from "./examined.ts";
 
 /** The header, then the rows. */
 type Table = readonly (readonly string[])[];
@@ -46,11 +46,11 @@ export function makeTables(choices: Choices): TablePair {
   ] as const;
   const styles = [style, choices.rarely(3) ? makeStyle(choices) : style] as const;
   const names = ["line ends", "value spelling", "note", "unit price"];
-  const texts = [written(tables[0], styles[0]), written(tables[1], styles[1])] as const;
+  const texts = [writeCsv(tables[0], styles[0]), writeCsv(tables[1], styles[1])] as const;
   return { tables, styles, texts, ignored: names.filter(() => choices.rarely(4)) };
 }
 
-function written(table: Table, { separator, end, quotesAll }: Style): string {
+function writeCsv(table: Table, { separator, end, quotesAll }: Style): string {
   const quoted = (cell: string) =>
     quotesAll || /[",;\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
   return table.map((row) => row.map(quoted).join(separator) + end).join("");
@@ -60,7 +60,7 @@ function written(table: Table, { separator, end, quotesAll }: Style): string {
 export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
   const { tables, styles, texts, ignored } = pair;
   const files = texts.map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
-  const { findings, report, line } = await examined(files, null, ignored);
+  const { findings, report, line } = await runAssay(files, null, ignored);
   const checker = new Doubts(line, JSON.stringify(tables));
   const isCompared = (_: string, column: number) => !ignored.includes(HEADER[column] as string);
   const [one, other] = tables.map((all) =>
@@ -81,7 +81,7 @@ export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
   const isOfValues = differences[0]?.what !== "respelled";
   checker.check("wrong values come first", isOfValues === (one !== other), differences);
   for (const difference of differences) {
-    checker.check(`row ${difference.what}`, isTrue(difference, pair), difference);
+    checker.check(`row ${difference.what}`, isDifferenceTrue(difference, pair), difference);
   }
   return checker.wrong;
 }
@@ -89,11 +89,14 @@ export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
 /** The row of a table that has this byte. */
 function rowAt({ tables, styles }: TablePair, side: 0 | 1, offset: number): readonly string[] {
   const endOf = (i: number) =>
-    Buffer.byteLength(written(tables[side].slice(0, i + 1), styles[side]));
+    Buffer.byteLength(writeCsv(tables[side].slice(0, i + 1), styles[side]));
   return tables[side].find((_, i) => offset < endOf(i)) ?? [];
 }
 
-function isTrue({ what, path, expected, actual, form }: Difference, pair: TablePair): boolean {
+function isDifferenceTrue(
+  { what, path, expected, actual, form }: Difference,
+  pair: TablePair,
+): boolean {
   const { tables, styles, ignored } = pair;
   if (what === "respelled") {
     const [expected, actual] = styles;

@@ -1,11 +1,18 @@
 import type { Said } from "./first_line.ts";
-import { countOf, elementsOf, isCompared, leafNamed, listOf, placesIn } from "./named_elements.ts";
+import {
+  countOf,
+  elementsOf,
+  isCompared,
+  leafNamed,
+  listOf,
+  resolvePath,
+} from "./named_elements.ts";
 import type { Leaf } from "./read_values.ts";
-import { GIVEN, haveSameBytes, isIn, type RightAnswer } from "./right_answer.ts";
-import { isShownAs, isUnclear } from "./shown_value.ts";
+import { GIVEN, haveSameBytes, isWithin, type RightAnswer } from "./right_answer.ts";
+import { haveSameValue, isShownAs } from "./shown_value.ts";
 
 /** Whether a statement is true and describes the first difference. */
-export function isTrue(
+export function isStatementTrue(
   statement: Said,
   answer: RightAnswer,
   files: readonly [Uint8Array, Uint8Array],
@@ -21,12 +28,12 @@ export function isTrue(
     case "value": {
       const [one, other] = [leafNamed(expected, statement.path), leafNamed(actual, statement.path)];
       // The field, or a structure around it, doesn't parse.
-      const isCut = first.actual?.kind === null && isIn(statement.path, place);
+      const isCut = first.actual?.kind === null && isWithin(statement.path, place);
       if (isCut && statement.actual === "incomplete") return isQuoted(one, statement.expected);
       return (
-        isIn(place, listOf(statement.path) ?? statement.path) &&
+        isWithin(place, listOf(statement.path) ?? statement.path) &&
         !haveSameBytes(one, other) &&
-        (isUnclear(one, other) ||
+        (haveSameValue(one, other) ||
           (isQuoted(one, statement.expected) && isQuoted(other, statement.actual))) &&
         statement.expected !== statement.actual
       );
@@ -36,14 +43,16 @@ export function isTrue(
       const [has, lacks] = statement.what === "missing" ? [expected, actual] : [actual, expected];
       // Fields of different types are different fields: one is missing, and the other is added.
       const isOther = first.expected?.holder !== first.actual?.holder;
-      if (path !== null && placesIn(has, statement.path).includes(path) && isOther) return true;
+      if (path !== null && resolvePath(has, statement.path).includes(path) && isOther) return true;
       const isMore = countOf(has, statement.path) > countOf(lacks, statement.path);
       return isMore || first.actual?.kind === null;
     }
     case "order":
-      return isIn(place, statement.path) && isReordered(answer, statement.path, statement.isSame);
+      return (
+        isWithin(place, statement.path) && isReordered(answer, statement.path, statement.isSame)
+      );
     case "short":
-      return isPlace(files[1].length, answer, files[1]);
+      return isDivergenceOffset(files[1].length, answer, files[1]);
     case "long":
       return isLonger(answer, files[0]);
     default:
@@ -79,7 +88,7 @@ function isReordered({ expected, actual }: RightAnswer, list: string, isSame: bo
  * Whether `offset` locates the first difference. Accepts any byte of a bit field. For a field that doesn't parse, accepts any of its
  * bytes and the end of the file.
  */
-export function isPlace(
+export function isDivergenceOffset(
   offset: number,
   { first, actual: { leaves } }: RightAnswer,
   file: Uint8Array,

@@ -127,20 +127,20 @@ class Writer {
     if (kind.is !== "bits") this.fillByte();
     switch (kind.is) {
       case "whole":
-        this.add(bytesOfWhole(kind, value as bigint));
+        this.add(encodeInteger(kind, value as bigint));
         break;
       case "float":
-        this.add(bytesOfFloat(kind, value as number));
+        this.add(encodeFloat(kind, value as number));
         break;
       case "bits":
         this.writeBits(kind.bits, value as bigint);
         break;
       case "text":
-        this.add(ended(kind.extent, encoded(value as string, kind.encoding), kind));
+        this.add(terminate(kind.extent, encodeText(value as string, kind.encoding), kind));
         if (kind.extent.by === "length" && this.quirks.zeros > 0) this.add([0]);
         break;
       case "bytes":
-        this.add(ended(kind.extent, [...(value as Uint8Array)], kind));
+        this.add(terminate(kind.extent, [...(value as Uint8Array)], kind));
         break;
       case "constant":
         this.add(value as Uint8Array);
@@ -176,7 +176,7 @@ class Writer {
   }
 }
 
-export function bytesOfWhole(
+export function encodeInteger(
   { bytes, isLittle }: { readonly bytes: number; readonly isLittle: boolean },
   value: bigint,
 ): number[] {
@@ -184,7 +184,7 @@ export function bytesOfWhole(
   return isLittle ? little : little.reverse();
 }
 
-export function bytesOfFloat(
+export function encodeFloat(
   { bytes, isLittle }: { readonly bytes: 4 | 8; readonly isLittle: boolean },
   value: number,
 ): number[] {
@@ -199,16 +199,16 @@ export function unitOf(encoding: Encoding): 1 | 2 {
   return encoding.startsWith("UTF-16") ? 2 : 1;
 }
 
-export function encoded(text: string, encoding: Encoding): number[] {
+export function encodeText(text: string, encoding: Encoding): number[] {
   if (unitOf(encoding) === 1) return [...new TextEncoder().encode(text)];
   const isLittle = encoding === "UTF-16LE";
   return Array.from({ length: text.length }, (_, i) =>
-    bytesOfWhole({ bytes: 2, isLittle }, BigInt(text.charCodeAt(i))),
+    encodeInteger({ bytes: 2, isLittle }, BigInt(text.charCodeAt(i))),
   ).flat();
 }
 
 /** Appends the terminator to a string or byte block, or pads it with zeros to its fixed size. */
-function ended(extent: Extent, bytes: number[], kind: Kind): number[] {
+function terminate(extent: Extent, bytes: number[], kind: Kind): number[] {
   const unit = kind.is === "text" ? unitOf(kind.encoding) : 1;
   if (extent.by === "zero") return [...bytes, ...new Array<number>(unit).fill(0)];
   if (extent.by !== "size") return bytes;

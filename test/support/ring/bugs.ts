@@ -1,4 +1,4 @@
-import { edited, type Layout } from "../../../src/formats/dump/layout.ts";
+import { editLayout, type Layout } from "../../../src/formats/dump/layout.ts";
 import { bigEndian } from "../../../src/formats/dump/layout_bugs.ts";
 import type { BugWith } from "../../../src/labs/parts/bug.ts";
 import { layout } from "./layout.ts";
@@ -56,7 +56,7 @@ export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
     cause: "Network byte order by habit.",
     runbook: "byte-order",
     fix: "Write balances with the lowest byte first.",
-    variants: [edited(layout, bigEndian)],
+    variants: [editLayout(layout, bigEndian)],
   },
   {
     id: "flag-missing",
@@ -66,7 +66,7 @@ export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
     cause: "A type that is optional is written as its value.",
     runbook: null,
     fix: "Write one byte, 0 or 1, before the note.",
-    variants: [edited(layout, (field) => (field.name === "has_note" ? [] : [field]))],
+    variants: [editLayout(layout, (field) => (field.name === "has_note" ? [] : [field]))],
   },
   {
     id: "name-ascii",
@@ -77,7 +77,7 @@ export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
     runbook: null,
     fix: "Write names in UTF-8.",
     variants: [
-      edited(layout, (field) =>
+      editLayout(layout, (field) =>
         field.kind === "text" && field.name === "name" ? [{ ...field, type: "bytes" }] : [field],
       ),
     ],

@@ -1,5 +1,5 @@
 import type { DumpInvariant, Invariant } from "../../../src/labs/lab.ts";
-import { dumpInvariant, statedAs } from "../../../src/labs/parts/dump_invariant.ts";
+import { dumpInvariant, findInvariant } from "../../../src/labs/parts/dump_invariant.ts";
 import { MOODS } from "./ring.ts";
 
 /** Invariants hold after every step. Dump invariants can be checked on a single dump. Test both on many random runs. */
@@ -15,7 +15,7 @@ interface Dump {
 const HOLDING = MOODS.indexOf("Holding");
 
 export const dumpInvariants: readonly DumpInvariant[] = [
-  dumpInvariant<Dump>(statedAs(invariants, "one-holder"), function* ({ stations }) {
+  dumpInvariant<Dump>(findInvariant(invariants, "one-holder"), function* ({ stations }) {
     const holding = stations.filter(({ mood }) => mood === HOLDING).length;
     if (holding > 1) yield `${holding} stations`;
   }),

@@ -14,17 +14,20 @@ import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import type { LayoutDifferences } from "../layout_differences.ts";
-import { countedTypes } from "./counted_types.ts";
+import { countTypes } from "./counted_types.ts";
 import type { FilesCause } from "./files_cause.ts";
 
 /**
  * Explains a dump of the expected size whose text lengths count characters instead of bytes. Returns null unless that explains
  * every byte.
  */
-export function* findCharacters(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
+export function* findCharacterCountCause(
+  fields: ReadFields,
+  actual: Uint8Array,
+): Work<FilesCause | null> {
   if (fields.dump.length !== actual.length || !hasLengths(fields)) return null;
   for (const unit of COUNTED_UNITS) {
-    const places = yield* miscountedLengths(fields, actual, unit);
+    const places = yield* findMiscountedLengths(fields, actual, unit);
     if (places !== null) return { kind: "length", fields: places, unit };
   }
   return null;
@@ -61,13 +64,13 @@ function isAscii(fields: ReadFields, at: number, encoding: string): boolean {
 
 /** Whether a field gives the size of a text. */
 function hasLengths(fields: ReadFields): boolean {
-  return countedTypes(fields).some(
+  return countTypes(fields).some(
     ({ type }) => type.kind === "text" && type.extent.size?.kind === "name",
   );
 }
 
 /** The length fields that count `unit`; null if any other byte differs. */
-function* miscountedLengths(
+function* findMiscountedLengths(
   fields: ReadFields,
   actual: Uint8Array,
   unit: CountedUnit,
@@ -97,14 +100,19 @@ function* miscountedLengths(
     const count = unitsIn(String(fields.value(at)), unit);
     if (count === end - start) continue;
     // The guess is refuted unless this length differs and equals the character count.
-    if (!wrong.delete(length) || !isNumber(fields, length, actual, count)) return null;
+    if (!wrong.delete(length) || !hasActualValue(fields, length, actual, count)) return null;
     changed.add(fields.kind(length).path);
   }
   return wrong.size === 0 && changed.size > 0 ? [...changed] : null;
 }
 
 /** Whether integer field `at`, read from `actual`, equals `count`. */
-function isNumber(fields: ReadFields, at: number, actual: Uint8Array, count: number): boolean {
+function hasActualValue(
+  fields: ReadFields,
+  at: number,
+  actual: Uint8Array,
+  count: number,
+): boolean {
   const start = fields.start(at) >>> 3;
   const bytes = actual.subarray(start, fields.start(at + 1) >>> 3);
   return fields.leaf(at).read(bytes, 0)?.value() === count;
@@ -143,7 +151,7 @@ export function* readByCharacters(
         if (length === null) continue;
         const bytes = found.valueEnd - found.valueStart;
         if (unitsIn(String(found.value()), unit) === bytes) continue;
-        write(written, length, bytes);
+        writeLength(written, length, bytes);
         const kind = lengthPath(found, length.field);
         texts.add(`${kind} ${found.value()}`);
         counts.set(kind, (counts.get(kind) ?? 0) + 1);
@@ -200,7 +208,11 @@ class TextLengths {
   }
 }
 
-function write(dump: Uint8Array, { start, end, isLittleEndian }: ReadLength, count: number): void {
+function writeLength(
+  dump: Uint8Array,
+  { start, end, isLittleEndian }: ReadLength,
+  count: number,
+): void {
   let rest = count;
   for (let i = 0; i < end - start; i++) {
     dump[isLittleEndian ? start + i : end - 1 - i] = rest % 256;

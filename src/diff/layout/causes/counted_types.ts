@@ -12,7 +12,7 @@ export interface CountedType {
   readonly kinds: string[];
 }
 
-export function countedTypes(fields: ReadFields): CountedType[] {
+export function countTypes(fields: ReadFields): CountedType[] {
   const types = new Map<PlainType, CountedType>();
   for (const kind of fields.kinds.all) {
     const { field, type, outer, path } = kind;
@@ -29,6 +29,6 @@ export function countedTypes(fields: ReadFields): CountedType[] {
 }
 
 /** The paths of some fields without indexes, each once. */
-export function placesOf(types: readonly CountedType[]): string[] {
+export function pathsOf(types: readonly CountedType[]): string[] {
   return [...new Set(types.flatMap(({ kinds }) => kinds))];
 }

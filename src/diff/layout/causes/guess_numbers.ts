@@ -1,6 +1,6 @@
 import { areEqual } from "../../../base/bytes.ts";
 import type { FoundField, PlainType } from "../../../formats/kaitai/walk/found_field.ts";
-import { type CountedType, placesOf } from "./counted_types.ts";
+import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { Guess } from "./guess.ts";
 
 export type NumberType = Extract<PlainType, { kind: "integer" | "float" }>;
@@ -15,7 +15,7 @@ interface OtherWidth {
 }
 
 /** The widths that make a dump `more` bytes longer. */
-export function otherWidths(types: readonly CountedType[], more: number): OtherWidth[] {
+export function candidateWidths(types: readonly CountedType[], more: number): OtherWidth[] {
   const numbers = types.filter(({ type }) => type.kind === "integer" || type.kind === "float");
   const groups = [
     ...numbers.map((one) => [one]),
@@ -31,7 +31,7 @@ export function otherWidths(types: readonly CountedType[], more: number): OtherW
 
 /** Guesses that numbers have another width. `more` is how many bytes longer the actual dump is. */
 export function guessWidths(types: readonly CountedType[], more: number): Guess[] {
-  return otherWidths(types, more).map(guessWidth);
+  return candidateWidths(types, more).map(guessWidth);
 }
 
 /** The type's label at another width: `u4le` for `u2le` and width 4. */
@@ -48,27 +48,27 @@ function guessWidth({ group, type, width }: OtherWidth): Guess {
       anyValueFits
         ? {
             kind: "width",
-            fields: placesOf(group),
+            fields: pathsOf(group),
             expected: type.label,
             actual: labelOf(type, width),
           }
         : null,
     written: ({ type: found }: FoundField, bytes) => {
       if (!types.has(found)) return null;
-      const other = otherNumber(bytes, type, width);
-      anyValueFits ||= areEqual(otherNumber(other, type, type.bytes), bytes);
+      const other = resizeNumber(bytes, type, width);
+      anyValueFits ||= areEqual(resizeNumber(other, type, type.bytes), bytes);
       return other;
     },
   };
 }
 
 /** Re-encodes a number with another width. */
-export function otherNumber(bytes: Uint8Array, type: NumberType, width: number): Uint8Array {
-  return type.kind === "float" ? otherFloat(bytes, type) : otherInteger(bytes, type, width);
+export function resizeNumber(bytes: Uint8Array, type: NumberType, width: number): Uint8Array {
+  return type.kind === "float" ? resizeFloat(bytes, type) : resizeInteger(bytes, type, width);
 }
 
 /** Widens an integer, or keeps its lowest bytes. */
-function otherInteger(
+function resizeInteger(
   bytes: Uint8Array,
   { isSigned, isLittleEndian }: NumberType,
   width: number,
@@ -80,7 +80,7 @@ function otherInteger(
   return isLittleEndian ? other : other.reverse();
 }
 
-function otherFloat(bytes: Uint8Array, { isLittleEndian }: NumberType): Uint8Array {
+function resizeFloat(bytes: Uint8Array, { isLittleEndian }: NumberType): Uint8Array {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const other = new DataView(new ArrayBuffer(12 - bytes.length));
   if (bytes.length === 4) other.setFloat64(0, view.getFloat32(0, isLittleEndian), isLittleEndian);
@@ -89,7 +89,7 @@ function otherFloat(bytes: Uint8Array, { isLittleEndian }: NumberType): Uint8Arr
 }
 
 /** Adds 1 or -1 to an integer; null if it overflows. */
-export function counted(
+export function addToInteger(
   bytes: Uint8Array,
   isLittleEndian: boolean,
   more: 1 | -1,

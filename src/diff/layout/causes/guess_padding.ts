@@ -61,11 +61,11 @@ class CStructs {
       const inner = this.names.typeOf(type.path, from, place);
       return this.isWhole(inner) ? this.alignment(inner) : null;
     }
-    return isOfFixedSize(type) ? 1 : null;
+    return hasFixedSize(type) ? 1 : null;
   }
 }
 
-function isOfFixedSize(type: FieldType): boolean {
+function hasFixedSize(type: FieldType): boolean {
   return (type.kind === "bytes" || type.kind === "text") && type.extent.size?.kind === "value";
 }
 

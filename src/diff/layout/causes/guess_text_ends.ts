@@ -1,29 +1,29 @@
 import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
 import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
-import { type CountedType, placesOf } from "./counted_types.ts";
+import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { Guess } from "./guess.ts";
-import { counted } from "./guess_numbers.ts";
+import { addToInteger } from "./guess_numbers.ts";
 
 /**
  * Guesses that texts have a NUL too many or too few: those of one field, or all. `more` is how many bytes longer the actual dump
  * is.
  */
 export function guessTextEnds(types: readonly CountedType[], more: number): Guess[] {
-  const texts = types.filter(({ type }) => type.kind === "text" && !isOfFixedSize(type.extent));
+  const texts = types.filter(({ type }) => type.kind === "text" && !hasFixedSize(type.extent));
   const groups = [...texts.map((one) => [one]), ...(texts.length > 1 ? [texts] : [])];
   return groups.flatMap((group) => {
     const count = group.reduce((sum, one) => sum + one.count, 0);
     if (count !== more && count !== -more) return [];
-    const lengths = group.flatMap(lengthOf);
+    const lengths = group.flatMap(lengthFieldOf);
     const change = more > 0 ? 1 : -1;
     return [
-      guess(group, change, []),
-      ...(lengths.length > 0 ? [guess(group, change, lengths)] : []),
+      guessTerminator(group, change, []),
+      ...(lengths.length > 0 ? [guessTerminator(group, change, lengths)] : []),
     ];
   });
 }
 
-function isOfFixedSize({ size, isToEnd }: { size: unknown; isToEnd: boolean }): boolean {
+function hasFixedSize({ size, isToEnd }: { size: unknown; isToEnd: boolean }): boolean {
   return isToEnd || (size !== null && (size as { kind: string }).kind === "value");
 }
 
@@ -33,14 +33,14 @@ interface LengthField {
   readonly within: LayoutType;
 }
 
-function lengthOf({ type, within }: CountedType): LengthField[] {
+function lengthFieldOf({ type, within }: CountedType): LengthField[] {
   const size = type.kind === "text" ? type.extent.size : null;
   if (size?.kind !== "name") return [];
   const field = within.fields.find(({ id }) => id === size.name);
   return field?.type.kind === "integer" ? [{ field, within }] : [];
 }
 
-function guess(
+function guessTerminator(
   group: readonly CountedType[],
   change: 1 | -1,
   lengths: readonly LengthField[],
@@ -54,7 +54,7 @@ function guess(
       haveAllEnds
         ? {
             kind: "nul",
-            fields: placesOf(group),
+            fields: pathsOf(group),
             isAdded: change > 0,
             isCounted: counts.size > 0,
           }
@@ -66,7 +66,7 @@ function guess(
         return bytes.subarray(0, -1);
       }
       if (type.kind !== "integer" || field === null || !counts.has(field)) return null;
-      return counted(bytes, type.isLittleEndian, change);
+      return addToInteger(bytes, type.isLittleEndian, change);
     },
   };
 }

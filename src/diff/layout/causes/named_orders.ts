@@ -1,5 +1,5 @@
 import { byCodePoints } from "../../../base/text/code_points.ts";
-import { isWhole } from "../../../formats/kaitai/expressions/arithmetic.ts";
+import { isIntegerValue } from "../../../formats/kaitai/expressions/arithmetic.ts";
 import {
   EnumValue,
   Fraction,
@@ -10,7 +10,7 @@ export type ElementKey = number | bigint | string;
 
 /** The value as a key; null if it can't be sorted. */
 export function keyOf(value: LayoutValue): ElementKey | null {
-  if (typeof value === "string" || isWhole(value)) return value;
+  if (typeof value === "string" || isIntegerValue(value)) return value;
   if (value instanceof EnumValue) return value.value;
   return value instanceof Fraction ? value.value : null;
 }
@@ -32,7 +32,7 @@ export type OrderName =
   | "without case"
   | "length";
 
-function plain(a: ElementKey, b: ElementKey): number {
+function byValue(a: ElementKey, b: ElementKey): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
@@ -59,23 +59,23 @@ function byUtf8(a: ElementKey, b: ElementKey): number {
 }
 
 const NUMBERS: readonly NamedOrder[] = [
-  { name: "numbers", compare: plain },
-  { name: "text", compare: (a, b) => plain(String(a), String(b)) },
+  { name: "numbers", compare: byValue },
+  { name: "text", compare: (a, b) => byValue(String(a), String(b)) },
   {
     name: "unsigned numbers",
-    compare: (a, b) => (Number(a) < 0 === Number(b) < 0 ? plain(a, b) : plain(b, a)),
+    compare: (a, b) => (Number(a) < 0 === Number(b) < 0 ? byValue(a, b) : byValue(b, a)),
   },
   { name: "little-endian bytes", compare: byBytes },
-  { name: "descending", compare: (a, b) => plain(b, a) },
+  { name: "descending", compare: (a, b) => byValue(b, a) },
 ];
 
 const TEXTS: readonly NamedOrder[] = [
   { name: "UTF-8", compare: byUtf8 },
-  { name: "UTF-16", compare: plain },
+  { name: "UTF-16", compare: byValue },
   { name: "numbers", compare: (a, b) => Number(a) - Number(b) },
   {
     name: "without case",
-    compare: (a, b) => plain(String(a).toLowerCase(), String(b).toLowerCase()),
+    compare: (a, b) => byValue(String(a).toLowerCase(), String(b).toLowerCase()),
   },
   {
     name: "length",

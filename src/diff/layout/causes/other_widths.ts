@@ -7,8 +7,8 @@ import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
-import { countedTypes, placesOf } from "./counted_types.ts";
-import { labelOf, type NumberType, otherNumber, otherWidths } from "./guess_numbers.ts";
+import { countTypes, pathsOf } from "./counted_types.ts";
+import { candidateWidths, labelOf, type NumberType, resizeNumber } from "./guess_numbers.ts";
 
 /** A dump whose size and fields fit the layout if some numbers have another width. */
 export interface OtherWidths {
@@ -27,18 +27,18 @@ export interface OtherWidths {
 const MAX_TRIED = 8;
 
 /** Tries other number widths, and returns those that explain the actual dump's size and let it parse to its end. */
-export function* readByWidths(
+export function* findWidthCorrections(
   expectedFields: ReadFields,
   actualFields: ReadFields,
 ): Work<OtherWidths[]> {
   const more = actualFields.dump.length - expectedFields.dump.length;
   const found: OtherWidths[] = [];
   if (more === 0 || expectedFields.parseError !== null) return found;
-  const guesses = otherWidths(countedTypes(expectedFields), more).slice(0, MAX_TRIED);
+  const guesses = candidateWidths(countTypes(expectedFields), more).slice(0, MAX_TRIED);
   for (const { group, type, width } of guesses) {
     const actual = { ...type, bytes: width, label: labelOf(type, width) } as NumberType;
     const types = new Map(group.map((one) => [one.type, actual]));
-    const written = yield* rewritten(actualFields, types, type);
+    const written = yield* rewriteWidths(actualFields, types, type);
     if (written === null) continue;
     const corrected = yield* readDumpInSlices(expectedFields.kinds, written);
     if (corrected.parseError !== null || corrected.unnamed_end !== expectedFields.unnamed_end)
@@ -48,7 +48,7 @@ export function* readByWidths(
     let first = 0;
     while (!numbers.has(expectedFields.kind(first).type)) first++;
     found.push({
-      fields: placesOf(group),
+      fields: pathsOf(group),
       ...names,
       offset: expectedFields.start(first) >>> 3,
       corrected: corrected.withoutLeftovers(),
@@ -57,14 +57,14 @@ export function* readByWidths(
   return found;
 }
 
-function isInPart(holder: ReadStruct | null): boolean {
+function isInSubstream(holder: ReadStruct | null): boolean {
   let at = holder;
   while (at?.holder != null && at.io === at.holder.io) at = at.holder;
   return at?.holder != null;
 }
 
 /** Reads the dump with `types`, and rewrites those numbers in the layout's width. Null if it doesn't parse or a value doesn't fit. */
-function* rewritten(
+function* rewriteWidths(
   { kinds, written: dump }: ReadFields,
   types: ReadonlyMap<PlainType, NumberType>,
   expected: NumberType,
@@ -87,11 +87,11 @@ function* rewritten(
       const { type, holder, start, end } = walk.found;
       if (!numbers.has(type)) continue;
       // A structure with a declared size can't hold a number of another width.
-      if (isInPart(holder)) return null;
+      if (isInSubstream(holder)) return null;
       const number = type as NumberType;
       const bytes = dump.subarray(start, end);
-      const other = otherNumber(bytes, number, expected.bytes);
-      const back = otherNumber(other, expected, number.bytes);
+      const other = resizeNumber(bytes, number, expected.bytes);
+      const back = resizeNumber(other, expected, number.bytes);
       if (!back.every((byte, i) => byte === bytes[i])) return null;
       write(dump.subarray(done, start));
       write(other);

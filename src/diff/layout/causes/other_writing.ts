@@ -6,7 +6,7 @@ import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
 import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
-import { countedTypes } from "./counted_types.ts";
+import { countTypes } from "./counted_types.ts";
 import type { FilesCause } from "./files_cause.ts";
 import { GuessedDump } from "./guess.ts";
 import { guessWidths } from "./guess_numbers.ts";
@@ -14,11 +14,14 @@ import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
 /** Finds one encoding mistake (width, NUL or padding) in a dump of the wrong size. Returns null unless it explains every byte. */
-export function* findWriting(fields: ReadFields, actual: Uint8Array): Work<FilesCause | null> {
+export function* findEncodingMistake(
+  fields: ReadFields,
+  actual: Uint8Array,
+): Work<FilesCause | null> {
   const { dump: expected, kinds } = fields;
   const counter = new YieldCounter();
   const more = actual.length - expected.length;
-  const types = countedTypes(fields);
+  const types = countTypes(fields);
   const holders = [...new Set(types.map(({ within }) => within))];
   const guesses = [
     ...guessWidths(types, more),

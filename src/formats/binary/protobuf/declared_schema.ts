@@ -11,7 +11,7 @@ const SCALARS = new Map(Object.entries(KINDS).filter(([, { type }]) => type.shap
 
 /** All messages that the files declare, each before those nested in it. */
 export function messagesIn({ root }: Definitions): Type[] {
-  return within(root).filter((one) => one instanceof protobuf.Type);
+  return descendantsOf(root).filter((one) => one instanceof protobuf.Type);
 }
 
 /** The name without its leading dot: `shop.Order`. */
@@ -32,7 +32,7 @@ class SchemaBuilder {
 
   constructor({ root, lacking }: Definitions) {
     this.lacking = lacking;
-    const extensions = within(root).filter((one) => one instanceof protobuf.Field);
+    const extensions = descendantsOf(root).filter((one) => one instanceof protobuf.Field);
     this.extensions = Map.groupBy(extensions, (one) => resolve(one.extend ?? "", one));
   }
 
@@ -132,7 +132,7 @@ function resolve(name: string, user: ReflectionObject): Type | protobuf.Enum | n
   return null;
 }
 
-function within(scope: ReflectionObject): ReflectionObject[] {
+function descendantsOf(scope: ReflectionObject): ReflectionObject[] {
   if (!(scope instanceof protobuf.Namespace)) return [];
-  return scope.nestedArray.flatMap((one) => [one, ...within(one)]);
+  return scope.nestedArray.flatMap((one) => [one, ...descendantsOf(one)]);
 }

@@ -122,7 +122,7 @@ class Guesser {
         message.set(tagOf(number, wireType), field);
         if (packed !== null) message.set(tagOf(number, LEN), field);
         const fits = isRecord || (kind === KINDS.string && tagPayloads.count(isLongText) > 0);
-        const bits = bitsOfNumber(number, previous) + (fits ? BITS.fittingLength : 0);
+        const bits = fieldNumberEvidence(number, previous) + (fits ? BITS.fittingLength : 0);
         // A field that only one file has counts half, or the chance matches of two unrelated files would add up.
         const share = tagPayloads.isInAllFiles || packed !== null ? 1 : 1 / 2;
         this.evidence += isMixed && packable === null ? BITS.otherWireType : bits * share;
@@ -163,7 +163,7 @@ class Guesser {
 
 const ENOUGH = new TooLarge(0, "too many records");
 
-function bitsOfNumber(number: number, previous: number): number {
+function fieldNumberEvidence(number: number, previous: number): number {
   if (number - previous <= 2) return BITS.nextNumber;
   return number < 16 ? BITS.smallNumber : BITS.largeNumber;
 }

@@ -52,12 +52,12 @@ export function membersOf(
     member.starts.push(start);
     previous = member;
   });
-  settleFates(members);
+  resolveDuplicates(members);
   return { members, parseError };
 }
 
 /** The last value of a field or oneof wins, except that messages of the same field are merged. */
-function settleFates(members: readonly Member[]): void {
+function resolveDuplicates(members: readonly Member[]): void {
   const nextIn = new Map<string, Member>();
   for (let i = members.length - 1; i >= 0; i--) {
     const member = members[i] as Member;

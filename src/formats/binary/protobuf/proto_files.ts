@@ -70,7 +70,7 @@ export function* parseWithImports(
       }
     }
   }
-  guarded(main.name, () => {
+  withProtoErrors(main.name, () => {
     // Some of the library's files have copies of others' types.
     for (const [name, json] of [...paths].flatMap(wellKnown)) {
       const scope = root.define("google.protobuf");
@@ -92,7 +92,7 @@ export function importsOf(file: ProtoFile): string[] {
 }
 
 function parseInto(root: Root, { name, text }: ProtoFile): string[] {
-  return guarded(name, () => {
+  return withProtoErrors(name, () => {
     // Each definition remembers this name.
     Object.assign(protobuf.parse, { filename: name });
     const { imports = [], weakImports = [] } = withGroupsInOneofs(() =>
@@ -127,7 +127,7 @@ function withGroupsInOneofs<Result>(parse: () => Result): Result {
 /** The library compares each field of a message with all fields and reserved numbers before it. Throws a ProtoError if that would take long. */
 export function checkSize({ name, text }: ProtoFile, maxFields: number): void {
   const tokens = protobuf.tokenize(text, false);
-  const next = () => guarded(name, () => tokens.next());
+  const next = () => withProtoErrors(name, () => tokens.next());
   const blocks: ({ fields: number } | undefined)[] = [];
   let [keyword, previous, pairs] = ["", "", 0];
   for (let token = next(); token !== null; token = next()) {
@@ -146,7 +146,7 @@ export function checkSize({ name, text }: ProtoFile, maxFields: number): void {
 }
 
 /** Turns the library's "illegal token 'x' (a.proto, line 3)" into "a.proto:3: illegal token 'x'". */
-function guarded<Result>(name: string, work: () => Result): Result {
+function withProtoErrors<Result>(name: string, work: () => Result): Result {
   try {
     return work();
   } catch (error) {

@@ -1,4 +1,4 @@
-import { narrowed } from "../cursor.ts";
+import { toNumberIfSafe } from "../cursor.ts";
 import type { NodeType } from "../node_type.ts";
 import { GROUP, I32, I64, LEN, VARINT, type Wire } from "./wire.ts";
 
@@ -60,7 +60,7 @@ function varint(
   return decoding(VARINT, "a varint", {}, (wire, from, until) => {
     const value = wire.varint(from, until);
     if (isPlain && value < 2 ** 31) return value;
-    return narrowed(convert(BigInt.asUintN(bits, BigInt(value))));
+    return toNumberIfSafe(convert(BigInt.asUintN(bits, BigInt(value))));
   });
 }
 
@@ -79,9 +79,9 @@ const DECODINGS = {
   sint64: varint(64, zigzag, false),
   bool: varint(64, (value) => (value === 0n ? 0n : 1n), false),
   fixed32: fixed(32, (view, at) => view.getUint32(at, true)),
-  fixed64: fixed(64, (view, at) => narrowed(view.getBigUint64(at, true))),
+  fixed64: fixed(64, (view, at) => toNumberIfSafe(view.getBigUint64(at, true))),
   sfixed32: fixed(32, (view, at) => view.getInt32(at, true)),
-  sfixed64: fixed(64, (view, at) => narrowed(view.getBigInt64(at, true))),
+  sfixed64: fixed(64, (view, at) => toNumberIfSafe(view.getBigInt64(at, true))),
   float: fixed(32, (view, at) => view.getFloat32(at, true), { float: "f4" }),
   double: fixed(64, (view, at) => view.getFloat64(at, true), { float: "f8" }),
   string: decoding(LEN, "a text", { isText: true }),

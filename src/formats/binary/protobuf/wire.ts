@@ -2,7 +2,7 @@ import { viewOf } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { plural } from "../../../base/text/plural.ts";
 import type { ParseError } from "../../tree.ts";
-import { narrowed } from "../cursor.ts";
+import { toNumberIfSafe } from "../cursor.ts";
 
 /** The wire types: the low three bits of a tag. The remaining bits are the field number. */
 export const [VARINT, I64, LEN, GROUP, END_GROUP, I32] = [0, 1, 2, 3, 4, 5] as const;
@@ -104,7 +104,7 @@ export class Wire {
       return value;
     }
     const high = BigInt(this.varint(from + 7, until)) << 49n;
-    return narrowed(high + BigInt(this.varint(from, from + 7)));
+    return toNumberIfSafe(high + BigInt(this.varint(from, from + 7)));
   }
 
   /** Whether a varint is longer than its value needs. */

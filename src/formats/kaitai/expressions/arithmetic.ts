@@ -1,6 +1,6 @@
 import { compareBytes } from "../../../base/bytes.ts";
 import { EnumValue, Fraction, type LayoutValue } from "./layout_value.ts";
-import { exact } from "./parse_expression.ts";
+import { toNumberIfSafe } from "./parse_expression.ts";
 
 /** Bounds on the values that expressions build: instances that use each other could double them without end. */
 const MAX = 1n << 256n;
@@ -9,22 +9,23 @@ const CHARACTERS = 1 << 24;
 
 type Whole = number | bigint;
 
-export function isWhole(value: LayoutValue): value is Whole {
+export function isIntegerValue(value: LayoutValue): value is Whole {
   return typeof value === "number" || typeof value === "bigint";
 }
 
-function bounded(value: bigint): Whole {
+function checkMagnitude(value: bigint): Whole {
   if (value > MAX || value < -MAX) throw new Error("a number has more than 256 bits");
-  return exact(value);
+  return toNumberIfSafe(value);
 }
 
 export function calculate(operator: string, left: LayoutValue, right: LayoutValue): LayoutValue {
-  if (isWhole(left) && isWhole(right)) return wholes(operator, left, right);
+  if (isIntegerValue(left) && isIntegerValue(right))
+    return calculateIntegers(operator, left, right);
   if (operator === "+" && typeof left === "string" && typeof right === "string") {
     if (left.length + right.length > CHARACTERS) throw new Error("a text is too long");
     return left + right;
   }
-  const [a, b] = [fractionOf(left), fractionOf(right)];
+  const [a, b] = [toFloat(left), toFloat(right)];
   if (a !== null && b !== null) {
     if (operator === "+") return new Fraction(a + b);
     if (operator === "-") return new Fraction(a - b);
@@ -32,15 +33,17 @@ export function calculate(operator: string, left: LayoutValue, right: LayoutValu
     if (operator === "/") return new Fraction(a / b);
     if (operator === "%") return new Fraction(a - b * Math.floor(a / b));
   }
-  throw new Error(`${operator} needs two numbers, not ${kindOf(left)} and ${kindOf(right)}`);
+  throw new Error(
+    `${operator} needs two numbers, not ${describeValue(left)} and ${describeValue(right)}`,
+  );
 }
 
-function fractionOf(value: LayoutValue): number | null {
+function toFloat(value: LayoutValue): number | null {
   if (value instanceof Fraction) return value.value;
-  return isWhole(value) ? Number(value) : null;
+  return isIntegerValue(value) ? Number(value) : null;
 }
 
-function wholes(operator: string, left: Whole, right: Whole): Whole {
+function calculateIntegers(operator: string, left: Whole, right: Whole): Whole {
   if (typeof left === "number" && typeof right === "number") {
     const quick = operator === "+" ? left + right : operator === "-" ? left - right : left * right;
     if ((operator === "+" || operator === "-" || operator === "*") && Number.isSafeInteger(quick)) {
@@ -50,43 +53,44 @@ function wholes(operator: string, left: Whole, right: Whole): Whole {
   const [a, b] = [BigInt(left), BigInt(right)];
   switch (operator) {
     case "+":
-      return bounded(a + b);
+      return checkMagnitude(a + b);
     case "-":
-      return bounded(a - b);
+      return checkMagnitude(a - b);
     case "*":
-      return bounded(a * b);
+      return checkMagnitude(a * b);
     case "/":
     case "%": {
       if (b === 0n) throw new Error("a division by 0");
       const rest = ((a % b) + b) % b;
-      return bounded(operator === "%" ? rest : (a - rest) / b);
+      return checkMagnitude(operator === "%" ? rest : (a - rest) / b);
     }
     case "&":
-      return bounded(a & b);
+      return checkMagnitude(a & b);
     case "|":
-      return bounded(a | b);
+      return checkMagnitude(a | b);
     case "^":
-      return bounded(a ^ b);
+      return checkMagnitude(a ^ b);
     default:
       if (b < 0n || b > MAX_SHIFT) throw new Error(`a shift by ${b} bits; expected 0 to 256`);
-      return bounded(operator === "<<" ? a << b : a >> b);
+      return checkMagnitude(operator === "<<" ? a << b : a >> b);
   }
 }
 
-export function negated(operator: string, value: LayoutValue): LayoutValue {
-  if (operator === "not") return !truth(value);
+export function applyUnary(operator: string, value: LayoutValue): LayoutValue {
+  if (operator === "not") return !requireBoolean(value);
   if (value instanceof Fraction && operator !== "~") {
     return operator === "-" ? new Fraction(-value.value) : value;
   }
-  if (!isWhole(value)) throw new Error(`${operator} needs a number, not ${kindOf(value)}`);
+  if (!isIntegerValue(value))
+    throw new Error(`${operator} needs a number, not ${describeValue(value)}`);
   const whole = BigInt(value);
-  return operator === "+" ? value : exact(operator === "-" ? -whole : ~whole);
+  return operator === "+" ? value : toNumberIfSafe(operator === "-" ? -whole : ~whole);
 }
 
-export function truth(value: LayoutValue): boolean {
+export function requireBoolean(value: LayoutValue): boolean {
   if (typeof value === "boolean") return value;
-  const way = isWhole(value) ? ": write … != 0" : "";
-  throw new Error(`true or false is needed here, not ${kindOf(value)}${way}`);
+  const way = isIntegerValue(value) ? ": write … != 0" : "";
+  throw new Error(`true or false is needed here, not ${describeValue(value)}${way}`);
 }
 
 /** Negative if `left` comes first, 0 if both are equal, NaN if they differ but have no order. */
@@ -96,7 +100,7 @@ export function compareValues(left: LayoutValue, right: LayoutValue): number {
   const b = right instanceof EnumValue ? right.value : right;
   const [x, y] = [a instanceof Fraction ? a.value : a, b instanceof Fraction ? b.value : b];
   if (
-    (isWhole(x) && isWhole(y)) ||
+    (isIntegerValue(x) && isIntegerValue(y)) ||
     (typeof x === "string" && typeof y === "string") ||
     (typeof x === "boolean" && typeof y === "boolean")
   ) {
@@ -115,9 +119,9 @@ export function bytesIn(value: LayoutValue): Uint8Array | null {
   return isBytes ? Uint8Array.from(value as number[]) : null;
 }
 
-export function kindOf(value: LayoutValue): string {
+export function describeValue(value: LayoutValue): string {
   if (value === null) return "a field that isn't there";
-  if (isWhole(value)) return `the number ${value}`;
+  if (isIntegerValue(value)) return `the number ${value}`;
   if (typeof value === "string") return "a text";
   if (typeof value === "boolean") return String(value);
   if (value instanceof Uint8Array) return "bytes";

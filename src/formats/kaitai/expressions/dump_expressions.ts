@@ -3,11 +3,11 @@ import type { FieldType, LayoutField, LayoutInstance, LayoutType } from "../layo
 import { LayoutError } from "../layout/layout_error.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { Effort } from "../walk/effort.ts";
-import { compareValues, isWhole, kindOf, truth } from "./arithmetic.ts";
+import { compareValues, describeValue, isIntegerValue, requireBoolean } from "./arithmetic.ts";
 import { type ExpressionHost, type ExpressionScope, evaluate, spendOn } from "./evaluate.ts";
 import { ByteRange, EnumValue, type LayoutValue, pathIn, type ReadStruct } from "./layout_value.ts";
 import type { Expression } from "./parse_expression.ts";
-import { isStackFull } from "./parse_expression.ts";
+import { isStackOverflow } from "./parse_expression.ts";
 
 /** The dump can't be read any further. */
 export class DumpParseError extends Error {
@@ -101,7 +101,7 @@ export class DumpExpressions implements ExpressionHost {
     item: LayoutValue = null,
     index = -1,
   ): boolean {
-    return this.with(struct, field, index, item, (scope) => truth(evaluate(rule, scope)));
+    return this.with(struct, field, index, item, (scope) => requireBoolean(evaluate(rule, scope)));
   }
 
   /** Evaluates a count or a size. */
@@ -111,7 +111,7 @@ export class DumpExpressions implements ExpressionHost {
     if (rule.kind === "value" && typeof rule.value === "number") return rule.value;
     return this.with(struct, field, index, null, (scope) => {
       const value = evaluate(rule, scope);
-      if (!isWhole(value)) throw new Error(`its count or size is ${kindOf(value)}`);
+      if (!isIntegerValue(value)) throw new Error(`its count or size is ${describeValue(value)}`);
       return Number(value);
     });
   }
@@ -141,7 +141,7 @@ export class DumpExpressions implements ExpressionHost {
       return field.valid.every((rule) => {
         if (rule.kind === "in-enum") return value instanceof EnumValue && value.name !== null;
         if (rule.kind === "one-of") return rule.rules.some((one) => order(one) === 0);
-        if (rule.kind === "holds") return truth(evaluate(rule.rule, scope));
+        if (rule.kind === "holds") return requireBoolean(evaluate(rule.rule, scope));
         if (rule.kind === "equals") return order(rule.rule) === 0;
         return rule.kind === "at-least" ? order(rule.rule) >= 0 : order(rule.rule) <= 0;
       });
@@ -161,7 +161,8 @@ export class DumpExpressions implements ExpressionHost {
       const found = endian.cases.find(
         ([key]) => key === null || areSame(evaluate(key, scope), value, scope),
       );
-      if (found === undefined) throw new Error(`no byte order is given for ${kindOf(value)}`);
+      if (found === undefined)
+        throw new Error(`no byte order is given for ${describeValue(value)}`);
       return found[1];
     }) as boolean;
   }
@@ -201,10 +202,11 @@ export class DumpExpressions implements ExpressionHost {
       if (given) return evaluate(given, scope);
       throw new Error(whyUnknown(of.type, name));
     }
-    if (instance.condition !== null && !truth(evaluate(instance.condition, scope))) return null;
+    if (instance.condition !== null && !requireBoolean(evaluate(instance.condition, scope)))
+      return null;
     if (instance.value !== null) {
       const value = evaluate(instance.value, scope);
-      return instance.enum !== null && isWhole(value)
+      return instance.enum !== null && isIntegerValue(value)
         ? new EnumValue(this.names.enumOf(instance.enum, of.type, instance), value)
         : value;
     }
@@ -216,15 +218,15 @@ export class DumpExpressions implements ExpressionHost {
 function expressionErrorMessage(error: unknown): string | null {
   if (error instanceof DumpParseError || !(error instanceof Error)) return null;
   if (error instanceof LayoutError || error.name === "Error") return error.message;
-  return isStackFull(error) ? "too many operators and instances need each other" : null;
+  return isStackOverflow(error) ? "too many operators and instances need each other" : null;
 }
 
 /** The stream that an instance reads from, positioned at its `pos`. */
 export function rangeOf(instance: LayoutInstance, scope: ExpressionScope): ByteRange {
   const range = instance.io === null ? scope.self.io : evaluate(instance.io, scope);
-  if (!(range instanceof ByteRange)) throw new Error(`io is ${kindOf(range)}`);
+  if (!(range instanceof ByteRange)) throw new Error(`io is ${describeValue(range)}`);
   const at = instance.pos === null ? range.at - range.start : evaluate(instance.pos, scope);
-  if (typeof at !== "number" || at < 0) throw new Error(`pos is ${kindOf(at)}`);
+  if (typeof at !== "number" || at < 0) throw new Error(`pos is ${describeValue(at)}`);
   const aside = new ByteRange(range.start, range.end);
   aside.at = range.start + at;
   return aside;

@@ -4,13 +4,13 @@ import { bitsOfType, bytesOfFields, bytesOfStruct } from "../layout/size_of_type
 import { decodeText, encodingNamed } from "../walk/decode_text.ts";
 import type { Effort } from "../walk/effort.ts";
 import {
+  applyUnary,
   bytesIn,
   calculate,
   compareValues,
-  isWhole,
-  kindOf,
-  negated,
-  truth,
+  describeValue,
+  isIntegerValue,
+  requireBoolean,
 } from "./arithmetic.ts";
 import {
   ByteRange,
@@ -20,7 +20,7 @@ import {
   type ReadStruct,
 } from "./layout_value.ts";
 import type { Expression } from "./parse_expression.ts";
-import { exact } from "./parse_expression.ts";
+import { toNumberIfSafe } from "./parse_expression.ts";
 import { memberOfText } from "./text_members.ts";
 
 /** The services that the dump's reader provides to expressions. */
@@ -50,7 +50,7 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
     case "float":
       return new Fraction(expression.value);
     case "name":
-      return named(expression.name, scope);
+      return resolveName(expression.name, scope);
     case "member-of-enum":
       return memberOfEnum(expression.path, scope);
     case "list":
@@ -64,12 +64,12 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
       return text;
     }
     case "unary":
-      return negated(expression.operator, evaluate(expression.of, scope));
+      return applyUnary(expression.operator, evaluate(expression.of, scope));
     case "binary":
       return binary(expression, scope);
     case "choice": {
       const { condition, yes, no } = expression;
-      return evaluate(truth(evaluate(condition, scope)) ? yes : no, scope);
+      return evaluate(requireBoolean(evaluate(condition, scope)) ? yes : no, scope);
     }
     case "index":
       return element(evaluate(expression.of, scope), evaluate(expression.index, scope));
@@ -104,8 +104,8 @@ function binary(
   scope: ExpressionScope,
 ): LayoutValue {
   const first = evaluate(left, scope);
-  if (operator === "and") return truth(first) && truth(evaluate(right, scope));
-  if (operator === "or") return truth(first) || truth(evaluate(right, scope));
+  if (operator === "and") return requireBoolean(first) && requireBoolean(evaluate(right, scope));
+  if (operator === "or") return requireBoolean(first) || requireBoolean(evaluate(right, scope));
   const second = evaluate(right, scope);
   spendOn(first, scope);
   spendOn(second, scope);
@@ -127,7 +127,7 @@ function binary(
   }
 }
 
-function named(name: string, scope: ExpressionScope): LayoutValue {
+function resolveName(name: string, scope: ExpressionScope): LayoutValue {
   if (name === "_") return scope.item;
   if (name === "_index") return scope.index;
   return memberOfStruct(scope.self, name, scope);
@@ -169,11 +169,13 @@ function memberOfEnum(path: readonly string[], { self, host }: ExpressionScope):
 }
 
 function element(of: LayoutValue, index: LayoutValue): LayoutValue {
-  if (typeof index !== "number") throw new Error(`an index is ${kindOf(index)}`);
+  if (typeof index !== "number") throw new Error(`an index is ${describeValue(index)}`);
   const list = listOf(of);
   const found = list?.[index];
   if (found === undefined) {
-    throw new Error(`there is no element ${index} in ${list === null ? kindOf(of) : list.length}`);
+    throw new Error(
+      `there is no element ${index} in ${list === null ? describeValue(of) : list.length}`,
+    );
   }
   return found;
 }
@@ -201,7 +203,7 @@ function memberOf(
         : listOf(of) !== null
           ? memberOfList(of, name, given, scope)
           : memberOfNumber(of, name);
-  if (found === undefined) throw new Error(`${kindOf(of)} has no ${name}`);
+  if (found === undefined) throw new Error(`${describeValue(of)} has no ${name}`);
   return found;
 }
 
@@ -217,10 +219,10 @@ function memberOfNumber(of: LayoutValue, name: string): LayoutValue | undefined 
   if (of instanceof EnumValue) return of.value;
   if (of instanceof Fraction) {
     if (!Number.isFinite(of.value)) throw new Error(`${of.value} is not a whole number`);
-    return exact(BigInt(of.value < 0 ? Math.ceil(of.value) : Math.floor(of.value)));
+    return toNumberIfSafe(BigInt(of.value < 0 ? Math.ceil(of.value) : Math.floor(of.value)));
   }
   if (typeof of === "boolean") return of ? 1 : 0;
-  return isWhole(of) ? of : undefined;
+  return isIntegerValue(of) ? of : undefined;
 }
 
 function memberOfList(
@@ -256,8 +258,8 @@ function memberOfList(
 function textOfValue(value: LayoutValue): string {
   if (value instanceof Fraction) return String(value.value);
   if (value instanceof EnumValue) return value.name ?? String(value.value);
-  if (isWhole(value) || typeof value === "string" || typeof value === "boolean") {
+  if (isIntegerValue(value) || typeof value === "string" || typeof value === "boolean") {
     return String(value);
   }
-  throw new Error(`${kindOf(value)} isn't a text`);
+  throw new Error(`${describeValue(value)} isn't a text`);
 }

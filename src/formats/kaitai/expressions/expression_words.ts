@@ -13,13 +13,13 @@ const WORDS = [
 ] as const;
 
 /** Throws an Error that names the first unexpected character. */
-export function wordsOf(source: string): Word[] {
+export function tokenize(source: string): Word[] {
   const tokens: Word[] = [];
   let at = 0;
   for (;;) {
     while (/\s/.test(source[at] ?? "")) at++;
     if (at >= source.length) break;
-    const token = wordAt(source, at);
+    const token = tokenAt(source, at);
     if (token === null) throw new Error(`unexpected ${JSON.stringify(source[at])}`);
     tokens.push(token);
     at += token.text.length;
@@ -28,7 +28,7 @@ export function wordsOf(source: string): Word[] {
   return tokens;
 }
 
-function wordAt(source: string, at: number): Word | null {
+function tokenAt(source: string, at: number): Word | null {
   for (const [kind, pattern] of WORDS) {
     pattern.lastIndex = at;
     const found = pattern.exec(source);

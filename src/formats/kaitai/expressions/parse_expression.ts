@@ -1,6 +1,6 @@
 import { refuse, type SourcePlace } from "../layout/layout_error.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
-import { unescaped, unquoted, type Word, wordsOf } from "./expression_words.ts";
+import { tokenize, unescaped, unquoted, type Word } from "./expression_words.ts";
 
 /** How deep brackets and operators may nest in an expression. */
 const LEVELS = 100;
@@ -29,19 +29,19 @@ export function parseExpression(source: string, place: SourcePlace): Expression 
     return new Parser(source).parse();
   } catch (error) {
     // Instances are parsed lazily during evaluation, so a stack overflow may have nothing to do with this expression.
-    if (isStackFull(error as Error)) throw error;
+    if (isStackOverflow(error as Error)) throw error;
     const { message } = error as Error;
     return refuse(place, `the expression ${JSON.stringify(source)} can't be read: ${message}`);
   }
 }
 
 /** Whether the engine has run out of stack. The error's class isn't checked: in a regular expression it may be a SyntaxError. */
-export function isStackFull({ name, message }: Error): boolean {
+export function isStackOverflow({ name, message }: Error): boolean {
   return name !== "Error" && /call stack|stack overflow/i.test(message);
 }
 
 /** Converts to a number if the value is a safe integer. */
-export function exact(value: bigint): number | bigint {
+export function toNumberIfSafe(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;
 }
@@ -52,7 +52,7 @@ class Parser {
   private level = 0;
 
   constructor(source: string) {
-    this.tokens = wordsOf(source);
+    this.tokens = tokenize(source);
   }
 
   parse(): Expression {
@@ -161,9 +161,10 @@ class Parser {
   private atom(): Expression {
     const { kind, text } = this.token;
     this.at++;
-    if (kind === "number") return { kind: "value", value: exact(wholeNumberOf(text) ?? 0n) };
+    if (kind === "number")
+      return { kind: "value", value: toNumberIfSafe(wholeNumberOf(text) ?? 0n) };
     if (kind === "float") return { kind: "float", value: Number(text.replaceAll("_", "")) };
-    if (kind === "pattern") return pattern(text);
+    if (kind === "pattern") return parseInterpolation(text);
     if (kind === "text") return { kind: "value", value: this.joinedText(unquoted(text)) };
     if (kind === "name") return this.named(text);
     if (text === "[") return { kind: "list", items: this.list("]") };
@@ -194,7 +195,7 @@ class Parser {
 }
 
 /** `f"unit {id}"`: text with expressions in it. */
-function pattern(text: string): Expression {
+function parseInterpolation(text: string): Expression {
   const parts = text.slice(2, -1).split(/\{([^{}]*)\}/);
   return {
     kind: "joined",

@@ -1,6 +1,6 @@
 import { wholeNumberOf } from "../layout/yaml_node.ts";
 import type { LayoutValue } from "./layout_value.ts";
-import { exact } from "./parse_expression.ts";
+import { toNumberIfSafe } from "./parse_expression.ts";
 
 /** A method of a text in an expression; undefined if there is none of this name. */
 export function memberOfText(
@@ -16,7 +16,7 @@ export function memberOfText(
     case "substring":
       return text.slice(indexOf(text, Number(first)), indexOf(text, Number(second)));
     case "to_i":
-      return wholeIn(text.trim(), first === null ? 10 : Number(first));
+      return parseInteger(text.trim(), first === null ? 10 : Number(first));
     case "to_s":
       return text;
     default:
@@ -49,10 +49,10 @@ const DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz";
 /** More than any number of 256 bits has, with a sign and some zeros before it. */
 const MAX_DIGITS = 300;
 
-function wholeIn(text: string, base: number): LayoutValue {
+function parseInteger(text: string, base: number): LayoutValue {
   if (text.length > MAX_DIGITS) throw new Error(`a number has more than ${MAX_DIGITS} digits`);
   const decimal = base === 10 ? wholeNumberOf(text) : null;
-  if (decimal !== null) return exact(decimal);
+  if (decimal !== null) return toNumberIfSafe(decimal);
   let value = 0n;
   const digits = text.toLowerCase().replace(/^[-+]/, "");
   for (const digit of digits) {
@@ -61,5 +61,5 @@ function wholeIn(text: string, base: number): LayoutValue {
     value = value * BigInt(base) + BigInt(place);
   }
   if (digits === "") throw new Error("an empty text is not a number");
-  return exact(text.startsWith("-") ? -value : value);
+  return toNumberIfSafe(text.startsWith("-") ? -value : value);
 }

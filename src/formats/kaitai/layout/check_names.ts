@@ -23,7 +23,7 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
     if (type.other !== null) checkType(type.other, field, from);
   };
   function* check(type: LayoutType): Work<void> {
-    checkOnce(type);
+    checkUniqueNames(type);
     for (const field of type.fields) {
       checkType(field.type, field, type);
       if (field.enum !== null) names.enumOf(field.enum, type, field);
@@ -57,7 +57,7 @@ function checkKey(key: string, field: LayoutField, from: LayoutType, names: Layo
 }
 
 /** Fields with the same name can't be told apart in expressions and reports. */
-function checkOnce({ fields, params, instances }: LayoutType): void {
+function checkUniqueNames({ fields, params, instances }: LayoutType): void {
   const seen = new Set(params.map(({ id }) => id));
   for (const field of fields) {
     if (seen.has(field.id) || instances.has(field.id)) {

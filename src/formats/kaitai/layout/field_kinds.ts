@@ -1,12 +1,12 @@
 import { hex } from "../../../base/hex.ts";
 import { unnamedLeaf } from "../../dump/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../dump/walk.ts";
-import { isCertainElement, kindOf } from "../../path.ts";
+import { isSpecificElement, wildcardPath } from "../../path.ts";
 import { type Scope, Selection, THE_REST, WHOLE } from "../../selection.ts";
 import type { ReadStruct } from "../expressions/layout_value.ts";
 import { isInValue, withKeys } from "../naming/named_field.ts";
-import { shownFound } from "../naming/shown_field.ts";
-import { fieldIn } from "../walk/field_in_bytes.ts";
+import { formatParsedField } from "../naming/shown_field.ts";
+import { parseFieldBytes } from "../walk/field_in_bytes.ts";
 import type { FoundField, PlainType } from "../walk/found_field.ts";
 import type { LayoutField, LayoutType } from "./field_type.ts";
 import type { LayoutFile } from "./read_layout.ts";
@@ -21,13 +21,13 @@ export interface LayoutLeaf extends Leaf {
 }
 
 /** The leaf of a field that begins at bit `firstBit` of its first byte. */
-export function leafFrom(leaf: LayoutLeaf, firstBit: number): LayoutLeaf {
+export function leafAtBit(leaf: LayoutLeaf, firstBit: number): LayoutLeaf {
   if (firstBit === 0) return leaf;
-  return { ...leaf, shown: (bytes) => shownIn(bytes, leaf.read(bytes, firstBit)) };
+  return { ...leaf, shown: (bytes) => formatOrHex(bytes, leaf.read(bytes, firstBit)) };
 }
 
-function shownIn(bytes: Uint8Array, found: FoundField | null): string {
-  return found === null ? hex(bytes) : shownFound(found);
+function formatOrHex(bytes: Uint8Array, found: FoundField | null): string {
+  return found === null ? hex(bytes) : formatParsedField(found);
 }
 
 /** The properties shared by all fields or structures at one path without indexes, such as `units[].hp`. */
@@ -107,7 +107,7 @@ export class FieldKind {
 }
 
 /** The option that leaves out all of a scope; null if none does. */
-export function optionOf({ leftOutBy }: Scope): string | null {
+export function excludingOption({ leftOutBy }: Scope): string | null {
   return leftOutBy === null ? null : leftOutBy === THE_REST ? "--only" : "--ignore";
 }
 
@@ -158,8 +158,8 @@ export class FieldKinds {
     this.main = this.add(null, null, layout.main, null, false);
     // An element's key is only known after it was read. Until then, every element may be compared.
     this.main.scope = selection.withRules(
-      ignored.filter(({ path }) => !path?.some(isCertainElement)),
-      only.map(({ text, path }) => ({ text, path: path && kindOf(path) })),
+      ignored.filter(({ path }) => !path?.some(isSpecificElement)),
+      only.map(({ text, path }) => ({ text, path: path && wildcardPath(path) })),
     ).root;
     this.unnamed = this.add(this.main, null, UNREAD, null, false);
     this.unnamed.leaf = this.leaves[0];
@@ -209,7 +209,7 @@ export class FieldKinds {
     const ignored =
       outer.ignored ??
       (this.layout.hasIgnored ? field.ignored : null) ??
-      optionOf(scope) ??
+      excludingOption(scope) ??
       ("label" in type && type.label === "nothing" ? IS_NOTHING : null);
     const isSame = (kind: FieldKind) =>
       kind.type === type && kind.ignored === ignored && kind.scope === scope;
@@ -287,7 +287,7 @@ export class FieldKinds {
     holder: ReadStruct,
   ): LayoutLeaf {
     const read = (bytes: Uint8Array, firstBit: number) =>
-      fieldIn(bytes, { field, type, holder }, this.layout.names, firstBit);
+      parseFieldBytes(bytes, { field, type, holder }, this.layout.names, firstBit);
     const leaf: LayoutLeaf = {
       ...plainLeaf(this.leaves.length, path, typeName(type)),
       repeats,
@@ -295,7 +295,7 @@ export class FieldKinds {
       doc: field?.doc ?? null,
       culprit,
       read,
-      shown: (bytes) => shownIn(bytes, read(bytes, 0)),
+      shown: (bytes) => formatOrHex(bytes, read(bytes, 0)),
     };
     this.leaves.push(leaf);
     return leaf;

@@ -8,7 +8,7 @@ import { type LayoutFile, typesIn } from "./read_layout.ts";
 const CHECKSUM = /(^|_)(checksum|crc\d*c?|adler\d*)(_|$)/;
 
 /** Returns a test for fields that are derived from others: sizes, counts, offsets and checksums. It only affects the order of a report. */
-export function followingFields({ files }: LayoutFile): (kind: FieldKind) => boolean {
+export function derivedFieldTest({ files }: LayoutFile): (kind: FieldKind) => boolean {
   const names = new Set<string>();
   for (const type of [...files.values()].flatMap(typesIn)) {
     const rules = [

@@ -1,4 +1,4 @@
-import { didYouMean, distance } from "../../../base/text/near_names.ts";
+import { didYouMean, editDistance } from "../../../base/text/near_names.ts";
 import { type FieldType, LEFTOVER_MARK } from "./field_type.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
 import { wholeNumberOf, type YamlNode } from "./yaml_node.ts";
@@ -97,7 +97,7 @@ function parsingKeysNear(keys: ReadonlySet<string>): string[] {
 function mayMean(key: string, known: string): boolean {
   const typed = key.toLowerCase();
   const isWord = !known.startsWith("-") && known.split("-").includes(typed);
-  return isWord || distance(typed, known) <= Math.max(typed.length, known.length) / 3;
+  return isWord || editDistance(typed, known) <= Math.max(typed.length, known.length) / 3;
 }
 
 const ALL = new Set([

@@ -5,7 +5,7 @@ import { refuse, type SourcePlace } from "./layout_error.ts";
 const OTHER_NUMBER = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
 
 /** A hint for names such as `uint16` or `u32`. Layouts name numbers by their bytes: `u2`. */
-function numberNamed(name: string): string | null {
+function suggestNumberType(name: string): string | null {
   const [, kind = "", bits, order = ""] = OTHER_NUMBER.exec(name) ?? [];
   if (bits === undefined) return null;
   const letter = /^[uf]/.test(kind) ? kind.charAt(0) : "s";
@@ -32,7 +32,7 @@ export class LayoutNames {
     const known = this.types.get(path) ?? findType(from, path, this.files);
     if (known === null) {
       const name = path.join("::");
-      const remedy = numberNamed(name) ?? this.suggestType(name, from);
+      const remedy = suggestNumberType(name) ?? this.suggestType(name, from);
       refuse(place, `the type ${name} is unknown; ${remedy}`);
     }
     this.types.set(path, known);

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { finished, type Work, YieldCounter } from "../../../base/work.ts";
-import { exact, parseExpression } from "../expressions/parse_expression.ts";
+import { parseExpression, toNumberIfSafe } from "../expressions/parse_expression.ts";
 import {
   expressionOf,
   type FieldDefaults,
@@ -21,7 +21,7 @@ import { refuse, type SourcePlace } from "./layout_error.ts";
 import { checkFieldKeys, checkKeys, KEYS, type Warn } from "./layout_keys.ts";
 import { LayoutNames } from "./layout_names.ts";
 import { importsIn } from "./main_layout.ts";
-import { shownPartsOf } from "./shown_parts.ts";
+import { parseDisplayTemplate } from "./shown_parts.ts";
 import {
   itemsOf,
   membersOf,
@@ -88,7 +88,7 @@ export function* readLayoutInSlices(
     const root = readYaml(name, source);
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
     if (counter.shouldYieldAfter(source.length >>> 2)) yield;
-    mentionedNames(root, mentioned);
+    collectMentionedNames(root, mentioned);
     const type = yield* readType(root, fileId(name), null, { ...FREE, warn }, counter);
     files.set(type.name, type);
     files.set(fileId(name), type);
@@ -174,7 +174,7 @@ function* readType(
     enums: enumsOf(entries.get("enums"), warn),
     encoding: defaults.encoding,
     endian: computedEndian(meta.get("endian"), warn),
-    shown: shownPartsOf(entries.get("-webide-representation"), fields, instances),
+    shown: parseDisplayTemplate(entries.get("-webide-representation"), fields, instances),
     placed: withKey("pos"),
     instances: instancesOf(instances, defaults),
   };
@@ -262,7 +262,9 @@ function enumsOf(node: YamlNode | undefined, warn: Warn): ReadonlyMap<string, La
     const names = new Map<number | bigint, string>();
     for (const [key, value] of membersOf(values, name)) {
       if (key.startsWith("-") && wholeNumberOf(key) === null) continue;
-      const number = exact(wholeNumberOf(key) ?? refuse(value, `${key} is not a whole number`));
+      const number = toNumberIfSafe(
+        wholeNumberOf(key) ?? refuse(value, `${key} is not a whole number`),
+      );
       if (value.kind === "map") checkKeys(key, value.entries, KEYS.member, warn);
       const id = value.kind === "map" ? value.entries.get("id") : value;
       const member = nameOf(textOf(id ?? refuse(value, "id is missing"), "a member"), value);
@@ -319,9 +321,9 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
 const PLAIN = new Set(["id", "doc", "doc-ref", "title", "enum", "encoding", "contents"]);
 
 /** Collects the names that expressions may use. Values of other fields are dropped once read: a dump may have many millions. */
-function mentionedNames(node: YamlNode, into: Set<string>, inCases = false): void {
+function collectMentionedNames(node: YamlNode, into: Set<string>, inCases = false): void {
   if (node.kind === "text") namesIn(node.text, into);
-  else if (node.kind === "list") for (const item of node.items) mentionedNames(item, into);
+  else if (node.kind === "list") for (const item of node.items) collectMentionedNames(item, into);
   else {
     for (const [key, value] of node.entries) {
       if (inCases) namesIn(key, into);
@@ -329,7 +331,7 @@ function mentionedNames(node: YamlNode, into: Set<string>, inCases = false): voi
       if (key === "-webide-representation" && value.kind === "text") {
         for (const [part] of value.text.matchAll(/\{[^{}]*\}/g)) namesIn(part, into);
       }
-      if (!key.startsWith("-")) mentionedNames(value, into, key === "cases");
+      if (!key.startsWith("-")) collectMentionedNames(value, into, key === "cases");
     }
   }
 }

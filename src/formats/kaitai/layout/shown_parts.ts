@@ -7,7 +7,7 @@ import { membersOf, type YamlNode } from "./yaml_node.ts";
  * Parses `-webide-representation: "{value:dec}"`, the template with which Kaitai's tools show a structure. Returns null unless the
  * template covers every field, either directly or by using only instances calculated from them.
  */
-export function shownPartsOf(
+export function parseDisplayTemplate(
   node: YamlNode | undefined,
   fields: readonly LayoutField[],
   instances: ReadonlyMap<string, YamlNode>,

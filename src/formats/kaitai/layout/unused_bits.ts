@@ -9,18 +9,18 @@ const TYPES = [false, true].map((isLittleEndian) =>
   }),
 );
 
-export function unusedType(bits: number, isLittleEndian: boolean): BitsType {
+export function unusedBitsType(bits: number, isLittleEndian: boolean): BitsType {
   return TYPES[Number(isLittleEndian)]?.[bits] as BitsType;
 }
 
 const FIELDS = new WeakMap<LayoutField, LayoutField>();
 
 /** The bits between a bit field and the next whole byte, as a field. Its width depends on the dump. */
-export function unusedAfter(field: LayoutField): LayoutField {
+export function unusedBitsAfter(field: LayoutField): LayoutField {
   const unused = FIELDS.get(field) ?? {
     ...field,
     id: `unused_bits_after_${field.id}`,
-    type: unusedType(0, false),
+    type: unusedBitsType(0, false),
     after: field,
     ...{ enum: null, repeat: null, doc: null, ignored: null, key: null, culprit: null },
   };
@@ -29,8 +29,10 @@ export function unusedAfter(field: LayoutField): LayoutField {
 }
 
 /** Inserts a field for the unused bits after each field that may be a bit field. */
-export function withUnused(fields: readonly LayoutField[]): LayoutField[] {
-  return fields.flatMap((field) => (mayBeBits(field.type) ? [field, unusedAfter(field)] : field));
+export function withUnusedBits(fields: readonly LayoutField[]): LayoutField[] {
+  return fields.flatMap((field) =>
+    mayBeBits(field.type) ? [field, unusedBitsAfter(field)] : field,
+  );
 }
 
 function mayBeBits(type: FieldType | null): boolean {

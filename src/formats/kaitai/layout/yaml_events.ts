@@ -14,7 +14,7 @@ export interface YamlEvents {
  * Replaces characters that trip the parser, without changing offsets. It rejects control characters, which a description in another
  * code page may contain, and mistakes tabs inside `{ }` for indentation.
  */
-function tamed(text: string): string {
+function sanitize(text: string): string {
   return text
     .replace(/[^\P{Cc}\t\n\r]|[\ud800-\udfff\ufffe\uffff]/gu, "_")
     .replace(/[^\t\n ].*/g, (line) => line.replaceAll("\t", " "));
@@ -24,7 +24,7 @@ function tamed(text: string): string {
 export function yamlEvents(file: string, text: string, isIndented = false): YamlEvents {
   let events: Event[];
   try {
-    events = parseEvents(tamed(text), { maxDepth: 2 * LEVELS });
+    events = parseEvents(sanitize(text), { maxDepth: 2 * LEVELS });
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
     const offset = error.mark?.position ?? 0;

@@ -4,14 +4,14 @@ import { FieldLines } from "../../dump/annotate.ts";
 import { EnumValue } from "../expressions/layout_value.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import type { FoundField } from "../walk/found_field.ts";
-import { type DumpParseResult, listed } from "../walk/list_fields.ts";
+import { type DumpParseResult, listFields } from "../walk/list_fields.ts";
 import { DumpWalk } from "../walk/walk_dump.ts";
 import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
 import { NamedBytes } from "./named_bytes.ts";
-import { jsonOf, shownField, shownFound } from "./shown_field.ts";
+import { formatLayoutValue, formatParsedField, jsonOf } from "./shown_field.ts";
 
 /** A dump as text: a line for each field with its offset, bytes, path and value. */
-export function* annotatedText(
+export function* annotateAsText(
   layout: LayoutFile,
   dump: Uint8Array,
   parsed: DumpParseResult,
@@ -20,7 +20,7 @@ export function* annotatedText(
   const unnamed = new UnnamedBytes(layout, dump, (start, end) => {
     lines.add(start, end, `@${hexOffset(start)}`);
   });
-  yield* listed(walkFor(layout, dump).withValues(), parsed, lines.text, (found, ...path) => {
+  yield* listFields(walkFor(layout, dump).withValues(), parsed, lines.text, (found, ...path) => {
     unnamed.name(found.start, found.end);
     lines.add(found.start, found.end, ...path, " = ", shownValue(found));
   });
@@ -35,7 +35,7 @@ const PART_BYTES = 32;
  * A dump as one name and value per line. Offsets are omitted, because they shift when an earlier field grows. Different dumps must
  * give different text, or git would hide a change.
  */
-export function* namesAndValues(
+export function* listNamesAndValues(
   layout: LayoutFile,
   dump: Uint8Array,
   parsed: DumpParseResult,
@@ -55,7 +55,7 @@ export function* namesAndValues(
     addParts(start, end, (at) => `@${hexOffset(at)}`);
   });
   const unused = new UnusedBitLines(dump, (path, bits) => add(path, " = ", bits));
-  yield* listed(walkFor(layout, dump).withValues(), parsed, text, (found, ...path) => {
+  yield* listFields(walkFor(layout, dump).withValues(), parsed, text, (found, ...path) => {
     const { start, end, type } = found;
     unused.take(found);
     unnamed.name(start, end);
@@ -77,10 +77,10 @@ function walkFor(layout: LayoutFile, dump: Uint8Array): DumpWalk {
 function shownValue(found: FoundField): string {
   const { kind, label } = found.type;
   if (label === "nothing") return "nothing";
-  if (kind === "text") return `"${shownFound(found)}"`;
+  if (kind === "text") return `"${formatParsedField(found)}"`;
   const value = found.value();
-  if (kind === "value" && typeof value === "string") return `"${shownField(value)}"`;
-  if (kind !== "contents" || !(value instanceof Uint8Array)) return shownField(value);
+  if (kind === "value" && typeof value === "string") return `"${formatLayoutValue(value)}"`;
+  if (kind !== "contents" || !(value instanceof Uint8Array)) return formatLayoutValue(value);
   // Constants are mostly text.
   const text = Array.from(value, (byte) => String.fromCharCode(byte)).join("");
   return PRINTABLE.test(text) ? `"${text}"` : hex(value);
@@ -89,7 +89,7 @@ function shownValue(found: FoundField): string {
 const PRINTABLE = /^[\x20-\x7e]+$/;
 
 /** A dump as JSON: `{"fields":[…]}`, a line for each field. */
-export function* annotatedJson(
+export function* annotateAsJson(
   layout: LayoutFile,
   dump: Uint8Array,
   parsed: DumpParseResult,
@@ -98,7 +98,7 @@ export function* annotatedJson(
   let separator = "\n";
   text.add('{"fields":[');
   // JSON is for programs, so single-value structures aren't collapsed.
-  yield* listed(walkFor(layout, dump), parsed, text, (found, ...path) => {
+  yield* listFields(walkFor(layout, dump), parsed, text, (found, ...path) => {
     const value = found.value();
     const name = value instanceof EnumValue ? `,"name":${JSON.stringify(value.name)}` : "";
     const members = [

@@ -1,10 +1,10 @@
 import { didYouMean } from "../../../base/text/near_names.ts";
-import { kindOf, type Path, pathText, readPath, type Step } from "../../path.ts";
+import { type Path, pathText, readPath, type Step, wildcardPath } from "../../path.ts";
 import type { Rule, Selection } from "../../selection.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
-import { withUnused } from "../layout/unused_bits.ts";
+import { withUnusedBits } from "../layout/unused_bits.ts";
 
 /** The maximum number of field names searched for a spelling suggestion. */
 const MAX_NAMES = 2000;
@@ -18,12 +18,12 @@ interface Passed {
 }
 
 /** Checks a path such as `units[].hp` or `units[id=7]`. Returns an error message, or null if the layout has that field. */
-export function unknownField(layout: LayoutFile, name: string): string | null {
+export function describeUnknownField(layout: LayoutFile, name: string): string | null {
   const path = readPath(name) ?? [];
   const keys = path.flatMap((step, i) => ("key" in step ? [keyPath(path, i, step.key)] : []));
   const unknown = [path, ...keys].find((one) => fieldsAlong(layout, one) === null);
   if (unknown === undefined) return null;
-  const text = unknown === path ? name : pathText(kindOf(unknown));
+  const text = unknown === path ? name : pathText(wildcardPath(unknown));
   const remedy = didYouMean(text, namesIn(layout), "expected a name that the report shows");
   return `${unknown === path ? "is" : "has a key that is"} not a field of the layout; ${remedy}`;
 }
@@ -65,7 +65,7 @@ function fieldsAlong({ main, names }: LayoutFile, path: Path): Passed[] | null {
     const fits = ({ id, repeat }: LayoutField) =>
       id === step.name && (next === undefined || isElement === (repeat !== null));
     const found = types.flatMap((within) =>
-      withUnused(within.fields)
+      withUnusedBits(within.fields)
         .filter(fits)
         .map((field) => ({ path: path.slice(0, i + 1), field, within })),
     );

@@ -1,6 +1,6 @@
 import { hex } from "../../../base/hex.ts";
-import { shortestSingle, utf8Text } from "../../dump/value.ts";
-import { isWhole, kindOf } from "../expressions/arithmetic.ts";
+import { shortestFloat32, utf8Text } from "../../dump/value.ts";
+import { describeValue, isIntegerValue } from "../expressions/arithmetic.ts";
 import { EnumValue, Fraction, type LayoutValue } from "../expressions/layout_value.ts";
 import type { FoundField } from "../walk/found_field.ts";
 
@@ -12,32 +12,32 @@ export function jsonOf(value: LayoutValue): string {
     // JSON has no infinity and no NaN.
     return Number.isFinite(value.value) ? String(value.value) : JSON.stringify(String(value.value));
   }
-  return isWhole(value) ? String(value) : JSON.stringify(value);
+  return isIntegerValue(value) ? String(value) : JSON.stringify(value);
 }
 
 const ENCODER = new TextEncoder();
 
 /** A field's value for people to read. Text has no quotes, and invisible characters are shown as `\xNN`. */
-export function shownField(value: LayoutValue): string {
-  if (isWhole(value)) return String(value);
+export function formatLayoutValue(value: LayoutValue): string {
+  if (isIntegerValue(value)) return String(value);
   if (typeof value === "string") return utf8Text(ENCODER.encode(value));
   if (value instanceof Uint8Array) return hex(value);
   if (value instanceof EnumValue) return `${value.name ?? "unknown"} (${value.value})`;
-  if (value instanceof Fraction) return shownFraction(value);
-  return typeof value === "boolean" ? String(value) : kindOf(value);
+  if (value instanceof Fraction) return formatFloat(value);
+  return typeof value === "boolean" ? String(value) : describeValue(value);
 }
 
 /** Formats a parsed field for display. Invalid UTF-8 bytes are escaped rather than replaced. */
-export function shownFound(found: FoundField): string {
+export function formatParsedField(found: FoundField): string {
   const { field, type, bits } = found;
   // Unused bits are shown in binary, because they don't represent a number.
   if (field?.after && type.kind === "bits") return `0b${bits.toString(2).padStart(type.bits, "0")}`;
   const bytes = found.utf8();
-  return bytes === null ? shownField(found.value()) : utf8Text(bytes);
+  return bytes === null ? formatLayoutValue(found.value()) : utf8Text(bytes);
 }
 
 /** The shortest digits that read back as the same number. */
-function shownFraction({ value, bytes }: Fraction): string {
+function formatFloat({ value, bytes }: Fraction): string {
   if (Object.is(value, -0)) return "-0";
-  return String(bytes === 8 ? value : shortestSingle(value));
+  return String(bytes === 8 ? value : shortestFloat32(value));
 }

@@ -121,7 +121,7 @@ export class ElementPlans {
     this.typeOf = typeOf;
     this.holder = holder;
     const element = new FieldPlan(list, outer, null, new Map());
-    this.element = element.isBitField ? null : planned(() => this.withRules(element));
+    this.element = element.isBitField ? null : tryPlan(() => this.withRules(element));
   }
 
   /** Sets the structure whose list is read next. */
@@ -140,7 +140,7 @@ export class ElementPlans {
       type === null ? one.leaf?.label === "nothing" : one.type === read;
     const kind = outer.inner.get(field)?.find(hasType);
     if (kind === undefined) return null;
-    const made = planned(() => this.typePlan(plan, kind, type));
+    const made = tryPlan(() => this.typePlan(plan, kind, type));
     plan.types.set(type, made);
     if (field.repeat === null && (condition ?? choice ?? valid) === null) plan.simple = made;
     return made;
@@ -214,7 +214,7 @@ export class ElementPlans {
     }
     if (valid.length === 0) return plan;
     const isValid = (self: ReadStruct) => expressions.isValid(self, field, -1, this.valueOf(plan));
-    plan.valid = this.results(plan, valid.flatMap(rulesOf), isValid, [needed(plan)]);
+    plan.valid = this.results(plan, valid.flatMap(rulesOf), isValid, [markAsInput(plan)]);
     return plan;
   }
 
@@ -224,7 +224,7 @@ export class ElementPlans {
     }
     const named = rule.kind === "name" ? plan.earlier(rule.name) : undefined;
     const type = named?.field.enum === null ? named.field.type : null;
-    if (named && type?.kind === "integer" && !type.isSigned) return new Length(needed(named));
+    if (named && type?.kind === "integer" && !type.isSigned) return new Length(markAsInput(named));
     return this.results(plan, [rule], (self) => this.expressions.number(rule, self, plan.field));
   }
 
@@ -240,7 +240,7 @@ export class ElementPlans {
     for (const names of rules.flatMap(namesIn)) {
       const [name = ""] = names;
       const earlier = plan.earlier(name);
-      if (earlier !== undefined) fields.add(needed(earlier));
+      if (earlier !== undefined) fields.add(markAsInput(earlier));
       else if (name !== "_" || own.length === 0) outer.add(this.outerValue(plan, names));
     }
     const type = plan.outer.type as LayoutType;
@@ -299,7 +299,7 @@ class Length implements Amount {
   }
 }
 
-function planned<Plan>(make: () => Plan): Plan | null {
+function tryPlan<Plan>(make: () => Plan): Plan | null {
   try {
     return make();
   } catch (error) {
@@ -309,7 +309,7 @@ function planned<Plan>(make: () => Plan): Plan | null {
 }
 
 /** Marks a field as an input of an expression. Lists, structures and switches can't be inputs. */
-function needed(plan: FieldPlan): FieldPlan {
+function markAsInput(plan: FieldPlan): FieldPlan {
   const { type, repeat } = plan.field;
   if (type.kind === "own" || type.kind === "switch" || repeat !== null) throw new Unplanned();
   plan.isNeeded = true;

@@ -1,5 +1,5 @@
 import type { FieldKind } from "../layout/field_kinds.ts";
-import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
+import { unusedBitsAfter, unusedBitsType } from "../layout/unused_bits.ts";
 import type { ElementPlans, FieldPlan, TypePlan } from "./element_plan.ts";
 import type { BatchRows } from "./field_rows.ts";
 
@@ -210,8 +210,8 @@ export class ElementReader {
   /** Adds the rest of the byte after a bit field, and returns its end. */
   private addUnused(outer: FieldKind, at: number): number {
     const { kind, isLittleEndian } = this.bits as TypePlan;
-    const type = unusedType(-at & 7, isLittleEndian);
-    const kinds = kind.field && outer.inner.get(unusedAfter(kind.field));
+    const type = unusedBitsType(-at & 7, isLittleEndian);
+    const kinds = kind.field && outer.inner.get(unusedBitsAfter(kind.field));
     const unused = kinds?.find((one) => one.type === type);
     return unused !== undefined && this.add(unused, -1, at) ? at + (-at & 7) : UNKNOWN;
   }

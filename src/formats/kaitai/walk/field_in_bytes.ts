@@ -11,7 +11,7 @@ type Sample = Pick<FoundField, "field" | "type" | "holder">;
  * Reads a field from its bytes alone, as if it had been found in a dump. A bit field begins at bit `firstBit` of the first byte.
  * Returns null if there are too few bytes.
  */
-export function fieldIn(
+export function parseFieldBytes(
   bytes: Uint8Array,
   { field, type, holder }: Sample,
   names: LayoutNames,

@@ -1,5 +1,5 @@
 import { enlarged, releaseLarge } from "../../../base/memory.ts";
-import { firstOf } from "../../../base/search.ts";
+import { binarySearch } from "../../../base/search.ts";
 import type { FieldKind } from "../layout/field_kinds.ts";
 
 const FIRST_SIZE = 1024;
@@ -60,7 +60,7 @@ export class FieldRows {
     const upper = this.uppers[this.kind(at).origin.id];
     if (upper === undefined) return low;
     const { rows, values } = upper;
-    return (values[firstOf(rows.length, (i) => (rows[i] as number) > at) - 1] ?? 0) + low;
+    return (values[binarySearch(rows.length, (i) => (rows[i] as number) > at) - 1] ?? 0) + low;
   }
 
   next(at: number): number {

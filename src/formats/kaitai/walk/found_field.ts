@@ -1,4 +1,4 @@
-import { isWhole } from "../expressions/arithmetic.ts";
+import { isIntegerValue } from "../expressions/arithmetic.ts";
 import {
   EnumValue,
   Fraction,
@@ -6,7 +6,7 @@ import {
   pathIn,
   type ReadStruct,
 } from "../expressions/layout_value.ts";
-import { exact } from "../expressions/parse_expression.ts";
+import { toNumberIfSafe } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import { decodeText } from "./decode_text.ts";
@@ -91,7 +91,7 @@ export class FoundField {
   value(): LayoutValue {
     const field = this.field as LayoutField;
     const plain = this.plainValue();
-    if (field.enum === null || !(isWhole(plain) || typeof plain === "boolean")) return plain;
+    if (field.enum === null || !(isIntegerValue(plain) || typeof plain === "boolean")) return plain;
     const of = this.names.enumOf(field.enum, (this.holder as ReadStruct).type, field);
     return new EnumValue(of, typeof plain === "boolean" ? Number(plain) : plain);
   }
@@ -100,13 +100,14 @@ export class FoundField {
     const { type, start, view } = this;
     switch (type.kind) {
       case "integer":
-        return readWhole(type, view, start);
+        return readLayoutInteger(type, view, start);
       case "float":
         return type.bytes === 4
           ? new Fraction(view.getFloat32(start, type.isLittleEndian), 4)
           : new Fraction(view.getFloat64(start, type.isLittleEndian));
       case "bits":
-        if (this.field?.isSigned) return exact(BigInt.asIntN(type.bits, BigInt(this.bits)));
+        if (this.field?.isSigned)
+          return toNumberIfSafe(BigInt.asIntN(type.bits, BigInt(this.bits)));
         return type.bits === 1 ? this.bits === 1 : this.bits;
       case "text":
         return decodeText(this.dump.subarray(this.valueStart, this.valueEnd), type.encoding);
@@ -118,7 +119,7 @@ export class FoundField {
   }
 }
 
-export function readWhole(
+export function readLayoutInteger(
   { bytes, isSigned, isLittleEndian }: Extract<FieldType, { kind: "integer" | "float" }>,
   view: DataView,
   at: number,
@@ -130,7 +131,7 @@ export function readWhole(
   if (bytes === 4) {
     return isSigned ? view.getInt32(at, isLittleEndian) : view.getUint32(at, isLittleEndian);
   }
-  return exact(
+  return toNumberIfSafe(
     isSigned ? view.getBigInt64(at, isLittleEndian) : view.getBigUint64(at, isLittleEndian),
   );
 }

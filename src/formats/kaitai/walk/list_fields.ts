@@ -24,7 +24,7 @@ type WriteField = (found: FoundField, ...path: readonly string[]) => void;
 const CHUNK_BYTES = 1 << 16;
 
 /** Writes the fields of a walk, and yields the text whenever there is enough. `parsed` is complete when the generator ends. */
-export function* listed(
+export function* listFields(
   walk: DumpWalk,
   parsed: DumpParseResult,
   text: TextBuffer,

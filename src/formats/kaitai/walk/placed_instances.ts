@@ -1,4 +1,4 @@
-import { truth } from "../expressions/arithmetic.ts";
+import { requireBoolean } from "../expressions/arithmetic.ts";
 import { DumpParseError, rangeOf, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { type ByteRange, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
@@ -91,7 +91,8 @@ export class PlacedInstances {
     const instance = of.type.instances.get(name)?.();
     if (instance === undefined || instance.field === null) return null;
     const scope = { self: of, item: null, index: -1, host };
-    if (instance.condition !== null && !truth(evaluate(instance.condition, scope))) return null;
+    if (instance.condition !== null && !requireBoolean(evaluate(instance.condition, scope)))
+      return null;
     const range = rangeOf(instance, scope);
     const seen = this.seen.get(instance.field) ?? new Set();
     if (seen.has(range.at)) return null;

@@ -1,5 +1,5 @@
 import type { ByteRange } from "../expressions/layout_value.ts";
-import { exact } from "../expressions/parse_expression.ts";
+import { toNumberIfSafe } from "../expressions/parse_expression.ts";
 
 /** Wider bit fields are read as bigints. */
 const PLAIN_BITS = 48;
@@ -33,7 +33,7 @@ export function readBits(
         : (large << BigInt(size)) | BigInt(chunk);
     done += size;
   }
-  return count <= PLAIN_BITS ? plain : exact(large);
+  return count <= PLAIN_BITS ? plain : toNumberIfSafe(large);
 }
 
 export function alignToByte(range: ByteRange): void {

@@ -10,13 +10,13 @@ import {
   type FieldKinds,
   isComparedLeaf,
   type LayoutLeaf,
-  leafFrom,
+  leafAtBit,
 } from "../layout/field_kinds.ts";
 import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/field_type.ts";
-import { unusedAfter, unusedType } from "../layout/unused_bits.ts";
+import { unusedBitsAfter, unusedBitsType } from "../layout/unused_bits.ts";
 import { BATCH, countRows } from "./element_reader.ts";
 import { FieldRows } from "./field_rows.ts";
-import { type FoundField, readWhole } from "./found_field.ts";
+import { type FoundField, readLayoutInteger } from "./found_field.ts";
 import { type EqualParts, QuickElements, type SkippedRun } from "./quick_elements.ts";
 import { alignToByte } from "./read_bits.ts";
 import { DumpWalk, type LayoutViolation } from "./walk_dump.ts";
@@ -231,7 +231,7 @@ export class ReadFields {
   }
 
   leaf(at: number): LayoutLeaf {
-    return leafFrom(this.kind(at).leaf ?? this.kinds.leaves[0], this.start(at) & 7);
+    return leafAtBit(this.kind(at).leaf ?? this.kinds.leaves[0], this.start(at) & 7);
   }
 
   /** The value of a field; null if it has none. */
@@ -239,7 +239,7 @@ export class ReadFields {
     const { type, field } = this.kind(at);
     // Most keys are plain numbers, and all keys of a list are read to find its order.
     if ("bytes" in type && type.kind === "integer" && field?.enum === null) {
-      return readWhole(type, this.view, this.start(at) >>> 3);
+      return readLayoutInteger(type, this.view, this.start(at) >>> 3);
     }
     return (
       this.leaf(at)
@@ -484,8 +484,8 @@ export class ReadFields {
   private addUnused(): void {
     const { field, type } = this.kind(this.size - 1);
     const { kind: outer } = this.open.at(-1) as OpenStruct;
-    const unused = unusedAfter(field as LayoutField);
-    const bits = unusedType(-this.endBit & 7, "isLittleEndian" in type && type.isLittleEndian);
+    const unused = unusedBitsAfter(field as LayoutField);
+    const bits = unusedBitsType(-this.endBit & 7, "isLittleEndian" in type && type.isLittleEndian);
     this.add(this.kinds.of(outer, unused, bits, this.holder as ReadStruct), -1, this.endBit);
   }
 }

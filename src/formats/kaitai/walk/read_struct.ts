@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { kindOf } from "../expressions/arithmetic.ts";
+import { describeValue } from "../expressions/arithmetic.ts";
 import {
   type DumpExpressions,
   DumpLimitError,
@@ -112,5 +112,5 @@ export class StructReader {
 function structIn(value: LayoutValue): ReadStruct | null {
   if (value === false || value === null) return null;
   if (typeof value === "object" && "struct" in value) return value.struct;
-  throw new Error(`parent is ${kindOf(value)}`);
+  throw new Error(`parent is ${describeValue(value)}`);
 }

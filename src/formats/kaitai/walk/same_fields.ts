@@ -16,7 +16,12 @@ export function areComparable(
 }
 
 /** Whether two numbers differ because an ignored field gives them opposite byte orders. */
-function areReversed(expected: ReadFields, i: number, actual: ReadFields, j: number): boolean {
+function differByByteOrder(
+  expected: ReadFields,
+  i: number,
+  actual: ReadFields,
+  j: number,
+): boolean {
   const { type } = expected.kind(i);
   const { type: other } = actual.kind(j);
   if (type === other || !expected.kinds.hasIgnored || !("bytes" in type && "bytes" in other))
@@ -31,7 +36,7 @@ export function haveSameBytes(
   actual: ReadFields,
   j: number,
 ): boolean {
-  if (areReversed(expected, i, actual, j)) return false;
+  if (differByByteOrder(expected, i, actual, j)) return false;
   const start = expected.start(i);
   const other = actual.start(j);
   const size = expected.start(expected.next(i)) - start;

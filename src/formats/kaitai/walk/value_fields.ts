@@ -1,9 +1,9 @@
-import { isWhole } from "../expressions/arithmetic.ts";
+import { isIntegerValue } from "../expressions/arithmetic.ts";
 import { DumpParseError, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
 import type { LayoutType, ShownPart } from "../layout/field_type.ts";
-import { shownField } from "../naming/shown_field.ts";
+import { formatLayoutValue } from "../naming/shown_field.ts";
 import { decodeText } from "./decode_text.ts";
 import type { ValueType } from "./found_field.ts";
 import { rootStruct } from "./read_struct.ts";
@@ -39,7 +39,7 @@ export class ValueFields {
     this.walk ??= this.walkOf(dump);
     // One byte more shows that the structure is too large.
     const part = new ByteRange(io.at, Math.min(io.end, io.at + MAX_BYTES + 1));
-    const struct = readIn(this.walk, { ...given, io: part, values: new Map() });
+    const struct = tryReadValue(this.walk, { ...given, io: part, values: new Map() });
     if (struct === null || struct.size === 0) return null;
     const value = this.walk.valueOfStruct(struct);
     return { type: this.typeOf(type), struct, value, size: struct.size as number };
@@ -50,7 +50,7 @@ export class ValueFields {
     if (known !== undefined) return known;
     const valueIn = (bytes: Uint8Array): LayoutValue => {
       const walk = this.walkOf(bytes);
-      const struct = readIn(walk, rootStruct(type, bytes));
+      const struct = tryReadValue(walk, rootStruct(type, bytes));
       return struct === null ? bytes : walk.valueOfStruct(struct);
     };
     const made: ValueType = { kind: "value", label: type.name, valueIn };
@@ -60,7 +60,7 @@ export class ValueFields {
 }
 
 /** null if the structure can't be read, or has no single value. */
-function readIn(walk: Walk, given: ReadStruct): ReadStruct | null {
+function tryReadValue(walk: Walk, given: ReadStruct): ReadStruct | null {
   try {
     const struct = walk.readAlone(given);
     return walk.valueOfStruct(struct) === null ? null : struct;
@@ -87,7 +87,7 @@ export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutV
       if (value === null || Array.isArray(value)) return null;
       const part = formatted(value, format, text);
       if (shown.length === 1) return part;
-      text += shownField(part);
+      text += formatLayoutValue(part);
     }
     return text;
   } catch (error) {
@@ -100,7 +100,7 @@ export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutV
 /** Applies the format from the display template. `before` is the text so far. */
 function formatted(value: LayoutValue, format: ShownPart["format"], before: string): LayoutValue {
   if (format === "str" && value instanceof Uint8Array) return decodeText(value, "UTF-8");
-  if (format !== "hex" || !isWhole(value)) return value;
+  if (format !== "hex" || !isIntegerValue(value)) return value;
   const digits = value.toString(16);
   return before.endsWith("0x") ? digits : digits.replace(/^-?/, "$&0x");
 }

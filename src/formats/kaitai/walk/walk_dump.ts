@@ -197,7 +197,7 @@ export class DumpWalk {
     if (field === undefined) this.endStruct(frame);
     else if (frame.isRead) this.endElement(frame, field);
     else if (frame.isEntered || this.enterField(frame, field)) {
-      if (isOver(frame, field)) frame.leaveField();
+      if (isFieldComplete(frame, field)) frame.leaveField();
       else if (!this.trySkip(frame, field)) return this.readElement(frame, field);
     }
     return false;
@@ -355,7 +355,7 @@ export class DumpWalk {
   }
 }
 
-function isOver({ element, count, io }: WalkFrame, { repeat }: LayoutField): boolean {
+function isFieldComplete({ element, count, io }: WalkFrame, { repeat }: LayoutField): boolean {
   if (repeat === null || repeat.kind === "count") return element >= count;
   return repeat.kind === "to-end" && io.isAtEnd;
 }

@@ -5,21 +5,21 @@ import { isUnnamed } from "../../../formats/dump/unnamed_bytes.ts";
 import type { Sides } from "../../engine/protocol.ts";
 import { cellOf, cellsOf } from "../../model/columns.ts";
 import {
+  adjacentDifference,
   cellsOfField,
   differencesOf,
   type MarkedDifference,
-  neighbour,
 } from "../../model/differences.ts";
 import { fieldAt, hasNames, leafOf, nodeOf, startOf } from "../../model/dump_fields.ts";
 import {
   bytesOf,
+  describeActualPath,
   describeDifference,
   describePath,
   describeValue,
-  otherPlace,
   SHOWN_BYTES,
 } from "../../model/field_values.ts";
-import { type Browsing, Check, Steps } from "./browsing.tsx";
+import { type Browsing, Checkbox, DifferenceButtons } from "./browsing.tsx";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
 import { HexPanes } from "./hex_panes.tsx";
@@ -45,14 +45,15 @@ export function DumpBrowser({
   const [hasShortcuts, setShortcuts] = useState(true);
   const [isCollapsed, setCollapsed] = useState(false);
 
-  const selectCell = (cell: number) => onSelect(atOfCell(sides, cell));
+  const selectCell = (cell: number) => onSelect(positionOfCell(sides, cell));
   const selectField = (field: number) => {
     const cell = differing.get(field)?.from;
-    onSelect(cell === undefined ? String(startOf(fields, field)) : atOfCell(sides, cell));
+    onSelect(cell === undefined ? String(startOf(fields, field)) : positionOfCell(sides, cell));
   };
   const browsing = { sides, names, differences, differing, selection, selectCell, selectField };
   const goto = (direction: 1 | -1) => {
-    const next = differences[neighbour(differences, selection?.from ?? -1, direction) ?? -1];
+    const next =
+      differences[adjacentDifference(differences, selection?.from ?? -1, direction) ?? -1];
     if (next !== undefined) selectCell(next.from);
   };
 
@@ -81,7 +82,7 @@ export function DumpBrowser({
     <>
       <div class={`browser${isPair ? "" : " single"}${isNamed ? "" : " plain"}`}>
         <div class="actions toolbar">
-          {differences.length > (isOnDifference ? 1 : 0) && <Steps go={goto} />}
+          {differences.length > (isOnDifference ? 1 : 0) && <DifferenceButtons go={goto} />}
           {isPair && (
             <span class="count">
               {differences.length === 0 ? "no difference" : count}
@@ -93,12 +94,12 @@ export function DumpBrowser({
             <Find {...browsing} />
             {isPair && (
               <>
-                <Check isOn={isCollapsed} onChange={setCollapsed}>
+                <Checkbox isOn={isCollapsed} onChange={setCollapsed}>
                   only around differences
-                </Check>
-                <Check isOn={hasShortcuts} onChange={setShortcuts}>
+                </Checkbox>
+                <Checkbox isOn={hasShortcuts} onChange={setShortcuts}>
                   <kbd>n</kbd> and <kbd>p</kbd> go to the next and previous difference
-                </Check>
+                </Checkbox>
               </>
             )}
           </details>
@@ -168,7 +169,7 @@ function CurrentField({ sides, selection, names, differing }: Browsing) {
         <Value name={names[0]} text={value("expected", expectedBytes)} bytes={expectedBytes} />
         {actual !== null && (
           <Value
-            name={names[1] + otherPlace(sides, field)}
+            name={names[1] + describeActualPath(sides, field)}
             text={value("actual", actualBytes)}
             bytes={actualBytes}
             isWrong={hex(actualBytes) !== hex(expectedBytes)}
@@ -211,7 +212,7 @@ function selectionOf(
     : { ...cellsOfField(sides, field), field, near: field, is_missing: false };
 }
 
-function atOfCell({ columns }: Sides, cell: number): string {
+function positionOfCell({ columns }: Sides, cell: number): string {
   const [found] = cellsOf(columns, cell, cell + 1);
   return found?.expected != null ? String(found.expected) : `+${found?.actual ?? 0}`;
 }

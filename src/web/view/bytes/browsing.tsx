@@ -15,7 +15,7 @@ export interface Browsing {
   selectField(field: number): void;
 }
 
-export function Check(props: {
+export function Checkbox(props: {
   isOn: boolean;
   onChange(isOn: boolean): void;
   children: ComponentChildren;
@@ -33,7 +33,7 @@ export function Check(props: {
 }
 
 /** The buttons that go from one difference to another. */
-export function Steps({ go }: { go(direction: 1 | -1): void }) {
+export function DifferenceButtons({ go }: { go(direction: 1 | -1): void }) {
   return (
     <>
       <button type="button" onClick={() => go(-1)}>

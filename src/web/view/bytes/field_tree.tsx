@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type BitField, leafOf } from "../../model/dump_fields.ts";
-import { describeDifference, describeValue, otherPlace } from "../../model/field_values.ts";
+import { describeActualPath, describeDifference, describeValue } from "../../model/field_values.ts";
 import {
   type FieldGroup,
   groupsAround,
@@ -9,8 +9,8 @@ import {
   rowsOf,
   type TreeRow,
 } from "../../model/tree.ts";
-import { rowsInView, sized, useRowInView, useView } from "../parts/virtual.ts";
-import { type Browsing, Check } from "./browsing.tsx";
+import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual.ts";
+import { type Browsing, Checkbox } from "./browsing.tsx";
 
 /** In pixels at the default font size, like all row heights. */
 const ROW_HEIGHT = 24;
@@ -60,7 +60,7 @@ export function FieldTree(browsing: Browsing) {
   useEffect(() => {
     if (selectedRow !== null) setActive(selectedRow);
   }, [selectedRow]);
-  const view = useView(ref);
+  const view = useViewport(ref);
   useRowInView(ref, selectedRow, ROW_HEIGHT, selectedField ?? selected);
 
   const toggle = (group: FieldGroup) =>
@@ -125,7 +125,7 @@ export function FieldTree(browsing: Browsing) {
         aria-selected={isSelected}
         aria-expanded={row.group === null ? undefined : isOpen}
         class={`item${number === active ? " active" : ""}${isSelected ? " selected" : ""}`}
-        style={{ top: sized(number * ROW_HEIGHT), "--level": Math.min(row.level, 4) }}
+        style={{ top: toRem(number * ROW_HEIGHT), "--level": Math.min(row.level, 4) }}
         onClick={() => {
           setActive(number);
           choose(row);
@@ -140,9 +140,9 @@ export function FieldTree(browsing: Browsing) {
       <div class="bar">
         <h2>Fields</h2>
         {sides.actual !== null && (
-          <Check isOn={isFiltered} onChange={setFiltered}>
+          <Checkbox isOn={isFiltered} onChange={setFiltered}>
             only differing
-          </Check>
+          </Checkbox>
         )}
       </div>
       <div
@@ -154,7 +154,7 @@ export function FieldTree(browsing: Browsing) {
         aria-activedescendant={numbers.includes(active) ? `row-${active}` : undefined}
         onKeyDown={onKey}
       >
-        <div class="spacer" role="presentation" style={{ height: sized(rows.length * ROW_HEIGHT) }}>
+        <div class="spacer" role="presentation" style={{ height: toRem(rows.length * ROW_HEIGHT) }}>
           {numbers.map(itemOf)}
         </div>
       </div>
@@ -197,7 +197,7 @@ function contentOf(
   const named = [`swatch tint${leafOf(sides.fields, field).index % 8}`, name] as const;
   if (difference?.is_missing) return line(...named, value("expected"), ["−", "missing"]);
   if (difference === undefined || (bit && !isWrong(bit))) return line(...named, value("expected"));
-  const text = `${value("actual") || "nothing"}${otherPlace(sides, field)}, expected ${value("expected") || "nothing"}`;
+  const text = `${value("actual") || "nothing"}${describeActualPath(sides, field)}, expected ${value("expected") || "nothing"}`;
   return line(...named, text, ["≠", "differs"]);
 }
 

@@ -1,5 +1,5 @@
 import { useRef, useState } from "preact/hooks";
-import { find, readQuery, SEARCH_KINDS, type SearchKind } from "../../model/byte_search.ts";
+import { find, parseQuery, SEARCH_KINDS, type SearchKind } from "../../model/byte_search.ts";
 import type { Browsing } from "./browsing.tsx";
 
 const EXAMPLES: Readonly<Record<SearchKind, string>> = {
@@ -16,8 +16,8 @@ export function Find({ sides, names, differing, selection, selectCell }: Browsin
   const [status, setStatus] = useState("");
   /** The cell of the last hit. The search goes on from there, because a selected field may have several hits. */
   const last = useRef(-1);
-  const look = (direction: 1 | -1) => {
-    const query = readQuery(kind, text);
+  const search = (direction: 1 | -1) => {
+    const query = parseQuery(kind, text);
     if ("error" in query) return setStatus(query.error);
     const { from, until } = selection ?? { from: -1, until: -1 };
     const start = last.current >= from && last.current < until ? last.current : from;
@@ -39,7 +39,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browsin
       aria-label="Look for something in the bytes"
       onSubmit={(event) => {
         event.preventDefault();
-        look(1);
+        search(1);
       }}
     >
       <select
@@ -62,7 +62,7 @@ export function Find({ sides, names, differing, selection, selectCell }: Browsin
       />
       <button type="submit">{kind === "offset" ? "Go" : "Find"}</button>
       {kind !== "offset" && (
-        <button type="button" onClick={() => look(-1)}>
+        <button type="button" onClick={() => search(-1)}>
           Find previous
         </button>
       )}

@@ -5,7 +5,7 @@ import { type Cell, cellsOf } from "../../model/columns.ts";
 import { fieldAt } from "../../model/dump_fields.ts";
 import type { Line } from "../../model/hex_rows.ts";
 import type { Shape } from "../../model/shape.ts";
-import { sized } from "../parts/virtual.ts";
+import { toRem } from "../parts/virtual.ts";
 import type { Browsing } from "./browsing.tsx";
 
 /**
@@ -30,7 +30,7 @@ interface Drawn extends Browsing {
 }
 
 /** Draws a block of lines, starting at line number `first`. A line is a row of bytes, or a placeholder for hidden rows. */
-export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNode {
+export function renderBlock(pane: Drawn, first: number, lines: readonly Line[]): VNode {
   const { sides, shape, digits } = pane;
   const { bytes: width, row_height, is_stacked, has_text } = shape;
   const rows = lines.map((line) => {
@@ -45,7 +45,7 @@ export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNo
       key={first}
       class="stretch"
       role="rowgroup"
-      style={`top:${sized(first * row_height)};height:${sized(lines.length * row_height)}`}
+      style={`top:${toRem(first * row_height)};height:${toRem(lines.length * row_height)}`}
     >
       {all.map((side, i) => {
         const isInterleaved = is_stacked && all.length > 1;
@@ -61,7 +61,7 @@ export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNo
             </div>
             <div class="bytes" role="presentation">
               {rows.map((row) =>
-                row === null ? <div class="row" aria-hidden="true" /> : rowOf(pane, side, row),
+                row === null ? <div class="row" aria-hidden="true" /> : renderRow(pane, side, row),
               )}
             </div>
             {has_text && (
@@ -81,7 +81,7 @@ export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNo
               key={first + i}
               class="hidden-rows"
               role="row"
-              style={`top:${sized(i * row_height)}`}
+              style={`top:${toRem(i * row_height)}`}
             >
               <span role="cell">… {plural(line.hidden * width, "equal byte")} …</span>
             </div>
@@ -91,7 +91,7 @@ export function blockOf(pane: Drawn, first: number, lines: readonly Line[]): VNo
   );
 }
 
-function rowOf(
+function renderRow(
   { sides, names, digits }: Drawn,
   side: Side,
   { cells, groups }: { cells: readonly Cell[]; groups: readonly CellGroup[] },

@@ -2,10 +2,16 @@ import type { VNode } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { fieldCount } from "../../model/dump_fields.ts";
 import { lineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
-import { shapeOf, widthOf } from "../../model/shape.ts";
-import { rowsInView, sized, useGradually, useRowInView, useView } from "../parts/virtual.ts";
+import { choosePaneShape, widthOf } from "../../model/shape.ts";
+import {
+  rowsInView,
+  toRem,
+  useIncrementalRows,
+  useRowInView,
+  useViewport,
+} from "../parts/virtual.ts";
 import type { Browsing } from "./browsing.tsx";
-import { blockOf, SIGNS } from "./hex_lines.tsx";
+import { renderBlock, SIGNS } from "./hex_lines.tsx";
 import { Minimap } from "./minimap.tsx";
 
 /** The height of the sticky headings in pixels, as in bytes.css. */
@@ -23,10 +29,13 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
   const { sides, names, differences, selection: selected } = browsing;
   const ref = useRef<HTMLDivElement>(null);
   const isPair = sides.actual !== null;
-  const view = useView(ref);
+  const view = useViewport(ref);
   const size = Math.max(sides.columns.size, sides.expected.length, sides.actual?.length ?? 0);
   const digits = Math.max(4, (size - 1).toString(16).length);
-  const shape = useMemo(() => shapeOf(view.width, isPair, digits), [view.width, isPair, digits]);
+  const shape = useMemo(
+    () => choosePaneShape(view.width, isPair, digits),
+    [view.width, isPair, digits],
+  );
   const count = Math.ceil(sides.columns.size / shape.bytes);
   const rows = useMemo(() => {
     const places = isCollapsed
@@ -49,10 +58,10 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     const lines = Array.from({ length: Math.min(BLOCK, rows.lines - first) }, (_, i) =>
       lineAt(rows, first + i),
     );
-    return blockOf({ ...browsing, shape, digits }, first, lines);
+    return renderBlock({ ...browsing, shape, digits }, first, lines);
   };
   for (const block of drawn.keys()) if (!wanted.has(block)) drawn.delete(block);
-  const blocks = useGradually([...wanted], BLOCKS_A_FRAME, drawn).map((block) => {
+  const blocks = useIncrementalRows([...wanted], BLOCKS_A_FRAME, drawn).map((block) => {
     if (!drawn.has(block)) drawn.set(block, drawBlock(block));
     return drawn.get(block);
   });
@@ -91,7 +100,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     </span>
   ));
   return (
-    <div class="map-beside" style={{ height: sized(HEAD + rows.lines * shape.row_height + 2) }}>
+    <div class="map-beside" style={{ height: toRem(HEAD + rows.lines * shape.row_height + 2) }}>
       <div
         class={`panes ${shape.is_stacked ? "stacked" : "abreast"}`}
         ref={ref}
@@ -115,7 +124,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
           role="table"
           aria-label="Bytes, row by row"
           aria-rowcount={rows.lines * (isPair ? 2 : 1)}
-          style={{ height: sized(rows.lines * shape.row_height) }}
+          style={{ height: toRem(rows.lines * shape.row_height) }}
         >
           {blocks}
         </div>

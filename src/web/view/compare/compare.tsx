@@ -2,22 +2,22 @@ import { useCallback, useEffect, useMemo, useState } from "preact/hooks";
 import { firstDifference } from "../../../base/bytes.ts";
 import { hexOffset } from "../../../base/hex.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import { abandon, ask } from "../../engine/client.ts";
+import { cancelJobs, runJob } from "../../engine/client.ts";
 import type { ComparedFiles, GivenFile, GivenLayout } from "../../engine/protocol.ts";
 import { sidesAround } from "../../engine/sides.ts";
 import { exampleFiles } from "../../model/example_files.ts";
 import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
 import "../../style/compare.css";
 import { DumpBrowser } from "../bytes/browser.tsx";
-import { FileButton, FilesButton, pathOf, useDrop, Veil } from "../parts/drop.tsx";
+import { DropOverlay, FileButton, FilesButton, pathOf, useDrop } from "../parts/drop.tsx";
 import type { ViewProps } from "../parts/props.ts";
-import { TwoFiles } from "../verify/welcome.tsx";
-import { ComparedResult } from "./compare_result.tsx";
+import { TwoFilesExample } from "../verify/welcome.tsx";
+import { ComparisonResult } from "./compare_result.tsx";
 import { FileGroups } from "./file_groups.tsx";
 import { FileSlot } from "./file_slot.tsx";
-import { FolderList, type Folders, foldersIn } from "./folders.tsx";
+import { FolderList, type Folders, pairFolders } from "./folders.tsx";
 import { LayoutButtons, LayoutEditor } from "./layout_editor.tsx";
-import { readGiven, readNamedText, useFiles } from "./linked_files.ts";
+import { readInputFile, readNamedText, useFiles } from "./linked_files.ts";
 import { OptionControls } from "./option_controls.tsx";
 import { RecordedDumps } from "./recorded_dumps.tsx";
 
@@ -31,13 +31,13 @@ export function CompareView(view: ViewProps) {
   const [folders, setFolders] = useState<Folders | null>(null);
   const [peers, setPeers] = useState<readonly GivenFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
-  const { compared, percent, error: jobError } = useCompared(set);
+  const { compared, percent, error: jobError } = useComparison(set);
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
       const isLayout = ({ name }: File) => side === null && LAYOUT.test(name);
       const others = dropped.filter((file) => !isLayout(file));
-      const folderPair = foldersIn(others);
+      const folderPair = pairFolders(others);
       // A .proto file is a schema only among three or more files. Otherwise it is a file to compare.
       const protos =
         folderPair === null && others.length > 2
@@ -46,7 +46,7 @@ export function CompareView(view: ViewProps) {
       const files = others.filter((file) => !protos.includes(file));
       if (folderPair === null) checkPeers(files);
       const [given, layouts, proto] = await Promise.all([
-        Promise.all((folderPair === null ? files : []).map(readGiven)),
+        Promise.all((folderPair === null ? files : []).map(readInputFile)),
         Promise.all(dropped.filter(isLayout).map(readNamedText)),
         Promise.all(protos.map(readNamedText)),
       ]);
@@ -59,7 +59,10 @@ export function CompareView(view: ViewProps) {
         );
       }
       put((before) => ({
-        ...withLayouts(folderPair === null ? withGiven(before, given, side) : NO_FILES, layouts),
+        ...withLayouts(
+          folderPair === null ? withAddedFiles(before, given, side) : NO_FILES,
+          layouts,
+        ),
         ...(proto.length > 0 && { proto }),
       }));
     } catch (error) {
@@ -174,14 +177,14 @@ export function CompareView(view: ViewProps) {
           {error}
         </p>
       )}
-      {isOver && <Veil>Drop two files or folders, and a layout if you have one</Veil>}
-      {isEmpty && <TwoFiles onClick={() => put(exampleFiles)} />}
+      {isOver && <DropOverlay>Drop two files or folders, and a layout if you have one</DropOverlay>}
+      {isEmpty && <TwoFilesExample onClick={() => put(exampleFiles)} />}
       {a !== null && b !== null && (compared === null || percent !== null) && jobError === null && (
         <Progress {...view} {...{ a, b, percent }} isDecoded={hasPasted || set.as !== undefined} />
       )}
-      <ComparedResult {...{ view, held, compared }} arePeers={peers !== null}>
+      <ComparisonResult {...{ view, held, compared }} arePeers={peers !== null}>
         <LayoutEditor {...editing} />
-      </ComparedResult>
+      </ComparisonResult>
     </div>
   );
 }
@@ -253,7 +256,7 @@ interface Compared {
 const LARGE = 2 << 20;
 
 /** Compares the files in the engine, or parses a single file. */
-function useCompared(set: FileSet): Compared {
+function useComparison(set: FileSet): Compared {
   const [found, setFound] = useState({ ...NOTHING, of: NO_FILES });
   useEffect(() => {
     const [first = null, second = null] = set.files.filter((file) => file !== null);
@@ -262,13 +265,13 @@ function useCompared(set: FileSet): Compared {
     const isLarge = second !== null && first.bytes.length > LARGE && set.layouts.length > 0;
     let [isCurrent, isDone] = [true, false];
     const compare = async () => {
-      const plain = isLarge ? await ask("compare", { files, layouts: [], as: set.as }) : null;
+      const plain = isLarge ? await runJob("compare", { files, layouts: [], as: set.as }) : null;
       if (!isCurrent) return;
       const tell = (percent: number) => {
         if (isCurrent && isLarge) setFound({ of: set, compared: plain, percent, error: null });
       };
       tell(0);
-      const next = await ask("compare", { ...set, files }, tell);
+      const next = await runJob("compare", { ...set, files }, tell);
       if (!isCurrent) return;
       setFound(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.
@@ -286,7 +289,7 @@ function useCompared(set: FileSet): Compared {
     return () => {
       isCurrent = false;
       // The next comparison would wait for this one.
-      if (isLarge && !isDone) abandon();
+      if (isLarge && !isDone) cancelJobs();
     };
   }, [set]);
   // While the user edits a layout, the old field names stay until the new result arrives.
@@ -302,7 +305,7 @@ function withLayouts(before: FileSet, given: readonly GivenLayout[]): FileSet {
 }
 
 /** Adds files to the set. Two replace A and B, and clear the options; a single one goes to `side`, or to A if that is free, else to B. */
-function withGiven(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | null): FileSet {
+function withAddedFiles(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | null): FileSet {
   const [first, second] = given;
   const [a, b] = before.files;
   if (first === undefined) return before;

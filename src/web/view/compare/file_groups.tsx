@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { ask } from "../../engine/client.ts";
+import { runJob } from "../../engine/client.ts";
 import type { GivenFile, GroupedFiles } from "../../engine/protocol.ts";
 import type { FilesState } from "./linked_files.ts";
 
@@ -17,7 +17,7 @@ export function FileGroups({
   useEffect(() => {
     let isCurrent = true;
     setFound(null);
-    ask("group", { ...options, files: peers }).then(
+    runJob("group", { ...options, files: peers }).then(
       (grouped) => {
         if (!isCurrent) return;
         setFound(grouped);

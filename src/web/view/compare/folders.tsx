@@ -2,11 +2,11 @@ import { useEffect, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import { pairNames } from "../../../diff/files/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
-import { ask } from "../../engine/client.ts";
+import { runJob } from "../../engine/client.ts";
 import type { GivenLayout } from "../../engine/protocol.ts";
 import { pathOf } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
-import { type FilesState, readGiven } from "./linked_files.ts";
+import { type FilesState, readInputFile } from "./linked_files.ts";
 
 /** Files of two folders, paired by their paths inside. One side is null if its folder has no such file. */
 export interface Folders {
@@ -20,7 +20,7 @@ export interface Folders {
 }
 
 /** Pairs the files of two dropped folders, or files whose names differ in one word; null if they don't belong together. */
-export function foldersIn(files: readonly File[]): Folders | null {
+export function pairFolders(files: readonly File[]): Folders | null {
   if (files.length < 3 && !files.some((file) => pathOf(file).includes("/"))) return null;
   const paths = files.map((file) => pathOf(file).split("/"));
   // Strip the common parent folders.
@@ -34,13 +34,16 @@ export function foldersIn(files: readonly File[]): Folders | null {
       new Map(own.map(([i, file]) => [paths[i]?.slice(1).join("/") ?? "", file])),
     ],
   );
-  if (one !== undefined && other !== undefined && more.length === 0) return paired(one, other);
+  if (one !== undefined && other !== undefined && more.length === 0) return pairGroups(one, other);
   // theta_1_cpp.bin and theta_1_java.bin: half of the files have a word that the others lack.
   const named = files.map((file) => [file.name, file] as const);
   for (const word of new Set(files.flatMap(({ name }) => name.match(/\p{L}+/gu) ?? []))) {
-    const those = (has: boolean) => named.filter(([name]) => name.includes(word) === has);
-    if (2 * those(true).length !== files.length) continue;
-    const found = paired([word, new Map(those(true))], ["the others", new Map(those(false))]);
+    const filesWithWord = (has: boolean) => named.filter(([name]) => name.includes(word) === has);
+    if (2 * filesWithWord(true).length !== files.length) continue;
+    const found = pairGroups(
+      [word, new Map(filesWithWord(true))],
+      ["the others", new Map(filesWithWord(false))],
+    );
     if (found.pairs.every(({ files: both }) => !both.includes(null))) return found;
   }
   return null;
@@ -48,7 +51,7 @@ export function foldersIn(files: readonly File[]): Folders | null {
 
 type Group = readonly [name: string, files: ReadonlyMap<string, File>];
 
-function paired([a, left]: Group, [b, right]: Group): Folders {
+function pairGroups([a, left]: Group, [b, right]: Group): Folders {
   const { pairs, only, notes } = pairNames([...left.keys()], [...right.keys()]);
   const all = [
     ...pairs,
@@ -78,7 +81,7 @@ export function FolderList({
     const compareAll = async () => {
       setFound([]);
       for (const { files } of pairs) {
-        const summary = await findingIn(files, names, layouts);
+        const summary = await describePair(files, names, layouts);
         if (!isCurrent) return;
         setFound((before) => [...before, summary]);
       }
@@ -89,7 +92,7 @@ export function FolderList({
     };
   }, [folders]);
   const open = async (a: File, b: File) => {
-    const files = await Promise.all([readGiven(a), readGiven(b)]);
+    const files = await Promise.all([readInputFile(a), readInputFile(b)]);
     put((before) => ({ files, layouts: before.layouts }));
   };
   const wrong = found.filter((one) => one !== SAME).length;
@@ -133,15 +136,15 @@ export function FolderList({
 
 const SAME = "the same";
 
-async function findingIn(
+async function describePair(
   [a, b]: readonly [File | null, File | null],
   names: readonly [string, string],
   layouts: readonly GivenLayout[],
 ): Promise<string> {
   if (a === null || b === null) return `is only in ${names[a === null ? 1 : 0]}`;
   try {
-    const files = await Promise.all([readGiven(a), readGiven(b)]);
-    const { report } = await ask("compare", { files, layouts });
+    const files = await Promise.all([readInputFile(a), readInputFile(b)]);
+    const { report } = await runJob("compare", { files, layouts });
     if (report === undefined) return "is from another lab";
     if (report.verdict === "match") return SAME;
     return filesSentence(report);

@@ -27,7 +27,7 @@ export function LayoutButtons({
   onChange,
 }: Editing & { size: number }) {
   const begin = () => {
-    onChange([{ name: FIRST, text: firstLayout(size) }]);
+    onChange([{ name: FIRST, text: starterLayout(size) }]);
     onEdit(FIRST);
   };
   return layouts.length === 0 ? (
@@ -124,7 +124,7 @@ function Editor({
 const FIRST = "layout.ksy";
 
 /** A layout that reads any file: its first bytes, and the rest. */
-function firstLayout(size: number): string {
+function starterLayout(size: number): string {
   return `meta: { id: layout, endian: le }
 seq:
   # List the fields in their order.

@@ -10,7 +10,7 @@ import type { ViewProps } from "../parts/props.ts";
 let last = NO_FILES;
 
 /** Sets the files that Compare shows when it is opened next. */
-export function compareNext(set: FileSet): void {
+export function setFilesToCompare(set: FileSet): void {
   last = set;
 }
 
@@ -89,7 +89,7 @@ function isEmpty({ files, layouts }: FileSet): boolean {
 }
 
 /** Throws if the file is too large or unreadable. */
-export async function readGiven(file: File): Promise<GivenFile> {
+export async function readInputFile(file: File): Promise<GivenFile> {
   const { name, size } = file;
   if (size > LIMITS.body_bytes) {
     throw new Error(
@@ -105,6 +105,6 @@ export async function readGiven(file: File): Promise<GivenFile> {
 
 /** Reads a text file, such as a layout. Throws if it is too large or unreadable. */
 export async function readNamedText(file: File): Promise<GivenLayout> {
-  const { name, bytes } = await readGiven(file);
+  const { name, bytes } = await readInputFile(file);
   return { name, text: new GivenText(bytes).text };
 }

@@ -20,7 +20,7 @@ interface LabDetails {
 export function RecordedDumps({ put, setFault: setError }: FilesState) {
   const [labs, setLabs] = useState<readonly ListedLab[]>([]);
   useEffect(() => {
-    answerTo("/v1/labs")
+    fetchOrThrow("/v1/labs")
       .then((response) => response.json())
       .then(({ labs }: { labs: ListedLab[] }) =>
         setLabs(labs.filter(({ kind, scenarios }) => kind === "recorded" && scenarios.length > 0)),
@@ -33,7 +33,7 @@ export function RecordedDumps({ put, setFault: setError }: FilesState) {
     const [lab = "", ...path] = name.split("/");
     const scenario = path.join("/");
     try {
-      const { bytes, ...rules } = await recorded(lab, scenario);
+      const { bytes, ...rules } = await fetchRecordedDump(lab, scenario);
       put(({ files: [, b] }) => ({ files: [{ name: `${scenario}.bin`, bytes }, b], ...rules }));
     } catch (error) {
       setError((error as Error).message);
@@ -55,14 +55,14 @@ export function RecordedDumps({ put, setFault: setError }: FilesState) {
 }
 
 /** Fetches the expected dump of a scenario, the lab's layout with its imports, and its options. */
-async function recorded(lab: string, scenario: string) {
+async function fetchRecordedDump(lab: string, scenario: string) {
   const query = new URLSearchParams({ scenario, format: "dump" });
-  const dump = await answerTo(`/v1/labs/${lab}/expected?${query}`);
+  const dump = await fetchOrThrow(`/v1/labs/${lab}/expected?${query}`);
   const { layout_files = [], options = [] }: LabDetails = await (
-    await answerTo(`/v1/labs/${lab}`)
+    await fetchOrThrow(`/v1/labs/${lab}`)
   ).json();
   const read = async (path: string) => {
-    const file = await answerTo(`/v1/lab-files?${new URLSearchParams({ lab, path })}`);
+    const file = await fetchOrThrow(`/v1/lab-files?${new URLSearchParams({ lab, path })}`);
     const { text } = new GivenText(new Uint8Array(await file.arrayBuffer()));
     return { name: path.replace(/^.*\//, ""), text };
   };
@@ -79,7 +79,7 @@ async function recorded(lab: string, scenario: string) {
 }
 
 /** Fetches from the oracle that serves the web UI. For an error response, throws an Error with the oracle's message. */
-async function answerTo(path: string): Promise<Response> {
+async function fetchOrThrow(path: string): Promise<Response> {
   const response = await fetch(path);
   if (response.ok) return response;
   const { detail } = await response.json().catch(() => ({ detail: `${response.status}` }));

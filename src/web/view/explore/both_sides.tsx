@@ -1,20 +1,20 @@
 import { plural } from "../../../base/text/plural.ts";
-import { withoutNumber } from "../../../diagnose/events/event_lines.ts";
+import { keyWithoutSeq } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
-import { capital } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../labs/parts/narration.ts";
 import type { ComparedStep, Departure } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
 import { MessageLine, RuleLine } from "./event_words.tsx";
-import { Logs, PictureKey } from "./explore_logs.tsx";
+import { ClusterLegend, Logs } from "./explore_logs.tsx";
 import { Stage } from "./explore_stage.tsx";
 
 /** How many differing values are shown, at most one per node. The rest are collapsed. */
 const VALUES = 3;
 
 /** The heading of the run beside the correct run. */
-function calledIn({ kind }: Departure): string {
+function otherRunTitle({ kind }: Departure): string {
   return kind === "scenario" ? "The other scenario" : "With the bug";
 }
 
@@ -32,8 +32,13 @@ export function BothSides({
         <MessageLine message={shown.handled} />
       )}
       <Side {...{ lab, shown }} name="right" title="The right run" planned={planned[0]} />
-      <Side {...{ lab, shown }} name="wrong" title={calledIn(comparison)} planned={planned[1]} />
-      <PictureKey lab={lab} isCompared isWithin={shown.isWithin} />
+      <Side
+        {...{ lab, shown }}
+        name="wrong"
+        title={otherRunTitle(comparison)}
+        planned={planned[1]}
+      />
+      <ClusterLegend lab={lab} isCompared isWithin={shown.isWithin} />
       <RuleLine section={shown.section} />
     </>
   );
@@ -60,14 +65,14 @@ function Side({
   const more = values.filter((one) => !firsts.includes(one));
   const [message, other] = [side, twin].map((one) => one.messages[0] ?? handled ?? undefined);
   const drawn = handled === null ? messages : [handled, ...messages];
-  const textOf = (one: object) => withoutNumber({ ...one });
+  const textOf = (one: object) => keyWithoutSeq({ ...one });
   const twins = new Set([handled ?? [], twin.messages].flat().map(textOf));
   const shared = drawn.filter((one) => twins.has(textOf(one)));
   const listOf = (some: typeof values) => (
     <ul aria-label="Values that differ from the other run">
       {some.map(({ node, name, value }) => (
         <li key={`${node} ${name}`}>
-          {capital(lab.scope.row_name)} {node}: <code>{name}</code> {value}
+          {capitalise(lab.scope.row_name)} {node}: <code>{name}</code> {value}
         </li>
       ))}
     </ul>

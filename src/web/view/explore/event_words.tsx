@@ -1,6 +1,6 @@
 import { describeContents } from "../../model/message_contents.ts";
 import type { DrawnEvent } from "../../model/story_event.ts";
-import { SectionLink, unbroken } from "../parts/rule_text.tsx";
+import { SectionLink, withoutHyphenBreaks } from "../parts/rule_text.tsx";
 
 type Message = DrawnEvent["messages"][number] | undefined;
 
@@ -11,7 +11,7 @@ export function MessageLine({ message, other }: { message: Message; other?: Mess
   const isTwin = other?.type === type && other.from === from && other.to === to;
   const twins = new Map(describeContents(isTwin ? other : message));
   const values = describeContents(message).map(([name, text], i) => {
-    const words = unbroken(
+    const words = withoutHyphenBreaks(
       typeof contents[name] === "object" ? `${name} (${text})` : `${name} ${text}`,
     );
     return [i > 0 && ", ", twins.get(name) === text ? words : <mark key={name}>{words}</mark>];

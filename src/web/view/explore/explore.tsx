@@ -1,6 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import { firstStepOf } from "../../model/moment.ts";
+import { firstActiveStep } from "../../model/moment.ts";
 import "../../style/explore.css";
 import "../../style/story.css";
 import { CopyLine, CopyLink } from "../parts/copy.tsx";
@@ -8,7 +8,7 @@ import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
-import { DepartureHead, type SuspectedRun, useSuspectedRun } from "./explore_departure.tsx";
+import { DivergenceHeader, type SuspectedRun, useBugRun } from "./explore_departure.tsx";
 import { Diagram } from "./explore_diagram.tsx";
 import { BothDumps } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
@@ -19,7 +19,7 @@ import {
   useNarrow,
   useTimeline,
 } from "./explore_hooks.ts";
-import { Playback } from "./explore_player.tsx";
+import { StepSlider } from "./explore_player.tsx";
 import { Story } from "./explore_story.tsx";
 import { Overview } from "./overview.tsx";
 
@@ -31,7 +31,7 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
   // For one render after the lab changes, the run is still from the previous lab.
   const run = found?.subject.lab === lab.id ? found : null;
   const { bug } = state;
-  const { run: suspected, error: bugError } = useSuspectedRun(subject, bug);
+  const { run: suspected, error: bugError } = useBugRun(subject, bug);
   // The fields of the parameters are folded until the user asks for them.
   const [isFolded, setFolded] = useState(true);
   const root = useFocusRecovery<HTMLDivElement>();
@@ -65,7 +65,7 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
       )}
       {run !== null && !isComplete && <p class="hint working">Simulating both runs…</p>}
       {run !== null && run.timeline.steps > 0 && isComplete && (
-        <Run
+        <RunPanels
           key={bug}
           {...run}
           {...{ lab, state, change, suspected, setFolded }}
@@ -86,12 +86,12 @@ interface ShownRun
 }
 
 /** All panels of the Explore tab. They show the same moment of the run. */
-function Run(props: ShownRun) {
+function RunPanels(props: ShownRun) {
   const { timeline, cuts, lab, subject, state, change, isStale, suspected, setFolded } = props;
   const comparison = suspected?.comparison ?? null;
   const other = suspected?.timeline ?? null;
   const first = useMemo(
-    () => comparison?.divergence?.step ?? firstStepOf(timeline),
+    () => comparison?.divergence?.step ?? firstActiveStep(timeline),
     [timeline, comparison],
   );
   const [{ tick, event }, goTo] = useMoment(timeline, first, isStale, { state, change });
@@ -99,7 +99,10 @@ function Run(props: ShownRun) {
   const editor = useCutEditor(subject, state.unplugged, cuts, change, setFolded);
   const isNarrow = useNarrow();
   const head = comparison !== null && (
-    <DepartureHead {...{ comparison, lab }} onEnd={() => change({ bug: null, at: null }, "push")} />
+    <DivergenceHeader
+      {...{ comparison, lab }}
+      onEnd={() => change({ bug: null, at: null }, "push")}
+    />
   );
   if (other !== null && comparison?.divergence) {
     return (
@@ -123,12 +126,12 @@ function Run(props: ShownRun) {
       <div class="run">
         <Story
           {...run}
-          slider={isNarrow && <Playback {...run} />}
+          slider={isNarrow && <StepSlider {...run} />}
           {...{ cuts, editor, isStale }}
           place={event}
         />
         <section class="whole-run" aria-label="The whole run">
-          {!isNarrow && <Playback {...run} />}
+          {!isNarrow && <StepSlider {...run} />}
           <Overview {...run} planned={cuts?.planned ?? []} />
         </section>
         <div class="beside">

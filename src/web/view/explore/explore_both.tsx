@@ -1,13 +1,13 @@
 import { useMemo, useRef } from "preact/hooks";
-import { capital } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../labs/parts/narration.ts";
 import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
 import type { ComparedStep, Departure, Parting } from "../../engine/protocol.ts";
-import { changesOf } from "../../model/moment.ts";
+import { stepsWithChanges } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { BothSides } from "./both_sides.tsx";
-import { useSettled } from "./explore_hooks.ts";
-import { Playback, Player } from "./explore_player.tsx";
+import { useDebouncedJob } from "./explore_hooks.ts";
+import { Player, StepSlider } from "./explore_player.tsx";
 
 /** Shows the correct run and the run with the bug side by side, at the same moment. */
 export function BothRuns({
@@ -24,14 +24,16 @@ export function BothRuns({
   const { subject, lab, timeline, tick, goTo } = run;
   const known = divergence.step === tick ? divergence : undefined;
   const input = known ? null : { subject, bug: comparison.bug, step: tick };
-  const { result, error } = useSettled("compared_step", input);
+  const { result, error } = useDebouncedJob("compared_step", input);
   // The previous step stays, under its own heading, until the next one is loaded.
   const latest = useRef<ComparedStep>(divergence);
   latest.current = known ?? (result?.step === tick ? result : latest.current);
   const shown = latest.current;
   const stops = useMemo(() => {
     const own = [divergence.step, divergence.first, timeline.steps - 1];
-    return [...changesOf(timeline), ...changesOf(other), ...own].sort((a, b) => a - b);
+    return [...stepsWithChanges(timeline), ...stepsWithChanges(other), ...own].sort(
+      (a, b) => a - b,
+    );
   }, [timeline, other, divergence]);
   const [before, next] = [stops.findLast((step) => step < tick), stops.find((step) => step > tick)];
   return (
@@ -48,10 +50,10 @@ export function BothRuns({
           go={(direction) => goTo((direction === 1 ? next : before) ?? tick)}
           onRestart={() => goTo(Math.min(divergence.step, divergence.first))}
         />
-        <Playback {...run} mark={divergence.step} />
+        <StepSlider {...run} mark={divergence.step} />
       </div>
       <h2 id="moment" aria-live="polite">
-        {capital(lab.step_name)} {shown.step}
+        {capitalise(lab.step_name)} {shown.step}
         {shown.cause !== null && `, in both runs: ${shown.cause}`}
         {shown.step !== tick && error === null && (
           <span class="hint working" aria-hidden="true">
@@ -62,13 +64,13 @@ export function BothRuns({
       </h2>
       {error !== null && !known && <p class="fault">{error}</p>}
       <BothSides {...{ lab, shown, comparison }} />
-      <Moments {...run} {...{ divergence, comparison }} />
+      <NotableSteps {...run} {...{ divergence, comparison }} />
     </section>
   );
 }
 
 /** The steps that are worth a look. A click shows one in the pictures. */
-function Moments({
+function NotableSteps({
   lab,
   timeline,
   tick,
@@ -101,7 +103,7 @@ function Moments({
                 document.getElementById("moment")?.scrollIntoView({ block: "nearest" });
               }}
             >
-              {capital(lab.step_name)} {at}
+              {capitalise(lab.step_name)} {at}
             </button>
             <p>{own.map(({ words }) => words).join(" ")}</p>
           </li>

@@ -1,20 +1,20 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CutSwitch } from "../../../labs/parts/cut_plan.ts";
-import { capital, named } from "../../../labs/parts/narration.ts";
+import { capitalise, nounWithIds } from "../../../labs/parts/narration.ts";
 import {
   cutLinks,
   cutStep,
-  drawnAt,
   FLIGHT,
-  pressedOf,
-  shownOf,
+  momentAfterEvent,
+  nodeAppearance,
+  pressedState,
   unpluggedIn,
 } from "../../model/story.ts";
 import type { StoryEvent } from "../../model/story_event.ts";
 import { valueAt } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import type { CutProps } from "./explore_cuts.tsx";
-import { placesOf, Stage } from "./explore_stage.tsx";
+import { layOutNodes, Stage } from "./explore_stage.tsx";
 
 interface ClusterProps extends CutProps, Pick<RunProps, "timeline" | "lab" | "tick"> {
   events: readonly StoryEvent[];
@@ -34,18 +34,18 @@ export function Cluster(props: ClusterProps) {
   const stage = useRef<HTMLDivElement>(null);
   const planned = cuts?.planned ?? [];
   const [cut, unplugged] = [cutLinks(planned, tick), unpluggedIn(planned, tick)];
-  const drawn = at === null ? { step: tick, moved: null } : drawnAt(events, at, scope);
+  const drawn = at === null ? { step: tick, moved: null } : momentAfterEvent(events, at, scope);
   const event = events[at ?? -1];
   const hasMessages = scope.message_types.length > 0;
   // A cut begins after the events of this step. In a lab without messages, it already affects the operation of this step.
   const next = cutStep(tick, steps, at !== null && hasMessages);
   const pressed = (node: number, other: number | null) =>
-    pressedOf(cut, unplugged, nodes, node, other);
-  const changing = (change: () => void) => () => {
+    pressedState(cut, unplugged, nodes, node, other);
+  const unlessStale = (change: () => void) => () => {
     if (!isStale) change();
   };
-  const switchTo = (change: CutSwitch) => changing(() => editor.switchCut(change))();
-  const turn = (node: number, other: number | null) => {
+  const switchTo = (change: CutSwitch) => unlessStale(() => editor.switchCut(change))();
+  const toggleCut = (node: number, other: number | null) => {
     const isCut = pressed(node, other) !== true;
     switchTo({ node, other, isCut, at: isCut ? next : tick });
   };
@@ -53,10 +53,10 @@ export function Cluster(props: ClusterProps) {
     if (isBack) stage.current?.querySelector<SVGElement>("[aria-expanded=true]")?.focus();
     setChosen(null);
   };
-  const shown = (node: number) => shownOf(timeline, lab, node, drawn);
+  const shown = (node: number) => nodeAppearance(timeline, lab, node, drawn);
   const leads = (node: number) =>
     scope.leader === undefined ? shown(node).isLeading : scope.leader === node;
-  const reignOf = (node: number) => shown(node).reign ?? "";
+  const termOf = (node: number) => shown(node).reign ?? "";
   /** Suggests what to try at this moment of the run. */
   const hint = (): string => {
     const { row_name } = scope;
@@ -64,14 +64,14 @@ export function Cluster(props: ClusterProps) {
     const [off, leaders] = [all.find((node) => pressed(node, null) === true), all.filter(leads)];
     if (cuts?.of !== "links") return `Click a ${row_name} to change the run.`;
     const [old, current] = leaders.toSorted((a, b) =>
-      reignOf(a).localeCompare(reignOf(b), "en", { numeric: true }),
+      termOf(a).localeCompare(termOf(b), "en", { numeric: true }),
     );
     const stale = all.find((node) => shown(node).isStale);
     if (old !== undefined && current !== undefined) {
-      return `${capital(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
+      return `${capitalise(row_name)} ${old} doesn't know that ${row_name} ${current} replaced it. That is safe: no quorum accepts its new commands.`;
     }
     if (stale !== undefined) {
-      return `${capital(row_name)} ${stale}'s ${timeline.support?.word}s are stale: it is still in ${reignOf(stale)}, and most ${row_name}s are in a later one.`;
+      return `${capitalise(row_name)} ${stale}'s ${timeline.support?.word}s are stale: it is still in ${termOf(stale)}, and most ${row_name}s are in a later one.`;
     }
     if (off !== undefined) {
       return `Play on, and see what the others do. Click ${row_name} ${off} to plug it in again.`;
@@ -86,25 +86,25 @@ export function Cluster(props: ClusterProps) {
     const timer = timers[node];
     const deadline = timer === undefined ? 0 : Number(valueAt(timer, tick));
     const actions: Action[] = [
-      [pressed(node, null) === true ? "Plug it in" : "Unplug it", () => turn(node, null)],
+      [pressed(node, null) === true ? "Plug it in" : "Unplug it", () => toggleCut(node, null)],
     ];
-    const side = sideOf(node, nodes);
+    const side = minorityFrom(node, nodes);
     if (cuts?.of === "links" && side.length > 1) {
-      const split = `Split off ${named(scope.row_name, side)}`;
+      const split = `Split off ${nounWithIds(scope.row_name, side)}`;
       actions.push([split, () => switchTo({ side, at: next })]);
     }
     if (isLeading && tick + 1 < steps && cuts !== null && valueAt(cuts.recipients, tick) === node) {
-      actions.push(["Send it a request", changing(() => editor.request(tick + 1))]);
+      actions.push(["Send it a request", unlessStale(() => editor.request(tick + 1))]);
     }
     if (!isLeading && deadline > next && deadline < steps && cuts?.of === "links") {
       const silence = () => editor.silence(node, { from: next, until: deadline });
-      actions.push(["Let its timer run out, without messages", changing(silence)]);
+      actions.push(["Let its timer run out, without messages", unlessStale(silence)]);
     }
     return actions;
   };
   const canCut = cuts !== null && cuts.of !== null;
   const onNode = (node: number) => setChosen(chosen === node ? null : node);
-  const onLink = cuts?.of === "links" ? turn : null;
+  const onLink = cuts?.of === "links" ? toggleCut : null;
   return (
     <div class="cluster" ref={stage}>
       <Stage
@@ -127,7 +127,7 @@ export function Cluster(props: ClusterProps) {
 }
 
 /** The largest minority of consecutive nodes that starts at `node`, wrapping around. */
-function sideOf(node: number, nodes: number): readonly number[] {
+function minorityFrom(node: number, nodes: number): readonly number[] {
   const size = Math.floor((nodes - 1) / 2);
   return Array.from({ length: size }, (_, i) => (node + i) % nodes).sort((a, b) => a - b);
 }
@@ -146,7 +146,7 @@ interface MenuProps {
 /** The menu of actions beside a node. */
 function NodeMenu({ nodes, node, name, actions, close }: MenuProps) {
   const menu = useRef<HTMLFieldSetElement>(null);
-  const { places, width, height, radius } = placesOf(nodes);
+  const { places, width, height, radius } = layOutNodes(nodes);
   const { x, y } = places[node] as { x: number; y: number };
   useLayoutEffect(
     () => menu.current?.querySelector("button")?.focus({ preventScroll: true }),

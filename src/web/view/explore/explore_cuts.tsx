@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { CutSwitch, Recut } from "../../../labs/parts/cut_plan.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { ask, type EngineError, type Result } from "../../engine/client.ts";
+import { type EngineError, type Result, runJob } from "../../engine/client.ts";
 import type { Span } from "../../model/timeline.ts";
 import type { ViewProps } from "../parts/props.ts";
 
@@ -55,11 +55,11 @@ export function useCutEditor(
       ({ message }: EngineError) => setError(message),
     );
   return {
-    switchCut: (to) => recut(ask("switched", { subject, unplugged, change: to }), to.at),
+    switchCut: (to) => recut(runJob("switched", { subject, unplugged, change: to }), to.at),
     silence(node, { from, until }) {
       const retained = [...(cuts?.planned ?? []).keys()];
       const added = { node, other: null, way: "to", from, until: until + 1 } as const;
-      recut(ask("recut", { subject, unplugged, retained, added }), until);
+      recut(runJob("recut", { subject, unplugged, retained, added }), until);
     },
     request(at) {
       const request = [cuts?.parameters["request"] ?? [], at].flat().join();

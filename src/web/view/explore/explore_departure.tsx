@@ -1,14 +1,14 @@
 import { useEffect, useRef } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { ask } from "../../engine/client.ts";
+import { runJob } from "../../engine/client.ts";
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import { CopyLink } from "../parts/copy.tsx";
 import { ruleOfCause } from "../parts/read_rule.tsx";
 import { RuleText, SectionLink } from "../parts/rule_text.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
-import { useAnswer } from "./explore_hooks.ts";
+import { useAsyncResult } from "./explore_hooks.ts";
 
 /** The run with a bug, and where it first differs from the correct run. */
 export interface SuspectedRun {
@@ -18,17 +18,17 @@ export interface SuspectedRun {
 }
 
 /** Runs the scenario with the bug. Both results are null without a bug, and until the engine has answered. */
-export function useSuspectedRun(subject: Subject, bug: string | null) {
+export function useBugRun(subject: Subject, bug: string | null) {
   const requestKey = bug === null ? null : JSON.stringify([subject, bug]);
-  const { key, result, error } = useAnswer(requestKey, async (): Promise<SuspectedRun> => {
-    const comparison = await ask("departure", { subject, bug: bug as string, sha256: null });
+  const { key, result, error } = useAsyncResult(requestKey, async (): Promise<SuspectedRun> => {
+    const comparison = await runJob("departure", { subject, bug: bug as string, sha256: null });
     if (comparison.divergence === null) return { comparison, timeline: null };
-    return { comparison, timeline: await ask("timeline", { subject, bug: comparison.bug }) };
+    return { comparison, timeline: await runJob("timeline", { subject, bug: comparison.bug }) };
   });
   return key === requestKey ? { run: result, error } : { run: null, error: null };
 }
 
-function describeParting({ kind, steps, divergence }: Departure, step_name: string): string {
+function describeDivergence({ kind, steps, divergence }: Departure, step_name: string): string {
   const run = kind === "scenario" ? "The run of the other scenario" : "With this bug the run";
   if (divergence !== null) {
     const [at, { first, step }] = [`in ${step_name}`, divergence];
@@ -46,7 +46,7 @@ function describeParting({ kind, steps, divergence }: Departure, step_name: stri
 }
 
 /** Explains the bug, and names the first step in which its run differs. */
-export function DepartureHead({
+export function DivergenceHeader({
   comparison,
   lab,
   onEnd,
@@ -63,7 +63,7 @@ export function DepartureHead({
   const words = isKnown ? `${title}.` : explanation;
   const { step_name } = lab;
   // The rule that Verify shows for a known bug, else that of the first wrong event.
-  const { key, result: marked } = useAnswer(bug, () =>
+  const { key, result: marked } = useAsyncResult(bug, () =>
     ruleOfCause(lab.id, { bug: id, changes: [] }),
   );
   const rule = key !== bug ? null : (marked?.section ?? comparison.divergence?.section ?? null);
@@ -79,7 +79,7 @@ export function DepartureHead({
     <section class="departure-head" aria-labelledby="departure">
       <div class="bar">
         <h2 id="departure" ref={heading} tabIndex={-1}>
-          {describeParting(comparison, step_name)}
+          {describeDivergence(comparison, step_name)}
         </h2>
         <button type="button" class="quiet" onClick={onEnd}>
           Show the right run alone

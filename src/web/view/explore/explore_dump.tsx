@@ -1,13 +1,13 @@
 import type { Departure } from "../../engine/protocol.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
-import { useSettled } from "./explore_hooks.ts";
+import { useDebouncedJob } from "./explore_hooks.ts";
 
 type DumpProps = Pick<ViewProps, "subject" | "state" | "change"> & { comparison: Departure };
 
 /** Shows the final dumps of both runs, for a bug that only changes how the dump is written. */
 export function BothDumps({ subject, state, change, comparison }: DumpProps) {
-  const { result, error } = useSettled("dumps", { subject, bug: comparison.bug });
+  const { result, error } = useDebouncedJob("dumps", { subject, bug: comparison.bug });
   if (error !== null) return <p class="fault">{error}</p>;
   if (result === null) return <p class="hint working">Comparing the dumps…</p>;
   if (result.sides === null) {

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { type Episode, spanned } from "../../../labs/parts/narration.ts";
-import { firstStepOf, markedIn, openedAt } from "../../model/moment.ts";
+import { describeStepRange, type Episode } from "../../../labs/parts/narration.ts";
+import { firstActiveStep, highlightedSpan, openingStep } from "../../model/moment.ts";
 import type { RunProps } from "../parts/props.ts";
-import { unbroken } from "../parts/rule_text.tsx";
-import { useSettled } from "./explore_hooks.ts";
+import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
+import { useDebouncedJob } from "./explore_hooks.ts";
 import { focusPlayer } from "./explore_player.tsx";
 
 /** More cuts than this are folded, because they would crowd out the elections. */
@@ -14,10 +14,10 @@ const MAX_LISTED = 24;
 /** Summarises the run as a list of episodes, such as elections and network cuts. */
 export function EpisodeList(props: RunProps) {
   const { timeline, lab, subject, tick, goTo } = props;
-  const { result, error } = useSettled("episodes", { subject });
+  const { result, error } = useDebouncedJob("episodes", { subject });
   const [isWhole, setWhole] = useState(false);
   const [clicked, setClicked] = useState<Episode>();
-  const first = useMemo(() => firstStepOf(timeline), [timeline]);
+  const first = useMemo(() => firstActiveStep(timeline), [timeline]);
   const list = useRef<HTMLElement>(null);
   const followed = useRef<Element | null>(null);
   // Scroll only the list, and only when the current card changes, so that the user can read other cards.
@@ -37,7 +37,7 @@ export function EpisodeList(props: RunProps) {
   const cuts = result.listed.filter(({ kind }) => kind === "cut");
   const folded = cuts.length > MAX_CUTS ? cuts : [];
   const listed = result.listed.filter((episode) => !folded.includes(episode));
-  const current = markedIn(
+  const current = highlightedSpan(
     listed,
     tick,
     first,
@@ -59,14 +59,14 @@ export function EpisodeList(props: RunProps) {
           aria-current={episode === current ? "step" : undefined}
           onClick={({ detail }) => {
             setClicked(episode);
-            goTo(openedAt(episode, first));
+            goTo(openingStep(episode, first));
             // After a click, Space plays from there.
             if (detail > 0) focusPlayer();
           }}
         >
-          <span class="when">{spanned(lab.step_name, from, until)}</span> <b>{title}</b>
+          <span class="when">{describeStepRange(lab.step_name, from, until)}</span> <b>{title}</b>
         </button>
-        <p>{unbroken(sentences.join(" "))}</p>
+        <p>{withoutHyphenBreaks(sentences.join(" "))}</p>
       </li>
     );
   };

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import type { Given, JobName, Result } from "../../engine/client.ts";
-import { abandon, ask, type EngineError } from "../../engine/client.ts";
+import { cancelJobs, type EngineError, runJob } from "../../engine/client.ts";
 import type { JobError } from "../../engine/protocol.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
@@ -28,8 +28,8 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
     let isCurrent = true;
     let isDone = false;
     setFound(({ run }) => ({ run: run?.subject.lab === subject.lab ? run : null, error: null }));
-    const cuts = ask("cuts", { subject, unplugged }).catch(() => null);
-    Promise.all([ask("timeline", { subject, bug: null }), cuts]).then(
+    const cuts = runJob("cuts", { subject, unplugged }).catch(() => null);
+    Promise.all([runJob("timeline", { subject, bug: null }), cuts]).then(
       ([timeline, cuts]) => {
         isDone = true;
         if (isCurrent) setFound({ run: { subject, timeline, cuts }, error: null });
@@ -42,7 +42,7 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
     );
     return () => {
       isCurrent = false;
-      if (!isDone) abandon();
+      if (!isDone) cancelJobs();
     };
   }, [subject, unplugged]);
   return found;
@@ -56,7 +56,11 @@ interface Answered<T> {
 }
 
 /** Calls `find` once a new `key` has been stable for `delay` milliseconds, unless it is null. Keeps the previous result meanwhile. */
-export function useAnswer<T>(key: string | null, find: () => Promise<T>, delay = 0): Answered<T> {
+export function useAsyncResult<T>(
+  key: string | null,
+  find: () => Promise<T>,
+  delay = 0,
+): Answered<T> {
   const [found, setFound] = useState<Answered<T>>({ key: null, result: null, error: null });
   useEffect(() => {
     if (key === null) return;
@@ -77,9 +81,9 @@ export function useAnswer<T>(key: string | null, find: () => Promise<T>, delay =
 }
 
 /** Runs a job once its input has stayed the same for a moment. */
-export function useSettled<N extends JobName>(name: N, given: Given<N> | null) {
+export function useDebouncedJob<N extends JobName>(name: N, given: Given<N> | null) {
   const key = given === null ? null : JSON.stringify([name, given]);
-  const answer = useAnswer(key, () => ask(name, given as Given<N>), SETTLED);
+  const answer = useAsyncResult(key, () => runJob(name, given as Given<N>), SETTLED);
   return { ...answer, isFresh: answer.key === key };
 }
 

@@ -1,20 +1,21 @@
 import type { LabSummary } from "../../engine/protocol.ts";
 import {
   coloursOf,
+  commandLabel,
   type DrawnLog,
   describeEnd,
   describeLog,
   noteOn,
-  shown,
 } from "../../model/drawn_logs.ts";
 import "../../style/logs.css";
-import { unbroken } from "../parts/rule_text.tsx";
+import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
 const ROWS = 7;
 
 /** The lab's word for an entry that a node knows to be final. */
-const doneIn = ({ tracked_by }: LabSummary) => (tracked_by === "slot" ? "learned" : "committed");
+const committedWord = ({ tracked_by }: LabSummary) =>
+  tracked_by === "slot" ? "learned" : "committed";
 
 /** Draws a part of each node's log, with a column for each index. Shows which entries are committed. */
 export function Logs({
@@ -37,7 +38,7 @@ export function Logs({
 }) {
   const { row_name, reign } = lab.scope;
   const idName = lab.tracked_by ?? "index";
-  const logs = all.length > ROWS ? chosen(all, about) : all;
+  const logs = all.length > ROWS ? pickLogs(all, about) : all;
   const { places = [1], focus = [] } = logs[0] ?? {};
   const colours = coloursOf([...all, ...twins]);
   /** ZAB's logs may have different ids at the same position. */
@@ -61,7 +62,7 @@ export function Logs({
         {places.map((place) => (
           <span
             key={place}
-            class={`${focus.includes(place) ? "focus" : ""}${gapAt(places, place)}`}
+            class={`${focus.includes(place) ? "focus" : ""}${gapClass(places, place)}`}
           >
             {[...idsAt(place)].join("/")}
           </span>
@@ -73,7 +74,8 @@ export function Logs({
           <li key={log.node}>
             <span class="unseen">
               {row_name} {log.node}: {describeLog(log, reign?.word)}
-              {log.last && `; last entry ${describeEnd(log, reign?.word, doneIn(lab)).join(", ")}`}
+              {log.last &&
+                `; last entry ${describeEnd(log, reign?.word, committedWord(lab)).join(", ")}`}
             </span>
             <LogRow {...{ log, lab, colours }} />
           </li>
@@ -84,7 +86,7 @@ export function Logs({
 }
 
 /** The legend of the cluster and the logs. `isCompared`: two runs are shown. `isWithin`: they stop in the middle of a step. */
-export function PictureKey({
+export function ClusterLegend({
   lab: { scope, step_name, tracked_by },
   isCompared = false,
   isWithin = false,
@@ -117,7 +119,7 @@ export function PictureKey({
 }
 
 /** The CSS class of a column that follows omitted log positions. */
-const gapAt = (places: readonly number[], place: number) =>
+const gapClass = (places: readonly number[], place: number) =>
   place === places[0] || places.includes(place - 1) ? "" : " gap";
 
 function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<string, number> }) {
@@ -125,13 +127,13 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
   const { node, last, entries, places, dropped, known } = log;
   const { row_name, reign: { word } = {} } = lab.scope;
   const isLonger = (last?.place ?? 0) > (places.at(-1) ?? 0);
-  const [end, committed] = describeEnd(log, word, doneIn(lab));
+  const [end, committed] = describeEnd(log, word, committedWord(lab));
   const boxAt = (place: number) => {
     const [remaining, removed] = [entries, dropped].map((all) =>
       all.find((one) => one.place === place),
     );
     const entry = remaining ?? removed;
-    const marks = gapAt(places, place);
+    const marks = gapClass(places, place);
     if (entry === undefined) {
       return (
         <span key={place} class={marks}>
@@ -147,11 +149,11 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
         key={place}
         class={`entry reign${colours.get(reign) ?? ""}${state}${marks}`}
         data-change={change}
-        title={shown(command)}
+        title={commandLabel(command)}
       >
-        {unbroken(shown(command))}
+        {withoutHyphenBreaks(commandLabel(command))}
         {remaining && removed ? (
-          <small class="dropped">{shown(removed.command)}</small>
+          <small class="dropped">{commandLabel(removed.command)}</small>
         ) : (
           word && <small>{reign && `${word} ${reign}`}</small>
         )}
@@ -189,7 +191,7 @@ function LogRow(props: { log: DrawnLog; lab: LabSummary; colours: ReadonlyMap<st
 }
 
 /** Picks the logs to draw: first those that the event changes, then those of its nodes, then others. */
-function chosen(logs: readonly DrawnLog[], about: readonly number[]): DrawnLog[] {
+function pickLogs(logs: readonly DrawnLog[], about: readonly number[]): DrawnLog[] {
   const rank = ({ node, entries, dropped }: DrawnLog): number => {
     if (dropped.length > 0 || entries.some(({ change }) => change !== null)) return 0;
     return about.includes(node) ? 1 : 2;

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { typedStep } from "../../model/moment.ts";
+import { parseStep } from "../../model/moment.ts";
 import { SPEEDS } from "../../model/story.ts";
 import type { RunProps } from "../parts/props.ts";
 
@@ -140,7 +140,7 @@ function usesKey(target: EventTarget | null, key: string): boolean {
 }
 
 /** Selects a step by its number or with a slider. `mark` is the step at which two runs diverge. */
-export function Playback({ timeline, lab, tick, goTo, mark }: RunProps & { mark?: number }) {
+export function StepSlider({ timeline, lab, tick, goTo, mark }: RunProps & { mark?: number }) {
   const { step_name } = lab;
   return (
     <div class="scrubber">
@@ -172,7 +172,7 @@ function StepNumber({ name, tick, goTo }: Pick<RunProps, "tick" | "goTo"> & { na
       onInput={({ currentTarget }) => setTyped(currentTarget.value)}
       onChange={({ currentTarget }) => {
         setTyped(null);
-        const step = typedStep(currentTarget.value);
+        const step = parseStep(currentTarget.value);
         if (step !== null) goTo(step);
       }}
       onKeyDown={(event) => {

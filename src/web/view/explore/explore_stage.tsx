@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { ComparedSide, LabSummary } from "../../engine/protocol.ts";
-import { type DrawnMoment, type StagedRun, shownOf } from "../../model/story.ts";
+import { type DrawnMoment, nodeAppearance, type StagedRun } from "../../model/story.ts";
 import type { DrawnEvent } from "../../model/story_event.ts";
 
 /** The fraction of its path that a lost message travels. */
@@ -54,12 +54,12 @@ export function Stage({
     marks?: (Pick<ComparedSide, "values"> & { readonly shared: DrawnEvent["messages"] }) | null;
   }) {
   const { scope } = lab;
-  const stage = placesOf(timeline.tracks.length);
+  const stage = layOutNodes(timeline.tracks.length);
   const { places, width, height, radius, isFew } = stage;
   const nodes = places.map((place, node) => ({
     ...place,
     node,
-    ...shownOf(timeline, lab, node, moment),
+    ...nodeAppearance(timeline, lab, node, moment),
   }));
   const isCrowded = nodes.length > ROOMY;
   const leaders = nodes.filter(({ isLeading }) => isLeading);
@@ -89,7 +89,7 @@ export function Stage({
     >
       {isFew && <Links {...{ stage, cut, controls }} />}
       {event?.messages.map((message) => (
-        <Flight
+        <MessageArrow
           key={`${message.kind} ${message.seq} ${message.to}`}
           from={at(message.from)}
           to={at(message.to)}
@@ -106,10 +106,10 @@ export function Stage({
         const [own = "", term = ""] = parts[node] ?? [];
         // In a large cluster and at the sides of the ring, one long line would reach the next node or its arrows.
         const isStacked = term !== "" && (isCrowded || Math.abs(x - width / 2) > width * 0.32);
-        const value = differingAt(marks?.values ?? [], node, scope);
+        const value = differingValueLabel(marks?.values ?? [], node, scope);
         const lines = [isStacked && reign, value ?? votes].filter(Boolean);
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
-        const middle = inside(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
+        const middle = clampTextCentre(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
         // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
         const maxWidth = Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE : width;
         const size = Math.min(1.5, maxWidth / ((value?.length ?? 1) * CHARACTER));
@@ -164,7 +164,7 @@ export function Stage({
                     class={
                       line === value ? "value" : line === votes && !isStale ? "votes" : undefined
                     }
-                    x={line === value ? inside(middle, value ?? "", width, size) : middle}
+                    x={line === value ? clampTextCentre(middle, value ?? "", width, size) : middle}
                     style={line === value && size < 1.5 ? { fontSize: 9.5 * size } : undefined}
                     dy={spacing}
                   >
@@ -192,7 +192,11 @@ export function Stage({
 }
 
 /** A value in which a node differs from the other run, such as `voted_for 1`; null if its label shows all of them. */
-function differingAt(values: ComparedSide["values"], node: number, scope: LabSummary["scope"]) {
+function differingValueLabel(
+  values: ComparedSide["values"],
+  node: number,
+  scope: LabSummary["scope"],
+) {
   const found = values.find((one) => one.node === node && one.name !== scope.state);
   return found === undefined ? null : `${found.name} ${found.value}`;
 }
@@ -203,7 +207,7 @@ const CHARACTER = 6.5;
 const SIDE = 130;
 
 /** Clamps the centre `x` of a text so that the text stays inside the picture. */
-function inside(x: number, text: string, width: number, scale = 1): number {
+function clampTextCentre(x: number, text: string, width: number, scale = 1): number {
   const half = (text.length * CHARACTER * scale) / 2;
   return Math.max(half, Math.min(x, width - half));
 }
@@ -241,7 +245,10 @@ function Links(props: {
         const half = (from: number, to: number, { x, y }: Point) => (
           <path class={`line${cut.has(`${from} ${to}`) ? " off" : ""}`} d={`${middle}L${x} ${y}`} />
         );
-        const [begin, end] = [between(one, other, radius + 14), between(other, one, radius + 14)];
+        const [begin, end] = [
+          pointToward(one, other, radius + 14),
+          pointToward(other, one, radius + 14),
+        ];
         return (
           <g
             key={`${a} ${b}`}
@@ -264,7 +271,7 @@ function Links(props: {
 }
 
 /** The point at `distance` from `from`, toward `to`. */
-function between(from: Point, to: Point, distance: number): Point {
+function pointToward(from: Point, to: Point, distance: number): Point {
   const share = distance / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
@@ -274,11 +281,11 @@ type FlightProps = Record<"from" | "to", Point> &
   Record<"isLost" | "isShared", boolean>;
 
 /** An arrow to the receiver of a message, or to where it is lost. A dot moves along it, unless motion is reduced. */
-function Flight({ from, to, isLost, isShared, duration, radius }: FlightProps) {
+function MessageArrow({ from, to, isLost, isShared, duration, radius }: FlightProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const lane = between({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE);
-  const { x, y } = between(from, to, isLost ? length * LOST : length - radius - 20);
+  const lane = pointToward({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE);
+  const { x, y } = pointToward(from, to, isLost ? length * LOST : length - radius - 20);
   const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
   useLayoutEffect(() => {
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
@@ -309,14 +316,14 @@ function Flight({ from, to, isLost, isShared, duration, radius }: FlightProps) {
   );
 }
 
-type StagePlaces = ReturnType<typeof placesOf>;
+type StagePlaces = ReturnType<typeof layOutNodes>;
 
 const WIDTH = 360;
 /** The largest clusters that have space for links and states, for terms, and for large circles. */
 const [FEW, TERMS, ROOMY] = [9, 7, 5];
 
 /** Places the nodes in a ring, the first one at the top. The ring fills the height, even if there are only three. */
-export function placesOf(nodes: number) {
+export function layOutNodes(nodes: number) {
   const isFew = nodes <= FEW;
   const radius =
     nodes <= ROOMY ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));

@@ -1,16 +1,16 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { capital } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../labs/parts/narration.ts";
 import { drawnLogs } from "../../model/drawn_logs.ts";
-import { describeChanges, eventBeside, eventIn } from "../../model/story.ts";
+import { adjacentEventIndex, describeChanges, findEventIndex } from "../../model/story.ts";
 import type { StoryEvent } from "../../model/story_event.ts";
 import type { RunProps } from "../parts/props.ts";
-import { unbroken } from "../parts/rule_text.tsx";
+import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 import { MessageLine, RuleLine } from "./event_words.tsx";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
-import { useSettled } from "./explore_hooks.ts";
-import { Logs, PictureKey } from "./explore_logs.tsx";
+import { useDebouncedJob } from "./explore_hooks.ts";
+import { ClusterLegend, Logs } from "./explore_logs.tsx";
 import { Player } from "./explore_player.tsx";
 
 interface StoryProps extends RunProps, CutProps {
@@ -28,16 +28,16 @@ export function Story(props: StoryProps) {
   const [chosen, setChosen] = useState<number | null>(null);
   const planned = cuts?.planned ?? [];
   const events = story?.events ?? [];
-  const at = eventIn(events, tick, place);
+  const at = findEventIndex(events, tick, place);
   const event = at === null ? null : (events[at] as StoryEvent);
   const sentence = event?.sentence ?? (story === null ? "Loading the events…" : null);
   const goTo = (index: number) => {
     const { step } = events[index] as StoryEvent;
-    run.goTo(step, index - (eventIn(events, step, 0) ?? index));
+    run.goTo(step, index - (findEventIndex(events, step, 0) ?? index));
   };
-  const nextEvent = events[eventBeside(events, tick, at, 1) ?? -1];
+  const nextEvent = events[adjacentEventIndex(events, tick, at, 1) ?? -1];
   const go = (direction: 1 | -1) => {
-    const next = eventBeside(events, tick, at, direction);
+    const next = adjacentEventIndex(events, tick, at, direction);
     if (next !== null) goTo(next);
     // A long run is loaded in parts. Going to a step outside the loaded part loads the next one.
     else if (direction === 1) run.goTo(Math.min(story?.until ?? tick, timeline.steps - 1));
@@ -54,7 +54,7 @@ export function Story(props: StoryProps) {
       : ` Next, in ${lab.step_name} ${nextEvent.step}: ${nextEvent.sentence}`;
   const idleText = hasNext ? `${quiet}${next}` : "The run ends here.";
   const changes = event === null ? [] : describeChanges(event, lab.scope.row_name);
-  const hasBefore = eventBeside(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
+  const hasBefore = adjacentEventIndex(events, tick, at, -1) !== null || (story?.from ?? 0) > 0;
   const texts = [sentence ?? idleText, ...changes];
   const hasMessages = lab.scope.message_types.length > 0;
   const logs = story ? drawnLogs(story, tick, at, hasMessages, slider ? 3 : undefined) : [];
@@ -66,7 +66,7 @@ export function Story(props: StoryProps) {
       <Cluster {...{ timeline, lab, tick, events, at, cuts, editor, isStale, chosen, setChosen }} />
       <div class="telling">
         <h2 id="story">
-          {capital(lab.step_name)} {tick}
+          {capitalise(lab.step_name)} {tick}
           {event !== null && tickEvents.length > 1 && (
             <span class="hint">
               , after event {tickEvents.indexOf(event) + 1} of {tickEvents.length}
@@ -86,7 +86,7 @@ export function Story(props: StoryProps) {
           class={story === null && error === null ? "caption hint working" : "caption"}
           aria-live="polite"
         >
-          {error ?? unbroken(sentence ?? idleText)}
+          {error ?? withoutHyphenBreaks(sentence ?? idleText)}
         </p>
         <ul class="changed-fields" aria-label="Changed fields">
           {changes.map((line) => (
@@ -99,7 +99,7 @@ export function Story(props: StoryProps) {
       <div class="event-facts">
         <MessageLine message={event?.messages[0]} />
       </div>
-      <PictureKey lab={lab} />
+      <ClusterLegend lab={lab} />
     </section>
   );
 }
@@ -107,7 +107,7 @@ export function Story(props: StoryProps) {
 /** The events around the selected step; null until the engine has answered. */
 function useStory({ subject, tick, timeline: { tracks } }: RunProps) {
   const [from, setFrom] = useState(0);
-  const { result, error, isFresh } = useSettled("story", { subject, from });
+  const { result, error, isFresh } = useDebouncedJob("story", { subject, from });
   // Until the engine has answered, `result` may be from a scenario with more or fewer nodes.
   const nodes = new Set(result?.logs.map(({ node }) => node)).size;
   const matchesRun = result !== null && nodes === tracks.length;

@@ -2,9 +2,9 @@ import { useMemo, useRef } from "preact/hooks";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { colourOfState } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { type Span, type Timeline, thinned } from "../../model/timeline.ts";
+import { type Span, type Timeline, thinOut } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
-import { sized, useView } from "../parts/virtual.ts";
+import { toRem, useViewport } from "../parts/virtual.ts";
 
 const LABEL = 84;
 const RIGHT = 10;
@@ -29,7 +29,7 @@ export function Overview({
   planned: readonly PlannedCut[];
 }) {
   const ref = useRef<HTMLDivElement>(null);
-  const { width, scale } = useView(ref);
+  const { width, scale } = useViewport(ref);
   const plot = Math.max(120, width - LABEL - RIGHT);
   const totalWidth = Math.max(width, LABEL + plot);
   const { scope, step_name } = lab;
@@ -50,7 +50,7 @@ export function Overview({
       <div class="overview" ref={ref}>
         <svg
           viewBox={`0 0 ${totalWidth} ${height}`}
-          style={{ width: sized(totalWidth), height: sized(height) }}
+          style={{ width: toRem(totalWidth), height: toRem(height) }}
           role="img"
           aria-label={`The run of ${steps} ${step_name}s: a lane for each ${scope.row_name}, its ${scope.state} as colour. A click goes to a ${step_name}.`}
           onPointerUp={(event) => goTo(stepOf(event))}
@@ -78,7 +78,7 @@ interface Scale {
 }
 
 /** The left edge and the width of a span, which is at least `min` pixels wide. */
-function across({ from, until }: Span, x: Scale["x"], min: number) {
+function horizontalExtent({ from, until }: Span, x: Scale["x"], min: number) {
   return { x: x(from), width: Math.max(min, x(until) - x(from)) };
 }
 
@@ -90,7 +90,7 @@ function CutOnLanes({ cut, x }: Pick<Scale, "x"> & { cut: PlannedCut }) {
     <rect
       key={node}
       class="planned"
-      {...across(cut, x, 2)}
+      {...horizontalExtent(cut, x, 2)}
       y={TOP + node * LANE + ABOVE + (isLink ? BAR + 5 : -3)}
       height={isLink ? 1 : BAR + 6}
     >
@@ -144,7 +144,7 @@ function Lane({ timeline, lab, node, plot, x }: Scale & Run & { node: number }) 
           <rect
             key={step}
             class={`state${colourOfState(scope, value)}`}
-            {...across({ from, until }, x, 1)}
+            {...horizontalExtent({ from, until }, x, 1)}
             y={bar}
             height={BAR}
           >
@@ -152,7 +152,7 @@ function Lane({ timeline, lab, node, plot, x }: Scale & Run & { node: number }) 
           </rect>
         );
       })}
-      {thinned(proposals, (MARK * steps) / plot).map((step) => (
+      {thinOut(proposals, (MARK * steps) / plot).map((step) => (
         <path key={step} class="filled" d={`M${x(step)} ${bar + 2}l3.5 4l-3.5 4l-3.5 -4z`} />
       ))}
     </g>

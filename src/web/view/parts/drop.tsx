@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { GivenText } from "../../../base/text/given_text.ts";
-import { leaveFiles, takeEarlyFiles } from "../../engine/early.ts";
+import { resumeBuffering, takeEarlyFiles } from "../../engine/early.ts";
 import type { RunLogFile } from "../../engine/protocol.ts";
 
 /** The content of a dropped or chosen file: a dump, digests, an event log or a hash. `error` says why it can't be used. */
@@ -19,7 +19,7 @@ const HASH_FILE_BYTES = 4_096;
 export const EVENTS_FILE = /\.events$/;
 
 /** Recognises digests or an event log by the first line; null for any other file. */
-function listedIn(beginning: GivenText): RunLogFile["of"] | null {
+function detectRunLog(beginning: GivenText): RunLogFile["of"] | null {
   const [first] = beginning.lines();
   const line = first?.text ?? "";
   if (/^\{.*"kind"\s*:/.test(line)) return "events";
@@ -27,7 +27,7 @@ function listedIn(beginning: GivenText): RunLogFile["of"] | null {
   return isDigest ? "digests" : null;
 }
 
-export async function take(file: File): Promise<Taken> {
+export async function readSubmittedFile(file: File): Promise<Taken> {
   if (file.size > LIMITS.body_bytes) {
     return {
       error: `${file.name} has ${file.size} bytes; expected at most ${LIMITS.body_bytes}`,
@@ -37,7 +37,7 @@ export async function take(file: File): Promise<Taken> {
   const { GivenText } = await import("../../../base/text/given_text.ts");
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
-    const of = listedIn(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));
+    const of = detectRunLog(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));
     if (of !== null) return { name: file.name, of, runLog: dump };
     const isSmall = dump.length <= HASH_FILE_BYTES;
     const hash = isSmall ? hashInText(new GivenText(dump).text) : null;
@@ -81,7 +81,7 @@ export function useDrop(onFiles: ((files: readonly File[]) => void) | null): boo
     addEventListener("dragleave", leave, { signal: listening.signal });
     addEventListener("drop", drop, { signal: listening.signal });
     return () => {
-      leaveFiles();
+      resumeBuffering();
       listening.abort();
     };
   }, [onFiles]);
@@ -122,7 +122,7 @@ async function filesOf(entry: FileSystemEntry): Promise<File[]> {
 }
 
 /** Covers the page while files are dragged over it. */
-export function Veil({ children }: { children: string }) {
+export function DropOverlay({ children }: { children: string }) {
   return (
     <div class="veil" aria-hidden="true">
       {children}

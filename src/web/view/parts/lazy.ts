@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
-import { renew } from "../../engine/renewal.ts";
+import { reloadOnce } from "../../engine/renewal.ts";
 
 /** Loads a module when it is first needed; null until it has loaded. `load` must always be the same function. */
-export function useLoaded<T>(
+export function useLazyModule<T>(
   isNeeded: boolean,
   load: () => Promise<T>,
   onError: (detail: string) => void,
@@ -12,7 +12,7 @@ export function useLoaded<T>(
     if (!isNeeded || loaded !== null) return;
     load().then(
       (part) => setLoaded({ part }),
-      ({ message }: Error) => renew() || onError(message),
+      ({ message }: Error) => reloadOnce() || onError(message),
     );
   }, [isNeeded, loaded]);
   return loaded?.part ?? null;

@@ -3,7 +3,7 @@ import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
 import { ruleAddress } from "../../../report/diagnosis/specification_address.ts";
 
 /** Keeps values such as `cmd-0` on one line: browsers break after a hyphen. */
-export function unbroken(children: ComponentChildren): ComponentChildren {
+export function withoutHyphenBreaks(children: ComponentChildren): ComponentChildren {
   const renderPart = (part: string, i: number) =>
     i % 2 === 0 ? part : <span class="unbroken">{part}</span>;
   return toChildArray(children).map((child) =>
@@ -13,9 +13,9 @@ export function unbroken(children: ComponentChildren): ComponentChildren {
 
 /** Renders text between backticks as code. */
 export function RuleText({ children: text }: { children: string }) {
-  const shown = (part: string, i: number) =>
-    i % 2 === 0 ? unbroken(part) : <code key={i}>{part}</code>;
-  return <>{text.split("`").map(shown)}</>;
+  const renderPart = (part: string, i: number) =>
+    i % 2 === 0 ? withoutHyphenBreaks(part) : <code key={i}>{part}</code>;
+  return <>{text.split("`").map(renderPart)}</>;
 }
 
 /** A link to a section such as `raft.md, "on_tick"`. It opens a new tab, because leaving this page would lose the dropped dump. */

@@ -56,7 +56,7 @@ export function withLink(report: Report, link: string | null): Report {
 }
 
 /** Rarely needed details of a result: facts, files and commands. Collapsed, below everything else. */
-export function Background({
+export function ResultDetails({
   report: { reproduce },
   facts = [],
   complete,

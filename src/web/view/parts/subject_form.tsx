@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { firstOf, type Subject } from "../../../report/page_url.ts";
+import { defaultSubject, type Subject } from "../../../report/page_url.ts";
 import type { JobError, LabName, LabSummary, ParameterSummary } from "../../engine/protocol.ts";
 
 const BY_PARAMETERS = "";
@@ -247,7 +247,7 @@ export function LabSelect({
       <span>Lab</span>
       <select
         value={value}
-        onChange={({ currentTarget }) => onChange(firstOf(currentTarget.value))}
+        onChange={({ currentTarget }) => onChange(defaultSubject(currentTarget.value))}
       >
         {labs.map((lab) => (
           <option key={lab.id} value={lab.id}>

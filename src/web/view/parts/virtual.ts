@@ -22,11 +22,11 @@ function scaleOfText(): number {
 }
 
 /** A CSS length that grows with the text. `pixels` is its size at the default font size. */
-export function sized(pixels: number): string {
+export function toRem(pixels: number): string {
   return `${pixels / 16}rem`;
 }
 
-export function useView(ref: RefObject<HTMLElement>): View {
+export function useViewport(ref: RefObject<HTMLElement>): View {
   const [view, setView] = useState<View>({ top: 0, width: 0, height: 0, scale: 1 });
   useLayoutEffect(() => {
     const element = ref.current;
@@ -63,7 +63,7 @@ export function rowsInView({ top, height }: View, rowHeight: number, count: numb
  * Spreads new rows (or blocks of rows) over several frames, so that a quick scroll stays smooth. Returns the wanted rows that are
  * already drawn, and up to `max` new ones, the nearest to the middle first. If `key` changes, returns all at once.
  */
-export function useGradually(wanted: readonly number[], max: number, key: unknown): number[] {
+export function useIncrementalRows(wanted: readonly number[], max: number, key: unknown): number[] {
   const before = useRef<{ key: unknown; shown: ReadonlySet<number> }>({ key, shown: new Set() });
   const [, drawAgain] = useState({});
   const { key: keyBefore, shown: known } = before.current;

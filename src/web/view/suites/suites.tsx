@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
-import { capital } from "../../../labs/parts/narration.ts";
-import { ask } from "../../engine/client.ts";
+import { capitalise } from "../../../labs/parts/narration.ts";
+import { runJob } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";
@@ -18,7 +18,7 @@ export function SuitesView({ labs, subject, change }: ViewProps) {
   const { lab } = subject;
   useEffect(() => {
     let isCurrent = true;
-    ask("suites", { lab }).then((result) => isCurrent && setSuites(result));
+    runJob("suites", { lab }).then((result) => isCurrent && setSuites(result));
     return () => {
       isCurrent = false;
     };
@@ -50,7 +50,7 @@ function Suite({ lab, suite, isFirst }: { lab: string; suite: SuiteSummary; isFi
       onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
     >
       <summary>
-        <h2>{capital(id)}</h2>{" "}
+        <h2>{capitalise(id)}</h2>{" "}
         <span class="hint">
           version {version}. {plural(scenarios.length, "scenario")}. {title}
           {mutation !== null &&

@@ -1,11 +1,11 @@
 import { plural } from "../../../base/text/plural.ts";
-import { EMPTY_STATE, firstOf, fragmentOf, type Tab } from "../../../report/page_url.ts";
+import { defaultSubject, EMPTY_STATE, fragmentOf, type Tab } from "../../../report/page_url.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
 import { bugGroups } from "../../model/bug_groups.ts";
 
 /** The address of a scenario on another tab, with the run of a bug if one is given. */
 export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | null = null): string {
-  return fragmentOf({ ...EMPTY_STATE, tab, bug, subject: { ...firstOf(lab), scenario } });
+  return fragmentOf({ ...EMPTY_STATE, tab, bug, subject: { ...defaultSubject(lab), scenario } });
 }
 
 /** Lists the known bugs with the scenarios that catch them. Each scenario links to the run with the bug, beside the correct run. */

@@ -1,7 +1,7 @@
 import { plural } from "../../../base/text/plural.ts";
-import { capital } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../labs/parts/narration.ts";
 import type { Cause, ReportSummary } from "../../../report/answer.ts";
-import { causeBlocks, describeNotFound, surenessOf } from "../../../report/blocks.ts";
+import { causeBlocks, certaintyLabel, describeNotFound } from "../../../report/blocks.ts";
 import { type Block, shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";
@@ -21,14 +21,14 @@ export function Causes({
   return (
     <section class="causes" aria-label="Why">
       {first === undefined && !isWorking && seen !== null && (
-        <h3>{capital(describeNotFound(seen))}.</h3>
+        <h3>{capitalise(describeNotFound(seen))}.</h3>
       )}
-      {first !== undefined && <CauseToCheck key={first.id} cause={first} lab={lab} />}
+      {first !== undefined && <CauseCard key={first.id} cause={first} lab={lab} />}
       {others.length > 0 && (
         <details class="other-causes">
           <summary>{plural(others.length, "other possible cause")}</summary>
           {others.map((cause) => (
-            <CauseToCheck key={cause.id} label="or" {...{ cause, lab }} />
+            <CauseCard key={cause.id} label="or" {...{ cause, lab }} />
           ))}
         </details>
       )}
@@ -39,10 +39,10 @@ export function Causes({
 }
 
 /** One cause with all its details. `lab` is null for files that belong to no lab. */
-export function CauseToCheck({
+export function CauseCard({
   cause,
   lab,
-  label = surenessOf(cause),
+  label = certaintyLabel(cause),
 }: {
   cause: Cause;
   lab: LabSummary | null;
@@ -51,7 +51,7 @@ export function CauseToCheck({
   const { title, bug, certainty, findings } = cause;
   const [finding] = findings;
   const blocks = shownBlocks(causeBlocks(cause), true);
-  const edits = bug === null ? editsOf(cause) : [];
+  const edits = bug === null ? describeMutations(cause) : [];
   return (
     <div class={`finding ${certainty}`}>
       <h3>
@@ -81,7 +81,7 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
       {blocks.map(({ label, lines }) => (
         <p key={lines[0]}>
           <span class="label">
-            {capital(label)}
+            {capitalise(label)}
             <span class="unseen">:</span>{" "}
           </span>
           <span>
@@ -97,7 +97,7 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
 const EDITS = 5;
 
 /** Lists each finding's first mutation before the rest, because the mutations of one finding are much alike. */
-function editsOf({ findings, explanation }: Cause): string[] {
+function describeMutations({ findings, explanation }: Cause): string[] {
   return findings
     .flatMap(({ changes }) => [...changes.entries()])
     .sort(([a], [b]) => a - b)

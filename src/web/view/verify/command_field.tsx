@@ -1,10 +1,10 @@
 import { useId, useRef, useState } from "preact/hooks";
-import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../../../labs/parts/dumping_line.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { ask } from "../../engine/client.ts";
+import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { labRunBy, runCommandIn } from "../../model/run_command.ts";
+import { labOfCommand, parseRunCommand } from "../../model/run_command.ts";
 
 const NO_FLAGS = "This has no flags; expected the command that ran your program.";
 
@@ -14,9 +14,9 @@ export async function readCommand(
   labs: readonly FirstLab[],
   lab: LabSummary | null,
 ): Promise<{ readonly subject: Subject | null; readonly errors: readonly string[] }> {
-  const id = labRunBy(text, labs)?.id ?? lab?.id ?? "";
-  const commandLab = id === lab?.id ? lab : await ask("lab", { lab: id });
-  const command = runCommandIn(text, commandLab);
+  const id = labOfCommand(text, labs)?.id ?? lab?.id ?? "";
+  const commandLab = id === lab?.id ? lab : await runJob("lab", { lab: id });
+  const command = parseRunCommand(text, commandLab);
   const errors = command?.errors ?? (text.trim() === "" ? [] : [NO_FLAGS]);
   if (command === null || errors.length > 0) return { subject: null, errors };
   const { scenario, parameters, after } = command;
@@ -66,7 +66,7 @@ export function CommandField({
         rows={2}
         autocomplete="off"
         spellcheck={false}
-        placeholder={dumpFileLine(lab.scenarios[0]?.command ?? lab.program)}
+        placeholder={dumpToFileCommand(lab.scenarios[0]?.command ?? lab.program)}
         aria-describedby={errors.length > 0 ? `${id}-faults` : (question ?? undefined)}
         onInput={({ currentTarget }) => read(currentTarget.value)}
         onKeyDown={(event) => {

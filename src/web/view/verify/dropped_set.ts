@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../base/limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { firstOf } from "../../../report/page_url.ts";
-import { ask } from "../../engine/client.ts";
+import { defaultSubject } from "../../../report/page_url.ts";
+import { runJob } from "../../engine/client.ts";
 import type { GivenFile, SetDump } from "../../engine/protocol.ts";
-import { EVENTS_FILE, pathOf, take } from "../parts/drop.tsx";
+import { EVENTS_FILE, pathOf, readSubmittedFile } from "../parts/drop.tsx";
 
 /** One of several dumps, from different scenarios, that were submitted together. */
 export interface HeldInSet extends SetDump {
@@ -22,8 +22,8 @@ const MAX_DUMPS = 100;
  * Finds a set of dumps among the files, and names the files left out. Files are only left out if at least three others have names
  * from dumps.sh, because fewer may be meant for Compare.
  */
-export async function setAmong(all: readonly File[], labs: readonly FirstLab[]) {
-  const whole = await setOf(all, labs);
+export async function findDumpSet(all: readonly File[], labs: readonly FirstLab[]) {
+  const whole = await readDumpSet(all, labs);
   if (whole.length > 0) return { set: whole, others: [] };
   const [named = []] = labs
     .map(({ id }) =>
@@ -32,11 +32,11 @@ export async function setAmong(all: readonly File[], labs: readonly FirstLab[]) 
     .sort((a, b) => b.length - a.length);
   const others = all.filter((file) => !named.includes(file)).map(({ name }) => name);
   const isMajority = named.length >= 3 && others.length > 0 && others.length < named.length;
-  return { set: isMajority ? await setOf(named, labs) : [], others };
+  return { set: isMajority ? await readDumpSet(named, labs) : [], others };
 }
 
 /** Reads the files as dumps of several scenarios of one lab, sorted by name. Empty if they are anything else. */
-async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
+async function readDumpSet(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
   const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
   // A file manager may leave hidden files in the folder.
   const files = all.filter(({ name }) => !EVENTS_FILE.test(name) && !name.startsWith("."));
@@ -45,15 +45,15 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
   if (folders.size > 1 || isLarge) return [];
   const given: (GivenFile & Pick<HeldInSet, "events">)[] = [];
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
-    const content = await take(file);
+    const content = await readSubmittedFile(file);
     if (!("dump" in content)) return [];
     given.push({ name: content.name, bytes: content.dump, events: await eventsOf(file, all) });
   }
   const lab = labs.find(({ id, magic }) =>
-    given.some((one) => begins(one.bytes, magic) || one.name.startsWith(`${id}-`)),
+    given.some((one) => startsWithMagic(one.bytes, magic) || one.name.startsWith(`${id}-`)),
   )?.id;
   if (lab === undefined) return [];
-  const found = await ask("dump_set", { lab, files: given }).catch(() => null);
+  const found = await runJob("dump_set", { lab, files: given }).catch(() => null);
   const set = given.flatMap(({ bytes, events }, i) => {
     const one = found?.[i];
     return one ? { ...one, lab, dump: bytes, events: one.isSure ? events : null } : [];
@@ -62,15 +62,15 @@ async function setOf(all: readonly File[], labs: readonly FirstLab[]): Promise<H
   // A run can go wrong and recover, which only its events show.
   const checked: HeldInSet[] = [];
   for (const one of set) {
-    checked.push({ ...one, hasWrongEvents: !(await areEventsRight(one).catch(() => false)) });
+    checked.push({ ...one, hasWrongEvents: !(await areEventsCorrect(one).catch(() => false)) });
   }
   return checked;
 }
 
-async function areEventsRight({ lab, scenario, events }: HeldInSet): Promise<boolean> {
+async function areEventsCorrect({ lab, scenario, events }: HeldInSet): Promise<boolean> {
   if (events === null) return true;
   const runLog = new Uint8Array(await events.arrayBuffer());
-  return ask("are_events_right", { subject: { ...firstOf(lab), scenario }, runLog });
+  return runJob("are_events_right", { subject: { ...defaultSubject(lab), scenario }, runLog });
 }
 
 /** Finds a dump's event log. Checks the content, because a program without `--events` may have written its hash there. */
@@ -78,16 +78,16 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
   const file = all.find(({ name }) => name === dump.name.replace(/(\.bin)?$/, ".events"));
   if (file === undefined) return null;
   const beginning = new File([file.slice(0, LIMITS.event_line_bytes)], file.name);
-  return "runLog" in (await take(beginning)) ? file : null;
+  return "runLog" in (await readSubmittedFile(beginning)) ? file : null;
 }
 
 /** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
-export function firstOfSet(set: readonly HeldInSet[]): HeldInSet | undefined {
+export function dumpToOpenFirst(set: readonly HeldInSet[]): HeldInSet | undefined {
   const wrong = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
   return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];
 }
 
-export function begins(dump: Uint8Array, magic: string | null): boolean {
+export function startsWithMagic(dump: Uint8Array, magic: string | null): boolean {
   return magic !== null && [...magic].every((letter, i) => letter.charCodeAt(0) === dump[i]);
 }

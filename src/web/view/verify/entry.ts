@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { firstOf, isSameRun, type Subject } from "../../../report/page_url.ts";
+import { defaultSubject, isSameRun, type Subject } from "../../../report/page_url.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 
 /** The parameters of a submission while the user types them. Nothing is checked until "Check" is pressed. */
@@ -24,7 +24,7 @@ interface Typed {
   readonly before?: object | null;
 }
 
-export function useEntry({
+export function useParameterForm({
   given,
   subject,
   asked,
@@ -69,7 +69,7 @@ export function useEntry({
       if (next.lab !== before.lab) {
         const isTyped = isTyping || Object.keys(next.parameters).length > 0;
         put(isTyped ? { given, subject: next } : null);
-        choose(firstOf(next.lab));
+        choose(defaultSubject(next.lab));
       } else if (next.scenario !== null && next.scenario !== before.scenario) {
         put(null);
         choose(next);
@@ -81,7 +81,7 @@ export function useEntry({
     },
     check() {
       const latest = draftRef.current?.given === given ? draftRef.current : null;
-      const next = named(latest?.subject ?? shown, scenarios);
+      const next = withScenarioId(latest?.subject ?? shown, scenarios);
       put(
         asked === null && isSameRun(next, subject)
           ? null
@@ -92,7 +92,7 @@ export function useEntry({
   };
 }
 
-function named(subject: Subject, scenarios: LabSummary["scenarios"]): Subject {
+function withScenarioId(subject: Subject, scenarios: LabSummary["scenarios"]): Subject {
   const textOf = ({ parameters }: Pick<Subject, "parameters">) =>
     JSON.stringify(Object.entries(parameters).sort());
   const same = subject.scenario ?? scenarios.find((one) => textOf(one) === textOf(subject))?.id;

@@ -1,7 +1,7 @@
 import type { ComponentChild } from "preact";
 import { isExplained } from "../../../report/answer.ts";
-import { runnableIn } from "../../../report/diagnosis/findings.ts";
-import { CHECK_COMMAND, dropDigests } from "../../../report/next_step.ts";
+import { runnableBugId } from "../../../report/diagnosis/findings.ts";
+import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/next_step.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { RECOGNISED_SCENARIO } from "../../../report/sentence.ts";
 import { shownBlocks } from "../../../report/words/block.ts";
@@ -11,7 +11,7 @@ import { SectionLink } from "../parts/rule_text.tsx";
 import { Causes } from "./causes.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Rows, Verdict } from "./report.tsx";
-import { RunOfCause } from "./run_of_cause.tsx";
+import { CauseReplay } from "./run_of_cause.tsx";
 
 /** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
 export function RunLogResult({
@@ -36,7 +36,7 @@ export function RunLogResult({
   children: ComponentChild;
 }) {
   const finding = answer.causes[0]?.findings[0] ?? null;
-  const bug = finding && runnableIn(finding);
+  const bug = finding && runnableBugId(finding);
   const isUnexplained = !isDiagnosing && !isExplained(answer);
   const rows = shownBlocks(blocks, true).flatMap(({ label, lines }) =>
     lines.map(
@@ -51,7 +51,7 @@ export function RunLogResult({
   const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command;
   // If the events match, a value that they don't show may be wrong. If the digests match, only the dump file can be.
   const afterMatch =
-    of === "events" && command ? dropDigests(command, lab.step_name) : CHECK_COMMAND;
+    of === "events" && command ? suggestDigestsUpload(command, lab.step_name) : CHECK_COMMAND;
   return (
     <>
       <Verdict verdict={verdict}>
@@ -96,7 +96,7 @@ export function RunLogResult({
           {rest}
         </details>
       )}
-      {bug !== null && <RunOfCause key={bug} lab={lab} input={{ subject, bug, sha256: null }} />}
+      {bug !== null && <CauseReplay key={bug} lab={lab} input={{ subject, bug, sha256: null }} />}
       {verdict === "match" && isDumpWrong && <NextStep next={afterMatch} lab={lab} />}
       {children}
     </>

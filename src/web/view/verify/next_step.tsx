@@ -1,10 +1,10 @@
 import type { ComponentChild } from "preact";
-import { dumpFileLine } from "../../../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../../../labs/parts/dumping_line.ts";
 import type { Next } from "../../../report/answer.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { saveScript } from "./several_dumps.tsx";
-import { AllScenarios } from "./welcome.tsx";
+import { DumpScriptHint } from "./welcome.tsx";
 
 /** The next step with its command. `rerun` is shown if the step has no command of its own. `children` are buttons. */
 export function NextStep({
@@ -20,7 +20,7 @@ export function NextStep({
 }) {
   if (next === null && !children) return null;
   const other = lab.scenarios.find(({ id }) => id === next?.scenario);
-  const command = next?.command ?? (other === undefined ? rerun : dumpFileLine(other.command));
+  const command = next?.command ?? (other === undefined ? rerun : dumpToFileCommand(other.command));
   return (
     <div class="next next-step">
       {next !== null && (
@@ -29,7 +29,7 @@ export function NextStep({
         </p>
       )}
       {next !== null && command !== null && <CopyLine text={command} label="the command" />}
-      {other !== undefined && <AllScenarios lab={lab} onScript={() => saveScript(lab)} />}
+      {other !== undefined && <DumpScriptHint lab={lab} onScript={() => saveScript(lab)} />}
       {children}
     </div>
   );

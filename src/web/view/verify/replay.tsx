@@ -1,4 +1,4 @@
-import { capital } from "../../../labs/parts/narration.ts";
+import { capitalise } from "../../../labs/parts/narration.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import type { Departure, LabSummary } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
@@ -30,7 +30,7 @@ export function Replay({
       <div class="both">
         <p class="moment">
           <b>
-            {capital(lab.step_name)} {shown.step}
+            {capitalise(lab.step_name)} {shown.step}
             {shown.cause !== null && ", in both runs:"}
           </b>{" "}
           {shown.cause}

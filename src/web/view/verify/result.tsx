@@ -4,7 +4,7 @@ import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../formats/dump/value.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_words.ts";
-import { lookForRareBugs, nextOfMatch } from "../../../report/next_step.ts";
+import { nextStepAfterMatch, suggestRandomRuns } from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
@@ -15,7 +15,7 @@ import type { LabSummary, Sides, Verified } from "../../engine/protocol.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
-import { Background } from "../parts/share.tsx";
+import { ResultDetails } from "../parts/share.tsx";
 import { NextStep } from "./next_step.tsx";
 import { Alignment, Runbook, Verdict, Violations } from "./report.tsx";
 import { WhyWrong } from "./why_wrong.tsx";
@@ -55,11 +55,11 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
-  const random = lookForRareBugs({ lab: lab.id, program: `./${lab.program}` });
+  const random = suggestRandomRuns({ lab: lab.id, program: `./${lab.program}` });
   return (
     <>
       {finding !== null && report.verdict === "mismatch" ? (
-        <p class="note hint">{describeChecked(sides, expected, finding)}</p>
+        <p class="note hint">{describeLinkedFinding(sides, expected, finding)}</p>
       ) : (
         <Verdict verdict={report.verdict}>
           {wrong?.text ?? describeVerdict(report)}{" "}
@@ -78,7 +78,10 @@ export function ResultHead({
             This is the dump of{" "}
             {subject.scenario === null ? "your run" : `scenario ${subject.scenario}`}: {run}.
           </p>
-          <NextStep next={isAllCorrect ? random : (nextOfMatch(report) ?? random)} lab={lab} />
+          <NextStep
+            next={isAllCorrect ? random : (nextStepAfterMatch(report) ?? random)}
+            lab={lab}
+          />
         </>
       ) : (
         <WhyWrong
@@ -115,7 +118,7 @@ function wasDamaged({ verdict, diagnosis }: Report): boolean {
 }
 
 /** For a link without its dump: says whether the expected dump really has the value that the link calls expected. */
-function describeChecked(
+function describeLinkedFinding(
   sides: Sides | null,
   expected: Uint8Array,
   finding: LinkedFinding,
@@ -123,12 +126,16 @@ function describeChecked(
   const ask = "Drop the dump to see its bytes.";
   const differs = "The hash in the link is not that of the right dump";
   if (sides === null) return `${differs}. ${ask}`;
-  return isThere(sides, expected, finding)
+  return matchesExpectedDump(sides, expected, finding)
     ? `${differs}. The expected value in the link is right. ${ask}`
     : `${differs}, but the right dump has another value in this field: the link may be for another version or scenario. ${ask}`;
 }
 
-function isThere({ fields }: Sides, expected: Uint8Array, finding: LinkedFinding): boolean {
+function matchesExpectedDump(
+  { fields }: Sides,
+  expected: Uint8Array,
+  finding: LinkedFinding,
+): boolean {
   const { offset } = finding;
   const field = fieldAt(fields, offset);
   // Only extra bytes at the very end belong to no field.
@@ -189,7 +196,7 @@ export function ResultBody({
           <Alignment report={report} />
         </div>
       )}
-      <Background {...{ report, facts, complete, name }}>
+      <ResultDetails {...{ report, facts, complete, name }}>
         <DownloadButton name={`${name}-expected.bin`} content={expected}>
           Expected dump
         </DownloadButton>
@@ -202,7 +209,7 @@ export function ResultBody({
             Forget the dump
           </button>
         )}
-      </Background>
+      </ResultDetails>
     </>
   );
 }

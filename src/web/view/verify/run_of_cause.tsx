@@ -1,16 +1,16 @@
 import { useState } from "preact/hooks";
 import type { Given } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
-import { useSettled } from "../explore/explore_hooks.ts";
-import { useLoaded } from "../parts/lazy.ts";
+import { useDebouncedJob } from "../explore/explore_hooks.ts";
+import { useLazyModule } from "../parts/lazy.ts";
 
 const loadReplay = () => import("./replay.tsx");
 
 /** Simulates a cause, and shows its run beside the correct run. Shows nothing if they are the same. */
-export function RunOfCause({ lab, input }: { lab: LabSummary; input: Given<"departure"> }) {
+export function CauseReplay({ lab, input }: { lab: LabSummary; input: Given<"departure"> }) {
   const [loadError, setLoadError] = useState<string | null>(null);
-  const { result, error } = useSettled("departure", input);
-  const ReplayModule = useLoaded(true, loadReplay, setLoadError);
+  const { result, error } = useDebouncedJob("departure", input);
+  const ReplayModule = useLazyModule(true, loadReplay, setLoadError);
   const failed = error ?? loadError;
   if (failed !== null) return <p class="hint">Assay can't replay this cause ({failed}).</p>;
   if (result === null || ReplayModule === null) {

@@ -12,7 +12,7 @@ import {
 } from "../../../report/page_url.ts";
 import { describeGuess } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
-import { describeParameters, reportBlocks, wholeAnswerOf } from "../../../report/text.ts";
+import { describeParameters, reportBlocks, summarizeWithNextStep } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
 import type { Explained, RunLogFile, RunLogReport, Verified } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
@@ -32,14 +32,14 @@ interface Checked {
 }
 
 /** The link to a verdict on a dump or a hash. */
-export function linkOfChecked(
+export function linkToVerdict(
   { subject, state: { files, at, guess, beside } }: Pick<Checked, "subject" | "state">,
   held: HeldDump | null,
   report: Report,
 ): string {
   if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess, beside });
   if (subject === null) {
-    const dump = held !== null && isShort(held) ? held.dump : null;
+    const dump = held !== null && fitsInLink(held) ? held.dump : null;
     return addressOf({ ...EMPTY_STATE, sha256: report.actual.sha256, dump });
   }
   return pageUrl(location.origin, subject, {
@@ -68,7 +68,7 @@ export function ShareDump({
   /** More buttons. */
   children?: ComponentChildren;
 }) {
-  const holds = describeHeld(held, checked);
+  const holds = describeLinkContent(held, checked);
   const { lab, scenario } = report;
   const run = scenario ?? describeParameters(report);
   const guess = guessIn(checked.state);
@@ -76,7 +76,7 @@ export function ShareDump({
   const complete = async () => {
     const { report: found, dumpSetNote } = await explained;
     const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
-    return { found: withLink(found, link), answer: wholeAnswerOf(found, true), beside };
+    return { found: withLink(found, link), answer: summarizeWithNextStep(found, true), beside };
   };
   const text = async () => {
     const { found, answer, beside } = await complete();
@@ -121,9 +121,9 @@ function guessBlock(state: PageState): Block {
 }
 
 /** What the link holds; null until that is known. */
-function describeHeld(held: HeldDump | null, { state, isTooLarge }: Checked): string | null {
+function describeLinkContent(held: HeldDump | null, { state, isTooLarge }: Checked): string | null {
   if (held === null) return "only the hash";
-  if (isShort(held) || state.files !== null) return "your dump";
+  if (fitsInLink(held) || state.files !== null) return "your dump";
   return isTooLarge ? "only the hash and the first difference" : null;
 }
 
@@ -157,7 +157,7 @@ export function ShareRunLog({
   );
 }
 
-function isShort({ dump }: HeldDump): boolean {
+function fitsInLink({ dump }: HeldDump): boolean {
   return dump.length <= LIMITS.linked_dump_bytes;
 }
 

@@ -4,23 +4,23 @@ import { HASH_EXPECTED, hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
 import {
-  besideOf,
+  defaultSubject,
   EMPTY_STATE,
-  firstOf,
+  formatOtherDumps,
   guessIn,
   isSameRun,
   type PageState,
   type Subject,
   TABS,
 } from "../../../report/page_url.ts";
-import { ask, type EngineError } from "../../engine/client.ts";
-import { keepFiles } from "../../engine/early.ts";
-import { forgetDumps, keepDump, loadStoredDump } from "../../engine/kept_dumps.ts";
+import { type EngineError, runJob } from "../../engine/client.ts";
+import { bufferFiles } from "../../engine/early.ts";
+import { deleteStoredDumps, loadStoredDump, storeDump } from "../../engine/kept_dumps.ts";
 import type { GivenFile, RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
-import { labRunBy } from "../../model/run_command.ts";
-import { take } from "../parts/drop.tsx";
+import { labOfCommand } from "../../model/run_command.ts";
+import { readSubmittedFile } from "../parts/drop.tsx";
 import type { ChangeState, HeldDump } from "../parts/props.ts";
-import { begins, firstOfSet, type HeldInSet, setAmong } from "./dropped_set.ts";
+import { dumpToOpenFirst, findDumpSet, type HeldInSet, startsWithMagic } from "./dropped_set.ts";
 import { useLinkedFile } from "./linked_file.ts";
 
 /** The submission (a dump, a hash, digests or an event log), its recognised run, and ways to replace it. */
@@ -94,7 +94,7 @@ export function useSubmission(
   const chosen = useRef(state.guess === null ? state.subject : null);
   const isRestored = useStoredDump(state, held, setHeld);
   const packed = useLinkedFile(state, packedFile(held, runLog), change, async (file) => {
-    const content = file === null ? null : await take(file);
+    const content = file === null ? null : await readSubmittedFile(file);
     if (content !== null && "dump" in content) setHeld({ ...content, sha256: null });
     else if (content !== null && "runLog" in content) setRunLog(content);
     else {
@@ -152,7 +152,7 @@ export function useSubmission(
   );
   const takeFile = useCallback(
     async (file: File) => {
-      const content = await take(file);
+      const content = await readSubmittedFile(file);
       if ("error" in content) return setError(content.error);
       if ("hash" in content) return takeHash(content.hash);
       if ("runLog" in content) return put(null, content, { subject: chosenSubject });
@@ -162,9 +162,9 @@ export function useSubmission(
           `${name} is empty: your program wrote nothing to it. Look at its exit code.`,
         );
       }
-      const labByMagic = labs.find(({ magic }) => begins(dump, magic));
+      const labByMagic = labs.find(({ magic }) => startsWithMagic(dump, magic));
       const isOtherLab = labByMagic !== undefined && labByMagic.id !== chosenSubject?.lab;
-      const address = { subject: isOtherLab ? null : chosenSubject, dump: linked(dump) };
+      const address = { subject: isOtherLab ? null : chosenSubject, dump: dumpForLink(dump) };
       put({ name, dump, sha256: null }, null, address);
     },
     [labs, chosenSubject, put, takeHash],
@@ -173,14 +173,21 @@ export function useSubmission(
   const open = useCallback(
     async (one: HeldInSet, all: readonly HeldInSet[], opensEvents = one.hasWrongEvents) => {
       const { name, dump, lab, scenario, isSure, events } = one;
-      const content = opensEvents && events !== null ? await take(events) : null;
-      const subject = isSure ? { ...firstOf(lab), scenario } : null;
+      const content = opensEvents && events !== null ? await readSubmittedFile(events) : null;
+      const subject = isSure ? { ...defaultSubject(lab), scenario } : null;
       const guess = one.isNamed || scenario === null ? null : { id: scenario, others: [] };
       chosen.current = subject;
       if (content !== null && "runLog" in content) put(null, content, { subject });
       else {
-        const beside = besideOf(all.filter((other) => other !== one && other.dump.length > 0));
-        put({ name, dump, sha256: null }, null, { subject, dump: linked(dump), beside, guess });
+        const beside = formatOtherDumps(
+          all.filter((other) => other !== one && other.dump.length > 0),
+        );
+        put({ name, dump, sha256: null }, null, {
+          subject,
+          dump: dumpForLink(dump),
+          beside,
+          guess,
+        });
       }
       setSet(all);
       if (content !== null && "error" in content) setError(content.error);
@@ -190,7 +197,7 @@ export function useSubmission(
   const takeFiles = useCallback(
     async (files: readonly File[]) => {
       const texts = await Promise.all(files.map(shortText));
-      const command = texts.findIndex((text) => labRunBy(text, labs) !== undefined);
+      const command = texts.findIndex((text) => labOfCommand(text, labs) !== undefined);
       const rest = files.filter((_, i) => i !== command);
       const [file] = rest;
       if (command >= 0 && rest.length < 2) {
@@ -201,10 +208,10 @@ export function useSubmission(
       } else {
         const turn = ++submissions.current;
         setCheckingFiles(files.length > 2);
-        const { set: all, others } = await setAmong(files, labs);
+        const { set: all, others } = await findDumpSet(files, labs);
         if (turn !== submissions.current) return;
         setCheckingFiles(false);
-        const first = firstOfSet(all);
+        const first = dumpToOpenFirst(all);
         if (first !== undefined) {
           await open(first, all);
           if (others.length === 0) return;
@@ -213,7 +220,7 @@ export function useSubmission(
           return;
         }
         // Other files belong in Compare, and so does a layout.
-        keepFiles(files);
+        bufferFiles(files);
         change({ ...EMPTY_STATE, tab: "compare" }, "push");
       }
     },
@@ -227,10 +234,10 @@ export function useSubmission(
   useEffect(() => {
     if (!needsRecognition) return;
     let isCurrent = true;
-    ask("recognise", { dump, sha256, runLog, likely: lastSubject.current }).then(
+    runJob("recognise", { dump, sha256, runLog, likely: lastSubject.current }).then(
       (found) => {
         if (!isCurrent) return;
-        if (found === null && held !== null) return compareAlone(held, change);
+        if (found === null && held !== null) return openInCompare(held, change);
         setRecognised(found ?? "unknown");
         // Unrecognised hashes, digests and event logs are checked against the default run.
         const id = found?.subject.scenario;
@@ -260,23 +267,23 @@ export function useSubmission(
     takeFiles,
     takeText(text) {
       if (hashInText(text) !== null) takeHash(text);
-      else if (labRunBy(text, labs) !== undefined) takeCommand(text);
+      else if (labOfCommand(text, labs) !== undefined) takeCommand(text);
       else if (text !== "") takeFile(new File([text], "the pasted text"));
     },
     submitDump(name, bytes, of) {
       chosen.current = of;
-      put({ name, dump: bytes, sha256: null }, null, { subject: of, dump: linked(bytes) });
+      put({ name, dump: bytes, sha256: null }, null, { subject: of, dump: dumpForLink(bytes) });
     },
     choose,
     noteHash(hash) {
       if (held === null || held.sha256 === hash) return;
       setHeld({ ...held, sha256: hash });
-      if (linked(held.dump) !== null) return;
+      if (dumpForLink(held.dump) !== null) return;
       change({ sha256: hash, finding: null });
-      keepDump(hash, held.dump);
+      storeDump(hash, held.dump);
     },
     forget() {
-      forgetDumps();
+      deleteStoredDumps();
       put(null, null, {});
     },
     follow(next) {
@@ -308,7 +315,7 @@ export function useExample(
   onError: (detail: string) => void,
 ): (subject: Subject) => void {
   return (subject) => {
-    ask("example", { subject }).then(
+    runJob("example", { subject }).then(
       (dump) => submitDump("example.bin", dump, subject),
       ({ message }: EngineError) => onError(message),
     );
@@ -334,15 +341,15 @@ export function usePastedText(take: ((text: string) => void) | null): void {
 }
 
 /** Opens a dump that belongs to no lab in Compare, which then waits for the expected file. */
-async function compareAlone({ name, dump: bytes }: HeldDump, change: ChangeState): Promise<void> {
-  const { compareNext } = await import("../compare/linked_files.ts");
+async function openInCompare({ name, dump: bytes }: HeldDump, change: ChangeState): Promise<void> {
+  const { setFilesToCompare: compareNext } = await import("../compare/linked_files.ts");
   compareNext({ files: [null, { name, bytes }], layouts: [] });
   change({ ...EMPTY_STATE, tab: "compare" });
 }
 
 /** Opens the example with two files. */
 export async function compareExample(change: ChangeState): Promise<void> {
-  const [{ compareNext }, { exampleFiles }] = await Promise.all([
+  const [{ setFilesToCompare: compareNext }, { exampleFiles }] = await Promise.all([
     import("../compare/linked_files.ts"),
     import("../../model/example_files.ts"),
   ]);
@@ -364,12 +371,12 @@ async function shortText(file: File): Promise<string> {
 /** The file to pack into the URL: digests, an event log, or a dump that is too large to include uncompressed. */
 function packedFile(held: HeldDump | null, runLog: RunLogFile | null): GivenFile | null {
   if (runLog !== null) return { name: runLog.name, bytes: runLog.runLog };
-  const isPacked = held !== null && linked(held.dump) === null;
+  const isPacked = held !== null && dumpForLink(held.dump) === null;
   return isPacked ? { name: held.name, bytes: held.dump } : null;
 }
 
 /** The dump if it fits into the URL uncompressed, else null. */
-function linked(dump: Uint8Array): Uint8Array | null {
+function dumpForLink(dump: Uint8Array): Uint8Array | null {
   return dump.length <= LIMITS.linked_dump_bytes ? dump : null;
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import { abandon, ask, type EngineError } from "../../engine/client.ts";
+import { cancelJobs, type EngineError, runJob } from "../../engine/client.ts";
 import type {
   Explained,
   JobError,
@@ -30,7 +30,10 @@ const NOTHING: Verification = {
 };
 
 /** State that resets to its initial value as soon as a dependency changes, so that no render shows a stale result. */
-function useAnswer<T>(initial: T, dependencies: readonly unknown[]): [T, (answer: T) => void] {
+function useResettingState<T>(
+  initial: T,
+  dependencies: readonly unknown[],
+): [T, (answer: T) => void] {
   const asked = useMemo(() => ({}), dependencies);
   const [stored, setStored] = useState({ asked, answer: initial });
   return [
@@ -47,7 +50,7 @@ export function useVerification(
   beside: string | null = null,
 ): Verification {
   const dump = held?.dump ?? null;
-  const [progress, setProgress] = useAnswer(NOTHING, [subject, dump, sha256, beside]);
+  const [progress, setProgress] = useResettingState(NOTHING, [subject, dump, sha256, beside]);
   useEffect(() => {
     if (dump === null && sha256 === null) return;
     let isCurrent = true;
@@ -66,12 +69,12 @@ export function useVerification(
         submission: { dump, sha256 },
         origin: IS_LOCAL ? null : location.origin,
       };
-      const verified = await ask("verify", input);
+      const verified = await runJob("verify", input);
       const isDiagnosing = verified.report.verdict !== "match";
       show({ verified, isDiagnosing });
       if (!isCurrent || !isDiagnosing)
         return resolve({ report: verified.report, otherMatches: [], dumpSetNote: null });
-      const { report, ...found } = await ask("explain", { ...input, beside });
+      const { report, ...found } = await runJob("explain", { ...input, beside });
       show({ verified: { ...verified, report }, ...found });
       resolve({ report, ...found });
     };
@@ -82,7 +85,7 @@ export function useVerification(
     return () => {
       isCurrent = false;
       reject(new Error("another dump is checked now"));
-      abandon();
+      cancelJobs();
     };
   }, [subject, dump, sha256, beside]);
   return progress;
@@ -97,18 +100,18 @@ interface RunLogState {
 /** Checks digests or an event log whenever the file or the subject changes, and diagnoses a mismatch. */
 export function useRunLogCheck(subject: Subject, held: RunLogFile | null): RunLogState {
   const dependencies = [subject, held];
-  const [reported, setReported] = useAnswer<RunLogReport | null>(null, dependencies);
-  const [isDiagnosing, setDiagnosing] = useAnswer(false, dependencies);
-  const [error, setError] = useAnswer<JobError | null>(null, dependencies);
+  const [reported, setReported] = useResettingState<RunLogReport | null>(null, dependencies);
+  const [isDiagnosing, setDiagnosing] = useResettingState(false, dependencies);
+  const [error, setError] = useResettingState<JobError | null>(null, dependencies);
   useEffect(() => {
     let isCurrent = true;
     const compare = async ({ of, runLog }: RunLogFile) => {
       const input = { subject, runLog };
-      const first = await ask(of, { ...input, diagnoses: false });
+      const first = await runJob(of, { ...input, diagnoses: false });
       if (isCurrent) setReported(first);
       if (isCurrent) setDiagnosing(true);
       if (!isCurrent || first.tick === null) return;
-      const found = await ask(of, { ...input, diagnoses: true });
+      const found = await runJob(of, { ...input, diagnoses: true });
       if (isCurrent) setReported(found);
     };
     if (held !== null) {
@@ -118,7 +121,7 @@ export function useRunLogCheck(subject: Subject, held: RunLogFile | null): RunLo
     }
     return () => {
       isCurrent = false;
-      if (held !== null) abandon();
+      if (held !== null) cancelJobs();
     };
   }, [subject, held]);
   return { reported, isDiagnosing, error };

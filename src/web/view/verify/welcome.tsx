@@ -1,7 +1,7 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
 import type { FirstLab } from "../../../report/exam/first_labs.ts";
-import { EMPTY_STATE, firstOf, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
 /** A button that copies a text. It is passed as a prop, because the real button has state. */
@@ -19,7 +19,7 @@ export function Welcome({
   onExample,
   onScript,
   onTwoFiles,
-}: Pick<ComponentProps<typeof FileDoor>, "error" | "onFiles"> & {
+}: Pick<ComponentProps<typeof FileDropPanel>, "error" | "onFiles"> & {
   labs: readonly FirstLab[];
   /** The id of the lab whose scenarios are shown. */
   chosen: string;
@@ -52,7 +52,7 @@ export function Welcome({
         names the first wrong byte, its field and often the bug.
       </p>
       <div class="doors">
-        <FileDoor
+        <FileDropPanel
           {...{ error, onFiles }}
           title="Check what your program wrote"
           what="A dump (your program's final state), a folder of dumps, or any two files that should be equal."
@@ -69,14 +69,14 @@ export function Welcome({
             )}
           </div>
           <div>
-            <TwoFiles onClick={onTwoFiles} />
+            <TwoFilesExample onClick={onTwoFiles} />
             {curl(
               "for two files",
               "-F expected=@python.bin -F actual=@go.bin -F layout=@ledger.ksy ",
               "diff?",
             )}
           </div>
-        </FileDoor>
+        </FileDropPanel>
         <section class="door" aria-labelledby="hashes">
           <h2 id="hashes">Get an expected hash</h2>
           <p class="actions labs">
@@ -89,7 +89,7 @@ export function Welcome({
           </p>
           <Hashes {...{ lab, Copy }} />
           {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${lab.scenarios[0]?.id}&`)}
-          <AllScenarios {...{ lab, onScript }} />
+          <DumpScriptHint {...{ lab, onScript }} />
         </section>
       </div>
     </div>
@@ -97,7 +97,7 @@ export function Welcome({
 }
 
 /** Offers the script that writes the dumps of all scenarios. */
-export function AllScenarios({
+export function DumpScriptHint({
   lab,
   onScript,
 }: {
@@ -118,7 +118,7 @@ export function AllScenarios({
 /** The published scenarios of a lab. Each links to its command. */
 function Hashes({ lab, Copy }: { lab: FirstLab; Copy: CopyButton }) {
   const addressOf = (scenario: string) =>
-    fragmentOf({ ...EMPTY_STATE, subject: { ...firstOf(lab.id), scenario } });
+    fragmentOf({ ...EMPTY_STATE, subject: { ...defaultSubject(lab.id), scenario } });
   return (
     <ul class="hashes" aria-label={`Scenarios of ${lab.name}`}>
       {lab.scenarios.map(({ id, title, flags, sha256 }) => (
@@ -155,7 +155,7 @@ export function Example({
   );
 }
 
-export function TwoFiles({ onClick }: { onClick(): void }) {
+export function TwoFilesExample({ onClick }: { onClick(): void }) {
   return (
     <Example onClick={onClick} title="Two files, from Python and Go">
       <b>accounts[1].interest is -302, expected -303</b>
@@ -165,7 +165,7 @@ export function TwoFiles({ onClick }: { onClick(): void }) {
 }
 
 /** The drop zone for dumps, digests, event logs, layouts and hashes. */
-export function FileDoor({
+export function FileDropPanel({
   title,
   error,
   what = "",
@@ -207,7 +207,7 @@ export function FileDoor({
 }
 
 /** The scenario to show if the URL names none: the first of the `chosen` lab, or of the lab with the example. */
-export function shownFirst(labs: readonly FirstLab[], chosen?: string): Subject {
+export function initialSubject(labs: readonly FirstLab[], chosen?: string): Subject {
   const lab =
     labs.find(({ id, example }) => (chosen ? id === chosen : example !== null)) ?? labs[0];
   const scenario = lab?.scenarios[0]?.id ?? null;
@@ -216,6 +216,6 @@ export function shownFirst(labs: readonly FirstLab[], chosen?: string): Subject 
 
 /** The scenario of the example. */
 export function exampleOf(labs: readonly FirstLab[]): Subject {
-  const first = shownFirst(labs);
+  const first = initialSubject(labs);
   return { ...first, scenario: labs.find(({ id }) => id === first.lab)?.example ?? first.scenario };
 }
