@@ -17,9 +17,11 @@ export function workerdPids(): number[] {
       // The process has ended meanwhile.
     }
   }
-  const isOurs = (pid: number): boolean =>
-    pid === process.pid || (pid > 1 && isOurs(parents.get(pid) ?? 0));
-  return [...names].flatMap(([pid, name]) => (name === "workerd" && isOurs(pid) ? [pid] : []));
+  const isDescendant = (pid: number): boolean =>
+    pid === process.pid || (pid > 1 && isDescendant(parents.get(pid) ?? 0));
+  return [...names].flatMap(([pid, name]) =>
+    name === "workerd" && isDescendant(pid) ? [pid] : [],
+  );
 }
 
 /** The CPU time of a process in seconds. */

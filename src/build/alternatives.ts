@@ -408,8 +408,8 @@ const ORDER: readonly string[] = [
 ];
 
 /** Ranks a kind of mistake; 0 is the likeliest. Mistakes in code specific to Assay's implementation come last. */
-export function plausibilityRank(mutator: string, isOurs: boolean): number {
+export function plausibilityRank(mutator: string, isAssaySpecific: boolean): number {
   const found = ORDER.indexOf(mutator);
   const rank = found < 0 ? ORDER.length : found;
-  return isOurs ? ORDER.length + 1 + rank : rank;
+  return isAssaySpecific ? ORDER.length + 1 + rank : rank;
 }

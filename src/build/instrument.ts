@@ -727,7 +727,7 @@ export class Instrumenter {
     const where = state.specification.nameOf(scope.name);
     const words = { ...what, code: what.code.map((one) => state.specification.withNames(one)) };
     const { halves, memory, messages } = state.own;
-    const isOurs = [file, this.names.join(".")].some((one) => messages.includes(one));
+    const isAssaySpecific = [file, this.names.join(".")].some((one) => messages.includes(one));
     state.mutations.push({
       number,
       id: this.idOf(node, mutator, text),
@@ -738,7 +738,7 @@ export class Instrumenter {
       mutator,
       sentence: this.sentence(where, words),
       rule: this.ruleOf(node, where, words, values),
-      rank: plausibilityRank(negatesEquality ? "condition-negated" : mutator, isOurs),
+      rank: plausibilityRank(negatesEquality ? "condition-negated" : mutator, isAssaySpecific),
       ofHalves: this.names.some((name) => halves.includes(name)),
       ofMemory: this.mentions(node, memory),
       region: this.region.id,

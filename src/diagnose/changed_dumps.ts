@@ -30,7 +30,7 @@ export class ChangedDumps {
   /** `correctRun` must be finished. It is null if the run is too large to repeat for each mutation. */
   async findMatches(
     sha256: string,
-    right: Run | null,
+    correctRun: Run | null,
     runContext?: RunContext,
   ): Promise<Matches<Hypothesis>> {
     const found: Hypothesis[] = [];
@@ -43,17 +43,17 @@ export class ChangedDumps {
     const patience = runContext?.patience ?? 1;
     let work = patience * LIMITS.changed_work;
     let bytes = patience * LIMITS.changed_bytes;
-    if (right === null || workOf(right) * MIN_RUNS > work) {
+    if (correctRun === null || workOf(correctRun) * MIN_RUNS > work) {
       return stopEarly("every-change", "large-run");
     }
     const { changes } = await hypothesesOf(this.expected.scenario.lab);
     for (const change of changes) {
       if (this.mayGive(change, sha256)) {
-        if (work < workOf(right)) return stopEarly("more-changes", "work-spent");
+        if (work < workOf(correctRun)) return stopEarly("more-changes", "work-spent");
         if (bytes < 0) return stopEarly("more-changes", "bytes-spent");
         // Count the work of earlier results too, so that a submission always gets the same answer.
         const result =
-          this.results.get(change) ?? (await this.runMutation(change, right, runContext));
+          this.results.get(change) ?? (await this.runMutation(change, correctRun, runContext));
         this.results.set(change, result);
         work -= result.work;
         bytes -= result.bytes;
@@ -65,10 +65,10 @@ export class ChangedDumps {
   }
 
   /** The hash of the wrong dump that a change gives; null if it gives none. */
-  async hashOf(change: Hypothesis, right: Run): Promise<string | null> {
+  async hashOf(change: Hypothesis, correctRun: Run): Promise<string | null> {
     const outcome = this.tableId === null ? null : change.precomputedOutcome(this.tableId);
     if (outcome !== null && outcome !== "d") return null;
-    return (await this.runMutation(change, right, undefined)).sha256;
+    return (await this.runMutation(change, correctRun, undefined)).sha256;
   }
 
   /** The scenario's id in the precomputed tables; null if they don't cover this dump. */
@@ -83,7 +83,7 @@ export class ChangedDumps {
 
   private async runMutation(
     change: Hypothesis,
-    right: Run,
+    correctRun: Run,
     runContext: RunContext | undefined,
   ): Promise<Made> {
     // Many mutations keep a cluster from settling, so it sends dozens of times as many messages. Only the few that are known to end
@@ -93,7 +93,7 @@ export class ChangedDumps {
     const { dump, work } = await dumpOfHypothesis(
       change,
       this.expected.scenario,
-      right,
+      correctRun,
       runContext,
       limits,
     );

@@ -9,7 +9,7 @@ import { findDivergentStep, type SeenEvents, tryChangedRun } from "./events/firs
 import type { FittedTimers } from "./events/fit_timers.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
-import { UNITS_OF_A_RUN, workOfRight } from "./reproduction.ts";
+import { UNITS_OF_A_RUN, workOfCorrectRun } from "./reproduction.ts";
 
 /**
  * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line, finds those that match longest,
@@ -23,7 +23,7 @@ export async function diagnoseEvents(
 ): Promise<Diagnosis> {
   await runContext?.queue?.();
   const { bugs, changes } = await hypothesesOf(scenario.lab);
-  const correctWork = await workOfRight(scenario, runContext);
+  const correctWork = await workOfCorrectRun(scenario, runContext);
   const lowLimits = scaledLimits(correctWork, 1);
   // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
   // whole log.

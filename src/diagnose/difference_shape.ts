@@ -106,9 +106,9 @@ export function detectKeyReordering(
   expected: Uint8Array,
   actual: Uint8Array,
 ): DifferenceShape | null {
-  const right = keysByList(map, expected);
+  const expectedKeys = keysByList(map, expected);
   for (const [list, { key, values }] of keysByList(map, actual)) {
-    const places = new Map(right.get(list)?.values.map((value, place) => [value, place]));
+    const places = new Map(expectedKeys.get(list)?.values.map((value, place) => [value, place]));
     const order = values.flatMap((value) => places.get(value) ?? []);
     // A key that occurs twice is a wrong key, not a moved one.
     if (new Set(order).size < order.length) continue;

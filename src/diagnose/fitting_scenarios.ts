@@ -58,12 +58,12 @@ class Search {
 
   async isReproduced(scenario: Scenario, hypotheses: readonly Hypothesis[]): Promise<boolean> {
     if (this.remainingWork <= 0 || hypotheses.length === 0) return false;
-    const right = await runInSlices(runScenario(scenario), this.runContext);
+    const correctRun = await runInSlices(runScenario(scenario), this.runContext);
     try {
-      this.remainingWork -= workOf(right);
+      this.remainingWork -= workOf(correctRun);
       for (const one of hypotheses) {
         if (this.remainingWork <= 0) return false;
-        const { dump, work } = await dumpOfHypothesis(one, scenario, right, this.runContext);
+        const { dump, work } = await dumpOfHypothesis(one, scenario, correctRun, this.runContext);
         this.remainingWork -= one.part.of === "simulation" ? DEARER * work : work;
         if (dump === null) continue;
         if (areEqual(dump, this.dump)) return true;
@@ -73,7 +73,7 @@ class Search {
       }
       return false;
     } finally {
-      right.release?.();
+      correctRun.release?.();
     }
   }
 }

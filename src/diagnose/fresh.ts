@@ -159,8 +159,8 @@ export async function freshScenarios(
       continue;
     }
     if (seen.has(scenario.flags) || asked.has(scenario.flags)) continue;
-    const startRight = () => scenario.start({ message_limit: MESSAGES });
-    const right = await runInSlices(hashRun(startRight, LOOKING), runContext);
+    const startCorrect = () => scenario.start({ message_limit: MESSAGES });
+    const correctHash = await runInSlices(hashRun(startCorrect, LOOKING), runContext);
     const outcome = (one: Candidate): Promise<number | null> => {
       remainingWork -= scenario.steps;
       const parts = one.map(({ part }) => part);
@@ -170,8 +170,8 @@ export async function freshScenarios(
     };
     const own = await outcome(first);
     await runContext?.pause();
-    if (right === null || own === null) continue;
-    const isWrong = own !== right;
+    if (correctHash === null || own === null) continue;
+    const isWrong = own !== correctHash;
     // The most similar rival counts more than all others together.
     let apart = 0;
     for (const rival of isWrong ? rivals : []) {

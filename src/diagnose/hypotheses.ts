@@ -121,7 +121,7 @@ function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): 
   const { lab, mutations } = runs;
   const simulation = classes
     // Other programs don't split 64-bit numbers into halves. The misreadings cover their arithmetic mistakes.
-    .filter(({ number }) => !mutations?.isOfOurs(number, "halves"))
+    .filter(({ number }) => !mutations?.isImplementationDetail(number, "halves"))
     .map((one) => new SimulationChange(runs, mutations as Mutations, one))
     .toSorted((a, b) => a.rank - b.rank);
   return {
@@ -259,7 +259,9 @@ class SimulationChange implements Hypothesis {
   }
 
   get isMemoryOnly(): boolean {
-    return this.of.members.every((number) => this.mutations.isOfOurs(number, "memory"));
+    return this.of.members.every((number) =>
+      this.mutations.isImplementationDetail(number, "memory"),
+    );
   }
 
   get members(): Members {

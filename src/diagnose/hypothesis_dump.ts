@@ -15,13 +15,13 @@ const UNITS_OF_A_FAILURE = 10_000;
 export async function dumpOfHypothesis(
   hypothesis: Hypothesis,
   scenario: Scenario,
-  right: Run,
+  correctRun: Run,
   runContext: RunContext | undefined,
-  limits: ChangedRunOptions = scaledLimits(workOf(right), 1),
+  limits: ChangedRunOptions = scaledLimits(workOf(correctRun), 1),
 ): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
   const { part } = hypothesis;
-  if (part.of === "layout") return { dump: right.dump(part.change), work: 0 };
-  if (part.of === "encoding") return { dump: right.dump(part.bugVariant), work: 0 };
+  if (part.of === "layout") return { dump: correctRun.dump(part.change), work: 0 };
+  if (part.of === "encoding") return { dump: correctRun.dump(part.bugVariant), work: 0 };
   await hypothesis.prepare?.(scenario, runContext);
   let run: Run | null = null;
   let work = 0;

@@ -9,7 +9,7 @@ import { type Bug, type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug
 /** The final state of the correct run, with its dumps by encoding bug. */
 interface State {
   readonly run: Run;
-  readonly right: Uint8Array;
+  readonly expected: Uint8Array;
   readonly dumps: Map<BugVariant, Uint8Array>;
 }
 
@@ -56,7 +56,7 @@ export class NamedChanges {
       const state = this.states[i] ?? finalState(scenario);
       this.states[i] = state;
       const dump = state.run.dump(change);
-      changesDump ||= !areEqual(dump, state.right);
+      changesDump ||= !areEqual(dump, state.expected);
       variants = variants.filter(({ encoding }) => areEqual(dumpOf(state, encoding), dump));
       if (variants.length === 0) return null;
     }
@@ -66,7 +66,7 @@ export class NamedChanges {
 
 function finalState(scenario: Scenario): State {
   const run = runOf(scenario);
-  return { run, right: run.dump(), dumps: new Map() };
+  return { run, expected: run.dump(), dumps: new Map() };
 }
 
 function dumpOf({ run, dumps }: State, encoding: BugVariant): Uint8Array {

@@ -290,8 +290,11 @@ async function scenarioByPrefix(
 ): Promise<SuiteScenario | null> {
   for (const scenario of scenarios) {
     if (scenario.size_bytes <= dump.length) continue;
-    const right = await runInSlices(simulateInSlices(scenarioOfSuite(lab, scenario)), runContext);
-    if (areEqual(right.subarray(0, dump.length), dump)) return scenario;
+    const expected = await runInSlices(
+      simulateInSlices(scenarioOfSuite(lab, scenario)),
+      runContext,
+    );
+    if (areEqual(expected.subarray(0, dump.length), dump)) return scenario;
   }
   return null;
 }
@@ -328,11 +331,14 @@ async function mostSimilar(
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, max } of candidates) {
     if (max <= (best[SIMILAR - 1]?.score ?? -1)) break;
-    const right = await runInSlices(simulateInSlices(scenarioOfSuite(lab, scenario)), runContext);
-    if (shown !== null && lacksOverHalf(shown, inferParameters(lab, right))) continue;
+    const expected = await runInSlices(
+      simulateInSlices(scenarioOfSuite(lab, scenario)),
+      runContext,
+    );
+    if (shown !== null && lacksOverHalf(shown, inferParameters(lab, expected))) continue;
     best.push({
       scenario,
-      score: similarity(given, chunksOf(right.subarray(0, comparedBytes))) + bonusOf(scenario),
+      score: similarity(given, chunksOf(expected.subarray(0, comparedBytes))) + bonusOf(scenario),
     });
     best.sort((a, b) => b.score - a.score);
   }

@@ -28,7 +28,7 @@ export interface Reproduction {
 const workByScenario = new WeakMap<Scenario, number>();
 
 /** The work of the correct run of a scenario. */
-export async function workOfRight(
+export async function workOfCorrectRun(
   scenario: Scenario,
   runContext: RunContext | undefined,
 ): Promise<number> {
@@ -221,7 +221,7 @@ class Reproducer {
   private async sortCases(): Promise<Weighed[]> {
     const cases: Weighed[] = [];
     for (const seen of this.evidence.cases) {
-      cases.push({ seen, work: await workOfRight(seen.scenario, this.runContext) });
+      cases.push({ seen, work: await workOfCorrectRun(seen.scenario, this.runContext) });
     }
     const cost = ({ seen, work }: Weighed): number =>
       (firstWrong(seen) === null ? HASHED : 1) * work;

@@ -9,7 +9,7 @@ import { countPredictions } from "./fresh.ts";
 import { type Agreement, Guide, type Profile, WorkLeft } from "./guide.ts";
 import { combinableHypotheses, type Hypothesis } from "./hypotheses.ts";
 import { type Candidate, candidateKey } from "./outcome.ts";
-import { workOfRight } from "./reproduction.ts";
+import { workOfCorrectRun } from "./reproduction.ts";
 import { certaintyOf, type Messages, reproducesEvents } from "./surety.ts";
 
 /** Changes that together reproduce every state that was seen. Each of them is needed. */
@@ -227,7 +227,7 @@ class SetSearch {
   }
 
   private async workOf({ scenario }: CaseEvidence): Promise<number> {
-    const work = await workOfRight(scenario, this.runContext);
+    const work = await workOfCorrectRun(scenario, this.runContext);
     this.budget.left -= work;
     return work;
   }

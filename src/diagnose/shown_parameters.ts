@@ -67,8 +67,11 @@ export function fitsParameters(
 }
 
 /** Whether a dump has less than half of the expected commands or keys. Programs seldom lose that many. */
-export function lacksOverHalf(shown: readonly ShownValue[], right: readonly ShownValue[]): boolean {
-  return right.some(({ name, value, is_counted }) => {
+export function lacksOverHalf(
+  shown: readonly ShownValue[],
+  expected: readonly ShownValue[],
+): boolean {
+  return expected.some(({ name, value, is_counted }) => {
     const own = shown.find((one) => one.name === name);
     return is_counted && own !== undefined && 2 * own.value < value;
   });

@@ -61,7 +61,7 @@ export function searchCauses(
     mutations: async () =>
       suspects.changed.findMatches(
         sha256,
-        await runInSlices(suspects.right(), runContext),
+        await runInSlices(suspects.getCorrectRun(), runContext),
         runContext,
       ),
   };

@@ -73,7 +73,7 @@ export class Suspects {
   readonly changed: ChangedDumps;
   /** The known bugs of which at least one variant was tried. */
   readonly triedBugs = new Set<Bug>();
-  private rightRun: Run | null = null;
+  private correctRun: Run | null = null;
   private readonly counter = new YieldCounter();
   /** Messages and steps of the retained runs. */
   private retainedWork = 0;
@@ -87,7 +87,7 @@ export class Suspects {
 
   /** The correct final state, written with each encoding bug. */
   encodings(): Work<Lineup<Suspect>> {
-    return this.cacheGroup("encodings", () => this.encodedRight());
+    return this.cacheGroup("encodings", () => this.encodeCorrectRun());
   }
 
   /** The final dumps of runs with each protocol bug. */
@@ -118,8 +118,8 @@ export class Suspects {
     return this.cacheGroup("states", () => this.allStates());
   }
 
-  private *encodedRight(): Work<Suspect[]> {
-    const run = yield* this.right();
+  private *encodeCorrectRun(): Work<Suspect[]> {
+    const run = yield* this.getCorrectRun();
     return run === null ? [] : yield* this.applyEncodingBugs(run, [], this.expected.dump);
   }
 
@@ -163,7 +163,7 @@ export class Suspects {
 
   private *statesAfter(first: number, last: number): Work<State[]> {
     const found: State[] = [];
-    if ((yield* this.right()) === null || !this.hasWorkFor("near-states")) return found;
+    if ((yield* this.getCorrectRun()) === null || !this.hasWorkFor("near-states")) return found;
     const run = this.expected.scenario.start();
     yield* advance(run, Math.max(0, first));
     for (let step = run.step_index - 1; step <= last; step++) {
@@ -187,7 +187,7 @@ export class Suspects {
 
   private *runsWithBugs(): Work<BuggyRun[]> {
     const found: BuggyRun[] = [];
-    if ((yield* this.right()) === null) return found;
+    if ((yield* this.getCorrectRun()) === null) return found;
     for (const bug of bugsOf(this.expected.scenario.lab.bugs, "protocol")) {
       if (bug.is_observable) found.push(...(yield* this.runVariants(bug)));
     }
@@ -252,15 +252,15 @@ export class Suspects {
   }
 
   private *isLarge(): Work<boolean> {
-    const run = yield* this.right();
+    const run = yield* this.getCorrectRun();
     const work = run === null ? 0 : workOf(run);
     return this.expected.dump.length > LIMITS.weighed_dump_bytes || work > LIMITS.paired_work;
   }
 
   /** The correct run at its end; null if it is too large. */
-  *right(): Work<Run | null> {
-    this.rightRun ??= yield* this.run("every-bug", this.expected.scenario, {});
-    return this.rightRun;
+  *getCorrectRun(): Work<Run | null> {
+    this.correctRun ??= yield* this.run("every-bug", this.expected.scenario, {});
+    return this.correctRun;
   }
 
   /** A finished run; null, and noted as left out, if the budget doesn't allow it. */
@@ -283,7 +283,7 @@ export class Suspects {
 
   private hasWorkFor(what: Part): boolean {
     // A run costs about as much as the correct one.
-    const needed = this.rightRun === null ? 1 : workOf(this.rightRun);
+    const needed = this.correctRun === null ? 1 : workOf(this.correctRun);
     if (this.budget.work >= needed) return true;
     this.budget.skip(what, "work-spent");
     return false;

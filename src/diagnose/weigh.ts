@@ -44,10 +44,10 @@ export class DumpScorer {
   /** The number of fields that differ from the expected dump; null if the correct layout can't read the submission. */
   private readonly unexplained: number | null;
 
-  constructor(map: FieldMap, right: Uint8Array, submission: Uint8Array) {
+  constructor(map: FieldMap, expected: Uint8Array, submission: Uint8Array) {
     this.submission = submission;
-    this.divergence = firstDifference(right, submission);
-    this.unexplained = compareFields(map, right, submission)?.differing ?? null;
+    this.divergence = firstDifference(expected, submission);
+    this.unexplained = compareFields(map, expected, submission)?.differing ?? null;
   }
 
   /** `map` is the field map of the suspected dump's encoding. Returns null if the dump explains too little. */

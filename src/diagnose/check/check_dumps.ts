@@ -64,12 +64,14 @@ export async function checkDumps(
   if (parseErrors[0] !== null && parseErrors[1] !== null) {
     throw new UnreadableDumps(lab, parseErrors as readonly [string, string]);
   }
-  const [right, otherRight] = [first, second].map(({ sha256 }) => rightIn(lab, sha256));
+  const [firstScenario, secondScenario] = [first, second].map(({ sha256 }) =>
+    scenarioIdByHash(lab, sha256),
+  );
   const swapped =
     parseErrors[0] !== null
       ? { parseError: parseErrors[0] }
-      : !isOrdered && right === null && otherRight != null
-        ? { right_in: otherRight }
+      : !isOrdered && firstScenario === null && secondScenario != null
+        ? { right_in: secondScenario }
         : null;
   const [expected, actual] = swapped === null ? [first, second] : [second, first];
   const comparator = new Comparator(lab.field_map, expected.bytes);
@@ -86,7 +88,7 @@ export async function checkDumps(
     expected,
     actual,
     swapped,
-    right_in: (swapped === null ? right : otherRight) ?? null,
+    right_in: (swapped === null ? firstScenario : secondScenario) ?? null,
     comparison,
     ...findRunbookRows(
       lab,
@@ -105,7 +107,7 @@ async function withHash(bytes: Uint8Array): Promise<GivenDump> {
   return { bytes, sha256: await sha256Hex(bytes) };
 }
 
-function rightIn(lab: Lab, sha256: string): string | null {
+function scenarioIdByHash(lab: Lab, sha256: string): string | null {
   return listedScenarios(lab).find((one) => one.sha256 === sha256)?.id ?? null;
 }
 

@@ -58,10 +58,10 @@ export async function recogniseRunLog(
   const fallback = guessed && hasLength(likely) ? guessed : null;
   for (const { lab, scenario, count } of candidates) {
     const run = scenarioOfSuite(lab, scenario);
-    const isAllRight = count >= Math.min(steps, LINES);
-    if (fallback !== null && scenario !== fallback.scenario && !isAllRight) continue;
+    const allLinesMatch = count >= Math.min(steps, LINES);
+    if (fallback !== null && scenario !== fallback.scenario && !allLinesMatch) continue;
     const isAsLong = hasLength(run);
-    const mayBeTruncated = !isAsLong && last !== null && isAllRight;
+    const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
     if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
       const shown = inferParametersFromDigests(lab, scenario, steps);
       return { ...found, lab, scenario, is_guess: isAsLong, shown };
@@ -118,17 +118,17 @@ function lastDigest(digests: Uint8Array): StepDigest | null {
 async function hasDigest(scenario: Scenario, { step, sha256 }: StepDigest): Promise<boolean> {
   if (step >= scenario.steps) return false;
   const range = { from: step, until: step + 1, stride: 1 };
-  for await (const right of digestsOf(scenario, range)) return right.sha256 === sha256;
+  for await (const expected of digestsOf(scenario, range)) return expected.sha256 === sha256;
   return false;
 }
 
 /** Counts the expected lines that are in `given`, up to the first missing line. */
 async function sharedLines(
   given: ReadonlySet<string>,
-  right: AsyncIterable<string> | Iterable<string>,
+  expected: AsyncIterable<string> | Iterable<string>,
 ): Promise<number> {
   let count = 0;
-  for await (const line of right) {
+  for await (const line of expected) {
     if (!given.has(line)) break;
     count++;
   }

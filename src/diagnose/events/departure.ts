@@ -25,16 +25,16 @@ const UNITS_OF_A_NODE = 10;
 
 /** Null if events and dumps are equal until either run ends, or until `max` units of work are spent. */
 export function* findRunDivergence(
-  right: Scenario,
+  correct: Scenario,
   changed: Scenario,
   max: number = LIMITS.changed_work,
 ): Work<Departure | null> {
-  const { first, lasting } = yield* findDifferingSteps(right, changed, max);
+  const { first, lasting } = yield* findDifferingSteps(correct, changed, max);
   if (first === null) return null;
   const step = lasting ?? first;
-  const difference = (yield* differenceInStep(right, changed, step)) ?? {
+  const difference = (yield* differenceInStep(correct, changed, step)) ?? {
     step,
-    cause: { by: "tick", section: right.lab.event_rules.tick, event: null },
+    cause: { by: "tick", section: correct.lab.event_rules.tick, event: null },
     right: null,
     wrong: null,
     fields: [],
@@ -44,10 +44,10 @@ export function* findRunDivergence(
 }
 
 /** Finds the first step with a visible difference, and the step from which the runs stay different, hidden state included. */
-function* findDifferingSteps(right: Scenario, changed: Scenario, max: number) {
-  const [own, other] = [new Side(right), new Side(changed)];
+function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) {
+  const [own, other] = [new Side(correct), new Side(changed)];
   try {
-    const steps = Math.min(right.steps, changed.steps, (right.after ?? right.steps) + 1);
+    const steps = Math.min(correct.steps, changed.steps, (correct.after ?? correct.steps) + 1);
     const nodes = own.run.scope().length;
     const counter = new YieldCounter();
     let first: number | null = null;

@@ -10,7 +10,7 @@ import { type DifferingMember, differingMembers, keyWithoutSeq } from "./event_l
 import type { EventRange } from "./events_of_run.ts";
 import { LineParseError, readEvent } from "./read_event.ts";
 import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";
-import { RightEvents } from "./right_events.ts";
+import { ExpectedEvents } from "./right_events.ts";
 
 /** How an event log compares with the expected log. Only `mismatch` means that a line is wrong. */
 export type EventsVerdict = "match" | "mismatch" | "truncated" | "trailing-lines";
@@ -80,7 +80,7 @@ export class EventComparator {
   private readonly lab: Lab;
   private readonly maxLines: number;
   private readonly runContext: RunContext | undefined;
-  private readonly right: RightEvents;
+  private readonly expectedEvents: ExpectedEvents;
   private readonly causes: CauseFollower;
   private readonly submitted: SubmittedLines;
   private readonly onEvent: ((event: EventRecord) => void) | undefined;
@@ -114,7 +114,7 @@ export class EventComparator {
     this.onEvent = onEvent;
     this.maxLines = maxLines;
     this.runContext = runContext;
-    this.right = new RightEvents(scenario, range, maxInStep, runContext);
+    this.expectedEvents = new ExpectedEvents(scenario, range, maxInStep, runContext);
     this.causes = new CauseFollower(scenario.lab);
   }
 
@@ -145,7 +145,7 @@ export class EventComparator {
 
   /** Releases the correct run. */
   end(): void {
-    this.right.end();
+    this.expectedEvents.end();
   }
 
   private async take(bytes: Uint8Array): Promise<void> {
@@ -199,12 +199,12 @@ export class EventComparator {
   }
 
   private async expected() {
-    const { right } = this;
-    if (this.at === right.events.length && !right.isEnded) {
-      await right.next();
+    const { expectedEvents } = this;
+    if (this.at === expectedEvents.events.length && !expectedEvents.isEnded) {
+      await expectedEvents.next();
       this.at = 0;
     }
-    return right.events[this.at] ?? null;
+    return expectedEvents.events[this.at] ?? null;
   }
 
   private agree(record: EventRecord): void {
@@ -221,7 +221,7 @@ export class EventComparator {
   ): void {
     const record = expected?.record ?? null;
     const isSameStep = record !== null && record["tick"] === actual?.["tick"];
-    const later = isSameStep ? this.right.events.slice(this.at + 1) : [];
+    const later = isSameStep ? this.expectedEvents.events.slice(this.at + 1) : [];
     const key = actual === null ? "" : keyWithoutSeq(actual);
     const members = record === null || actual === null ? [] : differingMembers(record, actual);
     const divergence: Divergence = {
@@ -243,7 +243,7 @@ export class EventComparator {
     const wanted = isSameStep ? keyWithoutSeq(record) : null;
     // A message may be sent twice: an expected event that comes later doesn't count as the missing one.
     const others = new Set(later.map(({ line }) => line));
-    this.rest = new RemainingEvents(this.right, this.at, (line, event) => {
+    this.rest = new RemainingEvents(this.expectedEvents, this.at, (line, event) => {
       if (wanted === null || divergence.isExpectedLater || line === divergence.line) return;
       if (event["tick"] === record?.["tick"] && !others.has(JSON.stringify(event))) {
         divergence.isExpectedLater = keyWithoutSeq(event) === wanted;

@@ -1,5 +1,5 @@
 import type { EventRecord } from "./event_lines.ts";
-import type { RightEvents } from "./right_events.ts";
+import type { ExpectedEvents } from "./right_events.ts";
 
 /** How the event log continues after the first wrong event. */
 export interface EventsAfter {
@@ -15,7 +15,7 @@ export interface EventsAfter {
  * finds the line after which even the order is correct.
  */
 export class RemainingEvents {
-  private readonly right: RightEvents;
+  private readonly expected: ExpectedEvents;
   private readonly onLine: (line: number, event: EventRecord) => void;
   /** The index of the next expected event in the current step, while its lines are in the correct order. */
   private at: number;
@@ -27,46 +27,50 @@ export class RemainingEvents {
   private again: EventsAfter["agrees_again"] = null;
 
   /** `onLine` is called for each line. `at` is the index of the event that the first line should be. */
-  constructor(right: RightEvents, at: number, onLine: (line: number, event: EventRecord) => void) {
-    this.right = right;
+  constructor(
+    expected: ExpectedEvents,
+    at: number,
+    onLine: (line: number, event: EventRecord) => void,
+  ) {
+    this.expected = expected;
     this.at = at;
     this.onLine = onLine;
   }
 
   /** Takes a line. `read` parses it, and is only called if the line isn't the expected one. */
   async take(line: number, read: () => EventRecord, text: string): Promise<void> {
-    const { right } = this;
-    while (this.unmatched === null && this.at === right.events.length && !right.isEnded) {
+    const { expected } = this;
+    while (this.unmatched === null && this.at === expected.events.length && !expected.isEnded) {
       await this.close();
     }
-    if (this.unmatched === null && text === right.events[this.at]?.line) {
+    if (this.unmatched === null && text === expected.events[this.at]?.line) {
       this.agree(line);
       return;
     }
     const event = read();
     this.onLine(line, event);
     const tick = event["tick"] as number;
-    while (!right.isEnded && right.step < tick) await this.close();
-    if (right.isEnded || right.step > tick) {
+    while (!expected.isEnded && expected.step < tick) await this.close();
+    if (expected.isEnded || expected.step > tick) {
       this.differing++;
       this.again = null;
       return;
     }
     const canonical = JSON.stringify(event);
-    if (this.unmatched === null && canonical === right.events[this.at]?.line) this.agree(line);
+    if (this.unmatched === null && canonical === expected.events[this.at]?.line) this.agree(line);
     else this.takeInAnyOrder(canonical);
   }
 
   /** The result, after all lines have been taken. */
   async finish(): Promise<EventsAfter> {
-    while (!this.right.isEnded) await this.close();
+    while (!this.expected.isEnded) await this.close();
     const { differing, missing, again } = this;
     return { differing_lines: differing, missing_events: missing, agrees_again: again };
   }
 
   private agree(line: number): void {
     this.at++;
-    this.again ??= { line, tick: this.right.step };
+    this.again ??= { line, tick: this.expected.step };
   }
 
   private takeInAnyOrder(line: string): void {
@@ -83,7 +87,7 @@ export class RemainingEvents {
 
   private collectUnmatched(): Map<string, number> {
     const unmatched = new Map<string, number>();
-    const { events } = this.right;
+    const { events } = this.expected;
     for (let i = this.at; i < events.length; i++) {
       const { line } = events[i] as { line: string };
       unmatched.set(line, (unmatched.get(line) ?? 0) + 1);
@@ -96,11 +100,11 @@ export class RemainingEvents {
   /** Ends the current step. */
   private async close(): Promise<void> {
     const missing =
-      this.unmatched === null ? this.right.events.length - this.at : this.unmatchedCount;
+      this.unmatched === null ? this.expected.events.length - this.at : this.unmatchedCount;
     this.missing += missing;
     if (missing > 0) this.again = null;
     this.unmatched = null;
     this.at = 0;
-    await this.right.next();
+    await this.expected.next();
   }
 }

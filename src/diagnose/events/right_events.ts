@@ -6,15 +6,15 @@ import { type EventRecord, eventRecord, type ListedEvent } from "./event_lines.t
 import { type EventRange, observeAll, tooManyInStep, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
 
 /** An event of the correct run, and its line without the LF. */
-export interface RightEvent {
+export interface ExpectedEvent {
   readonly record: EventRecord;
   readonly line: string;
 }
 
 /** The events of the correct run, one step at a time. Steps without events are skipped. */
-export class RightEvents {
+export class ExpectedEvents {
   /** The current step and its events. */
-  events: RightEvent[] = [];
+  events: ExpectedEvent[] = [];
   step = -1;
   isEnded = false;
   private isBegun = false;

@@ -41,12 +41,12 @@ export interface StepDifference {
 
 /** Compares a step of two runs, reaction by reaction. Null if the step adds no difference in events or state. */
 export function* differenceInStep(
-  right: Scenario,
+  correct: Scenario,
   changed: Scenario,
   step: number,
 ): Work<StepDifference | null> {
-  const { lab } = right;
-  const [own, other] = [yield* runStep(right, step), yield* runStep(changed, step)];
+  const { lab } = correct;
+  const [own, other] = [yield* runStep(correct, step), yield* runStep(changed, step)];
   // One missing message changes the numbers of all later ones, so numbers only count if nothing else differs.
   const found =
     differingReaction(lab, own.reactions, other.reactions, keyWithoutSeq) ??

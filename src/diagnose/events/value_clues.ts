@@ -27,7 +27,7 @@ export function valueClues(
 ): ValueClue[] {
   if (expected?.["kind"] !== "sent" || !first?.member.startsWith("contents.")) return [];
   const path = first.member.slice("contents.".length);
-  const [right, actualValues, receivedValues] = [
+  const [expectedValues, actualValues, receivedValues] = [
     contentsOf(expected),
     contentsOf(actual),
     contentsOf(cause.event),
@@ -53,7 +53,7 @@ export function valueClues(
   // A whole zxid or ballot says more than its part.
   const names = [path.replace(/\.\w+$/, ""), path];
   const places = names.map(placesOf).find((found) => found.length > 0) ?? [];
-  const by = Number(actualValues.get(path)) - Number(right.get(path));
+  const by = Number(actualValues.get(path)) - Number(expectedValues.get(path));
   return [
     ...(by === 1 || by === -1 ? [{ kind: "off", by } as const] : []),
     ...(places.length > MAX_PLACES ? [] : places),

@@ -46,7 +46,7 @@ export const UNLIMITED: ObservingLimits = {
   bytes: Number.POSITIVE_INFINITY,
 };
 
-interface Right {
+interface ExpectedHashes {
   readonly sha256: string;
   readonly digests_sha256: string | null;
   readonly digests: readonly string[] | null;
@@ -72,30 +72,30 @@ export class Observing {
   /** Throws a WorkLimitError if a limit is exceeded. */
   async of(observation: Observation): Promise<Observed> {
     const { scenario, sha256, digests, digests_sha256, events_sha256: events = null } = observation;
-    const right = await this.rightOf(observation);
+    const expected = await this.expectedHashes(observation);
     const states =
       digests?.map((hash, step) => ({
         step,
         sha256: hash,
         of: "digest" as const,
-        agrees: hash === right.digests?.[step],
+        agrees: hash === expected.digests?.[step],
       })) ?? [];
     const digestsHash =
       digests_sha256 === null || digests !== null
         ? null
-        : { sha256: digests_sha256, agrees: digests_sha256 === right.digests_sha256 };
-    const final = sha256 === null ? null : { sha256, agrees: sha256 === right.sha256 };
+        : { sha256: digests_sha256, agrees: digests_sha256 === expected.digests_sha256 };
+    const final = sha256 === null ? null : { sha256, agrees: sha256 === expected.sha256 };
     const wrong = states.find(({ agrees }) => !agrees);
     return {
       observation,
       seen: { scenario, final, digestsHash, states, events },
       isWrong: wrong !== undefined || digestsHash?.agrees === false || final?.agrees === false,
       first_wrong_step: wrong?.step ?? null,
-      work: right.work,
+      work: expected.work,
     };
   }
 
-  private async rightOf(observation: Observation): Promise<Right> {
+  private async expectedHashes(observation: Observation): Promise<ExpectedHashes> {
     const { scenario, digests, sha256, digests_sha256 } = observation;
     const { listed, steps } = scenario;
     const isPrecomputed =

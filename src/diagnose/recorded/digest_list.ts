@@ -116,6 +116,8 @@ export function describeStepMismatch(expected: DigestList, actual: DigestList): 
   if (actual.first !== expected.first) {
     return `--digests starts with step ${actual.first}; expected ${expected.first}`;
   }
-  const [steps, right] = [actual.words.length, expected.words.length];
-  return steps === right ? null : `--digests has ${plural(steps, "step")}; expected ${right}`;
+  const [steps, expectedSteps] = [actual.words.length, expected.words.length];
+  return steps === expectedSteps
+    ? null
+    : `--digests has ${plural(steps, "step")}; expected ${expectedSteps}`;
 }

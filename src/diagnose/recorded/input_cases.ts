@@ -16,10 +16,10 @@ export async function findInputCases(
   patterns: CasePatterns,
 ): Promise<RecordedCase[]> {
   const { input, expected, rejected } = patterns;
-  const isOurs = (path: string) =>
+  const isAssayFile = (path: string) =>
     path === CONFIG_FILE || (!expected && path.startsWith("golden/"));
   const listed = (files.list?.(Object.values(patterns)) ?? (await readFileList(files)))
-    .filter(({ path }) => !isOurs(path))
+    .filter(({ path }) => !isAssayFile(path))
     .toSorted((a, b) => (a.path < b.path ? -1 : 1));
   for (const [key, pattern] of Object.entries(patterns)) {
     if (!listed.some(({ path }) => pattern.matches(path))) {

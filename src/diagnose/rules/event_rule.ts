@@ -41,7 +41,7 @@ const FOUNDATIONS: Readonly<Record<FoundationDefect["kind"], RuleId>> = {
 export function ruleOfEvent(
   lab: Lab,
   first: WrongEvent,
-  areStatesRight = false,
+  areStatesCorrect = false,
   interval: Interval | null = null,
 ): Suspect {
   const { kind, expected, actual, timer, foundation } = first;
@@ -62,7 +62,7 @@ export function ruleOfEvent(
   if (order.length > 0) return { paths: pathOf(order) };
   if (event["kind"] !== "sent") return { paths: pathsOfLabEvent(lab, first, event, member) };
   if (!member?.startsWith("contents.")) return { paths: pathsOfSending(lab, first, event) };
-  return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesRight, interval);
+  return ruleOfContents(lab, first, member.split(".")[1] as string, areStatesCorrect, interval);
 }
 
 /** The specification steps that order two swapped events. Empty if the rule that causes the events also orders them. */
@@ -117,26 +117,29 @@ function ruleOfContents(
   lab: Lab,
   first: WrongEvent,
   name: string,
-  areStatesRight: boolean,
+  areStatesCorrect: boolean,
   interval: Interval | null,
 ): Suspect {
   const { expected, actual, cause } = first;
   const { sends = {}, sets = {} } = ruleStepsOf(lab);
-  const [right = {}, actualContents = {}] = [expected, actual].map(
+  const [expectedContents = {}, actualContents = {}] = [expected, actual].map(
     (one) => one?.["contents"] as EventRecord,
   );
   // If both messages agree on a boolean, exclude the steps that send the opposite value.
-  const flag = Object.keys(right).find(
-    (key) => typeof right[key] === "boolean" && right[key] === actualContents[key],
+  const flag = Object.keys(expectedContents).find(
+    (key) =>
+      typeof expectedContents[key] === "boolean" && expectedContents[key] === actualContents[key],
   );
   const steps =
-    sends[`${expected?.["type"]} ${right[flag ?? ""]}`] ?? sends[String(expected?.["type"])] ?? [];
+    sends[`${expected?.["type"]} ${expectedContents[flag ?? ""]}`] ??
+    sends[String(expected?.["type"])] ??
+    [];
   const sending = pathsToEffect(lab, [cause.section], [anyOf(steps)]);
   const own = contentRuleOf(lab, first);
   // If the program's states are correct, the rules that set them aren't to blame.
-  if (own === undefined || (own.isDumped && areStatesRight)) {
+  if (own === undefined || (own.isDumped && areStatesCorrect)) {
     // A flag is the result of the rule's conditions.
-    if (typeof right[name] === "boolean")
+    if (typeof expectedContents[name] === "boolean")
       return { paths: sending.map((one) => withInputs(lab, one)) };
     const newer = name === lab.scope.reign?.word ? stepsForNewerTerm(lab, first) : [];
     const inputs = lab.scope.hidden?.some((one) => one.name === name) ? [name] : [];

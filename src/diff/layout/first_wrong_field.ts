@@ -143,9 +143,9 @@ function verdictOf(
 
 /** Where a dump can't be read, only bytes are compared. */
 function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): FirstDifference {
-  const isOurs = expected.isUnread(at.expected);
-  const i = isOurs ? expected.unread : expected.correspondingRow(actual, actual.unread);
-  const j = isOurs ? actual.correspondingRow(expected, expected.unread) : actual.unread;
+  const isExpectedUnread = expected.isUnread(at.expected);
+  const i = isExpectedUnread ? expected.unread : expected.correspondingRow(actual, actual.unread);
+  const j = isExpectedUnread ? actual.correspondingRow(expected, expected.unread) : actual.unread;
   // If the other dump lacks the field, its next one takes the place.
   const start = expected.start(i < 0 ? at.expected : i) >>> 3;
   const other = actual.start(j < 0 ? at.actual : j) >>> 3;
@@ -161,7 +161,7 @@ function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): First
   };
   const verdict = verdictOf(expected, actual, found);
   // Bytes after a field that doesn't parse are a mismatch, not trailing bytes.
-  const isField = verdict === "trailing-bytes" && !isOurs && i >= 0;
+  const isField = verdict === "trailing-bytes" && !isExpectedUnread && i >= 0;
   return { ...found, verdict: isField ? "mismatch" : verdict };
 }
 

@@ -104,8 +104,8 @@ export function* alignMisread(
   const end = actualFields.written.subarray(at);
   shifts.push({ until: size + end.length + 1, shift: at - size });
   const actual = ignoredSpans.length === 0 ? actualFields.written : concatenated([...chunks, end]);
-  const mine = expectedFields.in(expectedFields.written);
-  const found = yield* alignFields(new LayoutFields(mine), mine.dump, actual, limits);
+  const original = expectedFields.in(expectedFields.written);
+  const found = yield* alignFields(new LayoutFields(original), original.dump, actual, limits);
   if ("skipped" in found || ignoredSpans.length === 0) return found;
   const shiftAt = (offset: number) => shifts.find(({ until }) => offset < until)?.shift ?? 0;
   return {

@@ -24,7 +24,7 @@ import { sizeOfNumber } from "./numbers.ts";
 export function addValueChanges(changes: LayoutMutations): void {
   for (const siblings of siblingsOf(changes.layout)) {
     for (const field of siblings.fields) {
-      ofNeighbours(field, siblings, changes);
+      addNeighbourChanges(field, siblings, changes);
       if (field.kind === "integer") addIntegerChanges(field, siblings, changes);
       if (field.kind === "text") addTextChanges(field, siblings, changes);
     }
@@ -32,7 +32,7 @@ export function addValueChanges(changes: LayoutMutations): void {
 }
 
 /** Adds a change for each neighbour of the same shape: its value is written in the field's place. */
-function ofNeighbours(
+function addNeighbourChanges(
   field: AnyField,
   { prefix, fields }: SiblingFields,
   changes: LayoutMutations,

@@ -102,7 +102,7 @@ export class Mutations {
   }
 
   /** Whether a mutation only changes code that other programs don't have: arithmetic on 32-bit halves, or memory offsets. */
-  isOfOurs(number: number, what: "halves" | "memory"): boolean {
+  isImplementationDetail(number: number, what: "halves" | "memory"): boolean {
     return this.simulation.own[what].includes(number);
   }
 

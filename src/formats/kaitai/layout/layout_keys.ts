@@ -64,10 +64,10 @@ export function checkKeys(
   warn: Warn,
 ): void {
   for (const [key, node] of members) {
-    const isOurs = key.startsWith("-assay-");
-    if (keys.has(key) || OWN_KEYS.includes(key) || (key.startsWith("-") && !isOurs)) continue;
-    const known = isOurs ? OWN_KEYS : [...keys];
-    if (isOurs || parsingKeysNear(keys).some((one) => mayMean(key, one))) {
+    const isAssayKey = key.startsWith("-assay-");
+    if (keys.has(key) || OWN_KEYS.includes(key) || (key.startsWith("-") && !isAssayKey)) continue;
+    const known = isAssayKey ? OWN_KEYS : [...keys];
+    if (isAssayKey || parsingKeysNear(keys).some((one) => mayMean(key, one))) {
       const remedy = didYouMean(key, known, `expected one of ${known.join(", ")}`);
       refuse(node, `${of} has the unknown key ${key}; ${remedy}`);
     }
