@@ -28,7 +28,7 @@ export function violationsOf(
   for (const invariant of dump_invariants) {
     const details: string[] = [];
     let total = 0;
-    for (const violation of invariant.breaches(dump)) {
+    for (const violation of invariant.violations(dump)) {
       if (total < LIMITS.listed_breaches) details.push(violation);
       total++;
     }

@@ -212,7 +212,7 @@ export async function readGoldenDigests(
 /** Returns a function that lists a dump's fields; null without a layout. */
 export function createAnnotator(layout: LayoutFile | null): AnyLab<unknown>["annotate"] {
   return (
-    layout && ((dump) => annotateAsText(layout, dump, { parseError: null, end: 0, breaches: [] }))
+    layout && ((dump) => annotateAsText(layout, dump, { parseError: null, end: 0, violations: [] }))
   );
 }
 

@@ -218,13 +218,13 @@ function comparisonOf(
 }
 
 function parseResultOf(fields: ReadFields): LayoutParseResult {
-  const { shortness, parseError, unread, breaches } = fields;
+  const { shortness, parseError, unread, violations } = fields;
   return {
     shortness,
     warnings: fields.kinds.layout.warnings,
     parseError,
     unread: unread < 0 ? null : fields.path(unread),
-    breaches: breaches.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
+    violations: violations.map(({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`),
   };
 }
 

@@ -13,7 +13,7 @@ export interface LayoutParseResult {
   readonly parseError: string | null;
   /** The path of the field at which parsing stopped; null if it didn't. */
   readonly unread: string | null;
-  readonly breaches: readonly string[];
+  readonly violations: readonly string[];
 }
 
 /** The findings that need a layout. With `widths`, the comparison lists only what differs apart from them. */

@@ -95,7 +95,7 @@ function layoutFitsBoth(expected: ReadFields, actual: ReadFields): boolean {
   if (areCut)
     return expected.dump.length === actual.dump.length && expected.unread === actual.unread;
   if (expected.parseError !== null || actual.parseError !== null) return false;
-  if (actual.breaches.length > expected.breaches.length) return false;
+  if (actual.violations.length > expected.violations.length) return false;
   const [end, other] = [expected, actual].map(({ dump, unnamed_end }) =>
     dump.subarray(dump.length - unnamed_end),
   ) as [Uint8Array, Uint8Array];

@@ -10,7 +10,7 @@ export function dumpInvariant<D>(
   { id, statement }: Invariant,
   violations: (dump: D) => Iterable<string>,
 ): DumpInvariant {
-  return { id, statement, breaches: (dump: DumpObject) => violations(dump as D) };
+  return { id, statement, violations: (dump: DumpObject) => violations(dump as D) };
 }
 
 /** Finds the lab's invariant that a dump invariant checks too. */

@@ -64,13 +64,15 @@ export function layoutNotes(findings: LayoutFindings, expected: string, actual: 
         `${list} is compared by index only, because more than ${LIMITS.waiting_elements} elements may differ; assay diff also finds missing and moved ones`,
     ),
     ...parseResults[0].warnings,
-    ...parseResults.flatMap(({ parseError, breaches, shortness }, i) => {
+    ...parseResults.flatMap(({ parseError, violations, shortness }, i) => {
       const file = i === 0 ? expected : actual;
       // The cause explains why the layout doesn't fit.
       if (i === 1 && cause !== null) return [];
       if (i === 1 && counted !== null) return describeLengthUnits(counted);
       const all =
-        parseError === null ? breaches : [`can't be read to its end: ${parseError}`, ...breaches];
+        parseError === null
+          ? violations
+          : [`can't be read to its end: ${parseError}`, ...violations];
       const notes = all.map((note) => `${file}: ${note}`);
       return i === 0 && shortness !== null ? [shortness, ...notes] : notes;
     }),

@@ -11,7 +11,7 @@ type Rendering = typeof annotateAsText;
 
 function written(render: Rendering, layout: string, dump: string) {
   const bytes = Uint8Array.from(dump.match(/[0-9a-f]{2}/g) ?? [], (pair) => Number(`0x${pair}`));
-  const parseResult: DumpParseResult = { parseError: null, end: 0, breaches: [] };
+  const parseResult: DumpParseResult = { parseError: null, end: 0, violations: [] };
   const text = [
     ...render(
       readLayout("t.ksy", layout, () => null),
@@ -82,7 +82,7 @@ test("instances that have a position are listed once, after the other fields", (
 0x02  ff ff                    @0x02
 `,
   );
-  expect(parseResult).toMatchObject({ parseError: null, breaches: [] });
+  expect(parseResult).toMatchObject({ parseError: null, violations: [] });
   expect(parseResult.unreadable).toEqual([
     "far at byte 100 needs 1 byte; 0 are left in the dump (t.ksy:7)",
   ]);

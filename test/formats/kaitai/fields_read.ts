@@ -15,5 +15,5 @@ export function describeFields(layout: string, dump: string, imports = NO_IMPORT
     const { found } = walk;
     fields.push(`${found.start}..${found.end} ${found.path()} ${jsonOf(found.value())}`);
   }
-  return [...fields, ...walk.breaches.map(({ path, rule }) => `${path} ${rule}`)];
+  return [...fields, ...walk.violations.map(({ path, rule }) => `${path} ${rule}`)];
 }

@@ -47,7 +47,7 @@ function rowsOf(layout, dump) {
     const { path, leaf } = kind;
     return `${path} ${leaf?.label} ${read.index(at)} ${read.start(at)} ${read.next(at)} ${read.count(kind)}`;
   });
-  return { rows, parseError: read.parseError, breaches: read.breaches };
+  return { rows, parseError: read.parseError, violations: read.violations };
 }
 
 test.each(Object.entries({ ...ELEMENTS, ...OTHERS }))(

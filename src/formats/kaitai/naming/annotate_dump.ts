@@ -112,7 +112,7 @@ export function* annotateAsJson(
     separator = ",\n";
   });
   text.add(`\n],"fault":${JSON.stringify(parsed.parseError)},`);
-  text.add(`"breaches":${JSON.stringify(parsed.breaches)}}\n`);
+  text.add(`"breaches":${JSON.stringify(parsed.violations)}}\n`);
   yield text.take();
 }
 

@@ -12,7 +12,7 @@ export interface DumpParseResult {
   /** The end of the last field, in bytes. */
   end: number;
   /** Values that break a rule of the layout, each as a sentence. */
-  breaches: readonly string[];
+  violations: readonly string[];
   /** Instances that can't be read, each as a sentence. Layouts may describe some that only other files have. */
   unreadable?: readonly string[];
 }
@@ -50,7 +50,7 @@ export function* listFields(
     parsed.parseError = error.message;
   }
   parsed.unreadable = walk.unreadable;
-  parsed.breaches = walk.breaches.map(
+  parsed.violations = walk.violations.map(
     ({ path, offset, rule }) => `${path} at byte ${offset} ${rule}`,
   );
 }

@@ -60,7 +60,7 @@ export class ReadFields {
   parseError: string | null = null;
   /** Whether a limit caused the parse error. */
   isCutShort = false;
-  breaches: readonly LayoutViolation[] = [];
+  violations: readonly LayoutViolation[] = [];
   wrongConstant: LayoutViolation | null = null;
   /** How many bytes come after the last field. */
   unnamed_end = 0;
@@ -121,7 +121,7 @@ export class ReadFields {
       fields.isCutShort = error instanceof DumpLimitError;
       fields.addUnread(error.place);
     }
-    fields.breaches = walk.breaches;
+    fields.violations = walk.violations;
     fields.wrongConstant = walk.wrongConstant;
     fields.unnamed_end = dump.length - fields.end;
     if (fields.parseError === null) fields.skipTo(dump.length);

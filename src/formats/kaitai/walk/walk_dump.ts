@@ -38,7 +38,7 @@ const QUICK_UNITS = 4;
 export class DumpWalk {
   /** The current field. */
   found: FoundField;
-  readonly breaches: LayoutViolation[] = [];
+  readonly violations: LayoutViolation[] = [];
   /** The first constant with wrong bytes, such as a magic number, unless the layout ignores it. */
   wrongConstant: LayoutViolation | null = null;
   readonly expressions: DumpExpressions;
@@ -261,7 +261,7 @@ export class DumpWalk {
       return false;
     }
     const error = this.plain.read(this.found, struct, field, io, index, type);
-    if (error !== null) this.breach(frame, field, error);
+    if (error !== null) this.addViolation(frame, field, error);
     frame.isRead = true;
     return this.isNewField();
   }
@@ -306,7 +306,7 @@ export class DumpWalk {
       const isLast =
         repeat?.kind === "until" &&
         this.expressions.holds(repeat.rule, struct, field, value, element);
-      if (!isValid) this.breach(frame, field, "breaks its rule (valid)");
+      if (!isValid) this.addViolation(frame, field, "breaks its rule (valid)");
       if (isLast) frame.count = 0;
     }
     frame.isRead = false;
@@ -344,13 +344,17 @@ export class DumpWalk {
     );
   }
 
-  private breach({ struct, start, element }: WalkFrame, field: LayoutField, rule: string): void {
+  private addViolation(
+    { struct, start, element }: WalkFrame,
+    field: LayoutField,
+    rule: string,
+  ): void {
     const isFirstConstant =
       this.wrongConstant === null && field.type.kind === "contents" && field.ignored === null;
-    const isListed = this.breaches.length < LISTED_VIOLATIONS;
+    const isListed = this.violations.length < LISTED_VIOLATIONS;
     if (!isListed && !isFirstConstant) return;
     const path = pathIn(struct, field.id, field.repeat === null ? -1 : element);
-    if (isListed) this.breaches.push({ path, offset: start, rule });
+    if (isListed) this.violations.push({ path, offset: start, rule });
     if (isFirstConstant) this.wrongConstant = { path, offset: start, rule };
   }
 }
