@@ -134,8 +134,8 @@ async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
   const checkReport = (report: Report): string | null => {
     const { verdict, files } = report;
     if (files?.read_as !== "bytes" || files.decoded_from !== undefined) return null;
-    const isUntold = files.recognised_by && !files.differences?.length && !files.faults;
-    if (isUntold) return `${verdict}, but no difference of ${files.format} is told`;
+    const isUnreported = files.recognised_by && !files.differences?.length && !files.faults;
+    if (isUnreported) return `${verdict}, but no difference of ${files.format} is told`;
     return checkVerdict(expected, actual, report);
   };
   return {

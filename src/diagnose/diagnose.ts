@@ -9,7 +9,7 @@ import type { Expected } from "../labs/expected.ts";
 import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { findLabByMagic, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { idsPreferringSmallSuites, tellingApart } from "../labs/parts/suite.ts";
+import { distinguishingScenarios, idsPreferringSmallSuites } from "../labs/parts/suite.ts";
 import { Budget, type LeftOut, type Matches } from "./budget.ts";
 import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
@@ -492,7 +492,9 @@ class Diagnosing {
   private distinguishingScenarios(): string[] {
     const bugs = this.bugMatches.map(({ bugs: [first] }) => (first as Bug).id);
     if (bugs.length < 2) return [];
-    return idsPreferringSmallSuites(this.lab.suites, (suite) => tellingApart(suite, bugs));
+    return idsPreferringSmallSuites(this.lab.suites, (suite) =>
+      distinguishingScenarios(suite, bugs),
+    );
   }
 
   /** The other scenarios that detect this bug. */

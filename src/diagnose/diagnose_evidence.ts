@@ -1,5 +1,5 @@
 import type { Bug } from "../labs/parts/bug.ts";
-import { tellingApart } from "../labs/parts/suite.ts";
+import { distinguishingScenarios } from "../labs/parts/suite.ts";
 import { bestDistinguishingScenario } from "./causes_apart.ts";
 import { type ChangeClass, countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
 import {
@@ -108,7 +108,7 @@ function distinguishedBy(evidence: Evidence, classes: readonly ChangeClass[]): s
   const seen = seenScenarios(evidence);
   const ids = bugs.map(({ id }) => id);
   return evidence.lab.suites
-    .flatMap((suite) => [...tellingApart(suite, ids)])
+    .flatMap((suite) => [...distinguishingScenarios(suite, ids)])
     .filter((id) => !seen.has(id));
 }
 

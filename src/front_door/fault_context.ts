@@ -73,7 +73,7 @@ export function findStateContext(
   mayBeTimer: boolean,
 ): BehindState {
   const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
-  if (after === null) return { causes: [], timer: null, untold: null, before: null };
+  if (after === null) return { causes: [], timer: null, silentProcedure: null, before: null };
   // If the field names no node, node 0 will do: a leader's operation changes every replica.
   const of = { step: after, node: Number(node ?? 0), column };
   const { before: known, causes } = finished(stateCauses(scenario, of));
@@ -81,7 +81,7 @@ export function findStateContext(
   const timer = mayBeTimer
     ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
     : null;
-  const untold = scenario.lab.event_rules.untold?.(scenario.values, after) ?? null;
+  const untold = scenario.lab.event_rules.silentProcedure?.(scenario.values, after) ?? null;
   const columns = tracedColumns(scenario.lab.scope, "all");
   const own = scenario.parameters[scenario.lab.scope.row_name];
   const row_number = typeof own === "number" ? own : of.node;
@@ -90,5 +90,11 @@ export function findStateContext(
     return Object.fromEntries(columns.map(({ name }, i) => [name, row[i] as string]));
   });
   const role = next[scenario.lab.scope.state ?? ""];
-  return { causes, timer, untold, before: { step: after, node: row_number, state }, role };
+  return {
+    causes,
+    timer,
+    silentProcedure: untold,
+    before: { step: after, node: row_number, state },
+    role,
+  };
 }

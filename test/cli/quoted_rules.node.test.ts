@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { brokenRuleOf } from "../../src/cli/quoted_rules.ts";
 import { hypothesesOf } from "../../src/diagnose/hypotheses.ts";
 import { ruleOfEvent, ruleOfTimer } from "../../src/diagnose/rules/event_rule.ts";
-import { ruleOfField, ruleOfUntold } from "../../src/diagnose/rules/field_rule.ts";
+import { ruleOfField, ruleOfSilentChange } from "../../src/diagnose/rules/field_rule.ts";
 import { pathOf, upToCondition } from "../../src/diagnose/rules/rule_paths.ts";
 import { ruleOf, stepOf, stepsOfChange } from "../../src/diagnose/rules/rule_table.ts";
 import {
@@ -133,7 +133,7 @@ test.each<[string, Suspect, string]>([
   ],
   [
     "the procedure that a step without events calls",
-    ruleOfUntold(findLab("kv"), "heal()", { paths: [] }),
+    ruleOfSilentChange(findLab("kv"), "heal()", { paths: [] }),
     "Empty the state machine",
   ],
   [
@@ -276,7 +276,7 @@ describe("with several suspected rules", () => {
 
   test("a competing rule is also credited with the scenarios of the rule that masks it", () => {
     const rival = { paths: pathOf(["kv#State.c"]) };
-    const heal = ruleOfUntold(findLab("kv"), "heal()", rival);
+    const heal = ruleOfSilentChange(findLab("kv"), "heal()", rival);
     const rules = likeliestRules([
       { rule: heal, scenarios: new Set(["A", "B"]) },
       { rule: rival, scenarios: new Set(["C"]) },

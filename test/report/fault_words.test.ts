@@ -18,9 +18,9 @@ test("a replica that is wrong after heal() leads to the rule for healing", async
   const wrong = expected.dump.slice();
   wrong[wrong.length - 8] = 77;
   const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
-  const untold = (step: number) => lab.event_rules.untold?.(scenario.values, step) ?? null;
+  const untold = (step: number) => lab.event_rules.silentProcedure?.(scenario.values, step) ?? null;
   expect(untold(2)).toBeNull();
-  const behind = { causes: [], timer: null, untold: untold(3), before: null };
+  const behind = { causes: [], timer: null, silentProcedure: untold(3), before: null };
   expect(stateDivergence(lab, report, "replica 1", behind)).toMatchObject({
     sentence: expect.stringMatching(/^After operation 3 \(heal\(\)\) .* of replica 1 is /),
     rule: { paths: [{ rules: ["kv#heal", "kv#truncate_and_replay"] }] },

@@ -16,7 +16,7 @@ async function connected(): Promise<Client> {
   return client;
 }
 
-interface Told {
+interface ToolResult {
   readonly isError: boolean;
   readonly text: string;
 }
@@ -28,7 +28,7 @@ describe("an MCP client", () => {
   });
   afterAll(() => client.close());
 
-  const use = async (name: string, given: Record<string, unknown>): Promise<Told> => {
+  const use = async (name: string, given: Record<string, unknown>): Promise<ToolResult> => {
     const { content, isError = false } = await client.callTool({ name, arguments: given });
     const [first] = content as { text: string }[];
     return { isError: isError as boolean, text: first?.text ?? "" };

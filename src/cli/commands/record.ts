@@ -14,7 +14,7 @@ import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
-import { openLabFolder, tellOrphans } from "../lab_folder/open_folder.ts";
+import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
 import { type Recording, recordCase } from "../lab_folder/record_case.ts";
 import {
   type CommandLine,
@@ -99,7 +99,7 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
     (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
   const cases = recorded.map(({ result }) => result);
   const exam = examOfFolder(context, program, "recording", cases);
-  tellOrphans("record", folder, lab);
+  warnOfOrphanDumps("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
     renderRecordingText(recorded, regeneratedFiles, folder, paint, isDetailed),
   );

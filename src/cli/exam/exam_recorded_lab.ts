@@ -16,7 +16,7 @@ import {
 } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
-import { tellOrphans } from "../lab_folder/open_folder.ts";
+import { warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
 import {
   digestsOfProgram,
   ProgramDigests,
@@ -68,7 +68,7 @@ export async function examRecordedLab(
         );
       }
       const isAll = !context.isAdHocCase && suite === "published";
-      if (isAll && !isServedLab(folder)) tellOrphans("exam", folder, lab);
+      if (isAll && !isServedLab(folder)) warnOfOrphanDumps("exam", folder, lab);
       // All programs share each expected dump, so it is read or generated only once.
       const expectedOf = cacheRecent(jobsOf(line), (one) => expectedDumps.of(one));
       return programs.map((program) => new RecordedLabProgram(context, own(program), expectedOf));

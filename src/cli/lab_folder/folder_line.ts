@@ -25,7 +25,7 @@ import { OwnProgram } from "../program/own_program.ts";
 import { quoteProgram } from "../program/program_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
-import { inFolder, openLabFolder, tellWarnings } from "./open_folder.ts";
+import { inFolder, openLabFolder, printLabWarnings } from "./open_folder.ts";
 import { RightDumps } from "./right_dumps.ts";
 
 /** A parsed command line, with the recorded lab that it names. */
@@ -68,7 +68,7 @@ export async function createLabContext(
   const timeout = timeoutOf(line);
   const typed = line.text("reference");
   const reference = typed === undefined ? null : new OwnProgram(quoteProgram(typed), timeout);
-  tellWarnings(folder, lab);
+  printLabWarnings(folder, lab);
   const expectedDumps = new RightDumps(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
   await inFolder(folder, checkLabOptions(lab));

@@ -55,7 +55,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
   const { connect } = process.getBuiltinModule("node:net");
   const { closeSync, constants, openSync, rmSync } = process.getBuiltinModule("node:fs");
   const groups = new Map<number, number>();
-  const tell = (event: News): void => {
+  const send = (event: News): void => {
     if (process.connected) process.send?.(event);
   };
   const connection = (header: string): Promise<Socket> =>
@@ -93,11 +93,11 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       // If the direct spawn fails, fall back to the shell, which either finds the command or prints why it can't.
       const child =
         (words && withoutShell(words, options)) ?? spawn(line, { ...options, shell: true });
-      child.on("error", ({ message }) => tell({ id, error: message }));
-      child.on("exit", (code, signal) => tell({ id, code, signal }));
+      child.on("error", ({ message }) => send({ id, error: message }));
+      child.on("exit", (code, signal) => send({ id, code, signal }));
       if (child.pid !== undefined) {
         groups.set(id, child.pid);
-        tell({ id, pid: child.pid });
+        send({ id, pid: child.pid });
       }
     } finally {
       if (input !== undefined) closeSync(input);
@@ -110,7 +110,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
   };
   process.on("message", (message: Start | { readonly ended: number }) => {
     if ("ended" in message) groups.delete(message.ended);
-    else start(message).catch((error) => tell({ id: message.id, error: String(error) }));
+    else start(message).catch((error) => send({ id: message.id, error: String(error) }));
   });
   process.on("disconnect", () => {
     rmSync(folder, { recursive: true, force: true });

@@ -91,6 +91,6 @@ function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string)
 }
 
 /** Suspects a procedure that changes a node without logging an event. The rules that the events point to become rivals. */
-export function ruleOfUntold(lab: Lab, name: string, { paths }: Suspect): Suspect {
+export function ruleOfSilentChange(lab: Lab, name: string, { paths }: Suspect): Suspect {
   return { paths: pathOf(ruleStepsOf(lab).events?.[name] ?? []), rivals: paths };
 }

@@ -86,7 +86,7 @@ export class Findings {
   add(finding: Finding): void {
     const { what, place, form, region } = finding;
     if (form === undefined && what !== "moved") this.wrong++;
-    this.tell(finding, null);
+    this.emit(finding, null);
     const key = region === "lead" ? `${form} of a name` : form === undefined ? what : what + form;
     const groups = this.groupsFor(finding);
     const known = groups.get(key) as Group | undefined;
@@ -124,7 +124,7 @@ export class Findings {
 
   /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
   ignore(finding: Finding, reason: string, rule: Rule | string | null): void {
-    this.tell(finding, reason);
+    this.emit(finding, reason);
     const key = rule ?? finding.place.kind;
     const known = this.ignored.get(key);
     if (known !== undefined) {
@@ -318,7 +318,7 @@ export class Findings {
     );
   }
 
-  private tell(finding: Finding, ignoredBy: string | null): void {
+  private emit(finding: Finding, ignoredBy: string | null): void {
     const { what, place, one, other, partners = null, from = 0 } = finding;
     this.options.each?.({
       what,

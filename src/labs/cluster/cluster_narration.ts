@@ -50,13 +50,13 @@ interface Leadership {
 
 /** The narration of a lab in which nodes elect a leader over a simulated network. */
 export function clusterNarration(adapter: LeaderWords, createListener: ListenTo): Narration {
-  return (scenario, first, tell) =>
-    new ClusterNarrator(adapter, createListener, scenario, first, tell);
+  return (scenario, first, emit) =>
+    new ClusterNarrator(adapter, createListener, scenario, first, emit);
 }
 
 class ClusterNarrator implements Narrator {
   private readonly adapter: LeaderWords;
-  private readonly tell: (episode: Episode) => void;
+  private readonly emit: (episode: Episode) => void;
   private readonly elections: ElectionListener;
   private rows: Rows;
   private stepsMade = 0;
@@ -71,15 +71,15 @@ class ClusterNarrator implements Narrator {
     createListener: ListenTo,
     { steps, values }: Narrated,
     first: Rows,
-    tell: (episode: Episode) => void,
+    emit: (episode: Episode) => void,
   ) {
     this.adapter = adapter;
-    this.tell = tell;
+    this.emit = emit;
     this.rows = first;
     const nodes = first.length;
     const faults = values as { partition?: readonly Link[]; outage?: readonly Outage[] };
     const planned = cutsOf(faults, steps, nodes);
-    for (const cut of planned) tell(episodeOfCut(cut, steps, nodes));
+    for (const cut of planned) emit(episodeOfCut(cut, steps, nodes));
     this.elections = createListener({ nodes, cuts: new LinkCuts(planned) }, first);
   }
 
@@ -114,12 +114,12 @@ class ClusterNarrator implements Narrator {
 
   end(): void {
     const elections = this.elections.end(this.stepsMade);
-    for (const episode of elections) this.tell(episode);
-    if (elections.length === 0 && this.stepsMade > 0) this.tell(this.quietEpisode());
+    for (const episode of elections) this.emit(episode);
+    if (elections.length === 0 && this.stepsMade > 0) this.emit(this.quietEpisode());
     for (const node of [...this.leaders.keys()]) {
       this.endLeadership(node, this.stepsMade, "It keeps its role until the run ends.");
     }
-    for (const episode of this.ended) this.tell(episode);
+    for (const episode of this.ended) this.emit(episode);
   }
 
   /** Does nothing if the node doesn't lead. */

@@ -52,25 +52,25 @@ export function describeElections(
   context: ElectionContext,
   candidacies: readonly Candidacy[],
 ): Episode[] {
-  const teller = new ElectionTeller(texts, context);
+  const describer = new ElectionDescriber(texts, context);
   const byNumber = Map.groupBy(candidacies, ({ number }) => number);
   const elections = [...byNumber]
     .sort(([a], [b]) => compareDottedNumbers(a, b))
-    .map(([number, own]) => teller.electionOf(number, own));
+    .map(([number, own]) => describer.electionOf(number, own));
   const episodes: Episode[] = [];
   for (let i = 0; i < elections.length; ) {
     const { failure } = elections[i] as Election;
     let end = i + 1;
     while (failure !== null && elections[end]?.failure?.kind === failure.kind) end++;
     const streak = elections.slice(i, end);
-    if (streak.length >= FOLDED) episodes.push(teller.foldedEpisode(streak));
-    else episodes.push(...streak.map((election) => teller.episode(election)));
+    if (streak.length >= FOLDED) episodes.push(describer.foldedEpisode(streak));
+    else episodes.push(...streak.map((election) => describer.episode(election)));
     i = end;
   }
   return episodes;
 }
 
-class ElectionTeller {
+class ElectionDescriber {
   private readonly texts: CandidacyTexts;
   private readonly context: ElectionContext;
 

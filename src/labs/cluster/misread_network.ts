@@ -79,7 +79,7 @@ export class MisreadNetwork extends SimulatedNetwork {
   private in_flight = 0;
   private now = 0;
   /** The tick in which the message that is being delivered was sent. */
-  private told = 0;
+  private sent_tick = 0;
 
   constructor(parameters: NetworkParameters, options: NetworkOptions, variant: NetworkVariant) {
     super(parameters, options);
@@ -125,7 +125,7 @@ export class MisreadNetwork extends SimulatedNetwork {
   }
 
   override sentAt(): number {
-    return this.told;
+    return this.sent_tick;
   }
 
   override deliver(receiver: Receiver, watcher: ArrivalWatcher | null): void {
@@ -154,7 +154,7 @@ export class MisreadNetwork extends SimulatedNetwork {
     const { src, dst, sent, lane } = message;
     const isLost = this.variant.loses === "sent" ? message.is_lost : this.cut.loses(src, dst);
     this.in_flight--;
-    this.told = sent;
+    this.sent_tick = sent;
     watcher?.arrived(src, lane.words, 0, isLost);
     if (!isLost) receiver.receive(src, lane.words, 0);
   }

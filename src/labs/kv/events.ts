@@ -109,7 +109,7 @@ export const eventRules: EventRules = {
   foundation: (values) => new WorkloadFoundation(values),
   arrival: 'kv.md, "Operations"',
   tick: 'kv.md, "Workload"',
-  untold(values, step) {
+  silentProcedure(values, step) {
     const { workload, cut, cut_until, replica } = resolve(values as Parameters<typeof resolve>[0]);
     const isHealed = workload === "partition" && step === cut_until;
     // The leader is never replayed.

@@ -12,7 +12,7 @@ import {
 const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
 
 /** Describes ranges of committed and uncommitted operations: docs/specification/kv.md, "Workload". */
-export const narration: Narration = (_, first, tell) => new KvNarrator(first, tell);
+export const narration: Narration = (_, first, emit) => new KvNarrator(first, emit);
 
 interface Stretch {
   readonly from: number;
@@ -22,16 +22,16 @@ interface Stretch {
 }
 
 class KvNarrator implements Narrator {
-  private readonly tell: (episode: Episode) => void;
+  private readonly emit: (episode: Episode) => void;
   private rows: Rows;
   private range: Stretch | null = null;
   private committed = false;
   private cutFrom = -1;
   private stepsMade = 0;
 
-  constructor(first: Rows, tell: (episode: Episode) => void) {
+  constructor(first: Rows, emit: (episode: Episode) => void) {
     this.rows = first;
-    this.tell = tell;
+    this.emit = emit;
   }
 
   event(event: RunEvent): void {
@@ -46,7 +46,7 @@ class KvNarrator implements Narrator {
     const [cut, formerly] = [cutOff(rows), cutOff(before)];
     if (cut.length > 0 && formerly.length === 0) this.cutFrom = step;
     if (cut.length === 0 && formerly.length > 0)
-      this.tellCut(formerly, step, `The cut ends in operation ${step}.`);
+      this.emitCut(formerly, step, `The cut ends in operation ${step}.`);
     const { range, committed } = this;
     const isSame =
       range !== null && range.committed === committed && range.cut.join() === cut.join();
@@ -60,11 +60,11 @@ class KvNarrator implements Narrator {
     this.endRange(this.rows);
     const cut = cutOff(this.rows);
     if (cut.length === 0) return;
-    this.tellCut(cut, this.stepsMade, "The cut lasts until the run ends.");
+    this.emitCut(cut, this.stepsMade, "The cut lasts until the run ends.");
   }
 
-  private tellCut(cut: readonly number[], until: number, end: string): void {
-    this.tell({
+  private emitCut(cut: readonly number[], until: number, end: string): void {
+    this.emit({
       kind: "cut",
       from: this.cutFrom,
       until,
@@ -100,7 +100,7 @@ class KvNarrator implements Narrator {
       : cut.includes(0)
         ? "The leader, replica 0, is cut off: no other replica gets its operations."
         : `Only ${connected} of ${all} replicas are connected, and a majority is ${majority}.`;
-    this.tell({
+    this.emit({
       kind: "operations",
       from,
       until: from + count,

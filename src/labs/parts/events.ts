@@ -93,7 +93,7 @@ export interface EventRules {
   /** Checks a program's events for wrong random numbers or delivery order. `values` are the scenario's parameters. */
   foundation?(values: object): FoundationWatch;
   /** Names the procedure that changes the dumped node in `step` without an event. `values` are the scenario's parameters. */
-  untold?(values: object, step: number): string | null;
+  silentProcedure?(values: object, step: number): string | null;
 }
 
 /** A timer of a node. Events refer to it by its name. */

@@ -37,7 +37,7 @@ export interface Narrator {
 export type Narration = (
   scenario: Narrated,
   first: Rows,
-  tell: (episode: Episode) => void,
+  emit: (episode: Episode) => void,
 ) => Narrator;
 
 /** `0`, `0 and 2`, `0, 1 and 2`. */

@@ -188,7 +188,7 @@ export function failingScenariosOf(suite: Suite, bug: string): Failing {
 }
 
 /** The scenarios in which each of these bugs gives different bytes, whatever its variant. */
-export function tellingApart(suite: Suite, bugs: readonly string[]): readonly string[] {
+export function distinguishingScenarios(suite: Suite, bugs: readonly string[]): readonly string[] {
   if (!bugs.every((bug) => isKnownTo(suite, bug))) return [];
   return suite.scenarios.flatMap(({ id }, column) => {
     const dumps = bugs.map((bug) => new Set(suite.kills[bug]?.map((row) => row[column])));

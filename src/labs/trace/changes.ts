@@ -165,7 +165,7 @@ class Records {
 function merge(
   before: Records,
   after: Records,
-  tell: (before: RecordField | null, after: RecordField | null) => void,
+  onChange: (before: RecordField | null, after: RecordField | null) => void,
 ): void {
   while (!before.isEnded || !after.isEnded) {
     const order = orderOf(before, after);
@@ -179,7 +179,7 @@ function merge(
       const isOwn = own !== undefined && (other === undefined || own.index <= other.index);
       const isOther = other !== undefined && (own === undefined || other.index <= own.index);
       if (!isOwn || !isOther || before.compareBytes(i, after, j) !== 0) {
-        tell(isOwn ? before.fieldAt(i) : null, isOther ? after.fieldAt(j) : null);
+        onChange(isOwn ? before.fieldAt(i) : null, isOther ? after.fieldAt(j) : null);
       }
       if (isOwn) i++;
       if (isOther) j++;

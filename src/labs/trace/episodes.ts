@@ -29,11 +29,11 @@ function* collectEpisodes(run: Run, scenario: Scenario, narration: Narration): W
   const listed: Episode[] = [];
   let total = 0;
   const first = run.scope();
-  const tell = (episode: Episode): void => {
+  const emit = (episode: Episode): void => {
     total++;
     if (listed.length < LIMITS.listed_episodes) listed.push(episode);
   };
-  const narrator = narration(scenario, first, tell);
+  const narrator = narration(scenario, first, emit);
   run.observe((event) => narrator.event(event));
   const counter = new YieldCounter();
   while (run.step_index < run.steps) {

@@ -10,7 +10,7 @@ import {
   ruleOfTimer,
   settersIn,
 } from "../../diagnose/rules/event_rule.ts";
-import { ruleOfField, ruleOfLayout, ruleOfUntold } from "../../diagnose/rules/field_rule.ts";
+import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/rules/field_rule.ts";
 import type { Suspect } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { joinList } from "../../labs/parts/narration.ts";
@@ -202,21 +202,21 @@ export interface BehindState {
   readonly causes: readonly StateCause[];
   readonly timer: StateTimer | null;
   /** The procedure that changed the node without an event. */
-  readonly untold: string | null;
+  readonly silentProcedure: string | null;
   /** The node and its state before the step; null if that is unknown. */
   readonly before: Omit<RuleInputs, "message"> | null;
   /** The node's role after the step in a correct run. */
   readonly role?: string | undefined;
 }
 
-const NOTHING: BehindState = { causes: [], timer: null, untold: null, before: null };
+const NOTHING: BehindState = { causes: [], timer: null, silentProcedure: null, before: null };
 
 /** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
 export function stateDivergence(
   lab: Lab,
   report: Report,
   place: string = "",
-  { causes, timer, untold, before, role }: BehindState = NOTHING,
+  { causes, timer, silentProcedure, before, role }: BehindState = NOTHING,
 ): DivergenceDescription | null {
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;
@@ -236,7 +236,8 @@ export function stateDivergence(
     timer === null
       ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state, roles)
       : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
-  const ofValue = untold === null ? rival : ruleOfUntold(lab, untold, rival);
+  const ofValue =
+    silentProcedure === null ? rival : ruleOfSilentChange(lab, silentProcedure, rival);
   // A dump that ends early has no wrong value.
   const rule = report.verdict === "truncated" ? ruleOfLayout(lab, field) : ofValue;
   const likely = changing.length > 0 ? changing : causes;
@@ -249,7 +250,7 @@ export function stateDivergence(
       : event === null
         ? describeArrivals(likely)
         : describeEventBriefly(lab, event);
-  const acts = [untold, reported].filter((text) => typeof text === "string");
+  const acts = [silentProcedure, reported].filter((text) => typeof text === "string");
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
     kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,

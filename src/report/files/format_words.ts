@@ -24,8 +24,8 @@ export function formatDocument(
   if (verdict === "truncated" || verdict === "trailing-bytes") {
     // The sizes alone describe these cases.
     const isEmpty = contents.some(({ bytes }) => bytes.length === 0);
-    const isUntold = found.places !== null && (start !== null || isEmpty);
-    if (diff.total === 0 || isUntold) return { format, besides: [] };
+    const isUnreported = found.places !== null && (start !== null || isEmpty);
+    if (diff.total === 0 || isUnreported) return { format, besides: [] };
   }
   if (diff.total === 0 && !hasOtherEncoding) {
     const finding = "only white space between the values of the JSON differs";

@@ -1,5 +1,5 @@
 import type { HANDLERS } from "./engine.ts";
-import type { JobAnswer, JobError, Tell } from "./protocol.ts";
+import type { JobAnswer, JobError, ProgressCallback } from "./protocol.ts";
 import { isModuleLoadError, reloadOnce } from "./renewal.ts";
 
 type Handlers = typeof HANDLERS;
@@ -21,7 +21,7 @@ export class EngineError extends Error {
 interface Waiting {
   resolve(result: never): void;
   reject(error: EngineError): void;
-  readonly tell: Tell | undefined;
+  readonly onProgress: ProgressCallback | undefined;
 }
 
 const pendingJobs = new Map<number, Waiting>();
@@ -32,12 +32,12 @@ let nextJobId = 0;
 export function runJob<N extends JobName>(
   name: N,
   input: Given<N>,
-  tell?: Tell,
+  onProgress?: ProgressCallback,
 ): Promise<Result<N>> {
   thread ??= start();
   const id = nextJobId++;
   thread.postMessage({ id, name, input });
-  return new Promise((resolve, reject) => pendingJobs.set(id, { resolve, reject, tell }));
+  return new Promise((resolve, reject) => pendingJobs.set(id, { resolve, reject, onProgress }));
 }
 
 /** Cancels all pending jobs by terminating the engine's thread. Their promises never settle. */
@@ -53,7 +53,7 @@ function start(): Worker {
   const worker = new Worker(new URL("./thread.ts", import.meta.url), { type: "module" });
   worker.addEventListener("message", ({ data }: MessageEvent<JobAnswer>) => {
     const job = pendingJobs.get(data.id);
-    if ("percent" in data) return job?.tell?.(data.percent);
+    if ("percent" in data) return job?.onProgress?.(data.percent);
     pendingJobs.delete(data.id);
     isStarted = true;
     if ("error" in data) {

@@ -9,7 +9,14 @@ import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
 import type { Report } from "../../report/schema.ts";
-import type { About, Explained, Submitted, Suspected, Tell, Verified } from "./protocol.ts";
+import type {
+  About,
+  Explained,
+  ProgressCallback,
+  Submitted,
+  Suspected,
+  Verified,
+} from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
 
@@ -58,8 +65,9 @@ function withoutSureCause(report: Report): Report {
 }
 
 /** Wraps a handler so that its module loads on the first call. */
-function lazyHandler<G, R>(load: () => Promise<(input: G, tell: Tell) => R>) {
-  return async (input: G, tell: Tell = () => {}) => (await load())(input, tell);
+function lazyHandler<G, R>(load: () => Promise<(input: G, onProgress: ProgressCallback) => R>) {
+  return async (input: G, onProgress: ProgressCallback = () => {}) =>
+    (await load())(input, onProgress);
 }
 
 /** The engine's jobs, by name. Modules that the first view doesn't need are loaded on demand. */

@@ -19,14 +19,14 @@ export async function storeDump(sha256: string, dump: Uint8Array): Promise<boole
     const stream = await file.createWritable();
     await stream.write(dump as BufferSource);
     await stream.close();
-    await forgetOldest(directory);
+    await deleteOldest(directory);
     return true;
   } catch {
     return false;
   }
 }
 
-async function forgetOldest(directory: FileSystemDirectoryHandle): Promise<void> {
+async function deleteOldest(directory: FileSystemDirectoryHandle): Promise<void> {
   const files: File[] = [];
   for await (const handle of directory.values()) {
     if (handle.kind === "file") files.push(await (handle as FileSystemFileHandle).getFile());

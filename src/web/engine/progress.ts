@@ -14,7 +14,7 @@ const SAMPLED = 8;
 export function progressRunContext(
   layout: LayoutFile,
   [a, b]: readonly [Uint8Array, Uint8Array],
-  tell: (percent: number) => void,
+  onProgress: (percent: number) => void,
 ): RunContext {
   const share = estimateBytesPerSlice(layout, a) / (a.length + b.length);
   let [slices, reported] = [0, 0];
@@ -22,7 +22,7 @@ export function progressRunContext(
     counter: new YieldCounter(),
     async pause() {
       const percent = Math.min(100, Math.floor(100 * share * ++slices));
-      if (percent > reported) tell(percent);
+      if (percent > reported) onProgress(percent);
       reported = percent;
     },
   };

@@ -40,7 +40,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
     lastSteps.set(sentence, reaction.step);
     return isChanging || reaction.step - last >= REPEATED ? sentence : null;
   };
-  const tell = (reaction: Reaction): void => {
+  const recordReaction = (reaction: Reaction): void => {
     const { step, node, before, after } = reaction;
     const changes = differingValues(before, after);
     const touched = new Set([...changes.map((one) => one.node), node ?? []].flat());
@@ -61,7 +61,10 @@ export function storyOf(scenario: Scenario, from: number): Story {
     recordAllLogs(from - 1);
     const max = workOf(run) + LIMITS.told_messages;
     while (run.step_index < run.steps && events.length < LIMITS.told_events && workOf(run) < max) {
-      const [start, ...rest] = reactionsOfStep(run, lab, { withHidden: false, onEnd: tell });
+      const [start, ...rest] = reactionsOfStep(run, lab, {
+        withHidden: false,
+        onEnd: recordReaction,
+      });
       // A large cluster's state isn't captured after each reaction, so read its logs once per step.
       if (start?.after.length === 0 && rest.length > 0) recordAllLogs(start.step);
     }

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { HANDLERS } from "./engine.ts";
-import type { JobError, Tell } from "./protocol.ts";
+import type { JobError, ProgressCallback } from "./protocol.ts";
 
 /** The engine's thread. Runs the jobs in order. A long job may report progress before its result. */
 
@@ -10,7 +10,7 @@ interface JobRequest {
   readonly input: unknown;
 }
 
-type Handler = (input: unknown, tell: Tell) => unknown;
+type Handler = (input: unknown, onProgress: ProgressCallback) => unknown;
 
 let queue: Promise<void> = Promise.resolve();
 
@@ -19,9 +19,9 @@ self.addEventListener("message", ({ data }: MessageEvent<JobRequest>) => {
 });
 
 async function handleJob({ id, name, input }: JobRequest): Promise<void> {
-  const tell: Tell = (percent) => self.postMessage({ id, percent });
+  const onProgress: ProgressCallback = (percent) => self.postMessage({ id, percent });
   try {
-    self.postMessage({ id, result: await (HANDLERS[name] as Handler)(input, tell) });
+    self.postMessage({ id, result: await (HANDLERS[name] as Handler)(input, onProgress) });
   } catch (error) {
     const detail = error instanceof Error ? error.message : String(error);
     const jobError: JobError = { items: error instanceof Problem ? error.items : [{ detail }] };

@@ -267,11 +267,11 @@ function useComparison(set: FileSet): Compared {
     const compare = async () => {
       const plain = isLarge ? await runJob("compare", { files, layouts: [], as: set.as }) : null;
       if (!isCurrent) return;
-      const tell = (percent: number) => {
+      const onProgress = (percent: number) => {
         if (isCurrent && isLarge) setFound({ of: set, compared: plain, percent, error: null });
       };
-      tell(0);
-      const next = await runJob("compare", { ...set, files }, tell);
+      onProgress(0);
+      const next = await runJob("compare", { ...set, files }, onProgress);
       if (!isCurrent) return;
       setFound(({ of, compared: before }) => {
         // The fields keep their names while the layout that the user types has an error.
