@@ -24,7 +24,7 @@ const SCHEMES = {
   forced: { colorScheme: "dark", forcedColors: "active" },
 } as const;
 /** Pictures of longer pages are cut off at this height. */
-const TALLEST = 4000;
+const MAX_HEIGHT = 4000;
 
 interface State {
   /** The fragment of the page's URL. */
@@ -196,7 +196,7 @@ try {
         await page.screenshot({
           path: join(ALL, file),
           fullPage: true,
-          clip: { x: 0, y: 0, width, height: Math.min(tall, TALLEST) },
+          clip: { x: 0, y: 0, width, height: Math.min(tall, MAX_HEIGHT) },
         });
         await page.close();
       }

@@ -38,7 +38,7 @@ import { type Counts, searchThorough } from "./support/thorough_search.ts";
 const SEED = 1;
 /** Fixture scenarios with more steps or longer flags aren't used as starting points for the search. */
 const MAX_STEPS = 3000;
-const LONGEST_FLAGS = 3000;
+const MAX_FLAGS_LENGTH = 3000;
 
 /** The maximum number of scenarios in `thorough`: a larger suite wouldn't be run often. */
 const MAX_THOROUGH = 30;
@@ -84,7 +84,7 @@ function scenariosIn(lab: Lab, table: string, column: number): Scenario[] {
 /** The scenarios of the lab's fixtures, which are known to be hard for programs. */
 function fixtureScenarios(lab: Lab): Scenario[] {
   return [...scenariosIn(lab, "bugs.tsv", 2), ...scenariosIn(lab, "vectors.tsv", 0)].filter(
-    ({ steps, flags }) => steps <= MAX_STEPS && flags.length <= LONGEST_FLAGS,
+    ({ steps, flags }) => steps <= MAX_STEPS && flags.length <= MAX_FLAGS_LENGTH,
   );
 }
 

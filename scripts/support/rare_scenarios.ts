@@ -6,7 +6,7 @@ import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 const FIRST_LEADER = 300;
 const ELECTION = 320;
 const MAX_STEPS = 1700;
-const LONGEST_FLAGS = 1500;
+const MAX_FLAGS_LENGTH = 1500;
 /** How many random scenarios to try in search of a leader that is re-elected. */
 const ATTEMPTS = 200;
 
@@ -46,7 +46,7 @@ export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, neve
   for (let i = 0; ; i++) {
     const scenario = kinds[i % kinds.length]?.() ?? null;
     if (scenario === null || scenario.steps === 0) continue;
-    if (scenario.steps <= MAX_STEPS && scenario.flags.length <= LONGEST_FLAGS) yield scenario;
+    if (scenario.steps <= MAX_STEPS && scenario.flags.length <= MAX_FLAGS_LENGTH) yield scenario;
   }
 }
 

@@ -20,7 +20,7 @@ const RARE = 40;
 const SHRUNK = 4;
 const SHRINK_ATTEMPTS = 300;
 /** The highest cost of a scenario in the suite: a few milliseconds. */
-const LARGEST_COST = 40_000;
+const MAX_COST = 40_000;
 const BOUNDS = { branches: 1_000_000, covers: 20_000 };
 /** A scenario is rejected if a cluster with a bug sends more messages than this. */
 const MESSAGE_LIMIT = 300_000;
@@ -185,7 +185,7 @@ class Search {
 
   /** Among the covers with the fewest scenarios, the one that confuses the fewest bugs, then the cheapest. */
   smallestCover(): Candidate[] {
-    const pool = undominated(this.candidates.filter(({ cost }) => cost <= LARGEST_COST));
+    const pool = undominated(this.candidates.filter(({ cost }) => cost <= MAX_COST));
     const masks = pool.map(({ mask }) => mask);
     const [best] = smallestCovers(masks, this.everything, MAX_SCENARIOS, BOUNDS)
       .map((indices) => indices.map((index) => pool[index] as Candidate))

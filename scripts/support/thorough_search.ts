@@ -38,7 +38,7 @@ export interface Counts {
 
 /** Candidates can't be longer than this, because a suite is run often. */
 const MAX_STEPS = 1700;
-const LONGEST_FLAGS = 1500;
+const MAX_FLAGS_LENGTH = 1500;
 /** Once this many candidates reveal a mutation by their dumps, later candidates skip it. */
 const SHOWN_ENOUGH = 6;
 
@@ -141,7 +141,7 @@ function candidateOf(lab: Lab, draws: Draws, index: number, base: readonly Scena
     const isDirected = lab.directed !== undefined && index % 3 > 0;
     const given = isDirected ? lab.directed?.(draws) : lab.random(draws);
     const scenario = lab.scenario(given ?? new Map());
-    const isSmall = scenario.steps <= MAX_STEPS && scenario.flags.length <= LONGEST_FLAGS;
+    const isSmall = scenario.steps <= MAX_STEPS && scenario.flags.length <= MAX_FLAGS_LENGTH;
     const isNew = base.every(({ flags }) => flags !== scenario.flags);
     if (isSmall && isNew && scenario.steps > 0) return scenario;
   }

@@ -4,7 +4,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import type { TwoFiles } from "./two_files.ts";
 
 const VALUES = LIMITS.served_binary_values - 10;
-const LARGEST = LIMITS.diffed_dump_bytes;
+const MAX_FILE_BYTES = LIMITS.diffed_dump_bytes;
 const ZIP_END_BYTES = 22;
 
 /** `make(0)` gives the expected file, and `make(1)` the actual file. */
@@ -30,7 +30,7 @@ function archive(count: number, level: 0 | 6, content: (i: number) => string): U
 /** The most expensive files of binary formats that we know. */
 export const BINARY_FILES: Record<string, () => TwoFiles> = {
   "binary: CBOR with too many values": filePair(
-    (side) => [0x9f, ...repeated(LARGEST - 2, () => [side]), 0xff],
+    (side) => [0x9f, ...repeated(MAX_FILE_BYTES - 2, () => [side]), 0xff],
     "cbor",
   ),
   "binary: CBOR with many keys in another order": filePair((side) => {
@@ -65,7 +65,7 @@ export const BINARY_FILES: Record<string, () => TwoFiles> = {
   "binary: zip that is nothing but a directory": filePair((side) => {
     const one = Buffer.from(archive(1, 0, () => `${side}`));
     const [start, end] = [one.indexOf("PK\x01\x02"), one.length - ZIP_END_BYTES];
-    const count = Math.floor((LARGEST - one.length) / (end - start));
+    const count = Math.floor((MAX_FILE_BYTES - one.length) / (end - start));
     const last = Buffer.from(one.subarray(end));
     for (const at of [8, 10]) last.writeUInt16LE(count, at);
     last.writeUInt32LE(count * (end - start), 12);

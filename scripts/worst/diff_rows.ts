@@ -8,7 +8,7 @@ import { formOf, type TwoFiles } from "./two_files.ts";
 /** The memory limit for a single comparison. */
 const MEMORY_MB = 70;
 
-const LARGEST = LIMITS.diffed_dump_bytes;
+const MAX_FILE_BYTES = LIMITS.diffed_dump_bytes;
 
 /** A request to compare two files. They are made when they are needed. */
 function rowOfDiff(name: string, make: () => TwoFiles): Row {
@@ -92,7 +92,7 @@ const lines = (count: number, of: (i: number) => string): string =>
 
 const SMALL = filled(3, (i) => 97 + i);
 const COUNT = new Uint8Array(Uint32Array.of(450_000).buffer);
-const ZEROS = new Uint8Array(LARGEST);
+const ZEROS = new Uint8Array(MAX_FILE_BYTES);
 
 const LAYOUTS: Readonly<Record<string, () => TwoFiles>> = {
   "a tree of two million structures": () => {
@@ -104,7 +104,7 @@ const LAYOUTS: Readonly<Record<string, () => TwoFiles>> = {
     return { expected, actual: flipBits(expected), layout: TREE };
   },
   "texts of a size without an end": () => {
-    const expected = filled(LARGEST, () => 0x78);
+    const expected = filled(MAX_FILE_BYTES, () => 0x78);
     return { expected, actual: flipBits(expected), layout: listOf("type: strz, size: 8") };
   },
   "instances that each seek the end of a text": () => ({
@@ -151,7 +151,7 @@ types:
     layout: listOf("type: u1"),
   }),
   "numbers, one byte lost": () => {
-    const expected = noise(LARGEST);
+    const expected = noise(MAX_FILE_BYTES);
     return { expected, actual: withoutByte(expected, 1_000), layout: listOf("type: u4") };
   },
   "numbers of another width": () => ({
@@ -214,30 +214,30 @@ seq: [{id: a, type: u1}]`,
 };
 
 const OTHER_FILES: Readonly<Record<string, () => TwoFiles>> = {
-  "equal files": () => ({ expected: noise(LARGEST), actual: noise(LARGEST) }),
+  "equal files": () => ({ expected: noise(MAX_FILE_BYTES), actual: noise(MAX_FILE_BYTES) }),
   "bytes that have nothing in common": () => ({
-    expected: noise(LARGEST),
-    actual: noise(LARGEST, 2),
+    expected: noise(MAX_FILE_BYTES),
+    actual: noise(MAX_FILE_BYTES, 2),
   }),
   "bytes, every hundredth one lost": () => {
-    const expected = noise(LARGEST);
+    const expected = noise(MAX_FILE_BYTES);
     return { expected, actual: expected.filter((_, i) => i % 100 !== 50) };
   },
   "two patterns": () => ({
-    expected: filled(LARGEST, (i) => i % 7),
-    actual: filled(LARGEST, (i) => i % 11),
+    expected: filled(MAX_FILE_BYTES, (i) => i % 7),
+    actual: filled(MAX_FILE_BYTES, (i) => i % 11),
   }),
   "lines in another order": () => ({
     expected: lines(150_000, (i) => `line ${i}`),
     actual: lines(150_000, (i) => `line ${149_999 - i}`),
   }),
   "a million empty lines": () => ({
-    expected: lines(LARGEST, () => ""),
-    actual: lines(LARGEST - 1, () => ""),
+    expected: lines(MAX_FILE_BYTES, () => ""),
+    actual: lines(MAX_FILE_BYTES - 1, () => ""),
   }),
   "one long line and many short ones": () => ({
-    expected: "x".repeat(LARGEST),
-    actual: lines(LARGEST / 2, () => "x"),
+    expected: "x".repeat(MAX_FILE_BYTES),
+    actual: lines(MAX_FILE_BYTES / 2, () => "x"),
   }),
   "lines that differ in their ends": () => ({
     expected: lines(50_000, (i) => `the same words in each line, ${i}`),
@@ -268,8 +268,8 @@ const OTHER_FILES: Readonly<Record<string, () => TwoFiles>> = {
     actual: `{${Array.from({ length: 180_000 }, (_, i) => `"${i}":2`).join()}}`,
   }),
   "JSON with long numbers": () => ({
-    expected: `[${"9".repeat(LARGEST - 10)}]`,
-    actual: `[${"9".repeat(LARGEST - 11)}8]`,
+    expected: `[${"9".repeat(MAX_FILE_BYTES - 10)}]`,
+    actual: `[${"9".repeat(MAX_FILE_BYTES - 11)}8]`,
   }),
   "JSON of one long text": () => ({
     expected: JSON.stringify("\u0001".repeat(340_000)),

@@ -27,7 +27,7 @@ const THEME = `try {
 `;
 
 /** Longer words in code may be broken anywhere, so that every table fits a phone. */
-const UNBROKEN = 16;
+const MAX_UNBROKEN_LENGTH = 16;
 
 interface Heading {
   readonly depth: number;
@@ -148,7 +148,7 @@ function renderMarkdown(
         return `<h${depth} id="${id}"><a href="#${id}">${markup}</a></h${depth}>\n`;
       },
       codespan({ text }) {
-        const isLong = text.split(" ").some((word) => word.length > UNBROKEN);
+        const isLong = text.split(" ").some((word) => word.length > MAX_UNBROKEN_LENGTH);
         // Browsers break a line after each hyphen of a flag.
         const markup = escapeHtml(text).replace(/--[a-z]+/g, "<span>$&</span>");
         return `<code${isLong ? ' class="long"' : ""}>${markup}</code>`;

@@ -19,7 +19,7 @@ export function clean(code: string): string {
 }
 
 /** Longer code is truncated in a sentence. */
-const LONGEST = 90;
+const MAX_CODE_LENGTH = 90;
 
 /** Text that alternates with code snippets, like the parts of a tagged template. */
 export interface Phrase {
@@ -35,11 +35,11 @@ export function phrase(words: readonly string[], ...code: readonly string[]): Ph
 
 function quoted(code: string): string {
   const text = clean(code);
-  return `\`${text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}…` : text}\``;
+  return `\`${text.length > MAX_CODE_LENGTH ? `${text.slice(0, MAX_CODE_LENGTH - 1)}…` : text}\``;
 }
 
 export function isShort(code: string): boolean {
-  return clean(code).length <= LONGEST;
+  return clean(code).length <= MAX_CODE_LENGTH;
 }
 
 /** `resetTimer` as the specification writes it: `reset_timer`. */

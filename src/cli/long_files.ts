@@ -7,7 +7,7 @@ import { describeReadError, isLong } from "./files.ts";
 import { UsageError } from "./usage.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
-const LINE_BYTES = 16 * CHUNK_BYTES;
+const MAX_LINE_BYTES = 16 * CHUNK_BYTES;
 
 export function longText(name: string): LongText {
   return { name, open: () => new LinesOfFile(name) };
@@ -44,8 +44,8 @@ class LinesOfFile implements TextLines {
     let end = this.rest.indexOf(0x0a);
     while (end < 0 && !this.isAtEnd) {
       const { length } = this.rest;
-      if (length > LINE_BYTES) {
-        throw new UsageError(`${this.name} has a line of more than ${LINE_BYTES} bytes`);
+      if (length > MAX_LINE_BYTES) {
+        throw new UsageError(`${this.name} has a line of more than ${MAX_LINE_BYTES} bytes`);
       }
       this.read();
       end = this.rest.indexOf(0x0a, length);

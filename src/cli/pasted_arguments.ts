@@ -13,7 +13,7 @@ import { UsageError } from "./usage.ts";
 /** Whether an argument is clearly bytes, ambiguous, or more likely a file name. */
 type Look = "bytes" | "either" | "name";
 
-const NAME_CHARACTERS = 20;
+const MAX_NAME_LENGTH = 20;
 
 /** The pasted text for each argument that names no file, and null for the others. Throws a UsageError for a likely name. */
 export function pastedArguments(
@@ -28,7 +28,7 @@ export function pastedArguments(
   if (refused != null)
     throw new UsageError(`${shorten(refused, 200)}: no such file${prefixHint(refused)}`);
   const names = words.map((word) =>
-    shorten(word?.trim().replace(/\s+/g, " ") ?? "", NAME_CHARACTERS),
+    shorten(word?.trim().replace(/\s+/g, " ") ?? "", MAX_NAME_LENGTH),
   );
   const areAlike = names[0] === names[1] && words[0] !== words[1];
   return words.map((word, i) => {

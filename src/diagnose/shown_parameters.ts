@@ -8,7 +8,7 @@ export interface ShownValue {
   readonly name: string;
   readonly value: number;
   /** Whether `value` is only a lower bound. */
-  readonly is_least: boolean;
+  readonly is_lower_bound: boolean;
   /** Whether `value` was derived from numbered strings, such as commands or keys. */
   readonly is_counted: boolean;
 }
@@ -21,7 +21,7 @@ export function inferParameters(
   const isReadable = dumpParseError(field_map, dump) === null;
   const view = new DataView(dump.buffer, dump.byteOffset, dump.byteLength);
   return shown_parameters.flatMap((one) => {
-    const { name, is_least } = one;
+    const { name, is_lower_bound } = one;
     const value =
       "prefix" in one
         ? countNumberedStrings(view, one.prefix)
@@ -29,7 +29,7 @@ export function inferParameters(
           ? view.getUint32(one.offset, true)
           : null;
     const isLegal = value !== null && parameters[name]?.type.parse(String(value)) !== null;
-    return isLegal ? [{ name, value, is_least, is_counted: "prefix" in one }] : [];
+    return isLegal ? [{ name, value, is_lower_bound, is_counted: "prefix" in one }] : [];
   });
 }
 
@@ -60,9 +60,9 @@ export function fitsParameters(
   { parameters }: SuiteScenario,
   shown: readonly ShownValue[],
 ): boolean {
-  return shown.every(({ name, value, is_least }) => {
+  return shown.every(({ name, value, is_lower_bound }) => {
     const own = Number(parameters[name]);
-    return is_least ? value <= own + 1 : value === own;
+    return is_lower_bound ? value <= own + 1 : value === own;
   });
 }
 
@@ -85,11 +85,11 @@ export function inferParametersFromDigests(
 ): ShownValue[] {
   const isStepCount = (name: string): boolean =>
     lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);
-  const same = (lab.shown_parameters ?? []).filter(({ is_least }) => !is_least);
+  const same = (lab.shown_parameters ?? []).filter(({ is_lower_bound }) => !is_lower_bound);
   return [
     ...same.map(({ name }) => ({ name, value: Number(scenario.parameters[name]) })),
     ...Object.keys(lab.parameters)
       .filter(isStepCount)
       .map((name) => ({ name, value: steps })),
-  ].map((one) => ({ ...one, is_least: false, is_counted: false }));
+  ].map((one) => ({ ...one, is_lower_bound: false, is_counted: false }));
 }

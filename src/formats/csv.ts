@@ -22,7 +22,7 @@ import {
 
 const QUOTE = 0x22;
 const LIST = -2;
-const LONGEST_NUMBER = 400;
+const MAX_NUMBER_LENGTH = 400;
 /** Separates the cells in the value of a ragged row: a row with the wrong number of cells. */
 const END_OF_CELL = -3;
 /** An ignored row may differ, but must exist in both files. */
@@ -260,7 +260,7 @@ class CsvTree implements Tree {
       endsInBareReturn ? end - 1 : textEnd(this.bytes, start, end),
     );
     const text = node < 0 ? bytes : unquoted(bytes);
-    const plain = node >= 0 && text.length <= LONGEST_NUMBER ? excerpt(text) : "";
+    const plain = node >= 0 && text.length <= MAX_NUMBER_LENGTH ? excerpt(text) : "";
     return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
   }
 

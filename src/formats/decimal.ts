@@ -3,7 +3,7 @@ import type { ValueSink } from "./tree.ts";
 
 const [PLUS, MINUS, POINT, ZERO, E] = [0x2b, 0x2d, 0x2e, 0x30, 0x65] as const;
 /** A number with a longer exponent is compared as text. */
-const EXPONENT_DIGITS = 9;
+const MAX_EXPONENT_DIGITS = 9;
 /** A double represents every integer with up to this many digits exactly. */
 const EXACT_DIGITS = 15;
 /** Outside the range of bytes and characters, so that a number never equals a text. */
@@ -71,7 +71,7 @@ function exponentOf(bytes: Uint8Array, start: number, until: number): number {
   const digits = sign === PLUS || sign === MINUS ? start + 2 : start + 1;
   const isExponent =
     ((bytes[start] as number) | 0x20) === E && afterDigits(bytes, digits, until) === until;
-  if (!isExponent || digits >= until || until - digits > EXPONENT_DIGITS) return Number.NaN;
+  if (!isExponent || digits >= until || until - digits > MAX_EXPONENT_DIGITS) return Number.NaN;
   let power = 0;
   for (let at = digits; at < until; at++) power = 10 * power + (bytes[at] as number) - ZERO;
   return sign === MINUS ? -power : power;

@@ -10,7 +10,7 @@ const ALGORITHMS = {
 } as const;
 
 /** The longest Content-Digest header, in characters: enough for one digest of every registered algorithm. */
-const LONGEST_HEADER = 1024;
+const MAX_HEADER_LENGTH = 1024;
 
 export type DigestAlgorithm = keyof typeof ALGORITHMS;
 
@@ -34,7 +34,8 @@ export function parseContentDigest(header: string): PromisedDigest[] {
     new Problem("invalid-header", [
       { header: "Content-Digest", detail: `Content-Digest ${what}; expected sha-256=:<base64>:` },
     ]);
-  if (header.length > LONGEST_HEADER) throw malformed(`has more than ${LONGEST_HEADER} characters`);
+  if (header.length > MAX_HEADER_LENGTH)
+    throw malformed(`has more than ${MAX_HEADER_LENGTH} characters`);
   let dictionary: ReturnType<typeof parseDictionary>;
   try {
     dictionary = parseDictionary(header);

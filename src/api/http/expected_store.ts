@@ -26,7 +26,7 @@ const recentDumps = new RecentlyUsed<Expected>(HOT_BYTES);
 /** Estimated overhead per dump: its scenario and everything derived from it. */
 const ENTRY_BYTES = 4 * 1024;
 /** Larger dumps don't enter the LRU cache. */
-const LARGEST_HOT = HOT_BYTES / 4;
+const MAX_ENTRY_BYTES = HOT_BYTES / 4;
 
 /**
  * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
@@ -85,5 +85,5 @@ function cacheDump(key: string, made: Expected): Expected {
 
 function markRecentlyUsed(key: string, expected: Expected): void {
   const bytes = expected.dump.byteLength + ENTRY_BYTES;
-  if (bytes <= LARGEST_HOT) recentDumps.use(key, expected, bytes);
+  if (bytes <= MAX_ENTRY_BYTES) recentDumps.use(key, expected, bytes);
 }

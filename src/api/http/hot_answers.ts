@@ -23,7 +23,7 @@ interface SubmittedDump {
 }
 
 /** Responses to larger request bodies aren't cached. */
-const LARGEST_BODY = 16 * 1024;
+const MAX_BODY_BYTES = 16 * 1024;
 /** Distinct request bodies cached per URL: the correct dump, and wrong dumps from CI jobs that keep failing. */
 const MAX_BODIES = 16;
 
@@ -101,7 +101,7 @@ export class HotAnswers {
    * equal it too.
    */
   markCacheable(response: Response, dump: Uint8Array | null = null): void {
-    if (dump === null || dump.length <= LARGEST_BODY) this.cacheable.set(response, dump);
+    if (dump === null || dump.length <= MAX_BODY_BYTES) this.cacheable.set(response, dump);
   }
 
   /** Caches a response if it is marked as cacheable. Returns the response, or a copy if its body was consumed. */

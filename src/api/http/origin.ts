@@ -1,7 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 
 /** 253 characters for a DNS name, plus scheme and port. */
-const LONGEST_ORIGIN = 267;
+const MAX_ORIGIN_LENGTH = 267;
 
 /**
  * Throws `invalid-header` if a request's URL is invalid. The server builds the URL from the Host header as it was sent. Later
@@ -20,7 +20,7 @@ export function originOf(url: string): string {
   if (prefix === latest.prefix) return latest.origin;
   const { origin } = new URL(url);
   const isPlain = /^https?:\/\/[A-Za-z0-9.:[\]_-]+$/.test(origin);
-  if (!isPlain || origin.length > LONGEST_ORIGIN) throw invalidHost();
+  if (!isPlain || origin.length > MAX_ORIGIN_LENGTH) throw invalidHost();
   latest = { prefix, origin };
   return origin;
 }

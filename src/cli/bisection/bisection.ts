@@ -69,7 +69,7 @@ export async function bisect(stepped: SteppedCase): Promise<ReportedCase> {
 }
 
 /** Runs up to this length are compared step by step. Each step takes a run of the program. */
-const SCANNED_STEPS = 32;
+const MAX_LINEAR_SCAN_STEPS = 32;
 
 /** Searches the dumps: a linear scan in a short run, a binary search in a long one. */
 export async function searchDumps(
@@ -81,7 +81,7 @@ export async function searchDumps(
     const next = nextFinding(steps, known);
     if (next.kind === "agreement") return { step: null, isComplete: next.is_complete };
     if (next.kind === "divergence") return { step: first + next.step, isComplete: next.is_first };
-    const step = steps <= SCANNED_STEPS ? known.length : next.step;
+    const step = steps <= MAX_LINEAR_SCAN_STEPS ? known.length : next.step;
     known.push({ step, agrees: !(await stepped.isWrongAfter(first + step)) });
   }
 }

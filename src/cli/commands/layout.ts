@@ -24,7 +24,7 @@ Exit codes: 0 the layout is written, 2 it isn't.
 `;
 
 /** Each round asks gdb about the types that the previous round's output refers to. */
-const ROUNDS = 32;
+const MAX_ROUNDS = 32;
 
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, ["output"], { positionals: 2 });
@@ -57,7 +57,7 @@ function fromProgram(program: string, name: string): ProgramStruct | null {
 function fromGdbText(program: string, name: string): ProgramStruct | null {
   let names: readonly string[] = [`struct ${name}`, name];
   let text = "";
-  for (let round = 0; round < ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     const answer = askGdb(typeArguments(program, names));
     if (answer === null) {
       const command = `${typeCommand(program, names)} > types.txt`;
@@ -72,7 +72,7 @@ function fromGdbText(program: string, name: string): ProgramStruct | null {
     if (missing.length === 0) return struct;
     names = missing;
   }
-  throw new UsageError(`${name} has types within types, more than ${ROUNDS} levels deep`);
+  throw new UsageError(`${name} has types within types, more than ${MAX_ROUNDS} levels deep`);
 }
 
 /** Parses gdb output that was saved on another machine. */

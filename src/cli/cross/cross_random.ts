@@ -3,7 +3,7 @@ import type { Lab } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
-import { SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
+import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/folder_line.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
@@ -104,7 +104,7 @@ async function shrinkFailures<One extends NamedCase>(
 ): Promise<Case[]> {
   const shrunk = new Map(results);
   const failures = [...results].filter(([, { outcome }]) => outcome === "failed");
-  for (const [one, { name, cross }] of failures.slice(0, SHRUNK_FAILURES)) {
+  for (const [one, { name, cross }] of failures.slice(0, MAX_SHRUNK_FAILURES)) {
     const sameFailureIn = async (simpler: One): Promise<Case | null> => {
       const result = await examiner.examine(simpler, () => interruption.isOver);
       return JSON.stringify(result?.cross?.groups) === JSON.stringify(cross?.groups)

@@ -21,7 +21,7 @@ import { UsageError } from "../usage.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 
 /** A line of digests is shorter than this. All lines of a run must fit into memory. */
-const DIGEST_LINE_BYTES = 80;
+const MAX_DIGEST_LINE_BYTES = 80;
 
 /** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
 export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<CrossLab<SuiteCase>> {
@@ -51,7 +51,7 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
     caseOf,
     commandOf: ({ command }, { scenario }) => commandOf(command, scenario),
     comparesDigests: ({ scenario: { steps }, is_large }) =>
-      !is_large && steps > 0 && steps * DIGEST_LINE_BYTES <= LIMITS.file_bytes,
+      !is_large && steps > 0 && steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes,
 
     async run(program, one) {
       const printed = await runProgram(timed(program, one), one.scenario.flags);

@@ -7,7 +7,7 @@ import type { ProgramObserver } from "../program/program_observer.ts";
 const DRAWN = 160;
 const AT_ONCE = 8;
 /** Heavier scenarios are skipped: small ones reveal protocol bugs just as well, and faster. */
-const WEIGHT = 50_000;
+const MAX_WEIGHT = 50_000;
 
 /** How many extra scenarios were run, and which of them failed. */
 export interface Beyond {
@@ -37,7 +37,7 @@ export async function runExtraScenarios(
     const draw = i % 2 === 0 ? (lab.directed ?? lab.random) : lab.random;
     return lab.scenario(draw(draws));
   });
-  const small = drawn.filter(({ steps, weight }) => steps > 0 && weight <= WEIGHT);
+  const small = drawn.filter(({ steps, weight }) => steps > 0 && weight <= MAX_WEIGHT);
   let scenarios = 0;
   for (let i = 0; i < small.length && shouldContinue(); i += AT_ONCE) {
     const batch = small.slice(i, i + AT_ONCE);

@@ -110,7 +110,7 @@ async function scoreOfExam(lab: Lab, name: string, cases: readonly Case[]): Prom
 const SECONDS = 120;
 const DIVERGENCE_SEARCH_SECONDS = 20;
 /** Slower scenarios aren't rerun to find their first divergence. */
-const LONGEST_SECONDS = 10;
+const MAX_RERUN_SECONDS = 10;
 
 /** Looks for a common cause of all failures, and for the first divergence. May rerun the program, also on new scenarios. */
 async function findCommonCause(
@@ -168,7 +168,7 @@ async function findCommonCause(
 /** The failed runs with their known results, so that they needn't run again. */
 function wrongRunsIn({ digestChecker }: Examination, results: Results): WrongRun[] {
   return results.flatMap(({ one: { scenario }, result: { outcome, seconds, report, listing } }) => {
-    const isShort = (seconds ?? 0) < LONGEST_SECONDS;
+    const isShort = (seconds ?? 0) < MAX_RERUN_SECONDS;
     if (scenario.steps === 0 || !isFailure(outcome) || !isShort) return [];
     const firstWrongStep = async () => {
       // For a diagnosed case, --digests has already been tried.

@@ -23,7 +23,7 @@ import { findRefusedFlags } from "./refused_flags.ts";
 import { shrinkFailure } from "./shrink.ts";
 
 /** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
-const MAX_QUESTIONS = 12;
+const MAX_ROUNDS = 12;
 /** How many failing scenarios are rerun to detect nondeterminism. */
 const REPEATED = 3;
 
@@ -254,7 +254,7 @@ export class Explaining {
     const { lab, oracle, jobs } = this.input;
     const isOver = (): boolean => this.isOver;
     let answer = (await this.ask(observer, [])) as ExplainAnswer;
-    for (let i = 0; i < MAX_QUESTIONS; i++) {
+    for (let i = 0; i < MAX_ROUNDS; i++) {
       const { next } = answer;
       // Once there is a cause, it is tested on new scenarios, as in an exam.
       if (answer.explanations.length > 0) this.giveTimeForProof();

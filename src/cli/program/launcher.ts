@@ -36,7 +36,7 @@ type News = { readonly id: number } & (
 const HEADER_BYTES = 16;
 
 /** Leaves space for the socket's name: a Unix socket path has at most 108 characters. */
-const LONGEST_FOLDER = 80;
+const MAX_FOLDER_LENGTH = 80;
 
 /** The less memory and the fewer threads the launcher has, the sooner a program starts. */
 const SMALL_NODE = [
@@ -210,7 +210,7 @@ class Launcher {
 
   constructor() {
     const folder = mkdtempSync(
-      join(tmpdir().length < LONGEST_FOLDER ? tmpdir() : "/tmp", "assay-"),
+      join(tmpdir().length < MAX_FOLDER_LENGTH ? tmpdir() : "/tmp", "assay-"),
     );
     this.pipes = new NamedPipes(folder);
     const isWindows = process.platform === "win32";

@@ -15,7 +15,7 @@ import {
 } from "./random_runs.ts";
 
 /** How many failure groups are shrunk and reported for each program. All are counted. */
-const REPORTED_WAYS = 5;
+const MAX_REPORTED_GROUPS = 5;
 
 /** The exam of one program: a failed case for each failure group, with the smallest flags that still reproduce it. */
 export async function examOfRuns(
@@ -30,14 +30,14 @@ export async function examOfRuns(
   const examined = new RecordedLabProgram(context, program);
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
-  for (const { flags } of groups.slice(0, REPORTED_WAYS)) {
+  for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
     const one = caseOfFlags(flagText(flags));
     differing ??= await detectNondeterminism(context, program, one, await examined.examine(one));
   }
   const cases: Case[] = [];
   const found: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
-  for (const group of differing === null ? groups.slice(0, REPORTED_WAYS) : []) {
+  for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
     const one = caseOfFlags(flagText(await smallestFlags(plan, program, group)));
     const { flags } = one;
     // Two groups may shrink to the same flags.

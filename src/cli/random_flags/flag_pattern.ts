@@ -25,7 +25,7 @@ export interface FlagGroup {
 export type FlagPattern = readonly FlagGroup[];
 
 /** The longest text that a pattern may ask for. Longer ones don't fit into a command line. */
-const TEXT_CHARACTERS = 10_000;
+const MAX_TEXT_LENGTH = 10_000;
 
 /** The pattern of a lab, unless the command line has one. */
 const PATTERN_FILE = "random.txt";
@@ -133,8 +133,8 @@ function numberSegment(range: string): PatternSegment {
 function textSegment(range: string): PatternSegment {
   const [from, to] = range.slice("text:".length).split("..").map(Number) as [number, number];
   if (from > to) throw new UsageError(`${range} is empty; expected the smaller length first`);
-  if (to > TEXT_CHARACTERS) {
-    throw new UsageError(`${range} is too long; expected at most ${TEXT_CHARACTERS} characters`);
+  if (to > MAX_TEXT_LENGTH) {
+    throw new UsageError(`${range} is too long; expected at most ${MAX_TEXT_LENGTH} characters`);
   }
   return { kind: "text", from, to };
 }

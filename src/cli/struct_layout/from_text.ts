@@ -34,7 +34,7 @@ export interface TextAnswer {
 const LIBRARY = /^(?:std|alloc|hashbrown)::/;
 /** A longer chain of typedefs is treated as a cycle. */
 const MAX_TYPEDEFS = 32;
-const SMALLEST_POINTER_BITS = 32;
+const MIN_POINTER_BITS = 32;
 
 /** Reads a struct from the output of `ptype /o`. That leaves out some facts, such as the offsets of base classes. */
 export function structFromText(text: string, name: string): TextAnswer {
@@ -118,7 +118,7 @@ class TextReader {
     const parts = partsOf(type) ?? [];
     const end = parts.findLast((part) => part.kind !== "padding")?.to ?? 0;
     const availableBits = Math.min(8 * own.size, ...own.members.map((member) => member.offsetBits));
-    const isFirst = availableBits < end + SMALLEST_POINTER_BITS;
+    const isFirst = availableBits < end + MIN_POINTER_BITS;
     if (!isFirst || end > availableBits || type.unplaced.length > 0) return unplaced;
     return {
       ...own,

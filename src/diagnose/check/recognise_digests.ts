@@ -12,7 +12,7 @@ import { inferParametersFromDigests } from "../shown_parameters.ts";
 /** Digests and event logs are recognised by this many leading lines. */
 const LINES = 200;
 const MAX_BYTES = 64 * 1024;
-const LONGEST_LINE = 256;
+const MAX_LINE_LENGTH = 256;
 
 /** A scenario, and how many of its first lines the submission contains. */
 interface Candidate {
@@ -108,7 +108,7 @@ async function recogniseIgnoringTicks(
 
 /** The last line of the digests; null if it is invalid. */
 function lastDigest(digests: Uint8Array): StepDigest | null {
-  const end = new GivenText(digests.subarray(-LONGEST_LINE)).text.trimEnd();
+  const end = new GivenText(digests.subarray(-MAX_LINE_LENGTH)).text.trimEnd();
   const [step = "", sha256] = normaliseDigestLine(
     end.slice(end.lastIndexOf("\n") + 1).trim(),
   ).split(" ");

@@ -20,7 +20,7 @@ export class LineParseError extends Error {
 type Members = Readonly<Record<string, ValueForm | "id" | readonly string[] | "text or null">>;
 
 const ID_LIMIT = 0xffff_ffff;
-const LARGEST = 2 ** 64;
+const MAX_MAGNITUDE = 2 ** 64;
 /** How many characters of a line or value an error message shows. */
 const SHOWN = 80;
 
@@ -102,7 +102,7 @@ function matchesForm(form: string, value: unknown): boolean {
       return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= ID_LIMIT;
     case "integer":
       // A program that reads a value from the wrong place may print any 64 bits. They are wrong, not malformed.
-      return Number.isInteger(value) && (value as number) ** 2 <= LARGEST ** 2;
+      return Number.isInteger(value) && (value as number) ** 2 <= MAX_MAGNITUDE ** 2;
     case "flag":
       return typeof value === "boolean";
     case "text":

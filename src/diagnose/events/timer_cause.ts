@@ -34,7 +34,7 @@ export interface WrongTimer {
 }
 
 /** In ticks. */
-const LONGEST_TIMER = 1000;
+const MAX_TIMER_TICKS = 1000;
 
 /**
  * Finds the mistake that made a timer expire in the wrong tick. Until then both runs have the same events, so the deadline tells
@@ -106,7 +106,7 @@ function inferCause(
     // Otherwise a later action may have set the timer again.
     let isLater = false;
     for (
-      let at = Math.max(tick + 1, actualExpiry - LONGEST_TIMER);
+      let at = Math.max(tick + 1, actualExpiry - MAX_TIMER_TICKS);
       isMissing && at < actualExpiry;
       at++
     ) {

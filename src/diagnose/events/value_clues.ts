@@ -15,7 +15,7 @@ interface WrongValue {
 }
 
 /** Smaller numbers are equal by chance too often. */
-const SMALLEST = 3;
+const MIN_CLUE_VALUE = 3;
 /** A value that occurs in more places than this is too ambiguous to be a clue. */
 const MAX_PLACES = 3;
 
@@ -34,7 +34,10 @@ export function valueClues(
   ];
   const placesOf = (name: string): ValueClue[] => {
     const value = actualValues.get(name) ?? "";
-    if (!/^[\d.]*[1-9][\d.]*$/.test(value) || (!value.includes(".") && Number(value) < SMALLEST))
+    if (
+      !/^[\d.]*[1-9][\d.]*$/.test(value) ||
+      (!value.includes(".") && Number(value) < MIN_CLUE_VALUE)
+    )
       return [];
     // A term and an index are only equal by chance.
     const isTerm = (one: string) => one.includes(scope.reign?.word ?? "");

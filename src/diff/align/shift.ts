@@ -63,8 +63,8 @@ export function* findShift(
   if (mustBeExact && (!isSmall || actual.length === expected.length)) return null;
   const all = yield* new GapSearch(dumps).findFits(isSmall && !mustBeExact);
   const fits = all.filter(({ wrong }) => !mustBeExact || wrong.size === 0);
-  const fewest = Math.min(...fits.map(({ wrong }) => wrong.size));
-  const closest = fits.filter(({ wrong }) => wrong.size === fewest);
+  const minWrong = Math.min(...fits.map(({ wrong }) => wrong.size));
+  const closest = fits.filter(({ wrong }) => wrong.size === minWrong);
   // A large gap may fit by swallowing whole elements.
   const smallest = Math.min(...closest.map(({ gap }) => gap.size));
   const best = closest.filter(({ gap }) => gap.size === smallest);
@@ -83,7 +83,7 @@ export function* findShift(
     size_bytes: gap.size,
     places: alike.map(({ place }) => place),
     widened: alike.findLast(({ widened }) => widened !== null)?.widened ?? null,
-    has_wrong_values: fewest > 0,
+    has_wrong_values: minWrong > 0,
   };
 }
 

@@ -11,7 +11,7 @@ export interface RecurringBytes {
 /** The size of the widest number type. */
 const FIELD_BYTES = 8;
 /** A distance that occurs less often may be chance. */
-const FEWEST_REPEATS = 3;
+const MIN_REPEATS = 3;
 /** How many differences are looked at to choose the distance. */
 const SAMPLED = 200;
 
@@ -38,7 +38,7 @@ export function findRecurringBytes(
     at = following;
   }
   const [[distance, repeats] = [0, 0]] = [...counts].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
-  if (repeats < FEWEST_REPEATS) return null;
+  if (repeats < MIN_REPEATS) return null;
   const widest = Math.min(FIELD_BYTES, distance >>> 1);
   // The field may begin before the first byte that differs, so places count from the earliest such beginning.
   const origin = prefix - widest + 1;

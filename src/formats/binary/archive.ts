@@ -60,7 +60,7 @@ export function modeText(mode: number | bigint): string {
 /** Formats a Unix time as `2020-01-01 12:00:00.5 UTC`. `digits` is the fractional part. */
 export function timeText(seconds: number | bigint, digits = ""): string {
   const fraction = digits.replace(/0+$/, "").replace(/^./, ".$&");
-  if (seconds > FAR_SECONDS || seconds < -FAR_SECONDS) return `${seconds}${fraction} s`;
+  if (seconds > MAX_DATE_SECONDS || seconds < -MAX_DATE_SECONDS) return `${seconds}${fraction} s`;
   const days = Math.floor(Number(seconds) / DAY);
   const rest = Number(seconds) - DAY * days;
   const clock = [rest / 3600, (rest / 60) % 60, rest % 60].map(twoDigits).join(":");
@@ -69,7 +69,7 @@ export function timeText(seconds: number | bigint, digits = ""): string {
 
 const DAY = 86_400;
 /** About 30,000 years. Larger times are shown in seconds. */
-const FAR_SECONDS = 1e12;
+const MAX_DATE_SECONDS = 1e12;
 
 /** The Gregorian date `days` days after 1970-01-01. */
 function dateText(days: number): string {

@@ -15,7 +15,7 @@ import type { Packed, Value } from "./node_type.ts";
 /** Type tags, so that a literal, a text and a byte string never compare equal. */
 const [A_WORD, A_TEXT, SOME_BYTES] = [-3, -4, -5];
 /** The approximate number of characters shown for a record or list. */
-const SHOWN_OF_PARTS = 120;
+const MAX_PREVIEW_LENGTH = 120;
 
 export interface BinaryParseError extends ParseError {
   readonly isLimit: boolean;
@@ -231,10 +231,10 @@ export class BinaryTree implements Tree {
     return text.endsWith("…") && value.length > SHOWN_BYTES ? quoted.slice(0, -1) : quoted;
   }
 
-  private showParts(node: number, maxLength = SHOWN_OF_PARTS): string {
+  private showParts(node: number, maxLength = MAX_PREVIEW_LENGTH): string {
     const isRecord = this.shape(node) === "record";
     let text = "";
-    for (const part of this.table.parts(node, SHOWN_OF_PARTS)) {
+    for (const part of this.table.parts(node, MAX_PREVIEW_LENGTH)) {
       if (text !== "") text += ", ";
       if (text.length > maxLength) break;
       if (isRecord) text += `${this.name(part)}: `;

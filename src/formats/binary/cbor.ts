@@ -20,7 +20,7 @@ const [ONE_BYTE, EIGHT_BYTES, INDEFINITE] = [24, 27, 31];
 const BREAK = 0xff;
 const [BIGNUM, NEGATIVE_BIGNUM] = [2, 3];
 /** A longer bignum stays a tag with bytes: its digits would take quadratic time. */
-const BIGNUM_BYTES = 512;
+const MAX_BIGNUM_BYTES = 512;
 const WORDS = ["false", "true", "null", "undefined"];
 
 const WORD: NodeType = {};
@@ -147,7 +147,7 @@ function tryReadBignum(
   const isDefinite = first >> 5 === BYTES && (first & 31) !== INDEFINITE;
   if ((tag !== BIGNUM && tag !== NEGATIVE_BIGNUM) || !isDefinite) return false;
   const size = readArgument(input, input.byte() & 31, at);
-  if (size > BIGNUM_BYTES) {
+  if (size > MAX_BIGNUM_BYTES) {
     input.at = at;
     return false;
   }

@@ -71,7 +71,7 @@ export function valueOfType(type: number, name: string, content: Uint8Array): Me
 }
 
 /** A longer integer, such as a modulus, is shown in hex. */
-const DECIMAL_BYTES = 9;
+const MAX_DECIMAL_BYTES = 9;
 
 function integer(content: Uint8Array, variant?: string): Meaning | null {
   if (content.length === 0) return null;
@@ -85,7 +85,7 @@ function integer(content: Uint8Array, variant?: string): Meaning | null {
   const digits = content.subarray(from);
   const spelling =
     from === 0 ? " in its shortest form" : ` with ${plural(from, "needless leading byte")}`;
-  if (digits.length <= DECIMAL_BYTES) {
+  if (digits.length <= MAX_DECIMAL_BYTES) {
     const value = toNumberIfSafe(BigInt.asIntN(8 * digits.length, BigInt(`0x${hex(digits)}`)));
     return { value, spelling, ...(variant && { variant }) };
   }
@@ -94,10 +94,10 @@ function integer(content: Uint8Array, variant?: string): Meaning | null {
 }
 
 /** Converting a longer object identifier to digits would take quadratic time. */
-const IDENTIFIER_BYTES = 256;
+const MAX_OID_BYTES = 256;
 
 function identifier(content: Uint8Array): Meaning | null {
-  if (content.length > IDENTIFIER_BYTES || (content.at(-1) ?? 0x80) & 0x80) return null;
+  if (content.length > MAX_OID_BYTES || (content.at(-1) ?? 0x80) & 0x80) return null;
   const arcs: bigint[] = [];
   let arc = 0n;
   for (const byte of content) {
@@ -115,11 +115,11 @@ function identifier(content: Uint8Array): Meaning | null {
 }
 
 const TIME = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(?:(\d\d)(?:\.(\d+))?)?(Z|[+-]\d{4})?$/;
-const TIME_BYTES = 64;
+const MAX_TIME_BYTES = 64;
 
 /** In a UTCTime, the years 50 to 99 are those before 2000 (RFC 5280, 4.1.2.5.1). */
 function time(content: Uint8Array, isShort: boolean): Meaning | null {
-  if (content.length > TIME_BYTES) return null;
+  if (content.length > MAX_TIME_BYTES) return null;
   const text = String.fromCharCode(...content);
   const century = !isShort ? "" : text < "50" ? "20" : "19";
   const found = TIME.exec(century + text);

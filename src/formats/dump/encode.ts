@@ -1,7 +1,7 @@
 import { release } from "../../base/memory.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { Work } from "../../base/work.ts";
-import { compileElements, type EncodeElements, MAX_AT_ONCE } from "./encode_elements.ts";
+import { compileElements, type EncodeElements, MAX_BATCH_ELEMENTS } from "./encode_elements.ts";
 import type { Field, Layout, NumberField, Sequence } from "./layout.ts";
 import { writeCharacters } from "./numbered_text.ts";
 import { shapeOfNumber } from "./numbers.ts";
@@ -133,12 +133,12 @@ function compileElement<T>(fields: readonly Field<T>[]): ElementEncoder<T> {
 }
 
 /** Up to this many steps run without a loop. */
-const FEW = 4;
+const MAX_UNROLLED_STEPS = 4;
 
 /** Combines steps into one function. It avoids the loop for few steps, which the elements of long sequences have. */
 function chainEncoders<T>(steps: readonly Encode<T>[]): Encode<T> {
   const [a, b, c, d] = steps;
-  if (steps.length > FEW || a === undefined) {
+  if (steps.length > MAX_UNROLLED_STEPS || a === undefined) {
     return (writer, offset, of) => {
       let end = offset;
       for (const step of steps) end = step(writer, end, of);
@@ -250,7 +250,7 @@ function encodeUntil<T>(
   if (many !== null && ids !== undefined && offsets !== null) {
     const elements = { items, ids, start, offsets };
     while (i < until) {
-      const end = Math.min(until, i + MAX_AT_ONCE);
+      const end = Math.min(until, i + MAX_BATCH_ELEMENTS);
       if (!many(writer, elements, i, end)) break;
       offset = start + (offsets[end] as number);
       reserveFor(writer, offset, offset - start, i, end, length);

@@ -16,7 +16,7 @@ export interface Elements<T> {
 }
 
 /**
- * Writes the elements `from` .. `until` - 1, {@link MAX_AT_ONCE} at most, and records where each ends. Returns false and
+ * Writes the elements `from` .. `until` - 1, {@link MAX_BATCH_ELEMENTS} at most, and records where each ends. Returns false and
  * writes nothing if the numbers in their texts aren't in a column.
  */
 export type EncodeElements<T> = (
@@ -27,7 +27,7 @@ export type EncodeElements<T> = (
 ) => boolean;
 
 /** Few enough elements that their bytes stay in the L1 cache from one field to the next. */
-export const MAX_AT_ONCE = 512;
+export const MAX_BATCH_ELEMENTS = 512;
 
 /** A number that each element has. */
 interface NumberPart<T> {
@@ -49,7 +49,7 @@ interface TextPart<T> {
 }
 
 /** The current field's number for each element. One shared array is enough, because the work never pauses while using it. */
-const numbers = new Int32Array(MAX_AT_ONCE);
+const numbers = new Int32Array(MAX_BATCH_ELEMENTS);
 
 /**
  * Compiles a function that writes elements field by field, in short loops over columns. That avoids several function calls

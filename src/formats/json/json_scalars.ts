@@ -13,7 +13,7 @@ const ENCODER = new TextEncoder();
 const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"].map((word) =>
   ENCODER.encode(word),
 );
-const NUMBER_BYTES = 4096;
+const MAX_NUMBER_BYTES = 4096;
 /** The letters that may follow a backslash, and what they stand for. */
 const [LETTERS, MEANT] = ['"\\/bfnrt', '"\\/\b\f\n\r\t'] as const;
 
@@ -54,7 +54,7 @@ export function afterString(bytes: Uint8Array, start: number): number {
 export function afterWord(bytes: Uint8Array, start: number): number {
   let at = start;
   while (at < bytes.length && KINDS[bytes[at] as number] === NUMERIC) at++;
-  if (endsWord(bytes, at)) return at === start || at - start > NUMBER_BYTES ? -1 : at;
+  if (endsWord(bytes, at)) return at === start || at - start > MAX_NUMBER_BYTES ? -1 : at;
   for (const word of WORDS) {
     let size = 0;
     while (size < word.length && bytes[start + size] === word[size]) size++;

@@ -27,7 +27,7 @@ const TOP_LEVELS = 8;
 /** How many bytes are scanned between two chances to pause. */
 const CHUNK_BYTES = 16 * 1024;
 /** The scan gives up once text lines outnumber JSON lines by more than this. */
-const SPARE_LINES = 16;
+const MAX_EXCESS_TEXT_LINES = 16;
 const LINE_FEED = 0x0a;
 const [NO_JSON, PAUSED] = [-1, -2] as const;
 
@@ -134,7 +134,7 @@ export class JsonScan {
         this.addStart(start);
         end = lineEnd(bytes, start);
         textLines.set(start, end);
-        if (this.isTooDeep || 2 * textLines.size > this.count + SPARE_LINES) return false;
+        if (this.isTooDeep || 2 * textLines.size > this.count + MAX_EXCESS_TEXT_LINES) return false;
       }
       at = afterSpace(bytes, end);
     }

@@ -11,7 +11,7 @@ const flipListId = (number: number) => -2 - number;
 /** Added to single bits in a value, so that they never equal a byte. */
 const A_BIT = 256;
 /** Limits `changedParts`, whose result the differ compares without pausing. */
-const FEW_ROWS = 128;
+const MAX_FAST_PATH_ROWS = 128;
 /** The elements of longer lists are cached. */
 const LONG_LIST = 256;
 
@@ -101,7 +101,7 @@ export class LayoutTree implements Tree {
     const others = other.fields;
     const end = fields.next(record);
     const shift = otherRecord - record;
-    if (end - record > FEW_ROWS || others.next(otherRecord) - shift !== end) return null;
+    if (end - record > MAX_FAST_PATH_ROWS || others.next(otherRecord) - shift !== end) return null;
     const changed: number[] = [];
     for (let row = record + 1; row < end; row = fields.next(row)) {
       const kind = fields.kind(row);

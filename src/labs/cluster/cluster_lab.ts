@@ -22,8 +22,8 @@ export function clusterLab(id: string, prefix: string) {
     timer_constants: clusterTimerConstants(`${id}.md`),
     layout_section: `${id}.md, "Canonical dump"`,
     shown_parameters: [
-      { name: "nodes", is_least: false, offset: 8 },
-      { name: "proposals", is_least: true, prefix },
+      { name: "nodes", is_lower_bound: false, offset: 8 },
+      { name: "proposals", is_lower_bound: true, prefix },
     ],
   };
 }

@@ -4,7 +4,7 @@ export interface TimedNode {
 }
 
 /** The maximum election timeout in a correct run, in ticks. */
-export const LONGEST_TIMER = 300;
+export const MAX_ELECTION_TIMEOUT = 300;
 
 /** The deadline of a timer that never expires. It exceeds the length of any run. */
 export const NEVER = 2 ** 30;

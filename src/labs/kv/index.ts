@@ -85,8 +85,8 @@ export const kv = defineLab({
   invariants,
   dump_invariants: dumpInvariants,
   shown_parameters: [
-    { name: "ops", is_least: true, offset: 8 },
-    { name: "keys", is_least: true, prefix: "k" },
+    { name: "ops", is_lower_bound: true, offset: 8 },
+    { name: "keys", is_lower_bound: true, prefix: "k" },
   ],
   not_pinned: [
     "Which replicas are cut off, and when the cut begins. The original lab only says that heal() comes at ops*3/4; cut and cut_from are our choice.",

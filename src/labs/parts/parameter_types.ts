@@ -117,7 +117,7 @@ export function choice<const Name extends string>(...names: readonly Name[]): Pa
 /** A comma-separated list of at least one group. Each group has `names.length` u32. */
 export function tuples<const Name extends string>(
   names: readonly Name[],
-  largest: number,
+  maxGroups: number,
   maximum = 0xffff_ffff,
 ): ParameterType<readonly Readonly<Record<Name, number>>[]> {
   const number = u32(0, maximum);
@@ -128,16 +128,16 @@ export function tuples<const Name extends string>(
     name: size === 1 ? "u32 list" : `list of (${names.join(", ")})`,
     expected:
       `a list ${shape} of decimal integers 0 .. ${maximum}` +
-      `${size > 1 ? `, its length a multiple of ${size}` : ""}, of 1 .. ${largest} ${unit}`,
+      `${size > 1 ? `, its length a multiple of ${size}` : ""}, of 1 .. ${maxGroups} ${unit}`,
     pattern: "^[0-9]+(,[0-9]+)*$",
     members: names,
     excess(text) {
       const count = Math.floor(text.split(",").length / size);
-      return count > largest ? `has ${count} ${unit}; expected at most ${largest}` : null;
+      return count > maxGroups ? `has ${count} ${unit}; expected at most ${maxGroups}` : null;
     },
     parse(text) {
       const numbers = text.split(",").map((word) => number.parse(word));
-      if (numbers.length % size !== 0 || numbers.length / size > largest) return null;
+      if (numbers.length % size !== 0 || numbers.length / size > maxGroups) return null;
       const groups: Record<Name, number>[] = [];
       for (let i = 0; i < numbers.length; i += size) {
         const group = {} as Record<Name, number>;

@@ -11,7 +11,7 @@ import type { Report } from "../schema.ts";
 /** `5 nodes and at least 30 proposals` */
 export function describeShownParameters(shown: readonly ShownValue[]): string {
   return shown
-    .map(({ name, value, is_least }) => {
+    .map(({ name, value, is_lower_bound: is_least }) => {
       const noun = value === 1 ? name.replace(/s$/, "") : name;
       return `${is_least ? "at least " : ""}${value} ${noun}`;
     })
@@ -43,7 +43,7 @@ export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): s
   return Object.entries(lab.parameters)
     .filter(([, { required }]) => required)
     .map(([name, { flag }]) => {
-      const value = shown.find((one) => one.name === name && !one.is_least)?.value;
+      const value = shown.find((one) => one.name === name && !one.is_lower_bound)?.value;
       return `${flag} ${value ?? name.toUpperCase()}`;
     })
     .join(" ");

@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import { LONGEST_TIMER } from "../../labs/cluster/election_deadline.ts";
+import { MAX_ELECTION_TIMEOUT } from "../../labs/cluster/election_deadline.ts";
 import type { Scope } from "../../labs/lab.ts";
 import type { PlannedCut } from "../../labs/parts/cut_plan.ts";
 import {
@@ -143,7 +143,7 @@ export function nodeAppearance(
   const state = moved?.get(node) ?? columnText(scope.state) ?? "";
   const timer = timers[node];
   const due = timer && Number(valueAt(timer, moved?.has(node) ? step + 1 : step));
-  const left = due === undefined ? null : (due - step) / LONGEST_TIMER;
+  const left = due === undefined ? null : (due - step) / MAX_ELECTION_TIMEOUT;
   const leading = leaderStateOf(scope);
   // A leader shows its votes only in the step in which it wins.
   const hasLed =

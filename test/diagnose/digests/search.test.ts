@@ -7,13 +7,13 @@ import { published } from "../../support/scenarios.ts";
 /** Answers all questions with `agrees`. Returns the result and the number of questions. */
 function play(steps: number, agrees: (step: number) => boolean) {
   const known: { step: number; agrees: boolean }[] = [];
-  let atMost = Number.POSITIVE_INFINITY;
+  let maxQuestions = Number.POSITIVE_INFINITY;
   for (;;) {
     const finding = nextFinding(steps, known);
     if (finding.kind !== "ask") return { finding, questions: known.length };
-    expect(finding.at_most).toBeLessThan(atMost);
+    expect(finding.at_most).toBeLessThan(maxQuestions);
     expect(known.map(({ step }) => step)).not.toContain(finding.step);
-    atMost = finding.at_most;
+    maxQuestions = finding.at_most;
     known.push({ step: finding.step, agrees: agrees(finding.step) });
   }
 }

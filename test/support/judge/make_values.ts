@@ -51,7 +51,7 @@ export function makeValue(choices: Choices, kind: Kind): Value {
       return kind.cases.map((type) => (type === null ? {} : makeValues(choices, type)));
     case "text": {
       const letters = kind.encoding === "ASCII" ? LETTERS : [...LETTERS, ...OTHERS];
-      return choices.list(mostOf(kind.extent), () => choices.pick(letters)).join("");
+      return choices.list(maxTextLength(kind.extent), () => choices.pick(letters)).join("");
     }
     case "bytes": {
       const { extent } = kind;
@@ -65,7 +65,7 @@ export function makeValue(choices: Choices, kind: Kind): Value {
 }
 
 /** A fixed-size string must leave space for its terminator in any encoding. */
-function mostOf(extent: Extent): number {
+function maxTextLength(extent: Extent): number {
   return extent.by === "size" ? Math.floor((extent.size - 1) / 3) : 9;
 }
 

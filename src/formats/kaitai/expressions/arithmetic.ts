@@ -3,9 +3,9 @@ import { EnumValue, Fraction, type LayoutValue } from "./layout_value.ts";
 import { toNumberIfSafe } from "./parse_expression.ts";
 
 /** Bounds on the values that expressions build: instances that use each other could double them without end. */
-const MAX = 1n << 256n;
+const MAX_MAGNITUDE = 1n << 256n;
 const MAX_SHIFT = 256;
-const CHARACTERS = 1 << 24;
+const MAX_TEXT_LENGTH = 1 << 24;
 
 type Whole = number | bigint;
 
@@ -14,7 +14,8 @@ export function isIntegerValue(value: LayoutValue): value is Whole {
 }
 
 function checkMagnitude(value: bigint): Whole {
-  if (value > MAX || value < -MAX) throw new Error("a number has more than 256 bits");
+  if (value > MAX_MAGNITUDE || value < -MAX_MAGNITUDE)
+    throw new Error("a number has more than 256 bits");
   return toNumberIfSafe(value);
 }
 
@@ -22,7 +23,7 @@ export function calculate(operator: string, left: LayoutValue, right: LayoutValu
   if (isIntegerValue(left) && isIntegerValue(right))
     return calculateIntegers(operator, left, right);
   if (operator === "+" && typeof left === "string" && typeof right === "string") {
-    if (left.length + right.length > CHARACTERS) throw new Error("a text is too long");
+    if (left.length + right.length > MAX_TEXT_LENGTH) throw new Error("a text is too long");
     return left + right;
   }
   const [a, b] = [toFloat(left), toFloat(right)];

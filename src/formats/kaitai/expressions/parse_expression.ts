@@ -3,9 +3,9 @@ import { wholeNumberOf } from "../layout/yaml_node.ts";
 import { tokenize, unescaped, unquoted, type Word } from "./expression_words.ts";
 
 /** How deep brackets and operators may nest in an expression. */
-const LEVELS = 100;
+const MAX_DEPTH = 100;
 /** How long an expression may be. This also bounds the depth of a sum: each term adds a level. */
-const CHARACTERS = 4096;
+const MAX_EXPRESSION_LENGTH = 4096;
 
 /** Binary operators, the loosest first. `not` binds tighter than `and`, and looser than comparisons. */
 const OPERATORS: readonly (readonly string[])[] = [
@@ -22,8 +22,11 @@ const OPERATORS: readonly (readonly string[])[] = [
 const NOT_LEVEL = 2;
 
 export function parseExpression(source: string, place: SourcePlace): Expression {
-  if (source.length > CHARACTERS) {
-    refuse(place, `an expression has more than ${CHARACTERS} characters; expected a shorter one`);
+  if (source.length > MAX_EXPRESSION_LENGTH) {
+    refuse(
+      place,
+      `an expression has more than ${MAX_EXPRESSION_LENGTH} characters; expected a shorter one`,
+    );
   }
   try {
     return new Parser(source).parse();
@@ -78,7 +81,7 @@ class Parser {
   }
 
   private choice(): Expression {
-    if (++this.level > LEVELS) throw new Error(`more than ${LEVELS} levels`);
+    if (++this.level > MAX_DEPTH) throw new Error(`more than ${MAX_DEPTH} levels`);
     const condition = this.binary(0);
     let result = condition;
     if (this.take("?")) {
@@ -103,7 +106,7 @@ class Parser {
   }
 
   private prefixed(operator: string, level: number | null): Expression {
-    if (++this.level > LEVELS) throw new Error(`more than ${LEVELS} levels`);
+    if (++this.level > MAX_DEPTH) throw new Error(`more than ${MAX_DEPTH} levels`);
     const of = level === null ? this.unary() : this.binary(level);
     this.level--;
     return { kind: "unary", operator, of };

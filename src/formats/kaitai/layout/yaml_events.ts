@@ -2,7 +2,7 @@ import { EVENT_ID, type Event, parseEvents, YAMLException } from "js-yaml";
 import { refuse } from "./layout_error.ts";
 
 /** How deep a layout may nest. Real ones have about ten levels. */
-export const LEVELS = 64;
+export const MAX_YAML_DEPTH = 64;
 
 /** The YAML parser's output. The events' offsets refer to `text`. */
 export interface YamlEvents {
@@ -24,7 +24,7 @@ function sanitize(text: string): string {
 export function yamlEvents(file: string, text: string, isIndented = false): YamlEvents {
   let events: Event[];
   try {
-    events = parseEvents(sanitize(text), { maxDepth: 2 * LEVELS });
+    events = parseEvents(sanitize(text), { maxDepth: 2 * MAX_YAML_DEPTH });
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
     const offset = error.mark?.position ?? 0;
@@ -58,7 +58,8 @@ function explainYamlError(
   const at = isKeyAbove ? above.length : found;
   const before = text.slice(lineStart(at), at);
   const errorHere = (words: string) => ({ at, words });
-  if (reason.startsWith("nesting")) return errorHere(`more than ${LEVELS} levels; expected fewer`);
+  if (reason.startsWith("nesting"))
+    return errorHere(`more than ${MAX_YAML_DEPTH} levels; expected fewer`);
   if (/^.*\u00a0/.test(text.slice(lineStart(at)))) {
     return errorHere("a no-break space stands in this line; type a plain one");
   }

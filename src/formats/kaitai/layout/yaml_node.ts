@@ -9,10 +9,10 @@ import {
   type SequenceEvent,
 } from "js-yaml";
 import { refuse, type SourcePlace } from "./layout_error.ts";
-import { LEVELS, type YamlEvents, yamlEvents } from "./yaml_events.ts";
+import { MAX_YAML_DEPTH, type YamlEvents, yamlEvents } from "./yaml_events.ts";
 
 /** How many nodes a layout may have once its aliases are expanded. */
-const NODES = 200_000;
+const MAX_NODES = 200_000;
 
 export interface YamlText extends SourcePlace {
   readonly kind: "text";
@@ -92,7 +92,8 @@ class Converter {
   private resolveAlias(name: string, place: SourcePlace, level: number): YamlNode {
     const found = this.anchors.get(name);
     if (found === undefined) refuse(place, `*${name} names no anchor; expected &${name} before it`);
-    if (found === null) refuse(place, `more than ${LEVELS} levels: *${name} is inside &${name}`);
+    if (found === null)
+      refuse(place, `more than ${MAX_YAML_DEPTH} levels: *${name} is inside &${name}`);
     this.add(found.count, level + found.levels, place);
     return found.node;
   }
@@ -152,8 +153,9 @@ class Converter {
   private add(count: number, level: number, place: SourcePlace): void {
     this.count += count;
     this.deepest = Math.max(this.deepest, level);
-    if (level > LEVELS) refuse(place, `more than ${LEVELS} levels; expected fewer`);
-    if (this.count > NODES) refuse(place, `more than ${NODES} values; expected a smaller layout`);
+    if (level > MAX_YAML_DEPTH) refuse(place, `more than ${MAX_YAML_DEPTH} levels; expected fewer`);
+    if (this.count > MAX_NODES)
+      refuse(place, `more than ${MAX_NODES} values; expected a smaller layout`);
   }
 
   /** Offsets must come in rising order. */

@@ -38,7 +38,7 @@ interface List {
   waiting: number;
 }
 
-const MAX_WAITING = 64;
+const MAX_BACKOFF = 64;
 
 /**
  * The fast path for lists: skips elements where the other dump has the same bytes, and reads them in batches elsewhere. One element
@@ -89,7 +89,7 @@ export class QuickElements {
     // Only the walk records bytes after a terminator.
     const isRead = found.count > 0 && (isEqual || !plans.hasLeftovers);
     list.failures = isRead ? 0 : list.failures + 1;
-    list.waiting = Math.min(list.failures >> 2, MAX_WAITING);
+    list.waiting = Math.min(list.failures >> 2, MAX_BACKOFF);
     return isRead ? found : null;
   }
 

@@ -2,7 +2,7 @@ import type { ByteRange } from "../expressions/layout_value.ts";
 import { toNumberIfSafe } from "../expressions/parse_expression.ts";
 
 /** Wider bit fields are read as bigints. */
-const PLAIN_BITS = 48;
+const MAX_NUMBER_BITS = 48;
 
 /** Reads `count` bits. The unread bits of the last byte are kept for the next bit field. */
 export function readBits(
@@ -25,7 +25,7 @@ export function readBits(
     const chunk = lowFirst ? range.bits & ((1 << size) - 1) : range.bits >> rest;
     range.bits = lowFirst ? range.bits >> size : range.bits & ((1 << rest) - 1);
     range.bitsLeft = rest;
-    if (count <= PLAIN_BITS)
+    if (count <= MAX_NUMBER_BITS)
       plain = lowFirst ? plain + chunk * 2 ** done : plain * 2 ** size + chunk;
     else
       large = lowFirst
@@ -33,7 +33,7 @@ export function readBits(
         : (large << BigInt(size)) | BigInt(chunk);
     done += size;
   }
-  return count <= PLAIN_BITS ? plain : toNumberIfSafe(large);
+  return count <= MAX_NUMBER_BITS ? plain : toNumberIfSafe(large);
 }
 
 export function alignToByte(range: ByteRange): void {

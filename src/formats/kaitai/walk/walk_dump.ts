@@ -28,7 +28,7 @@ export interface LayoutViolation {
 /** May advance a frame past the next elements of its list. Returns the number of rows added; 0 if the frame didn't move. */
 type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
-const LISTED_VIOLATIONS = 10;
+const MAX_VIOLATIONS = 10;
 /** The cost of entering a field in units of work, even if its condition is false or its list empty. */
 const ENTERED_UNITS = 4;
 /** The cost of a field that is read in a batch, in units of work. */
@@ -351,7 +351,7 @@ export class DumpWalk {
   ): void {
     const isFirstConstant =
       this.wrongConstant === null && field.type.kind === "contents" && field.ignored === null;
-    const isListed = this.violations.length < LISTED_VIOLATIONS;
+    const isListed = this.violations.length < MAX_VIOLATIONS;
     if (!isListed && !isFirstConstant) return;
     const path = pathIn(struct, field.id, field.repeat === null ? -1 : element);
     if (isListed) this.violations.push({ path, offset: start, rule });
