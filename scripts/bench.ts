@@ -28,8 +28,8 @@ import { benchLoad } from "./support/mixed_load.ts";
 import { benchRandom } from "./support/random_speed.ts";
 import { benchVerify } from "./support/verify_cpu.ts";
 
-const LARGE = `seed=7&nodes=5&${fullOrShort("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
-const SMALL = "scenario=A";
+const LARGE_QUERY = `seed=7&nodes=5&${fullOrShort("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
+const SMALL_QUERY = "scenario=A";
 const RUNS = fullOrShort(7, 1);
 const REQUESTS = fullOrShort(400, 3);
 
@@ -119,12 +119,12 @@ class Client {
 /** Measures a large run of each lab that has one, and the same run with the ports. */
 async function benchSimulation(client: Client): Promise<void> {
   const fits = ({ parameters }: Lab): boolean =>
-    [...new URLSearchParams(LARGE).keys()].every((name) => name in parameters);
+    [...new URLSearchParams(LARGE_QUERY).keys()].every((name) => name in parameters);
   for (const lab of LABS.filter(fits)) {
-    const simulate = () => client.get(`/simulate?lab=${lab.id}&${LARGE}`);
+    const simulate = () => client.get(`/simulate?lab=${lab.id}&${LARGE_QUERY}`);
     const messages = Number(await simulate());
     const bytes = Number(await client.get("/encode"));
-    const { command } = lab.scenario(new Map(new URLSearchParams(LARGE)));
+    const { command } = lab.scenario(new Map(new URLSearchParams(LARGE_QUERY)));
     const ports = PORTS.flatMap((port) => {
       const path = programOf(port, lab.program);
       if (!existsSync(path)) return [];
@@ -165,8 +165,8 @@ async function benchSimulation(client: Client): Promise<void> {
     for (const { name } of absent) console.log(`${name}: not built, left out`);
   }
 
-  const large = await client.dumpOf(LARGE);
-  const verify = await measure(RUNS, () => client.verify(LARGE, large));
+  const large = await client.dumpOf(LARGE_QUERY);
+  const verify = await measure(RUNS, () => client.verify(LARGE_QUERY, large));
   printRow(
     "verify that dump (the expected one is cached)",
     verify,
@@ -178,12 +178,12 @@ async function benchSimulation(client: Client): Promise<void> {
 async function benchRequests(client: Client): Promise<void> {
   const plain = await measure(REQUESTS, () => client.get("/plain"));
   printRow("a plain fetch handler (the ceiling)", plain, "1.0");
-  const small = await client.dumpOf(SMALL);
+  const small = await client.dumpOf(SMALL_QUERY);
   const ratio = (figure: Figure): string =>
     `${(figure.median / plain.median).toFixed(1)} times the ceiling`;
-  const verify = await measure(REQUESTS, () => client.verify(SMALL, small));
+  const verify = await measure(REQUESTS, () => client.verify(SMALL_QUERY, small));
   printRow(`verify ${small.length} bytes (scenario A)`, verify, ratio(verify));
-  const expected = `/v1/labs/zab/expected?${SMALL}&format=text`;
+  const expected = `/v1/labs/zab/expected?${SMALL_QUERY}&format=text`;
   const hash = await measure(REQUESTS, () => client.get(expected));
   printRow("expected hash (scenario A)", hash, ratio(hash));
 }

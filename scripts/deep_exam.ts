@@ -18,7 +18,7 @@ import { Tally } from "./exam/tally.ts";
 import { sendFuzzRequests } from "./exam/traffic.ts";
 import { examineUploads } from "./exam/uploads.ts";
 
-const BODIES = 2000;
+const FUZZ_REQUESTS = 2000;
 const SEED = { hi: 0, lo: 20 };
 
 interface Part {
@@ -39,10 +39,10 @@ const PARTS: Readonly<Record<string, Part>> = {
 
 async function examineBodies(run: DeepRun): Promise<void> {
   await examineUploads(run);
-  const wrong = await sendFuzzRequests(run.origin, new Draws(SEED), BODIES, 3);
-  run.tally.count(BODIES - wrong.length, BODIES);
+  const wrong = await sendFuzzRequests(run.origin, new Draws(SEED), FUZZ_REQUESTS, 3);
+  run.tally.count(FUZZ_REQUESTS - wrong.length, FUZZ_REQUESTS);
   run.tally.failures.push(...wrong);
-  printRow(`${BODIES - wrong.length}/${BODIES}`, ["bodies answered rightly"]);
+  printRow(`${FUZZ_REQUESTS - wrong.length}/${FUZZ_REQUESTS}`, ["bodies answered rightly"]);
 }
 
 const requestedParts = process.argv.slice(2);

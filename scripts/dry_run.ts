@@ -5,11 +5,11 @@
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { MAX_KIB, MAX_KIB_IN_ALL, workerSize } from "./support/worker_size.ts";
-import { IS_COUNTED, measureStartupCpu } from "./support/workerd_cpu.ts";
+import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "./support/worker_size.ts";
+import { CAN_MEASURE_CPU, measureStartupCpu } from "./support/workerd_cpu.ts";
 
 /** The CPU limit for startup, including warm-up. The platform rejects a Worker that needs 1000 ms. */
-const START_MS = 500;
+const MAX_STARTUP_MS = 500;
 
 const ENVIRONMENTS = [
   ["the free plan", ""],
@@ -48,9 +48,9 @@ for (const [name, environment] of ENVIRONMENTS) {
   const { main, largest, all } = workerSize(folder);
   checkLimit("the main module and its imports, gzip", main, "KiB", MAX_KIB);
   checkLimit("the largest of the other modules, gzip", largest, "KiB", MAX_KIB);
-  checkLimit("all modules, gzip", all, "KiB", MAX_KIB_IN_ALL);
+  checkLimit("all modules, gzip", all, "KiB", MAX_TOTAL_KIB);
 }
-if (IS_COUNTED)
-  checkLimit("CPU of the start, in workerd", await measureStartupCpu(), "ms ", START_MS);
+if (CAN_MEASURE_CPU)
+  checkLimit("CPU of the start, in workerd", await measureStartupCpu(), "ms ", MAX_STARTUP_MS);
 else console.log("  CPU of the start: left out, there is no /proc here");
 if (isOverLimit) process.exitCode = 1;

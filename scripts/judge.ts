@@ -24,7 +24,7 @@ if (![count, seed, from].every(Number.isSafeInteger) || count < 1 || subjects.le
 }
 
 /** The subjects take turns within this many samples, so that a bug in any of them shows early. */
-const ROUND = 1000;
+const SAMPLES_PER_ROUND = 1000;
 /** The number of samples between two progress lines. */
 const PROGRESS_INTERVAL = 20_000;
 
@@ -35,7 +35,7 @@ const commandFor = ({ name }: { readonly name: string }, sample: number) =>
   `node scripts/judge.ts --only ${name} --seed ${seed} --sample ${sample}`;
 
 for (let at = 0; at < count; ) {
-  at = Math.min(at + ROUND, count);
+  at = Math.min(at + SAMPLES_PER_ROUND, count);
   for (const run of runs) {
     const { subject, judged, done } = run;
     const known = judged.groups.size;

@@ -13,7 +13,7 @@ import type { Lab } from "../src/labs/lab.ts";
 import { PORTS, programOf } from "./exam/ports.ts";
 import { install, installNode, pack } from "./support/packed.ts";
 
-const EARLIER = 22;
+const OLDER_NODE_VERSION = 22;
 
 let failures = 0;
 const base = mkdtempSync(join(tmpdir(), "assay-try-"));
@@ -67,12 +67,12 @@ function programUnderExam(lab: Lab): string {
 /** Installs an earlier version of Node from the registry; null if that fails. */
 function installOlderNode(): string | null {
   try {
-    const node = installNode(EARLIER, base);
+    const node = installNode(OLDER_NODE_VERSION, base);
     execFileSync(node, ["--version"]);
     return node;
   } catch (error) {
     failures++;
-    console.log(`FAILED: Node ${EARLIER} cannot be had from the registry: ${error}`);
+    console.log(`FAILED: Node ${OLDER_NODE_VERSION} cannot be had from the registry: ${error}`);
     return null;
   }
 }

@@ -20,7 +20,7 @@ import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
 import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
 import { LICENSES_FILE, licensePlugins } from "../src/build/licenses.ts";
-import { PROTO_PARSER_ALONE } from "../src/build/proto_parser_alone.ts";
+import { PROTO_PARSER_ONLY } from "../src/build/proto_parser_alone.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../src/report/schema.ts";
@@ -31,7 +31,7 @@ const DIST = join(ROOT, "dist");
 const SRC = join(ROOT, "src");
 
 /** Modules that the package replaces by others, by path in src/. */
-const STAND_INS: Readonly<Record<string, string>> = {
+const REPLACED_MODULES: Readonly<Record<string, string>> = {
   "cli/oracles/local_oracle.ts": "cli/packaged/local_oracle.ts",
 };
 
@@ -42,7 +42,7 @@ const replaceModules: Plugin = {
   async resolveId(source, importer) {
     if (importer === undefined) return null;
     const found = await this.resolve(source, importer, { skipSelf: true });
-    const replacement = STAND_INS[found?.id.replace(`${SRC}/`, "") ?? ""];
+    const replacement = REPLACED_MODULES[found?.id.replace(`${SRC}/`, "") ?? ""];
     return replacement === undefined ? null : join(SRC, replacement);
   },
 };
@@ -61,7 +61,7 @@ async function buildCommands(): Promise<void> {
     configFile: false,
     logLevel: "warn",
     publicDir: false,
-    plugins: [replaceModules, PROTO_PARSER_ALONE, licensePlugins()],
+    plugins: [replaceModules, PROTO_PARSER_ONLY, licensePlugins()],
     ssr: { noExternal: true, external: ["miniflare"] },
     build: {
       ssr: true,

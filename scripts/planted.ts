@@ -18,7 +18,7 @@ import { filesOf, type Plant, readPlantedBugs } from "./support/planted_patches.
 import { outputHashes, Right } from "./support/planted_runs.ts";
 import { plantedText } from "./support/planted_text.ts";
 
-const RANDOM = 100;
+const RANDOM_SCENARIOS = 100;
 const SEED = 1;
 
 const words = process.argv.slice(2);
@@ -39,7 +39,7 @@ const builds = buildSequentially(buildOrder, ({ lab }) => findLab(lab));
 const programOf = (plant: Plant): Promise<Built> => builds.get(plant) as Promise<Built>;
 const trials = new Map(
   LABS.map((lab) => {
-    const random = randomCases(lab, new Draws({ hi: 0, lo: SEED }), RANDOM);
+    const random = randomCases(lab, new Draws({ hi: 0, lo: SEED }), RANDOM_SCENARIOS);
     return [
       lab.id,
       planScenarios(

@@ -17,7 +17,7 @@ import {
 } from "./support/planted_explained.ts";
 import { PLANTED, type Plant, readPlantedBugs } from "./support/planted_patches.ts";
 
-const SECONDS = 120;
+const BUDGET_SECONDS = 120;
 
 /** What `explain` found: all planted bugs, only some of them, something else, or nothing. */
 type Said = "all" | "some" | "other" | "nothing";
@@ -67,7 +67,7 @@ async function resultOf(planted: readonly Plant[]): Promise<Result> {
   const lab = findLab(first.lab);
   const diff = planted.map((one) => one.diff).join("");
   const { program } = await buildPlanted({ ...first, diff }, lab);
-  const { answer } = runExplain(lab.id, program, SECONDS);
+  const { answer } = runExplain(lab.id, program, BUDGET_SECONDS);
   const explanations = answer?.explanations ?? [];
   const names = explanations.map(({ changes }) => changes.map(nameOf).join(" + ")).join(" | ");
   const isProven = explanations.some(({ certainty }) => certainty === "proven");

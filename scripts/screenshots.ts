@@ -10,7 +10,7 @@ import type { Page } from "playwright-core";
 import { ROOT, startOracle } from "../src/cli/oracles/local_oracle.ts";
 import { dropFile, dropFiles, openPage, startBrowser } from "../test/web/support.ts";
 
-const ALL = join(ROOT, "build/screenshots");
+const SCREENSHOTS_FOLDER = join(ROOT, "build/screenshots");
 const IMAGES = join(ROOT, "docs/images");
 
 /** Sizes of the window, in CSS pixels. */
@@ -185,7 +185,7 @@ async function openState(
 const words = process.argv.slice(2);
 const isWanted = (name: string) => words.every((word) => name.includes(word));
 try {
-  mkdirSync(ALL, { recursive: true });
+  mkdirSync(SCREENSHOTS_FOLDER, { recursive: true });
   for (const { width, height } of WINDOWS) {
     for (const scheme of Object.keys(SCHEMES) as (keyof typeof SCHEMES)[]) {
       for (const [name, state] of Object.entries(STATES)) {
@@ -194,7 +194,7 @@ try {
         const page = await openState(state, scheme, width, height);
         const tall = await page.evaluate(() => document.documentElement.scrollHeight);
         await page.screenshot({
-          path: join(ALL, file),
+          path: join(SCREENSHOTS_FOLDER, file),
           fullPage: true,
           clip: { x: 0, y: 0, width, height: Math.min(tall, MAX_HEIGHT) },
         });

@@ -18,7 +18,7 @@ import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Lab, Run } from "../src/labs/lab.ts";
 import { MutantEnded } from "../src/labs/mutations/run.ts";
 
-const WORK = 60_000_000;
+const WORK_BUDGET = 60_000_000;
 
 /** How many changes a program gets, and which. */
 interface Kind {
@@ -72,7 +72,7 @@ async function measure(lab: Lab, kind: Kind): Promise<string> {
     const evidence = await evidenceOf(lab, runs, members, expectedHashes);
     if (evidence === null) continue;
     made++;
-    const found = await searchChangeSets(evidence, { work: WORK });
+    const found = await searchChangeSets(evidence, { work: WORK_BUDGET });
     const outcome = outcomeOf(members, found);
     counts[outcome]++;
     const isProven = found.sets[0]?.certainty === "proven";

@@ -12,10 +12,10 @@
  * waiting time, and the CPU time that workerd used meanwhile.
  */
 import { measureCost, measurePeakMemory } from "./worst/costs.ts";
-import { CROWDS } from "./worst/crowds.ts";
+import { CONCURRENT_LOADS } from "./worst/crowds.ts";
 import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
 import { LAB_ROWS } from "./worst/lab_rows.ts";
-import { AT_ONCE, AT_ONCE_MB, GOALS, type Row, times } from "./worst/row.ts";
+import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type Row, times } from "./worst/row.ts";
 import { stopCachedOracles } from "./worst/started_oracle.ts";
 
 const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
@@ -35,7 +35,7 @@ async function measureAndPrint(
   const { status, seconds, cpu, rss, latency } = await measureCost(requests);
   const held = await measurePeakMemory(requests);
   // Above CONCURRENCY requests, the latency goal only applies if the load includes small requests, and then to their median.
-  const isCrowd = requests.length > AT_ONCE && !requests.some(({ isSmall }) => isSmall);
+  const isCrowd = requests.length > CONCURRENCY && !requests.some(({ isSmall }) => isSmall);
   const isMissed =
     cpu > GOALS.cpu_seconds ||
     held > memory ||
@@ -60,11 +60,11 @@ for (const row of ROWS.filter(({ name }) => name.includes(wanted))) {
   await measureAndPrint(row.name, [row], row.memory_mb ?? GOALS.memory_mb);
   await measureAndPrint(
     row.name,
-    times(AT_ONCE, () => row),
-    AT_ONCE_MB,
+    times(CONCURRENCY, () => row),
+    CONCURRENT_MEMORY_MB,
   );
 }
-for (const { name, requests, memory_mb, clientsDisconnect } of CROWDS) {
+for (const { name, requests, memory_mb, clientsDisconnect } of CONCURRENT_LOADS) {
   if (name.includes(wanted)) await measureAndPrint(name, requests, memory_mb, clientsDisconnect);
 }
 await stopCachedOracles();

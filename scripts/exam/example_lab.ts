@@ -8,8 +8,8 @@ import type { Tally } from "./tally.ts";
 const LAB = "conformance/examples/life";
 const BUILD = join(ROOT, "build/life");
 /** Without this copy of the board, the port would count neighbours that have already changed. */
-const RIGHT = "const Board before = board;";
-const PLANTED = "const Board& before = board;";
+const CORRECT_LINE = "const Board before = board;";
+const BUGGY_LINE = "const Board& before = board;";
 
 /**
  * Examines the example lab: the reference program and the C++ port must give the recorded dumps. With a bug planted in the port, the
@@ -18,11 +18,11 @@ const PLANTED = "const Board& before = board;";
 export function examineExampleLab(tally: Tally): void {
   try {
     const source = readFileSync(join(ROOT, LAB, "life.cpp"), "utf8");
-    if (!source.includes(RIGHT)) throw new Error("life.cpp has no line for the planted bug");
+    if (!source.includes(CORRECT_LINE)) throw new Error("life.cpp has no line for the planted bug");
     const exam = runExam({
       reference: `node ${LAB}/life.mjs`,
       port: compile("port", source),
-      planted: compile("planted", source.replace(RIGHT, PLANTED)),
+      planted: compile("planted", source.replace(CORRECT_LINE, BUGGY_LINE)),
     });
     for (const { name, exam: found } of exam.programs) {
       for (const { name: id, outcome, report } of found.cases) {

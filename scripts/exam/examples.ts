@@ -66,14 +66,14 @@ export function normalizePlatform(printed: string): string {
 }
 
 /** The examples of a document share a folder, which has the document's files and links to these parts of the repository. */
-const LINKED = ["bin", "conformance"];
+const LINKED_FOLDERS = ["bin", "conformance"];
 
 async function inTemporaryFolder<T>(
   document: string,
   work: (folder: string) => Promise<T>,
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "assay-examples-"));
-  for (const name of LINKED) symlinkSync(join(ROOT, name), join(folder, name));
+  for (const name of LINKED_FOLDERS) symlinkSync(join(ROOT, name), join(folder, name));
   for (const [name, text] of filesOf(document)) writeFileSync(join(folder, name), text);
   try {
     return await work(folder);

@@ -8,7 +8,7 @@ import type { Tally } from "./tally.ts";
 const LAB = "conformance/examples/depot";
 const BUILD = join(ROOT, "build/depot");
 /** The fields in which the mistakes of depot.cpp show. */
-const WRONG = ["len_label", "balance", "average", "owners", "lightest_first"];
+const WRONG_FIELDS = ["len_label", "balance", "average", "owners", "lightest_first"];
 /** Every mistake in depot.cpp can be reproduced with at most this many flags. */
 const MAX_FLAGS = 3;
 
@@ -36,7 +36,7 @@ export function findByRandomFlags(tally: Tally): void {
     }
     const options = [`--program=${cpp}`, `--reference=${rust}`, "--count=200"];
     const { cases, random } = runExam("random", ...options);
-    for (const field of WRONG) {
+    for (const field of WRONG_FIELDS) {
       const at = cases.findIndex(({ report }) => report?.first_divergence?.field.startsWith(field));
       const flags = random?.found[at]?.flags.match(/--\w+/g) ?? [];
       tally.check(at >= 0 && flags.length <= MAX_FLAGS, `${field} by random flags: ${flags}`);

@@ -16,7 +16,7 @@ const SEED = { hi: 0, lo: 20 };
 /** How many runs each port gets in each lab. Every port gets different ones. */
 const RANDOM_RUNS = 100;
 /** How many of the random runs also compare the digests of all ticks and the events of the middle third. */
-const LISTED_RUNS = 10;
+const LOGGED_RUNS = 10;
 
 /** A command line and the hash of its expected output. */
 interface Expected {
@@ -70,7 +70,7 @@ export async function examineRandomRuns({ tally, ports }: DeepRun): Promise<void
     for (const port of built) {
       const program = programOf(port, lab.program);
       const random = randomCases(lab, draws, RANDOM_RUNS).map(({ scenario }) => scenario);
-      const logged = random.slice(0, LISTED_RUNS);
+      const logged = random.slice(0, LOGGED_RUNS);
       const groups = {
         "random runs": await Promise.all(random.map(hashOf)),
         digests: [...recordedDigests(lab), ...(await Promise.all(logged.map(digestsOf)))],

@@ -7,12 +7,12 @@ interface Refused {
 }
 
 /** Texts that aren't valid numbers. */
-const NO_NUMBERS = ["''", "+5", "-1", "' 5'", "'5 '", "5x", "0x5", "1e3", "1.0", "1_000", "٣"];
+const INVALID_NUMBERS = ["''", "+5", "-1", "' 5'", "'5 '", "5x", "0x5", "1e3", "1.0", "1_000", "٣"];
 const ABOVE_U32 = "4294967296";
 const ABOVE_U64 = "18446744073709551616";
 
 /** Invalid additions at the end of a line. The runs have 10 steps. */
-const OUTPUTS = [
+const INVALID_SUFFIXES = [
   "stray",
   "''",
   "--no-such-flag 1",
@@ -43,13 +43,13 @@ const OUTPUTS = [
 const CLUSTER: Refused = {
   good: "--seed 1 --nodes 3 --rounds 10 --proposals 1",
   values: [
-    ["--seed", ...NO_NUMBERS, ABOVE_U64],
-    ["--nodes", ...NO_NUMBERS, ABOVE_U32, "0"],
-    ["--rounds", ...NO_NUMBERS, ABOVE_U32],
-    ["--proposals", ...NO_NUMBERS, ABOVE_U32],
+    ["--seed", ...INVALID_NUMBERS, ABOVE_U64],
+    ["--nodes", ...INVALID_NUMBERS, ABOVE_U32, "0"],
+    ["--rounds", ...INVALID_NUMBERS, ABOVE_U32],
+    ["--proposals", ...INVALID_NUMBERS, ABOVE_U32],
   ],
   more: [
-    ...OUTPUTS,
+    ...INVALID_SUFFIXES,
     "--keys 3",
     "--partition",
     ...["''", "0", "0,1,2", "0,1,", ",0,1", "0,,1", "'0, 1'", "'0;1'", "0,+1"].map(
@@ -72,14 +72,14 @@ const CLUSTER: Refused = {
 const KV: Refused = {
   good: "--seed 1 --ops 10 --keys 3 --scenario partition",
   values: [
-    ["--seed", ...NO_NUMBERS, ABOVE_U64],
-    ["--ops", ...NO_NUMBERS, ABOVE_U32],
-    ["--keys", ...NO_NUMBERS, ABOVE_U32, "0"],
+    ["--seed", ...INVALID_NUMBERS, ABOVE_U64],
+    ["--ops", ...INVALID_NUMBERS, ABOVE_U32],
+    ["--keys", ...INVALID_NUMBERS, ABOVE_U32, "0"],
     ["--scenario", "''", "Default", "default --cut 3,4", "default --cut-from 1"],
     ["--scenario", "default --cut-until 9"],
   ],
   more: [
-    ...OUTPUTS,
+    ...INVALID_SUFFIXES,
     "--nodes 3",
     "--cut",
     ...["''", "3,", "'3, 4'", "5", "3,4,3", "3,03", ABOVE_U32].map((ids) => `--cut ${ids}`),

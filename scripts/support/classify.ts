@@ -64,7 +64,7 @@ interface Known {
   readonly signatures: string[];
 }
 
-export const LETTERS: Readonly<Record<Outcome, string>> = {
+export const OUTCOME_LETTERS: Readonly<Record<Outcome, string>> = {
   same: ".",
   dump: "d",
   listing: "l",
@@ -76,7 +76,7 @@ export const LETTERS: Readonly<Record<Outcome, string>> = {
 const MAX_STEPS = 600;
 
 /** Mutations run one by one in this many random scenarios. After that, the undetected ones run in groups. */
-export const ONE_BY_ONE = 200;
+export const UNGROUPED_SCENARIOS = 200;
 
 /**
  * Runs every mutation of a lab in its listed scenarios and in random ones. Random scenarios skip mutations that have already changed
@@ -119,7 +119,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     });
     for (const [index, { outcome, signature }] of results.mutants.entries()) {
       records[index + 1]?.outcomes.add(outcome);
-      records[index + 1]?.letters.push(LETTERS[outcome]);
+      records[index + 1]?.letters.push(OUTCOME_LETTERS[outcome]);
       records[index + 1]?.signatures.push(signature);
     }
     for (const [index, { signatures }] of bugs.entries()) {
@@ -134,7 +134,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     listedFlags,
   });
   let randomRuns = 0;
-  for (let i = 0; i < Math.min(random, ONE_BY_ONE) && performance.now() < end; i++) {
+  for (let i = 0; i < Math.min(random, UNGROUPED_SCENARIOS) && performance.now() < end; i++) {
     const scenario = randoms.next().value;
     const open = records.flatMap(({ outcomes }, number) =>
       number > 0 && !outcomes.has("dump") ? [number] : [],
@@ -202,7 +202,7 @@ function addDumpLetters(
     const runner = new Examined(scenario, mutations);
     for (const [i, { members }] of classes.entries()) {
       const row = rows[i] as string[];
-      if (row[column] !== LETTERS.dump) continue;
+      if (row[column] !== OUTCOME_LETTERS.dump) continue;
       row[column] = runner.letterOfDump(numbers.get(members[0] as string) as number);
     }
   }
@@ -231,11 +231,11 @@ function isUnseen(outcomes: ReadonlySet<Outcome>): boolean {
   return outcomes.size === 1 && outcomes.has("same");
 }
 
-/** Always the same scenarios for a seed. After the first {@link ONE_BY_ONE}, every second one aims at rare events if the lab can. */
+/** Always the same scenarios for a seed. After the first {@link UNGROUPED_SCENARIOS}, every second one aims at rare events if the lab can. */
 export function* randomScenarios(lab: Lab, seed: number): Generator<Scenario, never> {
   const draws = new Draws({ hi: 0, lo: seed });
   for (let i = 0; ; ) {
-    const isDirected = i >= ONE_BY_ONE && i % 2 === 0;
+    const isDirected = i >= UNGROUPED_SCENARIOS && i % 2 === 0;
     const given = (isDirected ? lab.directed?.(draws) : null) ?? lab.random(draws);
     const scenario = lab.scenario(given);
     if (scenario.steps > MAX_STEPS) continue;

@@ -5,7 +5,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { findHypothesis, hashRun, programWith } from "../../test/support/evidence.ts";
 
 /** The maximum number of requests that the simulated client sends. */
-const QUESTIONS = 6;
+const MAX_REQUESTS = 6;
 
 /**
  * The last request of a client of `explain`, as JSON. It has all output of a program with one bug or change, for the suites and for
@@ -14,7 +14,7 @@ const QUESTIONS = 6;
 export async function lastExplainRequest(lab: Lab, id: string): Promise<string> {
   const program = programWith(await findHypothesis(lab, id));
   const seen = new Map<string, Observation>();
-  for (let i = 0; i < QUESTIONS; i++) {
+  for (let i = 0; i < MAX_REQUESTS; i++) {
     const { next } = await explain(lab, [...seen.values()], { fresh_work: LIMITS.fresh_work });
     for (const scenario of next?.scenarios ?? []) {
       const { dump_sha256, digests_sha256, digests } = await hashRun(program(scenario));

@@ -4,7 +4,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { fullOrShort, sample } from "./bench_size.ts";
 import { freePlanBindings } from "./free_plan.ts";
-import { type Counted, type Cpu, IS_COUNTED, startMeteredOracle } from "./workerd_cpu.ts";
+import { CAN_MEASURE_CPU, type Counted, type Cpu, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /**
@@ -133,7 +133,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
 
 /** Prints a row for each endpoint. */
 export async function benchEndpoints(): Promise<void> {
-  if (!IS_COUNTED) {
+  if (!CAN_MEASURE_CPU) {
     console.log("CPU per endpoint: left out, there is no /proc here");
     return;
   }

@@ -2,7 +2,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { formOf } from "../worst/two_files.ts";
 import { fullOrShort } from "./bench_size.ts";
-import { type Counted, IS_COUNTED, startMeteredOracle } from "./workerd_cpu.ts";
+import { CAN_MEASURE_CPU, type Counted, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /** Simulates the load of many CI jobs on one oracle. Each concurrency level gets the same requests, so the rates are comparable. */
@@ -130,7 +130,7 @@ function print(cells: readonly string[]): void {
 
 /** Prints a row for each number of clients: the rate, and the median latency of the cheap kinds. */
 export async function benchLoad(): Promise<void> {
-  if (!IS_COUNTED) {
+  if (!CAN_MEASURE_CPU) {
     console.log("mixed load: not measured, this system doesn't count the CPU time of threads");
     return;
   }

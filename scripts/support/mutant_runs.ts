@@ -16,8 +16,8 @@ export interface Made {
 }
 
 /** A mutant's fuel and message limit: LIMIT_FACTOR times what the correct run uses, plus LIMIT_MARGIN for small runs. */
-const TIMES = 50;
-const BESIDES = 200_000;
+const LIMIT_FACTOR = 50;
+const LIMIT_MARGIN = 200_000;
 
 const SAME: Made = { outcome: "same", signature: "" };
 
@@ -48,7 +48,10 @@ export class Examined {
 
   private start(...numbers: readonly number[]): Run {
     const { fuel, messages } = this.reach;
-    const options = { fuel: TIMES * fuel + BESIDES, message_limit: TIMES * messages + BESIDES };
+    const options = {
+      fuel: LIMIT_FACTOR * fuel + LIMIT_MARGIN,
+      message_limit: LIMIT_FACTOR * messages + LIMIT_MARGIN,
+    };
     return this.mutations.startAll(this.scenario, numbers, options);
   }
 
@@ -97,7 +100,7 @@ export class Examined {
   }
 
   runBug(bug: BugVariant): Made {
-    const message_limit = TIMES * this.reach.messages + BESIDES;
+    const message_limit = LIMIT_FACTOR * this.reach.messages + LIMIT_MARGIN;
     return this.compareRun(() => this.scenario.start({ bugs: [bug], message_limit }));
   }
 

@@ -2,7 +2,7 @@ import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { MutationClassRow, MutationTable } from "../../src/labs/parts/mutation_table.ts";
-import { LETTERS } from "./classify.ts";
+import { OUTCOME_LETTERS } from "./classify.ts";
 import { Examined, type Made, protocolVariants } from "./mutant_runs.ts";
 
 /**
@@ -46,7 +46,9 @@ export function withNewScenarios(
     return [...groups].map(([signature, group]) => {
       const first = numberOf(group.members[0] as string);
       const letters = group.results.map(({ outcome }, i) =>
-        outcome === "dump" ? (runners[i] as Examined).letterOfDump(first) : LETTERS[outcome],
+        outcome === "dump"
+          ? (runners[i] as Examined).letterOfDump(first)
+          : OUTCOME_LETTERS[outcome],
       );
       const letterIn = (id: string): string =>
         outcomes[table.scenarios.indexOf(id)] ?? (letters[added.indexOf(id)] as string);

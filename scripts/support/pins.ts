@@ -17,9 +17,9 @@ export function anchorOf(lab: Lab, bug: Bug): string {
   return `${lab.id}-${bug.id}`;
 }
 
-const MARK = /\[(\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\((\w+\.md)?#([\w-]+)\)/g;
+const BUG_LINK = /\[(\w+: )?(?:published|catalogue|thorough|no suite|\?)\]\((\w+\.md)?#([\w-]+)\)/g;
 
-const PINS = new Map(
+const LINK_TEXTS = new Map(
   LABS.flatMap((lab) =>
     lab.bugs.map((bug) => [anchorOf(lab, bug), bugLinkText(lab, bug)] as const),
   ),
@@ -27,13 +27,13 @@ const PINS = new Map(
 
 /** The anchors of the bugs that a page of the specification links to. */
 export function linkedBugs(page: string): string[] {
-  return [...page.matchAll(MARK)].map(([, , , anchor]) => anchor as string);
+  return [...page.matchAll(BUG_LINK)].map(([, , , anchor]) => anchor as string);
 }
 
 /** Updates the text of these links. Throws if a link leads to an unknown bug. */
 export function updateBugLinks(page: string): string {
-  return page.replace(MARK, (_, prefix = "", file = "", anchor: string) => {
-    const pin = PINS.get(anchor);
+  return page.replace(BUG_LINK, (_, prefix = "", file = "", anchor: string) => {
+    const pin = LINK_TEXTS.get(anchor);
     if (pin === undefined) throw new Error(`a page has a link to ${anchor}, which is not a bug`);
     return `[${prefix}${pin}](${file}#${anchor})`;
   });

@@ -22,7 +22,7 @@ export const RANDOM_GROUP = "random";
 const OWN_GROUP = "own";
 
 /** How many random scenarios run before checking whether one fails. Starting a program takes longer than its run. */
-const AT_ONCE = 100;
+const BATCH_SIZE = 100;
 
 /** How a planted bug is detected: by the final hash, only by the digests ("listing"), or not at all. */
 export type Sight = "dump" | "listing" | "nothing";
@@ -120,8 +120,8 @@ async function firstWrong(
   expectedHashes: Right,
 ): Promise<SeenCase[]> {
   for (const what of ["hash", "listing"] as const) {
-    for (let from = 0; from < scenarios.length; from += AT_ONCE) {
-      const some = scenarios.slice(from, from + AT_ONCE);
+    for (let from = 0; from < scenarios.length; from += BATCH_SIZE) {
+      const some = scenarios.slice(from, from + BATCH_SIZE);
       const printed = await outputHashes(built, some, what);
       for (const [i, scenario] of some.entries()) {
         const expected = await expectedHashes.get(scenario, what);

@@ -3,8 +3,8 @@ import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 
 /** The ticks that a cluster without faults needs for its first leader, and the ticks that a later election takes. */
-const FIRST_LEADER = 300;
-const ELECTION = 320;
+const FIRST_LEADER_TICKS = 300;
+const ELECTION_TICKS = 320;
 const MAX_STEPS = 1700;
 const MAX_FLAGS_LENGTH = 1500;
 /** How many random scenarios to try in search of a leader that is re-elected. */
@@ -54,9 +54,9 @@ export function* rareScenarios(lab: Lab, draws: Draws): Generator<Scenario, neve
 function shiftingMajority(lab: Lab, draws: Draws): Scenario | null {
   const nodes = 5;
   const cuts: Cut[] = [];
-  let from = draws.between(FIRST_LEADER - 100, FIRST_LEADER);
+  let from = draws.between(FIRST_LEADER_TICKS - 100, FIRST_LEADER_TICKS);
   for (let times = draws.between(3, 5); times > 0; times--) {
-    const until = from + draws.pick([draws.between(10, 100), draws.between(180, ELECTION)]);
+    const until = from + draws.pick([draws.between(10, 100), draws.between(180, ELECTION_TICKS)]);
     cuts.push({ from, until, side: new Set(randomNodes(draws, nodes, 2)) });
     // Where two cuts overlap, there may be no majority at all.
     from = Math.max(from, until - draws.pick([0, draws.below(100)]));
@@ -136,17 +136,17 @@ function returningLeader(lab: Lab, draws: Draws): Scenario | null {
     const cuts: Cut[] = [];
     const withCuts = (): Scenario | null =>
       tryScenario(lab, new Map([...given, ["outage", outageOf(nodes, cuts)]]));
-    let at = FIRST_LEADER + draws.below(150);
+    let at = FIRST_LEADER_TICKS + draws.below(150);
     const first = leaderIn(tryScenario(lab, given), at);
     if (first === null) continue;
     // The leader's side is a minority and can't commit, so the entries that it appends are lost.
     const max = Math.ceil(nodes / 2) - 1;
     const side = new Set([first, ...randomNodes(draws, nodes, draws.below(max))]);
-    cuts.push({ from: at, until: at + ELECTION + draws.below(120), side });
+    cuts.push({ from: at, until: at + ELECTION_TICKS + draws.below(120), side });
     at = (cuts[0] as Cut).until + draws.pick([draws.below(12), draws.below(160)]);
     const second = leaderIn(withCuts(), at);
     if (second === null || side.has(second)) continue;
-    cuts.push({ from: at, until: at + ELECTION + draws.below(200), side: new Set([second]) });
+    cuts.push({ from: at, until: at + ELECTION_TICKS + draws.below(200), side: new Set([second]) });
     const scenario = withCuts();
     const end = Math.min((cuts[1] as Cut).until, Number(scenario?.steps) - 1);
     if (leaderIn(scenario, end) === first) return scenario;

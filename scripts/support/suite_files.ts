@@ -13,11 +13,11 @@ import {
   suiteById,
 } from "../../src/labs/parts/suite.ts";
 import {
+  EMPTY_SUITE_DATA,
   type FoundData,
   type MutationData,
-  NOT_SEARCHED,
-  NOTHING_KNOWN,
   type SuiteData,
+  UNGENERATED_SUITE,
 } from "../../src/labs/parts/suite_data.ts";
 import { digestsSha256 } from "../../test/support/digests_hash.ts";
 import { bugVariantsOf, killColumn, killsOf } from "./mutation.ts";
@@ -55,7 +55,7 @@ export function prepare(file: string): () => void {
 }
 
 function read(file: string): SuiteData {
-  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : NOTHING_KNOWN;
+  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : EMPTY_SUITE_DATA;
 }
 
 function writeData(file: string, data: SuiteData): void {
@@ -131,7 +131,7 @@ export function currentSuites(lab: Lab): FoundSuites {
   const own = ownScenarios(lab.suites);
   const currentSuite = (id: "catalogue" | "thorough"): FoundSuite => {
     const suite = suiteById(lab.suites, id);
-    if (suite === null) return NOT_SEARCHED;
+    if (suite === null) return UNGENERATED_SUITE;
     return { version: suite.version, scenarios: own.get(suite) ?? [] };
   };
   const digestHashes = lab.scenarios.map(({ id, digests_sha256 }) => [id, digests_sha256] as const);

@@ -15,9 +15,9 @@ import { killColumn, type VariantOfBug } from "./mutation.ts";
 /** How many random scenarios to try besides the given ones. */
 const RANDOM_SCENARIOS = 1000;
 /** A variant that at most this many candidates reveal is rare. The search simplifies scenarios that reveal it. */
-const RARE = 40;
+const RARE_THRESHOLD = 40;
 /** How many candidates to simplify for each rare variant, and how many scenarios to try for each. */
-const SHRUNK = 4;
+const CANDIDATES_TO_SHRINK = 4;
 const SHRINK_ATTEMPTS = 300;
 /** The highest cost of a scenario in the suite: a few milliseconds. */
 const MAX_COST = 40_000;
@@ -25,7 +25,7 @@ const BOUNDS = { branches: 1_000_000, covers: 20_000 };
 /** A scenario is rejected if a cluster with a bug sends more messages than this. */
 const MESSAGE_LIMIT = 300_000;
 /** Weighs the length of a command line for readers against messages and bytes for machines. */
-const COST_OF_A_CHARACTER = 20;
+const COST_PER_CHARACTER = 20;
 const MAX_SCENARIOS = 12;
 
 interface Candidate {
@@ -97,7 +97,7 @@ class Search {
       if (killColumn(correct, scenario, required, limits).includes(SURVIVES)) return null;
       const column = killColumn(correct, scenario, this.targets, limits);
       const work = correct.messages + scenario.steps + correct.dump().length;
-      const cost = work + COST_OF_A_CHARACTER * scenario.flags.length;
+      const cost = work + COST_PER_CHARACTER * scenario.flags.length;
       return { scenario, cost, column, mask: maskOf(column) };
     } catch (error) {
       if (error instanceof WorkLimitError) return null;
@@ -109,7 +109,7 @@ class Search {
   simplifyRare(): void {
     const pool = [...this.candidates];
     const killers = this.targets.map((_, index) => pool.filter(({ mask }) => hasBit(mask, index)));
-    const rare = killers.flatMap(({ length }, index) => (length <= RARE ? [index] : []));
+    const rare = killers.flatMap(({ length }, index) => (length <= RARE_THRESHOLD ? [index] : []));
     const rareOf = ({ mask }: Candidate): number[] => rare.filter((index) => hasBit(mask, index));
     for (const index of rare) {
       const { variant } = this.targets[index] as VariantOfBug;
@@ -117,11 +117,12 @@ class Search {
       if (cheapestFirst.length === 0) {
         throw new Error(`${variant.bug}, reading ${variant.variant}: no scenario found shows it`);
       }
-      for (const killer of cheapestFirst.slice(0, SHRUNK))
+      for (const killer of cheapestFirst.slice(0, CANDIDATES_TO_SHRINK))
         this.simplify(killer, () => true, [index]);
       // Begin with candidates that reveal the most rare variants.
       const best = cheapestFirst.toSorted((a, b) => rareOf(b).length - rareOf(a).length);
-      for (const killer of best.slice(0, SHRUNK)) this.simplify(killer, () => true, rareOf(killer));
+      for (const killer of best.slice(0, CANDIDATES_TO_SHRINK))
+        this.simplify(killer, () => true, rareOf(killer));
     }
   }
 

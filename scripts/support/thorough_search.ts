@@ -40,7 +40,7 @@ export interface Counts {
 const MAX_STEPS = 1700;
 const MAX_FLAGS_LENGTH = 1500;
 /** Once this many candidates reveal a mutation by their dumps, later candidates skip it. */
-const SHOWN_ENOUGH = 6;
+const ENOUGH_DETECTIONS = 6;
 
 /** The mutations that a scenario reveals, by the final dump or only by the digests. */
 interface Shown {
@@ -90,7 +90,7 @@ export function searchThorough(
       detectionsIn(
         scenario,
         mutations,
-        open.filter((number) => (times.get(number) ?? 0) < SHOWN_ENOUGH),
+        open.filter((number) => (times.get(number) ?? 0) < ENOUGH_DETECTIONS),
       ),
     );
     found.push({ scenario, ...shown });

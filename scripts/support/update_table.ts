@@ -8,7 +8,12 @@ import {
   type MutationClassRow,
   type MutationTable,
 } from "../../src/labs/parts/mutation_table.ts";
-import { type ClassifyOptions, LETTERS, ONE_BY_ONE, randomScenarios } from "./classify.ts";
+import {
+  type ClassifyOptions,
+  OUTCOME_LETTERS,
+  randomScenarios,
+  UNGROUPED_SCENARIOS,
+} from "./classify.ts";
 import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_runs.ts";
 import { withNewScenarios } from "./new_scenarios.ts";
 
@@ -65,14 +70,16 @@ export function updateTable(
       const result = runner.mutant(one.number);
       one.results.push(result);
       one.outcomes +=
-        result.outcome === "dump" ? runner.letterOfDump(one.number) : LETTERS[result.outcome];
+        result.outcome === "dump"
+          ? runner.letterOfDump(one.number)
+          : OUTCOME_LETTERS[result.outcome];
     }
   }
   const randoms = randomScenarios(lab, table.seed);
   for (let i = 0; i < table.random; i++) {
     const scenario = randoms.next().value;
     // A mutation that hangs is slow, so it runs only as often as in a complete classification.
-    const open = fresh.filter(i < ONE_BY_ONE ? (one) => !isSeen(one) : isUnseen);
+    const open = fresh.filter(i < UNGROUPED_SCENARIOS ? (one) => !isSeen(one) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
     const runner = new Examined(scenario, mutations);
@@ -141,7 +148,7 @@ function signatureOf(results: readonly Made[]): string {
 /** Outcomes with the same letter for every wrong dump. */
 function shapeOf(outcomes: string): string {
   return [...outcomes]
-    .map((letter) => (isWrongDumpLetter(letter) ? LETTERS.dump : letter))
+    .map((letter) => (isWrongDumpLetter(letter) ? OUTCOME_LETTERS.dump : letter))
     .join("");
 }
 
@@ -160,7 +167,7 @@ function bugsIn(
     .filter(({ results }) => results.some(({ outcome }) => outcome !== "same"))
     .map(({ bug, results }) => ({
       bug,
-      outcomes: results.map(({ outcome }) => LETTERS[outcome]).join(""),
+      outcomes: results.map(({ outcome }) => OUTCOME_LETTERS[outcome]).join(""),
       signature: signatureOf(results),
     }));
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 export const ROOT = join(import.meta.dirname, "../..");
 
 /** A module preloaded into the command. At exit, it writes the CPU time and peak memory to file descriptor 3. */
-const MARKS = `
+const USAGE_HOOK = `
   import { writeSync } from "node:fs";
   process.on("exit", () => {
     const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
@@ -23,7 +23,7 @@ const TOOL_SECONDS = 10;
 
 /** Measures a program that starts Node. Throws unless it exits with `code`. */
 export function measureUsage(program: string, words: readonly string[], code: number): Used {
-  const hookUrl = `data:text/javascript,${encodeURIComponent(MARKS)}`;
+  const hookUrl = `data:text/javascript,${encodeURIComponent(USAGE_HOOK)}`;
   // Linux counts a parent's memory towards its forked child, so start the program from a small shell.
   const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {
     env: { ...process.env, NODE_OPTIONS: `--import=${hookUrl}` },

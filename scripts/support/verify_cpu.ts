@@ -16,7 +16,7 @@ import { fullOrShort, sample } from "./bench_size.ts";
  */
 
 /** A module preloaded into the command. It writes the CPU seconds at the first output and at exit to file descriptor 3. */
-const MARKS = `
+const TIMING_HOOK = `
   import { writeSync } from "node:fs";
   const write = process.stdout.write;
   const seconds = () => { const { user, system } = process.cpuUsage(); return (user + system) / 1e6; };
@@ -40,7 +40,7 @@ function secondsOf({ lab, listed }: Scenario, dump: Uint8Array, runs: number): S
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   const file = join(folder, "dump.bin");
   writeFileSync(file, dump);
-  const hookUrl = `data:text/javascript,${encodeURIComponent(MARKS)}`;
+  const hookUrl = `data:text/javascript,${encodeURIComponent(TIMING_HOOK)}`;
   const words = ["verify", "--lab", lab.id, "--scenario", listed?.id ?? "", file];
   const figures = Array.from({ length: runs }, (): Seconds => {
     const { output, status } = spawnSync(join(ROOT, "bin/assay"), words, {

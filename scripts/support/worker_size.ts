@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 /** The maximum compressed size of the code loaded at startup, and of each lazy module. The platform allows megabytes. */
 export const MAX_KIB = 100;
 /** The maximum compressed size of all modules together. */
-export const MAX_KIB_IN_ALL = 750;
+export const MAX_TOTAL_KIB = 750;
 
 /** Compressed sizes in KiB. */
 export interface WorkerSize {

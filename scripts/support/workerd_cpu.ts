@@ -10,7 +10,7 @@ import { freePlanBindings } from "./free_plan.ts";
  */
 
 /** Whether this system counts CPU time per thread. */
-export const IS_COUNTED = existsSync("/proc/self/schedstat");
+export const CAN_MEASURE_CPU = existsSync("/proc/self/schedstat");
 
 /** The workerd processes that this process has started. */
 function workerdPids(): number[] {

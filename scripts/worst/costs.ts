@@ -7,7 +7,7 @@ import { withOracle } from "./started_oracle.ts";
 import { cpuOf, megabytesOf } from "./workerd_process.ts";
 
 /** After this time a row is stopped and counts as missed. */
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 export interface Cost {
   readonly status: string;
@@ -22,7 +22,7 @@ async function send(
   { url, ...init }: PreparedRequest,
   disconnectMs: number | undefined,
 ): Promise<string> {
-  const signal = AbortSignal.timeout(disconnectMs ?? PATIENCE_MS);
+  const signal = AbortSignal.timeout(disconnectMs ?? TIMEOUT_MS);
   try {
     const response = await fetch(url, { ...init, signal });
     for await (const _ of response.body ?? []);

@@ -1,6 +1,6 @@
 import { DIFF_ROWS } from "./diff_rows.ts";
 import { LAB_ROWS } from "./lab_rows.ts";
-import { AT_ONCE_MB, DUMP, type Row, times } from "./row.ts";
+import { CONCURRENT_MEMORY_MB, DUMP_HEADERS, type Row, times } from "./row.ts";
 import { formOf } from "./two_files.ts";
 
 /** The memory limit for concurrent requests to /v1/diff. */
@@ -26,7 +26,12 @@ const SMALL: readonly Row[] = [
   { name: "", path: "/v1/labs/zab/expected?scenario=B" },
   { name: "", path: "/v1/labs/kv/digests?scenario=A&until=100" },
   { name: "", path: "/v1/labs/zab/trace?scenario=C&until=100&events=1" },
-  { name: "", path: "/v1/labs/zab/verify?scenario=A&diagnosis=0", body: () => "x", headers: DUMP },
+  {
+    name: "",
+    path: "/v1/labs/zab/verify?scenario=A&diagnosis=0",
+    body: () => "x",
+    headers: DUMP_HEADERS,
+  },
   { name: "", path: "/v1/labs/zab/bugs" },
   {
     name: "",
@@ -42,7 +47,7 @@ const SMALL: readonly Row[] = [
 /** Above the size limit for dumps that are compared while an expensive request is running. */
 const EQUAL = new Uint8Array(100_000);
 
-export const CROWDS: readonly Crowd[] = [
+export const CONCURRENT_LOADS: readonly Crowd[] = [
   {
     name: "128 requests, every fourth one costly",
     requests: times(128, (i) => {
@@ -51,7 +56,7 @@ export const CROWDS: readonly Crowd[] = [
         ? seeded(costly[(37 * i) % costly.length] as Row, i)
         : { ...(SMALL[i % SMALL.length] as Row), isSmall: true };
     }),
-    memory_mb: AT_ONCE_MB,
+    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 diffs",
@@ -65,17 +70,17 @@ export const CROWDS: readonly Crowd[] = [
       const row = all[i % all.length] as Row;
       return row.path.includes("seed=") ? seeded(row, i) : row;
     }),
-    memory_mb: AT_ONCE_MB,
+    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 gzip bombs",
     requests: times(32, () => findRow("verify of a gzip bomb")),
-    memory_mb: AT_ONCE_MB,
+    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "16 dumps of 26 MB, of 16 seeds",
     requests: times(16, (i) => seeded(findRow("zab expected, a dump of 26 MB"), i)),
-    memory_mb: AT_ONCE_MB,
+    memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 clients that leave within half a second",
@@ -83,7 +88,7 @@ export const CROWDS: readonly Crowd[] = [
       ...seeded(findRow("kv expected, the dump of a million keys"), i),
       disconnect_ms: 20 * i,
     })),
-    memory_mb: AT_ONCE_MB,
+    memory_mb: CONCURRENT_MEMORY_MB,
     clientsDisconnect: true,
   },
 ];

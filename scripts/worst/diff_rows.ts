@@ -281,12 +281,12 @@ const OTHER_FILES: Readonly<Record<string, () => TwoFiles>> = {
   }),
 };
 
-const RANDOM = 12;
+const RANDOM_PAIRS = 12;
 
 /** The most expensive comparisons of two files that we know, and random ones. */
 export const DIFF_ROWS: readonly Row[] = [
   ...Object.entries({ ...LAYOUTS, ...OTHER_FILES }).map(([name, make]) => rowOfDiff(name, make)),
-  ...Array.from({ length: RANDOM }, (_, i) =>
+  ...Array.from({ length: RANDOM_PAIRS }, (_, i) =>
     rowOfDiff(`random files ${i}`, () => randomFiles(new Draws({ hi: 0, lo: i }), 1_200_000)),
   ),
 ];

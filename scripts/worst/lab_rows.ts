@@ -3,7 +3,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { lastExplainRequest } from "../support/conversation.ts";
-import { DUMP, GOALS, type Row, TEXT } from "./row.ts";
+import { DUMP_HEADERS, GOALS, type Row, TEXT_HEADERS } from "./row.ts";
 
 const MILLION_KEYS = "seed=1&ops=1000000&keys=4294967295";
 const NOTHING_COMMITS = `${MILLION_KEYS}&workload=partition&cut=0&cut_from=0&cut_until=1000000`;
@@ -19,7 +19,7 @@ const BURST = `seed=1&nodes=3&rounds=1000&proposals=290000&outage=${ALL_CUT}`;
 /** With two nodes, one of them sends all its commands in one tick. */
 const BOTH_CUT = "seed=1&nodes=2&rounds=1000&proposals=590000&outage=8,508,0,1,8,508,1,0";
 /** Cuts the two links between two nodes in turn, so that the leader changes hundreds of times. */
-const TURNS = Array.from({ length: LIMITS.outages }, (_, i) => {
+const ALTERNATING_OUTAGES = Array.from({ length: LIMITS.outages }, (_, i) => {
   const from = 600 + 900 * i;
   return `${from},${from + 300},${i % 2},${1 - (i % 2)}`;
 }).join();
@@ -37,17 +37,17 @@ const GZIP = { "Content-Encoding": "gzip", "Content-Type": "application/octet-st
 const FORM = { "Content-Type": "application/x-www-form-urlencoded" };
 
 /** The last request of a client that explains a program with a given change. */
-const CONVERSATIONS = new Map<string, Promise<string>>();
+const EXPLAIN_BODIES = new Map<string, Promise<string>>();
 
 function explainBody(id: string, change: string): Promise<string> {
   const lab = LABS.find((one) => one.id === id) as Lab;
-  const known = CONVERSATIONS.get(change) ?? lastExplainRequest(lab, change);
-  CONVERSATIONS.set(change, known);
+  const known = EXPLAIN_BODIES.get(change) ?? lastExplainRequest(lab, change);
+  EXPLAIN_BODIES.set(change, known);
   return known;
 }
 
 /** Requests to explain a program: with whole suites and new scenarios, or with one scenario of large states. */
-const EXPLAINED: readonly Row[] = [
+const EXPLAIN_ROWS: readonly Row[] = [
   ...Object.entries({
     zab: "parameters:partition.src:both-ways-with-dst",
     kv: "bug:keys-numeric/0",
@@ -154,7 +154,7 @@ function replicatedLogRows(id: string): Row[] {
     {
       name: `${id} expected, as many outages as are allowed`,
       path: `${base}/expected`,
-      body: () => `seed=1&nodes=2&rounds=2000000&proposals=6000&outage=${TURNS}`,
+      body: () => `seed=1&nodes=2&rounds=2000000&proposals=6000&outage=${ALTERNATING_OUTAGES}`,
       headers: FORM,
     },
     {
@@ -169,31 +169,31 @@ function replicatedLogRows(id: string): Row[] {
       name: `${id} digests/verify of the same`,
       path: `${base}/digests/verify?seed=7&nodes=5&rounds=20000&proposals=1000`,
       body: () => zeroDigests(0, LIMITS.digest_lines),
-      headers: TEXT,
+      headers: TEXT_HEADERS,
     },
     {
       name: `${id} verify of one byte, every bug`,
       path: `${base}/verify?seed=7&nodes=5&rounds=4000&proposals=100`,
       body: () => "x",
-      headers: DUMP,
+      headers: DUMP_HEADERS,
     },
     {
       name: `${id} verify of one byte, every bug, logs that part`,
       path: `${base}/verify?${diverging}`,
       body: () => "x",
-      headers: DUMP,
+      headers: DUMP_HEADERS,
     },
     {
       name: `${id} verify of zeros, as long as the dump`,
       path: `${base}/verify?seed=7&nodes=5&rounds=20000&proposals=2000`,
       body: () => new Uint8Array(200_000),
-      headers: DUMP,
+      headers: DUMP_HEADERS,
     },
     {
       name: `${id} bisect with as many hashes as are allowed`,
       path: `${base}/bisect?seed=7&nodes=5&rounds=100000&proposals=10000`,
       body: () => hashes(99_800),
-      headers: TEXT,
+      headers: TEXT_HEADERS,
     },
   ];
 }
@@ -208,13 +208,13 @@ export const LAB_ROWS: readonly Row[] = [
     name: "kv digests/verify of the same",
     path: `/v1/labs/kv/digests/verify?${NOTHING_COMMITS}`,
     body: () => zeroDigests(980_000, LIMITS.digest_lines),
-    headers: TEXT,
+    headers: TEXT_HEADERS,
   },
   {
     name: "kv bisect of the same",
     path: `/v1/labs/kv/bisect?${NOTHING_COMMITS}`,
     body: () => hashes(999_800),
-    headers: TEXT,
+    headers: TEXT_HEADERS,
   },
   {
     name: "kv expected, a million keys",
@@ -232,13 +232,13 @@ export const LAB_ROWS: readonly Row[] = [
     name: "kv verify of one byte, a million keys, after=0",
     path: `/v1/labs/kv/verify?${MILLION_KEYS}&workload=default&after=0`,
     body: () => "x",
-    headers: DUMP,
+    headers: DUMP_HEADERS,
   },
   {
     name: "kv verify of one byte, many bugs kept",
     path: "/v1/labs/kv/verify?seed=1&ops=99000&keys=2000&workload=partition",
     body: () => "x",
-    headers: DUMP,
+    headers: DUMP_HEADERS,
   },
   {
     name: "kv trace, as many steps as are simulated",
@@ -264,13 +264,13 @@ export const LAB_ROWS: readonly Row[] = [
     name: "zab events/verify, as many wrong lines as are allowed",
     path: `/v1/labs/zab/events/verify?seed=7&nodes=5&rounds=200000&proposals=20000`,
     body: () => `${WRONG_EVENT}\n`.repeat(LIMITS.verified_events),
-    headers: TEXT,
+    headers: TEXT_HEADERS,
   },
   {
     name: "zab events/verify, a burst in one step",
     path: `/v1/labs/zab/events/verify?${BURST.replace("290000", String(7_000))}`,
     body: () => `${WRONG_EVENT}\n`.repeat(1000),
-    headers: TEXT,
+    headers: TEXT_HEADERS,
   },
   {
     name: "zab trace of all fields, as many rows as are told",
@@ -312,22 +312,22 @@ export const LAB_ROWS: readonly Row[] = [
     name: "zab verify of one byte, every bug",
     path: "/v1/labs/zab/verify?seed=7&nodes=5&rounds=4000&proposals=100",
     body: () => "x",
-    headers: DUMP,
+    headers: DUMP_HEADERS,
   },
   {
     name: "zab verify of zeros, as long as the dump",
     path: "/v1/labs/zab/verify?seed=7&nodes=5&rounds=20000&proposals=5000",
     body: () => new Uint8Array(500_000),
-    headers: DUMP,
+    headers: DUMP_HEADERS,
   },
   {
     name: "zab bisect with as many hashes as are allowed",
     path: "/v1/labs/zab/bisect?seed=7&nodes=5&rounds=100000&proposals=10000",
     body: () => hashes(99_800),
-    headers: TEXT,
+    headers: TEXT_HEADERS,
   },
   ...["raft", "paxos"].flatMap(replicatedLogRows),
-  ...EXPLAINED,
+  ...EXPLAIN_ROWS,
   {
     name: "verify of a gzip bomb",
     path: "/v1/labs/zab/verify?scenario=A",
@@ -353,7 +353,7 @@ export const LAB_ROWS: readonly Row[] = [
     name: "verify of 60 MB",
     path: "/v1/labs/zab/verify?scenario=A",
     body: () => new Uint8Array(60 * 1024 * 1024),
-    headers: DUMP,
+    headers: DUMP_HEADERS,
     memory_mb: GOALS.upload_mb,
   },
 ];

@@ -2,7 +2,7 @@ import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { TwoFiles } from "./two_files.ts";
 
 /** Templates for the fields of a random layout. `N` is replaced by an earlier numeric field, and `T` by a type. */
-const PLAIN = [
+const FIELD_TEMPLATES = [
   "type: u1",
   "type: u2",
   "type: s4",
@@ -53,7 +53,7 @@ function randomLayout(draws: Draws): string {
     const fields = [`${indent}- {id: n0, type: u1}`];
     for (let i = 1; i <= draws.between(1, 6); i++) {
       const repeated = draws.pick(REPEATED);
-      const field = filled(draws.pick(PLAIN) + repeated, names);
+      const field = filled(draws.pick(FIELD_TEMPLATES) + repeated, names);
       fields.push(`${indent}- {id: n${i}, ${field}}`);
       if (repeated === "" && /type: [usb]\d+$/.test(field)) names.push(`n${i}`);
     }

@@ -20,9 +20,9 @@ export const times = (count: number, make: (i: number) => Row): Row[] =>
 
 /** The limits for each request. A Worker has 128 MB; about 13 are used when idle, and 8 by cached responses. */
 export const GOALS = { cpu_seconds: 5, memory_mb: 96, upload_mb: 16, latency_ms: 250 } as const;
-export const AT_ONCE = 8;
+export const CONCURRENCY = 8;
 /** The memory limit for several requests at once. */
-export const AT_ONCE_MB = 128;
+export const CONCURRENT_MEMORY_MB = 128;
 
-export const DUMP = { "Content-Type": "application/octet-stream" };
-export const TEXT = { "Content-Type": "text/plain" };
+export const DUMP_HEADERS = { "Content-Type": "application/octet-stream" };
+export const TEXT_HEADERS = { "Content-Type": "text/plain" };

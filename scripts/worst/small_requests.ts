@@ -23,7 +23,7 @@ interface Sender {
 }
 
 /** How many of the small requests are sent before the measurement. */
-const WARM = 30;
+const WARM_UP_REQUESTS = 30;
 
 /** Sends small requests from a thread of their own, so that large requests don't delay them. Resolves when the thread is ready. */
 export async function startSender(options: Given): Promise<Sender> {
@@ -72,7 +72,7 @@ async function send({ pid, requests }: Given, parent: MessagePort): Promise<Late
   const [only, ...others] = requests;
   if (only === undefined) throw new Error("there is nothing to send");
   // Warm up: in real use, both the oracle and the client have already compiled this code.
-  for (const one of requests.slice(0, WARM)) await latencyOf(one, pid);
+  for (const one of requests.slice(0, WARM_UP_REQUESTS)) await latencyOf(one, pid);
   const { promise: begun, resolve: begin } = Promise.withResolvers<void>();
   let isOver = false;
   parent.on("message", (message) => {

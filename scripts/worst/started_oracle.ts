@@ -2,7 +2,7 @@ import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import type { Row } from "./row.ts";
 import { workerdPids } from "./workerd_process.ts";
 
-const ANSWER_MS = 2_000;
+const HEALTH_TIMEOUT_MS = 2_000;
 
 interface StartedOracle {
   readonly origin: string;
@@ -45,7 +45,7 @@ export async function withOracle<T>(
 
 /** Whether the oracle responds. It may still be busy with a request whose client has given up. */
 function isResponsive({ origin }: StartedOracle): Promise<boolean> {
-  return fetch(`${origin}/healthz`, { signal: AbortSignal.timeout(ANSWER_MS) }).then(
+  return fetch(`${origin}/healthz`, { signal: AbortSignal.timeout(HEALTH_TIMEOUT_MS) }).then(
     async (response) => (await response.arrayBuffer()).byteLength > 0,
     () => false,
   );

@@ -4,7 +4,7 @@ import { REGISTRY } from "../labs/registry.ts";
 import { SPECIFICATION } from "../report/diagnosis/specification_address.ts";
 import { DOCUMENT_CACHE } from "./http/conditional.ts";
 import { type PathAccess, preflight, recordAllowedOrigin } from "./http/cors.ts";
-import { FOREVER } from "./http/headers.ts";
+import { CACHE_FOREVER } from "./http/headers.ts";
 import { responseCacheOf } from "./http/hot_answers.ts";
 import { errorResponse, withHeaders, withLogging, withMiddleware } from "./http/middleware.ts";
 import { requireUrl } from "./http/origin.ts";
@@ -66,7 +66,7 @@ function accessOf(path: string): PathAccess {
 }
 
 async function webFile(c: Context): Promise<Response> {
-  return (await pageFile(c, c.req.path, { "Cache-Control": FOREVER })) ?? c.notFound();
+  return (await pageFile(c, c.req.path, { "Cache-Control": CACHE_FOREVER })) ?? c.notFound();
 }
 
 async function specification(c: Context): Promise<Response> {

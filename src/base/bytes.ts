@@ -1,5 +1,5 @@
 /** From this length on, comparing four bytes at a time is worth the cost of creating DataViews. */
-const LONG = 1024;
+const MIN_WORDWISE_BYTES = 1024;
 
 interface NodeGlobals {
   readonly Buffer?: { readonly compare: (a: Uint8Array, b: Uint8Array) => number };
@@ -79,7 +79,7 @@ function equalWords(
 /** The first index at which two byte sequences differ. If one is a prefix of the other, the length of the shorter. */
 export function firstDifference(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
-  if (common >= LONG) return equalAfter(viewOf(a), 0, viewOf(b), 0, common);
+  if (common >= MIN_WORDWISE_BYTES) return equalAfter(viewOf(a), 0, viewOf(b), 0, common);
   let i = 0;
   while (i < common && a[i] === b[i]) i++;
   return i;

@@ -1,5 +1,5 @@
 /** The SHA-256 of empty input. sha256sum prints it if a program had no output. */
-export const HASH_OF_NOTHING = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+export const EMPTY_SHA256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
 /** Matches a bare SHA-256: 64 hex digits, upper or lower case. */
 export const SHA256_DIGITS = /^[0-9A-Fa-f]{64}$/;
@@ -14,7 +14,7 @@ const TAGGED = /^\\?SHA(?:2-)?256 ?\([^\n]+\) ?= ([0-9a-f]{64})$/i;
 /** Upper bound on a hash tool's output for one file. */
 const MAX_CHARACTERS = 4_096;
 /** Match the multi-line output of Windows tools. Certutil's output is localised, and may have spaces between the bytes. */
-const AMONG_LINES = [
+const WINDOWS_PATTERNS = [
   // A row of Get-FileHash.
   /^SHA256 +([0-9a-f]{64})(?: .*)?$/gim,
   // Get-FileHash | Format-List.
@@ -33,7 +33,7 @@ export function hashInText(text: string): string | null {
   if (singleLineHash !== undefined) return singleLineHash.toLowerCase();
   if (words.length > MAX_CHARACTERS) return null;
   const lines = words.replace(/[ \t\r]+$/gm, "");
-  const [found, other] = AMONG_LINES.flatMap((pattern) => [...lines.matchAll(pattern)]);
+  const [found, other] = WINDOWS_PATTERNS.flatMap((pattern) => [...lines.matchAll(pattern)]);
   if (found === undefined || other !== undefined) return null;
   return (found[1] as string).replaceAll(" ", "").toLowerCase();
 }

@@ -1,6 +1,6 @@
 import { enlarged, releaseLarge } from "./memory.ts";
 
-const FIRST_ROWS = 64;
+const INITIAL_ROWS = 64;
 /** A large table grows by chunks of 2^16 rows, because a copy would need its memory twice. */
 const CHUNK_BITS = 16;
 const CHUNK_ROWS = 1 << CHUNK_BITS;
@@ -13,11 +13,11 @@ export class IntegerRows {
   size = 0;
   private readonly width: number;
   private readonly chunks: Int32Array[];
-  private capacity = FIRST_ROWS;
+  private capacity = INITIAL_ROWS;
 
   constructor(width: number) {
     this.width = width;
-    this.chunks = [new Int32Array(FIRST_ROWS * width)];
+    this.chunks = [new Int32Array(INITIAL_ROWS * width)];
   }
 
   /** Adds a row of zeros, and returns its number. */

@@ -36,7 +36,7 @@ const RELATIONS: Readonly<Record<string, readonly string[]>> = {
   "===": ["!==", ">=", "<="],
   "!==": ["===", ">", "<"],
 };
-const TURNED = ["===", "!=="];
+const EQUALITY_OPERATORS = ["===", "!=="];
 const ARITHMETIC: Readonly<Record<string, readonly string[]>> = {
   "+": ["-"],
   "-": ["+"],
@@ -188,7 +188,7 @@ function mutateBinary(node: Node, site: MutationSite): Alternative[] {
     const fitting = isOrdered ? relations : relations.slice(0, 1);
     return fitting.map((other) => ({
       ...replacement("comparison", node, withOperator(node, other, site), site),
-      negatesEquality: TURNED.includes(operator) && TURNED.includes(other),
+      negatesEquality: EQUALITY_OPERATORS.includes(operator) && EQUALITY_OPERATORS.includes(other),
     }));
   }
   if (isCoercion(node)) {
@@ -249,7 +249,7 @@ function mutateAssignment(node: Node, site: MutationSite): Alternative[] {
   );
 }
 
-const EXCHANGED: Readonly<Record<string, string>> = {
+const OPPOSITE_FUNCTIONS: Readonly<Record<string, string>> = {
   "Math.min": "Math.max",
   "Math.max": "Math.min",
   "Math.floor": "Math.ceil",
@@ -263,7 +263,7 @@ function mutateCall(node: Node, site: MutationSite): Alternative[] {
   const name = code(callee, site);
   const list = args.map((argument) => code(argument, site));
   const found: Alternative[] = [];
-  const other = EXCHANGED[name];
+  const other = OPPOSITE_FUNCTIONS[name];
   if (other !== undefined) {
     found.push(replacement("min-max", node, `${other}(${list.join(", ")})`, site));
   }
@@ -383,7 +383,7 @@ function similarNames(name: string, types: ReadonlyMap<string, string>): string[
 }
 
 /** Kinds of mutations, the likeliest mistake first. It is an opinion: off-by-one errors and forgotten lines are common. */
-const ORDER: readonly string[] = [
+const MUTATORS_BY_PLAUSIBILITY: readonly string[] = [
   "constant-plus-one",
   "constant-minus-one",
   "min-max",
@@ -409,7 +409,7 @@ const ORDER: readonly string[] = [
 
 /** Ranks a kind of mistake; 0 is the likeliest. Mistakes in code specific to Assay's implementation come last. */
 export function plausibilityRank(mutator: string, isAssaySpecific: boolean): number {
-  const found = ORDER.indexOf(mutator);
-  const rank = found < 0 ? ORDER.length : found;
-  return isAssaySpecific ? ORDER.length + 1 + rank : rank;
+  const found = MUTATORS_BY_PLAUSIBILITY.indexOf(mutator);
+  const rank = found < 0 ? MUTATORS_BY_PLAUSIBILITY.length : found;
+  return isAssaySpecific ? MUTATORS_BY_PLAUSIBILITY.length + 1 + rank : rank;
 }

@@ -31,14 +31,14 @@ function isNode(value: unknown): value is Node {
 }
 
 /** TypeScript nodes that wrap an expression. All others contain no code that runs. */
-const TYPED = ["TSAsExpression", "TSNonNullExpression", "TSSatisfiesExpression"];
+const TYPE_WRAPPERS = ["TSAsExpression", "TSNonNullExpression", "TSSatisfiesExpression"];
 
 /** The child nodes that contain code to run, in the order of the text. */
 export function children(node: Node): Node[] {
   const parts = Object.values(node)
     .flatMap((value) => (Array.isArray(value) ? value : [value]))
     .filter(isNode)
-    .filter(({ type }) => !type.startsWith("TS") || TYPED.includes(type));
+    .filter(({ type }) => !type.startsWith("TS") || TYPE_WRAPPERS.includes(type));
   parts.sort((a, b) => a.start - b.start);
   // In `{ a }`, key and value are at the same place.
   return parts.filter((part, i) => i === 0 || part.start >= (parts[i - 1] as Node).end);
@@ -58,7 +58,7 @@ export function isFunction({ type }: Node): boolean {
 
 /** The expression without surrounding parentheses and type assertions. */
 export function unwrap(node: Node): Node {
-  const isWrapper = node.type === "ParenthesizedExpression" || TYPED.includes(node.type);
+  const isWrapper = node.type === "ParenthesizedExpression" || TYPE_WRAPPERS.includes(node.type);
   return isWrapper ? unwrap(node["expression"]) : node;
 }
 

@@ -3,14 +3,14 @@ import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
 import { QUIET, stampOf } from "./build_page.ts";
 import { licensePlugins } from "./licenses.ts";
-import { PROTO_PARSER_ALONE } from "./proto_parser_alone.ts";
-import { VERSION_ALONE } from "./version_alone.ts";
+import { PROTO_PARSER_ONLY } from "./proto_parser_alone.ts";
+import { VERSION_ONLY } from "./version_alone.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 
 /** The properties of an endpoint's declaration that only the OpenAPI document needs, at any depth. */
-const SAID = new Set(["summary", "description", "responses", "schema", "example"]);
+const DOC_PROPERTIES = new Set(["summary", "description", "responses", "schema", "example"]);
 
 /** Strips DOC_PROPERTIES from endpoint declarations, which also drops most schemas. */
 const WITHOUT_DOCUMENTATION: Plugin = {
@@ -50,7 +50,7 @@ function findDocProperties(node: unknown, isInEndpoint: boolean): Span[] {
     end: number;
   };
   if (isInEndpoint && type === "Property") {
-    if (SAID.has(key?.name ?? "")) return [{ start, end }];
+    if (DOC_PROPERTIES.has(key?.name ?? "")) return [{ start, end }];
     if (key?.name === "handle") return [];
   }
   const isCall = type === "CallExpression" && callee?.name === "defineEndpoint";
@@ -78,8 +78,8 @@ export async function buildWorker(main = "src/api/worker.ts"): Promise<string> {
     plugins: [
       WITHOUT_SCHEMAS,
       WITHOUT_DOCUMENTATION,
-      VERSION_ALONE,
-      PROTO_PARSER_ALONE,
+      VERSION_ONLY,
+      PROTO_PARSER_ONLY,
       licensePlugins(),
     ],
     // A Worker has no node_modules, so all packages are bundled.

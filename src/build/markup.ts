@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 /** Elements without an end tag. */
 const VOID = new Set(["br", "hr", "img", "input", "link", "meta"]);
 /** Props that aren't attributes. */
-const OTHERS = new Set(["children", "key", "ref"]);
+const NON_ATTRIBUTE_PROPS = new Set(["children", "key", "ref"]);
 
 /** Renders components as HTML. They can't use hooks, which only work in a browser. */
 export function markupOf(node: ComponentChildren): string {
@@ -29,7 +29,7 @@ function selectOf({ value, ...props }: Readonly<Record<string, unknown>>, option
 function attributesOf(props: Readonly<Record<string, unknown>>): string {
   return Object.entries(props)
     .map(([name, value]) => {
-      if (OTHERS.has(name) || typeof value === "function") return "";
+      if (NON_ATTRIBUTE_PROPS.has(name) || typeof value === "function") return "";
       if (value === false || value === null || value === undefined) return "";
       return value === true ? ` ${name}` : ` ${name}="${escapeHtml(String(value))}"`;
     })

@@ -4,7 +4,7 @@ const LEFT_OUT = "\0left-out-of-protobufjs";
 const UNUSED = /(^|\/)(codegen|converter|decoder|encoder|verifier|fetch|fs|long)$/;
 
 /** Assay only parses with protobufjs. Its code generators need `eval` and its loader needs Node, so no bundle has them. */
-export const PROTO_PARSER_ALONE: Plugin = {
+export const PROTO_PARSER_ONLY: Plugin = {
   name: "proto-parser-alone",
   enforce: "pre",
   resolveId(source, importer) {

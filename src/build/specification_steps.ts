@@ -24,7 +24,7 @@ export interface WrittenRule {
 const NOTES = /^(In words|Example|Published scenarios)/;
 const END = "Invariants";
 /** Matches the end of a paragraph that introduces a list, table or code block. Links may follow. */
-const LEADS_ON = /(:|with)(\s*\[[^\]]*\]\([^)]*\))*$/;
+const INTRODUCES_BLOCK = /(:|with)(\s*\[[^\]]*\]\([^)]*\))*$/;
 
 /** The rules of a page such as `kernel`, in their order. Gives each rule and step its {@link RuleId}. */
 export function writtenRules(page: string, tokens: readonly Token[]): WrittenRule[] {
@@ -75,7 +75,7 @@ function addSteps(steps: WrittenStep[], owner: RuleId, blocks: Token[], indent: 
     if (block.type === "paragraph" || block.type === "text") {
       parent = item;
       const id = add(labelOf(block.text), block.text, prependTo(block.tokens));
-      if (LEADS_ON.test(block.text.trimEnd())) parent = id;
+      if (INTRODUCES_BLOCK.test(block.text.trimEnd())) parent = id;
     } else if (block.type === "code") {
       let markup = `<pre><code>${escapeHtml(block.text)}\n</code></pre>\n`;
       add(undefined, block.text.replace(/^(?=.)/gm, "    "), (text) => {

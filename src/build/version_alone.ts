@@ -1,7 +1,7 @@
 import type { Plugin } from "vite";
 
 /** Reduces package.json to its version, the only field that the Worker and the web UI need. */
-export const VERSION_ALONE: Plugin = {
+export const VERSION_ONLY: Plugin = {
   name: "version-alone",
   enforce: "pre",
   transform(code, id) {

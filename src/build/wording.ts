@@ -65,7 +65,7 @@ export function shortHash(text: string): string {
 const PLAIN =
   /^(Math|max|min|size|length|has|add|clear|fill|remove|if|true|false|id|index|peer|end|\d\w*)$/;
 /** Matches syntax that the specification doesn't use, such as shifts and ternaries. */
-const OF_CODE = /\b[a-z]+\.[A-Z]|<<|>>|[^&|][&|][^&|]| \? |, (true|false)\b/;
+const CODE_ONLY_SYNTAX = /\b[a-z]+\.[A-Z]|<<|>>|[^&|][&|][^&|]| \? |, (true|false)\b/;
 
 /** Whether a phrase can be shown to users: its code has only names and syntax that readers of the specification know. */
 export function usesSpecificationTerms(
@@ -74,7 +74,7 @@ export function usesSpecificationTerms(
 ): boolean {
   const names = code.flatMap((one) => one.match(/\w+/g) ?? []);
   return (
-    !code.some((one) => OF_CODE.test(one)) &&
+    !code.some((one) => CODE_ONLY_SYNTAX.test(one)) &&
     names.every((name) => PLAIN.test(name) || isKnown(name))
   );
 }

@@ -5,14 +5,14 @@ import { PROGRAMS_FORMATS } from "../report/formats/programs_formats.ts";
 import type { CommandLine } from "./options.ts";
 import { type Painted, writeRendered } from "./output.ts";
 
-const WRITTEN = { ...FORMATS, html: HTML };
+const EXAM_FORMATS = { ...FORMATS, html: HTML };
 
 /**
  * Writes an exam in every requested format. `text` renders the text format. `beginning` is the part of that text that
  * `printBeginning` has already printed.
  */
 export function writeOutputs(line: CommandLine, exam: Exam, text: Painted, beginning = ""): void {
-  writeRendered(line, (format) => WRITTEN[format].render(exam), text, beginning);
+  writeRendered(line, (format) => EXAM_FORMATS[format].render(exam), text, beginning);
 }
 
 /** Writes the exam of one program, or a table of several. */

@@ -7,7 +7,7 @@ import type { Writable } from "node:stream";
  * A watchdog script. The line `+ ID` registers a process, and `- ID` unregisters it. Its input closes when Assay exits for any
  * reason; the script then kills the processes that are still registered.
  */
-const GUARD = `
+const GUARD_SCRIPT = `
 left=
 while read -r change id; do
   if [ "$change" = + ]; then left="$left $id"; continue; fi
@@ -23,7 +23,10 @@ let input: Writable | null = null;
 function startGuard(): void {
   if (input !== null || process.platform === "win32") return;
   // In its own session, so that it survives when the whole group is ended.
-  const child = spawn("sh", ["-c", GUARD], { detached: true, stdio: ["pipe", "ignore", "ignore"] });
+  const child = spawn("sh", ["-c", GUARD_SCRIPT], {
+    detached: true,
+    stdio: ["pipe", "ignore", "ignore"],
+  });
   child.on("error", () => {});
   child.stdin.on("error", () => {});
   child.unref();

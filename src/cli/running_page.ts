@@ -3,19 +3,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 /** `assay serve` stores its address here, so that an exam in another terminal can link to its web UI. */
-const FILE = join(tmpdir(), `assay-serve-${process.getuid?.() ?? "user"}`);
+const ADDRESS_FILE = join(tmpdir(), `assay-serve-${process.getuid?.() ?? "user"}`);
 
 /** Stores the URL of the local web UI until this process ends. */
 export function registerWebUi(url: string): void {
   const text = `${process.pid} ${url}`;
   try {
-    rmSync(FILE, { force: true });
-    writeFileSync(FILE, text, { flag: "wx", mode: 0o600 });
+    rmSync(ADDRESS_FILE, { force: true });
+    writeFileSync(ADDRESS_FILE, text, { flag: "wx", mode: 0o600 });
   } catch {
     // Without the file, exams just print no link.
   }
   process.once("exit", () => {
-    if (readAddressFile() === text) rmSync(FILE, { force: true });
+    if (readAddressFile() === text) rmSync(ADDRESS_FILE, { force: true });
   });
 }
 
@@ -34,8 +34,8 @@ export function localWebUiUrl(): string | null {
 function readAddressFile(): string {
   try {
     const user = process.getuid?.();
-    const isOwn = user === undefined || statSync(FILE).uid === user;
-    return isOwn ? readFileSync(FILE, "utf8") : "";
+    const isOwn = user === undefined || statSync(ADDRESS_FILE).uid === user;
+    return isOwn ? readFileSync(ADDRESS_FILE, "utf8") : "";
   } catch {
     return "";
   }

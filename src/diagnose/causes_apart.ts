@@ -13,7 +13,7 @@ import type { Hypothesis } from "./hypotheses.ts";
 export type Rival = readonly Hypothesis[];
 
 /** The share of the diagnosis budget for simulating dumps that the precomputed tables lack. */
-const SHARE = 1 / 100;
+const BUDGET_SHARE = 1 / 100;
 
 /**
  * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
@@ -38,7 +38,7 @@ export async function bestDistinguishingScenario(
       return { listed, max: scoreDistinctPairs(letters, known.length) };
     })
     .toSorted((a, b) => b.max - a.max);
-  let steps = SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
+  let steps = BUDGET_SHARE * (runContext?.diagnosis_work ?? LIMITS.diagnosis_work);
   let best = { id: null as string | null, pairs: 0 };
   for (const { listed, max } of ranked) {
     if (max <= best.pairs) break;

@@ -33,10 +33,10 @@ export type ChangedPart =
  * Limits on the messages and loop iterations (fuel) of a changed run: `factor` times the correct run's count, plus `extra` for small
  * runs. The option `patience` multiplies them.
  */
-const MESSAGES = { factor: 4, extra: 2_000 };
-const FUEL = { factor: 8, extra: 20_000 };
+const MESSAGE_LIMIT = { factor: 4, extra: 2_000 };
+const FUEL_LIMIT = { factor: 8, extra: 20_000 };
 /** Multiplies the limits for the few runs whose changes have already explained some evidence. */
-export const PATIENT = 10;
+export const HIGH_PATIENCE = 10;
 
 /** No hypothesis is tried unless the budget allows this many runs. */
 export const MIN_RUNS = 20;
@@ -50,7 +50,7 @@ export interface ChangedRunOptions extends RunOptions {
 
 /** The limits of a changed run, scaled from the `work` of the correct run. */
 export function scaledLimits(work: number, patience: number): ChangedRunOptions {
-  const messages = patience * (MESSAGES.factor * work + MESSAGES.extra);
+  const messages = patience * (MESSAGE_LIMIT.factor * work + MESSAGE_LIMIT.extra);
   return { patience, message_limit: Math.min(LIMITS.messages, messages) };
 }
 
@@ -91,7 +91,7 @@ export class ChangedRuns {
 
   /** Starts a run with all the changes applied. The run throws a MutantEnded if it can't continue. */
   start(parts: readonly ChangedPart[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
-    const { patience = PATIENT, fuel, ...others } = options;
+    const { patience = HIGH_PATIENCE, fuel, ...others } = options;
     const effective = this.scenarioOf(parts, scenario);
     const numbers = mutationNumbers(parts);
     const changed = { ...others, ...changedRules(parts) };
@@ -138,7 +138,7 @@ export class ChangedRuns {
     if (this.mutations === null) return null;
     const effective = this.scenarioOf(parts, scenario);
     const range = { from: 0, until: Math.min(until, effective.steps), includesStart: true };
-    const fuel = this.fuelOf(scenario, PATIENT);
+    const fuel = this.fuelOf(scenario, HIGH_PATIENCE);
     const changed = { ...options, ...changedRules(parts), fuel };
     return this.mutations.coveredInSteps(effective, mutationNumbers(parts), range, changed);
   }
@@ -152,7 +152,7 @@ export class ChangedRuns {
   }
 
   private fuelOf(scenario: Scenario, patience: number): number {
-    return patience * (FUEL.factor * (this.reachOf(scenario)?.fuel ?? 0) + FUEL.extra);
+    return patience * (FUEL_LIMIT.factor * (this.reachOf(scenario)?.fuel ?? 0) + FUEL_LIMIT.extra);
   }
 
   private reachOf(scenario: Scenario): Reach | null {

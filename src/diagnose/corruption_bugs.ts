@@ -69,7 +69,7 @@ export const GZIP = defineDetectedBug({
   fix: "Unpack it first: gunzip. Over HTTP the header Content-Encoding: gzip will do.",
 });
 
-export const FORM = defineDetectedBug({
+export const CURL_FORM_DATA = defineDetectedBug({
   id: "form-data",
   title: "The dump was sent with curl -d, which strips bytes",
   description: "Every 00, 0A and 0D is gone; before version 8 of curl also what follows them.",
@@ -136,7 +136,7 @@ export const CORRUPTION_BUGS: readonly Bug[] = [
   BASE64,
   HEX_DUMP,
   GZIP,
-  FORM,
+  CURL_FORM_DATA,
   TEXT_MODE,
   NUMBER_LIST,
   BYTES_LITERAL,

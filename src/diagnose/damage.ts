@@ -1,6 +1,6 @@
 import { areEqual } from "../base/bytes.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { FORM, STRAY_TEXT } from "./corruption_bugs.ts";
+import { CURL_FORM_DATA, STRAY_TEXT } from "./corruption_bugs.ts";
 import { possibleCorruptions } from "./transport_corruption.ts";
 import { carriedDumps } from "./transports.ts";
 
@@ -11,7 +11,7 @@ export async function findTransportBug(
 ): Promise<Bug | null> {
   for (const { bug, bytes } of carriedDumps(expected)) if (areEqual(bytes, actual)) return bug;
   // Files aren't sent with curl -d. In an unknown format, more text may be more data.
-  const excluded = [FORM, STRAY_TEXT];
+  const excluded = [CURL_FORM_DATA, STRAY_TEXT];
   return (
     (await possibleCorruptions(actual)).find(
       ({ bug, matches }) => !excluded.includes(bug) && matches(expected),

@@ -1,5 +1,5 @@
 import { firstDifference } from "../base/bytes.ts";
-import { HASH_OF_NOTHING } from "../base/hash_text.ts";
+import { EMPTY_SHA256 } from "../base/hash_text.ts";
 import { LIMITS } from "../base/limits.ts";
 import { lightRunContext, type RunContext, runInSlices } from "../base/run_context.ts";
 import { unitsOfDump, type Work } from "../base/work.ts";
@@ -104,7 +104,7 @@ export async function diagnose(
 }
 
 /** Comparing a dump field by field takes as long as writing and hashing it this many times. */
-const WEIGHING = 20;
+const SCORING_COST_FACTOR = 20;
 
 class Diagnosing {
   private readonly expected: Expected;
@@ -362,7 +362,7 @@ class Diagnosing {
     const { bytes, sha256 } = this.mismatch;
     const { dump } = this.expected;
     if (bytes?.length === 0) this.addMatch([EMPTY], { kind: "empty" });
-    else if (sha256 === HASH_OF_NOTHING) this.addMatch([EMPTY], { kind: "empty-hash" });
+    else if (sha256 === EMPTY_SHA256) this.addMatch([EMPTY], { kind: "empty-hash" });
     else if (bytes !== null && isPrefix(bytes, dump)) {
       const [size_bytes, of_bytes] = [bytes.length, dump.length];
       this.addMatch([TRUNCATED], { kind: "prefix", size_bytes, of_bytes });
@@ -450,7 +450,7 @@ class Diagnosing {
     const scored: { suspect: Suspect; found: Explanation }[] = [];
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
-      const units = WEIGHING * unitsOfDump(suspect.bytes.length);
+      const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
       if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
       const map = encoding === null ? field_map : this.lab.encodedFieldMap(encoding);
       const found = scorer.score(map, suspect.bytes);

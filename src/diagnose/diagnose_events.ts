@@ -3,13 +3,13 @@ import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
-import { isEncodingChange, PATIENT, scaledLimits } from "./changed_runs.ts";
+import { HIGH_PATIENCE, isEncodingChange, scaledLimits } from "./changed_runs.ts";
 import { countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
 import { findDivergentStep, type SeenEvents, tryChangedRun } from "./events/first_other_step.ts";
 import type { FittedTimers } from "./events/fit_timers.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
-import { UNITS_OF_A_RUN, workOfCorrectRun } from "./reproduction.ts";
+import { UNITS_PER_RUN, workOfCorrectRun } from "./reproduction.ts";
 
 /**
  * Finds known bugs and mutations that reproduce a wrong event log. If none reproduces every line, finds those that match longest,
@@ -27,14 +27,14 @@ export async function diagnoseEvents(
   const lowLimits = scaledLimits(correctWork, 1);
   // Hitting the message limit looks like a mismatch. So a run that reproduces the first wrong step gets a limit that covers the
   // whole log.
-  const highLimits = scaledLimits(correctWork + seen.events.count, PATIENT);
+  const highLimits = scaledLimits(correctWork + seen.events.count, HIGH_PATIENCE);
   const tried = { bugs: new Set<unknown>(), changes: 0 };
   const share = Math.min(1, (runContext?.diagnosis_work ?? Infinity) / LIMITS.diagnosis_work);
   let work = share * (runContext?.patience ?? 1) * LIMITS.changed_work;
   const counter = runContext?.counter ?? new YieldCounter();
   function* compareFrom(hypothesis: Hypothesis, from: number, options = lowLimits): Work<number> {
     // Yield between runs: there are thousands, and most are too short to reach a yield point.
-    if (counter.shouldYieldAfter(UNITS_OF_A_RUN)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_RUN)) yield;
     const run = tryChangedRun(() => hypothesis.start(scenario, options));
     if (run === null) return seen.wrong;
     try {

@@ -44,7 +44,7 @@ export type DifferenceShape =
   | { readonly kind: "whole-kind"; readonly field_kind: string; readonly fields: number };
 
 /** A wrong rule seldom changes a count, an index or an id by this much. */
-const FAR = 256;
+const MIN_IMPLAUSIBLE_DELTA = 256;
 
 /** Returns null unless the first wrong field repeats a parameter and has a valid value. */
 export function detectWrongParameter(
@@ -180,7 +180,7 @@ function isFarOff(
   );
   if (names !== null) return names[inActual as number] === undefined;
   const delta = (inExpected as number) - (inActual as number);
-  return delta >= FAR || delta <= -FAR;
+  return delta >= MIN_IMPLAUSIBLE_DELTA || delta <= -MIN_IMPLAUSIBLE_DELTA;
 }
 
 function isPrintable(bytes: Uint8Array): boolean {

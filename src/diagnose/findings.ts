@@ -129,7 +129,7 @@ export interface Diagnosis {
 }
 
 /** A proof needs correct predictions in `runs` fresh scenarios, and the program must fail `wrong` of them. */
-export const TO_PREDICT = { runs: 200, wrong: 100 } as const;
+export const REQUIRED_PREDICTIONS = { runs: 200, wrong: 100 } as const;
 
 /** The correct predictions of a candidate so far. A wrong prediction would have ruled it out. */
 export interface Predictions {

@@ -5,7 +5,7 @@ import { unitsOfDump } from "../base/work.ts";
 import { scenarioOfSuite } from "../labs/define.ts";
 import { runScenario, workOf } from "../labs/expected.ts";
 import type { Lab, Scenario } from "../labs/lab.ts";
-import { DEARER } from "../labs/mutations/run.ts";
+import { INSTRUMENTED_SLOWDOWN } from "../labs/mutations/run.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
@@ -64,7 +64,7 @@ class Search {
       for (const one of hypotheses) {
         if (this.remainingWork <= 0) return false;
         const { dump, work } = await dumpOfHypothesis(one, scenario, correctRun, this.runContext);
-        this.remainingWork -= one.part.of === "simulation" ? DEARER * work : work;
+        this.remainingWork -= one.part.of === "simulation" ? INSTRUMENTED_SLOWDOWN * work : work;
         if (dump === null) continue;
         if (areEqual(dump, this.dump)) return true;
         const units = unitsOfDump(dump.length);

@@ -6,26 +6,26 @@ import type { Lab, Scenario } from "../labs/lab.ts";
 import type { Parameter } from "../labs/parts/parameter_types.ts";
 import type { ChangedRuns } from "./changed_runs.ts";
 import { type CaseEvidence, type Evidence, isWrong } from "./evidence.ts";
-import { type Predictions, TO_PREDICT } from "./findings.ts";
+import { type Predictions, REQUIRED_PREDICTIONS } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { type Candidate, candidateKey, hashRun } from "./outcome.ts";
 
 /** The maximum number of scenarios to draw for a candidate. */
-const DRAWN = 12_000;
+const MAX_DRAWS = 12_000;
 /** How many random scenarios are simulated for ranking. The maximum applies if the candidate fails too few. */
-const WEIGHED = 250;
-const MAX_WEIGHED = 1_000;
+const MIN_SCORED = 250;
+const MAX_SCORED = 1_000;
 /** Drawing this many scenarios takes up to 20 ms, because some labs run a cluster to find its leader. */
 const DRAWS_PER_SLICE = 25;
 /** The scenarios should distinguish the candidate from up to this many similar mutations. */
-const RIVALS = 3;
+const MAX_RIVALS = 3;
 /** How many rivals may be equivalent to the candidate in all suites. */
-const ALIKE = 2;
+const MAX_EQUIVALENT_RIVALS = 2;
 /** Runs are compared by a sample of their states. Their size is limited, because a chosen scenario's states are hashed several times. */
-const LOOKING = { every: 32, max_bytes: LIMITS.fresh_bytes };
+const STATE_SAMPLING = { every: 32, max_bytes: LIMITS.fresh_bytes };
 /** The maximum number of steps and messages of a chosen scenario. A fast program needs some milliseconds for it. */
-const STEPS = 4_000;
-const MESSAGES = 30_000;
+const MAX_STEPS = 4_000;
+const MAX_MESSAGES = 30_000;
 
 /**
  * Draws scenarios for a candidate. They only depend on the candidate, so nobody can choose them, and they needn't be stored. Half of them
@@ -38,7 +38,7 @@ function* drawScenarios(
   const failing = cases.filter((one) => one.scenario.listed !== null && isWrong(one));
   const draws = new Draws({ hi: 0, lo: hashOf(candidateKey(candidate)) });
   const known = new Set<string>();
-  for (let i = 0; i < DRAWN; i++) {
+  for (let i = 0; i < MAX_DRAWS; i++) {
     if (i % DRAWS_PER_SLICE === DRAWS_PER_SLICE - 1) yield null;
     const random = i % 8 < 4 ? lab.random(draws) : (lab.directed ?? lab.random)(draws);
     const parameters =
@@ -47,7 +47,7 @@ function* drawScenarios(
         : varyScenario(lab, draws.pick(failing).scenario, random, draws);
     const scenario = tryScenario(lab, parameters);
     if (scenario === null || scenario.listed !== null || known.has(scenario.flags)) continue;
-    if (scenario.steps === 0 || scenario.steps > STEPS) continue;
+    if (scenario.steps === 0 || scenario.steps > MAX_STEPS) continue;
     known.add(scenario.flags);
     yield scenario;
   }
@@ -141,32 +141,32 @@ export async function freshScenarios(
   if (first === undefined) return [];
   // If the bug only shows in long runs, these short scenarios wouldn't show it.
   const failing = evidence.cases.filter(isWrong);
-  if (failing.every(({ scenario }) => scenario.steps > STEPS)) return [];
+  if (failing.every(({ scenario }) => scenario.steps > MAX_STEPS)) return [];
   const predicted = await countPredictions(evidence, first, runContext);
   const missing = (what: keyof Predictions): number =>
-    Math.max(0, TO_PREDICT[what] - predicted[what]);
+    Math.max(0, REQUIRED_PREDICTIONS[what] - predicted[what]);
   if (missing("runs") + missing("wrong") === 0) return [];
-  const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, RIVALS);
+  const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, MAX_RIVALS);
   const seen = new Set(evidence.cases.map(({ scenario }) => scenario.flags));
   const drawn: Drawn[] = [];
   let remainingWork = work;
   let wrongs = 0;
   for (const scenario of drawScenarios(evidence, first)) {
-    const enough = wrongs >= missing("wrong") ? WEIGHED : MAX_WEIGHED;
+    const enough = wrongs >= missing("wrong") ? MIN_SCORED : MAX_SCORED;
     if (drawn.length >= enough || remainingWork <= 0) break;
     if (scenario === null) {
       await runContext?.pause();
       continue;
     }
     if (seen.has(scenario.flags) || asked.has(scenario.flags)) continue;
-    const startCorrect = () => scenario.start({ message_limit: MESSAGES });
-    const correctHash = await runInSlices(hashRun(startCorrect, LOOKING), runContext);
+    const startCorrect = () => scenario.start({ message_limit: MAX_MESSAGES });
+    const correctHash = await runInSlices(hashRun(startCorrect, STATE_SAMPLING), runContext);
     const outcome = (one: Candidate): Promise<number | null> => {
       remainingWork -= scenario.steps;
       const parts = one.map(({ part }) => part);
       const start = () =>
-        runs.start(parts, scenario, { message_limit: MESSAGES, fuel: LIMITS.fresh_fuel });
-      return runInSlices(hashRun(start, LOOKING), runContext);
+        runs.start(parts, scenario, { message_limit: MAX_MESSAGES, fuel: LIMITS.fresh_fuel });
+      return runInSlices(hashRun(start, STATE_SAMPLING), runContext);
     };
     const own = await outcome(first);
     await runContext?.pause();
@@ -211,7 +211,9 @@ async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
   const known = mutations.find(isSame);
   if (known === undefined) return [];
   const own = outcomes(known);
-  const alike = (known.members?.each ?? []).filter(({ id }) => id !== one.id).slice(0, ALIKE);
+  const alike = (known.members?.each ?? [])
+    .filter(({ id }) => id !== one.id)
+    .slice(0, MAX_EQUIVALENT_RIVALS);
   const others = mutations
     .filter((other) => !isSame(other))
     .map((other) => {
@@ -219,7 +221,7 @@ async function rivalsOf(lab: Lab, candidate: Candidate): Promise<Candidate[]> {
       return { other, apart };
     })
     .toSorted((a, b) => a.apart - b.apart)
-    .slice(0, RIVALS)
+    .slice(0, MAX_RIVALS)
     .map(({ other }) => other);
   return [...alike, ...others].map((rival) => [rival]);
 }

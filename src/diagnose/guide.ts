@@ -10,8 +10,8 @@ import { isRunAborted } from "../labs/mutations/run.ts";
 import {
   type ChangedPart,
   type ChangedRuns,
+  HIGH_PATIENCE,
   isEncodingChange,
-  PATIENT,
   scaledLimits,
 } from "./changed_runs.ts";
 import { type CaseEvidence, isWrong } from "./evidence.ts";
@@ -50,9 +50,9 @@ export class WorkLeft {
 }
 
 /** Only a tenth of each state's cost is charged: most states repeat an earlier run's, and aren't written or hashed again. */
-const STATES_FOR_ONE = 10;
+const STATE_COST_DIVISOR = 10;
 /** The fixed cost of starting a run. */
-const UNITS_OF_A_RUN = 50;
+const UNITS_PER_RUN = 50;
 
 /** Compares changed runs with the observations of a program in one scenario. */
 export class Guide {
@@ -96,7 +96,7 @@ export class Guide {
 
   /** Uses high limits, because a wrong program may send many more messages. Runs that differ are abandoned long before the limit. */
   private start(parts: readonly ChangedPart[]): Run {
-    return this.runs.start(parts, this.scenario, scaledLimits(this.work, PATIENT));
+    return this.runs.start(parts, this.scenario, scaledLimits(this.work, HIGH_PATIENCE));
   }
 
   /** Compares a run with these changes up to the first state that differs. */
@@ -211,17 +211,17 @@ export class Guide {
   /** Releases a run and counts its work. `units` is the work of writing and hashing its states. */
   private async end(run: Run | null, units: number): Promise<void> {
     const work = run === null ? 0 : workOf(run);
-    const spent = work + Math.ceil(units / STATES_FOR_ONE);
-    this.budget.left -= spent + UNITS_OF_A_RUN;
+    const spent = work + Math.ceil(units / STATE_COST_DIVISOR);
+    this.budget.left -= spent + UNITS_PER_RUN;
     run?.release?.();
-    if (this.runContext?.counter.shouldYieldAfter(work + UNITS_OF_A_RUN))
+    if (this.runContext?.counter.shouldYieldAfter(work + UNITS_PER_RUN))
       await this.runContext.pause();
   }
 
   /** The work of writing and hashing a state. */
   private async stateCost(state: Uint8Array): Promise<number> {
     const units = unitsOfDump(state.length);
-    if (this.runContext?.counter.shouldYieldAfter(Math.ceil(units / STATES_FOR_ONE)))
+    if (this.runContext?.counter.shouldYieldAfter(Math.ceil(units / STATE_COST_DIVISOR)))
       await this.runContext.pause();
     return units;
   }

@@ -23,7 +23,7 @@ export interface Harm {
 type InvariantViolation = Pick<Harm, "step" | "invariant" | "how">;
 
 /** Checking the invariants of a step takes as long as handling this many messages. */
-const UNITS_OF_A_CHECK = 20;
+const UNITS_PER_CHECK = 20;
 
 /**
  * Finds an invariant that a bug breaks: in the given scenario, then in others if the bug is known to be unsafe. `bug` is a name for
@@ -58,7 +58,7 @@ function* findFirstViolation(
       run.step();
       const [found] = run.violations();
       if (found) return { step, invariant: found[0], how: found[1] };
-      const units = workOf(run) - spent + UNITS_OF_A_CHECK;
+      const units = workOf(run) - spent + UNITS_PER_CHECK;
       budget.work -= units;
       if (budget.work < 0) return null;
       if (counter.shouldYieldAfter(units)) yield;

@@ -1,12 +1,12 @@
 import type { RunContext } from "../base/run_context.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
-import { DEARER, isRunAborted } from "../labs/mutations/run.ts";
+import { INSTRUMENTED_SLOWDOWN, isRunAborted } from "../labs/mutations/run.ts";
 import { type ChangedRunOptions, scaledLimits } from "./changed_runs.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** The assumed work of a run that fails within a step, for example in an endless loop. */
-const UNITS_OF_A_FAILURE = 10_000;
+const UNITS_PER_FAILURE = 10_000;
 
 /**
  * The dump that a hypothesis gives in a scenario, and the work of its run. The dump is null if the hypothesis has no effect, or the
@@ -28,7 +28,9 @@ export async function dumpOfHypothesis(
   const shouldYield = (extra = 0): boolean => {
     const before = work;
     work = run === null ? 0 : workOf(run);
-    return runContext?.counter.shouldYieldAfter(DEARER * (work - before) + extra) === true;
+    return (
+      runContext?.counter.shouldYieldAfter(INSTRUMENTED_SLOWDOWN * (work - before) + extra) === true
+    );
   };
   try {
     run = hypothesis.start(scenario, limits);
@@ -42,7 +44,7 @@ export async function dumpOfHypothesis(
   } catch (error) {
     if (!isRunAborted(error)) throw error;
     // Several failing runs may follow each other.
-    if (shouldYield(UNITS_OF_A_FAILURE)) await runContext?.pause();
+    if (shouldYield(UNITS_PER_FAILURE)) await runContext?.pause();
     return { dump: null, work };
   } finally {
     run?.release?.();

@@ -6,17 +6,17 @@ import type { Lab, Scenario } from "../labs/lab.ts";
  * `scenario:seed=1;nodes=3` if not.
  */
 
-const KIND = "scenario:";
+const PREFIX = "scenario:";
 
 export function nameOfScenario({ listed, query }: Pick<Scenario, "listed" | "query">): string {
   const text = listed?.id ?? query.map(([name, value]) => `${name}=${value}`).join(";");
-  return KIND + text;
+  return PREFIX + text;
 }
 
 /** Parses a `scenario:` name; null for other names. Throws a Problem if the lab has no such scenario. */
 export function scenarioOfName(lab: Lab, name: string): Scenario | null {
-  if (!name.startsWith(KIND)) return null;
-  const text = name.slice(KIND.length);
+  if (!name.startsWith(PREFIX)) return null;
+  const text = name.slice(PREFIX.length);
   if (!text.includes("=")) return scenarioById(lab, text);
   const pairs = text.split(";").map((pair) => {
     const at = pair.indexOf("=");

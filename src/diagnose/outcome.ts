@@ -2,7 +2,7 @@ import { mixHash } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
 import { unitsOfDump, type Work, YieldCounter } from "../base/work.ts";
 import type { Run } from "../labs/lab.ts";
-import { DEARER, MutantEnded } from "../labs/mutations/run.ts";
+import { INSTRUMENTED_SLOWDOWN, MutantEnded } from "../labs/mutations/run.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** The changes that a program may have: one, or several that only together explain the observations. Empty for the correct program. */
@@ -39,7 +39,7 @@ export function* hashRun(
     while (run.step_index < run.steps) {
       const sent = run.messages;
       run.step();
-      if (counter.shouldYieldAfter(DEARER * (run.messages - sent + 1))) yield;
+      if (counter.shouldYieldAfter(INSTRUMENTED_SLOWDOWN * (run.messages - sent + 1))) yield;
       if (run.step_index % every !== 0) continue;
       const state = run.digestInput();
       if (state.length * run.steps > max_bytes) return null;

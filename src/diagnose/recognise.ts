@@ -300,10 +300,10 @@ async function scenarioByPrefix(
 }
 
 /** Most people run published scenarios, so another one must be more similar by this much, in thousandths. */
-const HEAD_START = 60;
+const PUBLISHED_BONUS = 60;
 
 /** The number of similar scenarios in which known bugs are tried. */
-const SIMILAR = 4;
+const MAX_SIMILAR_SCENARIOS = 4;
 
 /**
  * The scenarios with the most similar expected dumps, the best first. Skips those whose size rules them out. On a small budget it
@@ -318,7 +318,8 @@ async function mostSimilar(
   runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
   const given = chunksOf(dump);
-  const bonusOf = (one: SuiteScenario): number => (lab.scenarios.includes(one) ? HEAD_START : 0);
+  const bonusOf = (one: SuiteScenario): number =>
+    lab.scenarios.includes(one) ? PUBLISHED_BONUS : 0;
   const comparedBytes = shown === null ? dump.length : MAX_BYTES;
   const candidates = scenarios
     .map((scenario) => {
@@ -330,7 +331,7 @@ async function mostSimilar(
     return candidates.slice(0, 1).map((one) => one.scenario);
   const best: { readonly scenario: SuiteScenario; readonly score: number }[] = [];
   for (const { scenario, max } of candidates) {
-    if (max <= (best[SIMILAR - 1]?.score ?? -1)) break;
+    if (max <= (best[MAX_SIMILAR_SCENARIOS - 1]?.score ?? -1)) break;
     const expected = await runInSlices(
       simulateInSlices(scenarioOfSuite(lab, scenario)),
       runContext,
@@ -342,5 +343,5 @@ async function mostSimilar(
     });
     best.sort((a, b) => b.score - a.score);
   }
-  return best.slice(0, SIMILAR).map((one) => one.scenario);
+  return best.slice(0, MAX_SIMILAR_SCENARIOS).map((one) => one.scenario);
 }

@@ -7,7 +7,7 @@ import { runScenario, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
 import type { LeftOut } from "./budget.ts";
-import { type ChangedRunOptions, MIN_RUNS, PATIENT, scaledLimits } from "./changed_runs.ts";
+import { type ChangedRunOptions, HIGH_PATIENCE, MIN_RUNS, scaledLimits } from "./changed_runs.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
 import { type Messages, reproducesEvents, type StartChanged } from "./surety.ts";
@@ -38,18 +38,18 @@ export async function workOfCorrectRun(
   const work = workOf(run);
   workByScenario.set(scenario, work);
   run.release?.();
-  if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_RUN + work)) await runContext.pause();
+  if (runContext?.counter.shouldYieldAfter(UNITS_PER_RUN + work)) await runContext.pause();
   return work;
 }
 
 /** The cost multiplier for a run that must hash every state, because only the hash of all digests is known to be wrong. */
-const HASHED = 8;
+const HASHING_COST_FACTOR = 8;
 
 /** The cost multiplier for a run whose events are formatted and hashed. */
-const OBSERVED = 4;
+const EVENTS_COST_FACTOR = 4;
 
 /** The fixed cost of a run: it has to be prepared, and may fail late in a step that isn't counted. */
-export const UNITS_OF_A_RUN = 500;
+export const UNITS_PER_RUN = 500;
 
 export interface ReproductionOptions {
   readonly runContext?: RunContext | undefined;
@@ -189,12 +189,12 @@ class Reproducer {
   ): Promise<boolean | null> {
     for (const { seen, work } of cases) {
       const start: StartChanged = (scenario) =>
-        hypothesis.start(scenario, scaledLimits(work, PATIENT));
+        hypothesis.start(scenario, scaledLimits(work, HIGH_PATIENCE));
       const key = `${hypothesis.id} events`;
       const isKnown = this.memory.get(seen)?.has(key) === true;
-      if (!isKnown && this.work < OBSERVED * work) return null;
+      if (!isKnown && this.work < EVENTS_COST_FACTOR * work) return null;
       const isReproduced = await this.memoise(seen, key, async () => {
-        this.work -= OBSERVED * work;
+        this.work -= EVENTS_COST_FACTOR * work;
         return reproducesEvents(start, seen, this.runContext);
       });
       if (!isReproduced) return false;
@@ -224,7 +224,7 @@ class Reproducer {
       cases.push({ seen, work: await workOfCorrectRun(seen.scenario, this.runContext) });
     }
     const cost = ({ seen, work }: Weighed): number =>
-      (firstWrong(seen) === null ? HASHED : 1) * work;
+      (firstWrong(seen) === null ? HASHING_COST_FACTOR : 1) * work;
     // Cases that are too expensive to run for every hypothesis come last.
     const isExpensive = (one: Weighed): boolean => one.work * MIN_RUNS > this.work;
     const rank = (one: Weighed): number => {
@@ -250,7 +250,7 @@ class Reproducer {
       for (const member of members?.each ?? [remaining]) {
         if (this.work < one.work || this.bytes < 0) return { hypothesis: remaining, cases: index };
         // A hypothesis gets higher limits once it has reproduced a case.
-        const patience = index === 0 ? 1 : PATIENT;
+        const patience = index === 0 ? 1 : HIGH_PATIENCE;
         const key = `${member.id} ${patience}`;
         const find = () => this.matchesCase(member, one, patience);
         if (await this.memoise(one.seen, key, find)) matching.push(member);
@@ -294,7 +294,7 @@ class Reproducer {
       this.work -= run === null ? 0 : workOf(run);
       run?.release?.();
       // Yield between runs: there are thousands, and most are too short to reach a yield point.
-      if (this.runContext?.counter.shouldYieldAfter(UNITS_OF_A_RUN)) await this.runContext.pause();
+      if (this.runContext?.counter.shouldYieldAfter(UNITS_PER_RUN)) await this.runContext.pause();
     }
   }
 

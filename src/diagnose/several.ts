@@ -61,15 +61,15 @@ export interface SeveralOptions {
 }
 
 /** The number of failing scenarios in which every set is run and scored. */
-const SAMPLE = 5;
+const SAMPLE_SIZE = 5;
 /** The number of sampled scenarios in which a set is extended by every mutation. */
-const TRIED_IN = 2;
+const CASES_PER_EXPANSION = 2;
 /** Shorter runs rank last, because a wrong set can match them by chance. */
-const TELLING_STEPS = 8;
+const MIN_INFORMATIVE_STEPS = 8;
 
 /** Whether a scenario is long enough to tell sets apart. */
 export function isInformative({ steps }: Scenario): boolean {
-  return steps >= TELLING_STEPS;
+  return steps >= MIN_INFORMATIVE_STEPS;
 }
 
 /**
@@ -208,7 +208,7 @@ class SetSearch {
       made.push({ matcher, cost });
     }
     this.matchers = made.toSorted((a, b) => a.cost - b.cost).map(({ matcher }) => matcher);
-    this.sample = this.matchers.filter((matcher) => matcher.isWrong).slice(0, SAMPLE);
+    this.sample = this.matchers.filter((matcher) => matcher.isWrong).slice(0, SAMPLE_SIZE);
   }
 
   /**
@@ -222,7 +222,7 @@ class SetSearch {
       const agreement = await this.agreementOf(node, matcher);
       if (agreement.step !== null) unexplained.push({ matcher, cost: costOf(matcher, agreement) });
     }
-    const cheapest = unexplained.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE);
+    const cheapest = unexplained.toSorted((a, b) => a.cost - b.cost).slice(0, SAMPLE_SIZE);
     this.sample.push(...cheapest.map(({ matcher }) => matcher));
   }
 
@@ -328,7 +328,7 @@ class SetSearch {
     const unexplained: Guide[] = [];
     for (const matcher of this.sample) {
       if ((await this.agreementOf(node, matcher)).step !== null) unexplained.push(matcher);
-      if (unexplained.length === TRIED_IN) break;
+      if (unexplained.length === CASES_PER_EXPANSION) break;
     }
     return unexplained.length > 0 || node.unexplainedCase === null
       ? unexplained

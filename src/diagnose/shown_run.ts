@@ -3,17 +3,17 @@ import { MutantEnded } from "../labs/mutations/run.ts";
 import { OutOfFuel } from "../labs/mutations/switch.ts";
 
 /** Matches JavaScript's results for an out-of-bounds read and for a division with a remainder. */
-const MEANINGLESS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
+const JS_ARTEFACTS = /undefined|NaN|-?Infinity|\d+\.\d{9,}/g;
 
 /** A log is read backwards. It counts as cyclic if the position fails to decrease more often than this. */
-const REPEATS = 10_000;
+const MAX_REPEATS = 10_000;
 
 /** Replaces values such as `undefined` and `NaN` with `?`: a program with integers and arrays can't have them. */
 function sanitise<T>(value: T): T;
 function sanitise(value: unknown): unknown {
   if (value === undefined) return "?";
   if (typeof value === "number") return Number.isInteger(value) ? value : "?";
-  if (typeof value === "string") return value.replace(MEANINGLESS, "?");
+  if (typeof value === "string") return value.replace(JS_ARTEFACTS, "?");
   if (value === null || typeof value !== "object") return value;
   if (Array.isArray(value)) return value.map(sanitise);
   const copy: Record<string, unknown> = { ...value };
@@ -56,7 +56,8 @@ export function displayableRun(run: Run): Run {
       let [repeats, place] = [0, Infinity];
       try {
         for (const entry of run.log?.(node, last) ?? []) {
-          if (!(entry.place < place) && ++repeats > REPEATS) throw new MutantEnded(new OutOfFuel());
+          if (!(entry.place < place) && ++repeats > MAX_REPEATS)
+            throw new MutantEnded(new OutOfFuel());
           place = entry.place;
           yield sanitise(entry);
         }

@@ -6,7 +6,7 @@ import { eventsSha256 } from "./events/events_of_run.ts";
 import type { CaseEvidence } from "./evidence.ts";
 import { type Evidence, isDecisive } from "./evidence.ts";
 import type { Certainty } from "./findings.ts";
-import { type Predictions, TO_PREDICT } from "./findings.ts";
+import { type Predictions, REQUIRED_PREDICTIONS } from "./findings.ts";
 
 /** Whether a cause that reproduces every state also reproduces the program's events. `unseen` means that they weren't compared. */
 export type Messages = "same" | "other" | "unseen";
@@ -54,7 +54,9 @@ export function certaintyOf({
 }: CertaintyInput): Certainty {
   if (messages === "other") return "consistent";
   const isPredicted =
-    foretold !== null && foretold.runs >= TO_PREDICT.runs && foretold.wrong >= TO_PREDICT.wrong;
+    foretold !== null &&
+    foretold.runs >= REQUIRED_PREDICTIONS.runs &&
+    foretold.wrong >= REQUIRED_PREDICTIONS.wrong;
   const isProven = is_alone && left_out.length === 0 && isPredicted && isDecisive(evidence);
   return isProven ? "proven" : "reproduces";
 }

@@ -3,7 +3,14 @@ import { LIMITS } from "../base/limits.ts";
 import { encodingOf, GivenText } from "../base/text/given_text.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { FORM, GZIP, POWERSHELL, REENCODED, STRAY_TEXT, TEXT_MODE } from "./corruption_bugs.ts";
+import {
+  CURL_FORM_DATA,
+  GZIP,
+  POWERSHELL,
+  REENCODED,
+  STRAY_TEXT,
+  TEXT_MODE,
+} from "./corruption_bugs.ts";
 import { decodePrintedDump } from "./printed_dump.ts";
 import { strayTextMatcher, withoutLeadingText } from "./stray_text.ts";
 
@@ -31,7 +38,7 @@ export async function possibleCorruptions(
   const magics = registry?.flatMap(({ magic }) => magic ?? []) ?? [];
   const corruptions: TransportCorruption[] = [
     {
-      bug: FORM,
+      bug: CURL_FORM_DATA,
       matches: (dump) => [false, true].some((isOlder) => isStripped(dump, arrived, isOlder)),
       restored: null,
     },

@@ -112,7 +112,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
 /** Returns what a program with the bug hashes instead of the dump. Only a submitted hash can show it. */
 type HashInput = (dump: Uint8Array, sha256: Uint8Array) => Uint8Array;
 
-const HASHED: readonly BugWith<HashInput>[] = [
+const HASHING_BUGS: readonly BugWith<HashInput>[] = [
   {
     id: "hash-of-hex",
     title: "The hash of the hex text",
@@ -202,7 +202,10 @@ export const WRONG_LAB = defineDetectedBug({
 });
 
 const carried = CARRIED.map((bug) => ({ bug: toCatalogueEntry("transport", bug), ...bug }));
-const hashingBugs = HASHED.map((bug) => ({ bug: toCatalogueEntry("transport", bug), ...bug }));
+const hashingBugs = HASHING_BUGS.map((bug) => ({
+  bug: toCatalogueEntry("transport", bug),
+  ...bug,
+}));
 
 export const HEX_TEXT = carried.find(({ id }) => id === "hex-text")?.bug as Bug;
 

@@ -3,13 +3,13 @@ import { releaseLarge } from "../base/memory.ts";
 import { type Work, YieldCounter } from "../base/work.ts";
 import { ANY, type Step } from "../formats/path.ts";
 import {
+  FULL_SCOPE,
   MEMBER_ORDER,
   memberOf,
   type Scope,
   Selection,
   THE_REST,
   VALUE_SPELLING,
-  WHOLE,
 } from "../formats/selection.ts";
 import { isWithinTolerance } from "../formats/tolerance.ts";
 import { NONE, type Region, type Span, type Tree } from "../formats/tree.ts";
@@ -36,7 +36,7 @@ import { Values } from "./walk/values.ts";
 /** Deeper nodes are reported as one changed value, to avoid a stack overflow. */
 export const MAX_DEPTH = 256;
 /** Locating and reporting a difference takes as long as skipping this many equal parts. */
-const UNITS_OF_A_DIFFERENCE = 16;
+const UNITS_PER_DIFFERENCE = 16;
 /** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
 const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
 
@@ -138,7 +138,7 @@ class Differ {
       if (!isSame) this.ignore({ what: "changed", one, other, place }, reason, scope);
       return null;
     }
-    const pair = scope.leftOutBy === null ? given : { ...given, scope: WHOLE };
+    const pair = scope.leftOutBy === null ? given : { ...given, scope: FULL_SCOPE };
     const shape = expected.shape(one);
     const isAlike =
       shape === actual.shape(other) &&
@@ -160,7 +160,7 @@ class Differ {
     if (!this.expected.isDeep?.(one) || !this.actual.isDeep?.(other)) return false;
     const { selection } = this;
     const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
-    return scope !== WHOLE || ignoresForm || selection.tolerance !== null;
+    return scope !== FULL_SCOPE || ignoresForm || selection.tolerance !== null;
   }
 
   /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
@@ -249,7 +249,7 @@ class Differ {
   /** Compares the pairs of parts in `changed` from index `from` on. */
   private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
     for (let i = from; i < changed.length; i += 2) {
-      if (this.counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) {
+      if (this.counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) {
         return chainWork(pause(), () => this.compareChanged(whole, changed, i));
       }
       const one = changed[i] as number;
@@ -379,7 +379,7 @@ class Differ {
     let isAllPaired = !isMoved && expected.size === actual.size;
     for (let i = 0; i < expected.size; i++) {
       const j = partners[i] as number;
-      if (counter.shouldYieldAfter(j < 0 ? UNITS_OF_A_DIFFERENCE : 1)) yield;
+      if (counter.shouldYieldAfter(j < 0 ? UNITS_PER_DIFFERENCE : 1)) yield;
       if (j < 0) {
         this.addUnmatched(whole, paired, i, -1, isMoved ? actual.size : next);
         isAllPaired = false;
@@ -387,7 +387,7 @@ class Differ {
       }
       if (isTaken !== null) isTaken[j] = 1;
       for (; !isMoved && next < j; next++) {
-        if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
+        if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
         this.addUnmatched(whole, paired, -1, next, i);
       }
       next = j + 1;
@@ -402,7 +402,7 @@ class Differ {
       const { place, scope } = paired.locate(i, j);
       const pair = { one, other, place, scope };
       const before = findings.wrong;
-      if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
       const rest = isSame ? null : this.compare(pair);
       if (rest !== null) yield* rest;
       // The name or tag before a value may include its length, so it is only compared if the value is right.
@@ -410,7 +410,7 @@ class Differ {
     }
     for (let j = isMoved ? 0 : next; j < actual.size; j++) {
       if (isTaken?.[j] === 1) continue;
-      if (counter.shouldYieldAfter(UNITS_OF_A_DIFFERENCE)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) yield;
       this.addUnmatched(whole, paired, -1, j, expected.size);
     }
     const isRight = findings.wrong === wrong;

@@ -99,7 +99,7 @@ function decodeUtf16(bytes: Uint8Array): Content | null {
 
 const [LINE_FEED, END_OF_DOS_FILE, ESCAPE] = [0x0a, 0x1a, 0x1b];
 /** Bell, backspace, the end of a DOS file, and the separators of fields and records. */
-const SELDOM_IN_TEXT = new Set([0x07, 0x08, END_OF_DOS_FILE, ESCAPE, 0x1c, 0x1d, 0x1e, 0x1f]);
+const RARE_CONTROL_BYTES = new Set([0x07, 0x08, END_OF_DOS_FILE, ESCAPE, 0x1c, 0x1d, 0x1e, 0x1f]);
 /** Text has no other control characters in its first CLEAN_BYTES. After that, one per CLEAN_BYTES is allowed: a crash may leave some. */
 const CLEAN_BYTES = 8000;
 
@@ -111,7 +111,7 @@ export function isText(bytes: Uint8Array): boolean {
     const byte = bytes[at] as number;
     const isColour = byte === ESCAPE && bytes[at + 1] === 0x5b;
     if ((byte >= 9 && byte <= 13) || isColour) continue;
-    if (SELDOM_IN_TEXT.has(byte)) seldom++;
+    if (RARE_CONTROL_BYTES.has(byte)) seldom++;
     else if (at < CLEAN_BYTES || ++foreign * CLEAN_BYTES > bytes.length) return false;
   }
   if (seldom === 0) return true;

@@ -28,7 +28,7 @@ const END_OF_CELL = -3;
 /** An ignored row may differ, but must exist in both files. */
 const ROW: About = { mustBeThere: true };
 /** `--only` can't exclude a ragged row, because its cells can't be assigned to columns. */
-const ODD_ROW: About = { mustBeThere: true, isAlwaysCompared: true };
+const RAGGED_ROW: About = { mustBeThere: true, isAlwaysCompared: true };
 const CELL: About = {};
 
 /**
@@ -236,7 +236,7 @@ class CsvTree implements Tree {
 
   about(node: number): About {
     if (node >= LIST) return CELL;
-    return this.shape(node) === "record" ? ROW : ODD_ROW;
+    return this.shape(node) === "record" ? ROW : RAGGED_ROW;
   }
 
   value(node: number, into: ValueSink): void {

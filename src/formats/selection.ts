@@ -209,7 +209,7 @@ export class Scope {
 }
 
 /** The scope that compares the entire node. */
-export const WHOLE = new Scope([], [], null);
+export const FULL_SCOPE = new Scope([], [], null);
 
 function scopeOf(ignored: readonly Reached[], only: readonly Reached[], isOnly: boolean): Scope {
   const isEnd = ({ rest }: Reached) => rest.length === 0;
@@ -218,7 +218,7 @@ function scopeOf(ignored: readonly Reached[], only: readonly Reached[], isOnly: 
   // `units[3]` allows more than `units[]`: the element may be absent.
   const widest = rules.find(({ path }) => path?.at(-1) !== ANY) ?? rules[0];
   const by = widest ?? (isChosen ? null : THE_REST);
-  if (by === null && ignored.length === 0 && (!isOnly || only.some(isEnd))) return WHOLE;
+  if (by === null && ignored.length === 0 && (!isOnly || only.some(isEnd))) return FULL_SCOPE;
   return by === null
     ? new Scope(ignored, only.some(isEnd) ? [] : only, null)
     : new Scope([], [], by, isChosen);
@@ -262,7 +262,7 @@ function* matchesAnyTree(
     if (at !== null && (at.leftOutBy !== null || tree.about?.(node).mayDiffer)) return false;
     const [step] = rest;
     if (step === undefined) return true;
-    if (tree.isPacked?.(node)) return isInPacked(rule, tree, node, at ?? WHOLE);
+    if (tree.isPacked?.(node)) return isInPacked(rule, tree, node, at ?? FULL_SCOPE);
     if (tree.shape(node) !== ("name" in step ? "record" : "list")) return false;
     const parts = tree.parts(node);
     for (let i = 0, repeat = -1; i < parts.length; i++) {

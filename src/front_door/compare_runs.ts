@@ -1,7 +1,7 @@
 import { areEqual } from "../base/bytes.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { haveSameValues } from "../diff/layout/read_both.ts";
-import { LEFTOVER_MARK } from "../formats/kaitai/layout/field_type.ts";
+import { IGNORE_LEFTOVER_KEY } from "../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { describePlace } from "../report/files/difference_words.ts";
 import { orderDocument } from "../report/files/order_words.ts";
@@ -49,7 +49,7 @@ export async function changedBetween(
   const hidden = names.length - LISTED_NAMES;
   const more = hidden > 0 ? ` and ${hidden} more` : "";
   const what = `${names.slice(0, LISTED_NAMES).join(", ")}${more}`;
-  const isLeftover = findings.layout?.wrong?.culprit?.includes(LEFTOVER_MARK) === true;
+  const isLeftover = findings.layout?.wrong?.culprit?.includes(IGNORE_LEFTOVER_KEY) === true;
   if (isLeftover && names.length === 1) return { what, kind: "leftover" };
   return { what, kind: values.length > 0 && !binary ? "json" : "fields" };
 }

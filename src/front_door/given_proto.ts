@@ -26,7 +26,7 @@ export interface GivenProto {
 }
 
 /** Maximum number of message names listed in an error. */
-const LISTED = 20;
+const MAX_LISTED_MESSAGES = 20;
 
 /** Reads a .proto file with its imports, for files that hold the message `name`. Throws a Problem that names the wrong file or name. */
 export function* parseProtoOption(
@@ -99,8 +99,9 @@ function findMessageType(all: readonly Type[], main: ProtoFile, name: string | u
   if (found !== undefined) return found;
   const listed = [fitting, own, all].find(({ length }) => length > 0);
   if (listed === undefined) throw new ProtoError(`${main.name} declares no message`);
-  const more = listed.length > LISTED ? ` and ${listed.length - LISTED} more` : "";
-  const expected = `expected one of ${listed.slice(0, LISTED).map(fullNameOf).join(", ")}${more}`;
+  const more =
+    listed.length > MAX_LISTED_MESSAGES ? ` and ${listed.length - MAX_LISTED_MESSAGES} more` : "";
+  const expected = `expected one of ${listed.slice(0, MAX_LISTED_MESSAGES).map(fullNameOf).join(", ")}${more}`;
   if (name === undefined) throw new OptionError("message", null, `is missing; ${expected}`);
   const issue = fitting.length > 0 ? "fits several messages" : `is not a message of ${main.name}`;
   throw new OptionError("message", name, `${issue}; ${expected}`);

@@ -4,7 +4,7 @@ import { type EventKind, SHARED_EVENT_KINDS } from "./parts/events.ts";
 import type { Declaration } from "./parts/parameter_types.ts";
 import { CONTRACT_FLAGS, RESERVED_PARAMETERS } from "./parts/reserved.ts";
 import type { Suite } from "./parts/suite.ts";
-import { NOT_SEARCHED } from "./parts/suite_data.ts";
+import { UNGENERATED_SUITE } from "./parts/suite_data.ts";
 
 const NAME = /^[a-z][a-z0-9_]*$/;
 const HASH = /^[0-9a-f]{64}$/;
@@ -75,7 +75,7 @@ function findParameterIssues(declaration: Declaration): string[] {
 function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string[] {
   if (suites.length === 0) return ["it has no suite; expected at least one"];
   const issues = suites.flatMap(({ id, version, scenarios, kills }) => {
-    const isSearched = version !== NOT_SEARCHED.version;
+    const isSearched = version !== UNGENERATED_SUITE.version;
     const found = scenarios.length === 0 && isSearched ? [`suite ${id} has no scenario`] : [];
     for (const { id: scenario, sha256, digests_sha256, size_bytes } of scenarios) {
       if (!HASH.test(sha256) || size_bytes < 1) {

@@ -10,4 +10,4 @@ export const REGISTRY: Registry = [
 ];
 
 /** The web UI opens on the README's example. This bug is the only cause that Assay finds for its dump. */
-export const SHOWN_FIRST = { lab: "zab", example: "A", bug: "counter-from-zero" } as const;
+export const DEFAULT_EXAMPLE = { lab: "zab", example: "A", bug: "counter-from-zero" } as const;

@@ -60,7 +60,7 @@ export interface Next {
   readonly scenario?: string;
 }
 
-export const NO_ANSWER: ReportSummary = {
+export const EMPTY_SUMMARY: ReportSummary = {
   wrong: null,
   rule: null,
   causes: [],
@@ -141,11 +141,11 @@ export function isEncodingOrTransport({ causes }: Pick<ReportSummary, "causes">)
 
 /** Summarizes the report on a dump or hash. Leaves out the next step, which depends on the front end. */
 export function summarizeReport(report: Report): ReportSummary {
-  if (report.verdict === "match") return NO_ANSWER;
+  if (report.verdict === "match") return EMPTY_SUMMARY;
   const what = report.actual.size_bytes === null ? "this hash" : "this dump";
   const seen = report.diagnosis === null ? null : what;
   return {
-    ...NO_ANSWER,
+    ...EMPTY_SUMMARY,
     seen,
     causes: causesOfDump(report),
     untried: describeUntried(report.diagnosis),

@@ -3,10 +3,10 @@ import { shellWord } from "../base/text/shell_word.ts";
 import {
   closestCauses,
   describeUntried,
+  EMPTY_SUMMARY,
   isEncodingOrTransport,
   isExplained,
   type Next,
-  NO_ANSWER,
   type ReportSummary,
 } from "./answer.ts";
 import { isSure } from "./blocks.ts";
@@ -185,9 +185,9 @@ export function summarizeDiagnosis(
   seen: string,
   hasAssay: boolean,
 ): ReportSummary {
-  if (diagnosis === null) return NO_ANSWER;
+  if (diagnosis === null) return EMPTY_SUMMARY;
   const summary = {
-    ...NO_ANSWER,
+    ...EMPTY_SUMMARY,
     seen,
     causes: closestCauses(diagnosis),
     untried: describeUntried(diagnosis),

@@ -10,11 +10,13 @@ import type { Report } from "./schema.ts";
 import { shownExpected, shownValue } from "./words/shown_value.ts";
 
 /** In UTF-16 units. */
-const LINKED_VALUE = 80;
+const MAX_LINKED_VALUE_LENGTH = 80;
 
 /** Truncates a value for a link. */
 export function linkedValue(text: string): string {
-  return text.length > LINKED_VALUE ? `${text.slice(0, LINKED_VALUE)}…` : text;
+  return text.length > MAX_LINKED_VALUE_LENGTH
+    ? `${text.slice(0, MAX_LINKED_VALUE_LENGTH)}…`
+    : text;
 }
 
 /**

@@ -89,7 +89,7 @@ export function asVersion02(response: Members): Members {
   };
 }
 
-const LATER_IN_FINDINGS = [
+const NEWER_FINDING_MEMBERS = [
   "changes",
   "changes_total",
   "detail",
@@ -111,7 +111,7 @@ function downgradeDiagnosis(diagnosis: Members): Members {
   return {
     ...rest,
     findings: known.map((finding) => ({
-      ...without(finding, ...LATER_IN_FINDINGS),
+      ...without(finding, ...NEWER_FINDING_MEMBERS),
       certainty: finding["certainty"] === "reproduces" ? "proven" : finding["certainty"],
     })),
     tried: isObject(tried) ? without(tried, "changes") : tried,

@@ -9,9 +9,9 @@ import { orchardFolder, orchardProgram } from "./orchard_program.ts";
 import { STRICT_NPM, serveFile, writePackage } from "./stand_in_package.ts";
 import {
   BIN_COMMAND,
-  COMPILED,
+  COMPILE_CACHE_ENV,
   flip,
-  NOWHERE,
+  MISSING_PATH,
   program,
   published,
   ROOT,
@@ -162,7 +162,7 @@ describe.concurrent("scripts/action.sh", () => {
       GITHUB_OUTPUT: output,
       GITHUB_STEP_SUMMARY: summary,
       RUNNER_TEMP: join(root, "temp"),
-      ...COMPILED,
+      ...COMPILE_CACHE_ENV,
       ...STRICT_NPM,
       ...Object.fromEntries(Object.entries(given).map(([name, value]) => [variable(name), value])),
     };
@@ -198,7 +198,7 @@ describe.concurrent("scripts/action.sh", () => {
     ],
     [
       "missing",
-      `${NOWHERE}/zabctl`,
+      `${MISSING_PATH}/zabctl`,
       2,
       "trouble",
       "0 passed, 0 failed, 1 in trouble",
@@ -360,7 +360,7 @@ describe.concurrent("scripts/action.sh", () => {
   });
 
   test("exits with 2 if the folder does not exist", async () => {
-    const { code, stdout } = await act({ program: RIGHT, "working-directory": NOWHERE });
+    const { code, stdout } = await act({ program: RIGHT, "working-directory": MISSING_PATH });
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
   });
 });

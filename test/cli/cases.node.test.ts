@@ -14,7 +14,7 @@ import { scenarioOfFlags } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { scenarioOfArguments } from "../support/scenarios.ts";
-import { NOWHERE, temporaryFolder, write } from "./support.ts";
+import { MISSING_PATH, temporaryFolder, write } from "./support.ts";
 
 const zab = findLab("zab");
 const kv = findLab("kv");
@@ -277,7 +277,7 @@ describe("the cases of an exam", () => {
   test.each([
     [
       "a missing file",
-      NOWHERE,
+      MISSING_PATH,
       'no such file; expected "published", "catalogue", "thorough" or a file',
     ],
     ["a folder", "/", "it is a folder"],

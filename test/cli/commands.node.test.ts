@@ -14,12 +14,12 @@ import { RECOGNISED_SCENARIO } from "../../src/report/sentence.ts";
 import { testRows } from "../support/deep.ts";
 import {
   BIN_COMMAND,
-  COMPILED,
+  COMPILE_CACHE_ENV,
   type Environment,
   expectEnded,
   flip,
   HASH_OF_A,
-  NOWHERE,
+  MISSING_PATH,
   program,
   published,
   ROOT,
@@ -248,7 +248,7 @@ describe("assay verify", () => {
 
   test.each([
     ["", "no dump is given; expected FILE, - or --sha256 HEX"],
-    [NOWHERE, `${NOWHERE}: no such file`],
+    [MISSING_PATH, `${MISSING_PATH}: no such file`],
     ["/", "/ is a folder; expected a dump file"],
     ["a.bin b.bin", 'unexpected word "b.bin"'],
     ["/dev/zero", "/dev/zero has more than 67108864 bytes; expected at most that"],
@@ -445,7 +445,7 @@ describe("assay exam", () => {
   );
 
   test("exits with 2 if the program doesn't exist", async () => {
-    const { code, stdout } = await exam(`${NOWHERE}/zabctl`, "--scenario A");
+    const { code, stdout } = await exam(`${MISSING_PATH}/zabctl`, "--scenario A");
     expect(code).toBe(2);
     expect(stdout).toContain("not-started: the shell could not start the program (exit code 127)");
   });
@@ -492,10 +492,10 @@ describe("assay exam", () => {
   });
 
   test("--list prints names and command lines, and runs nothing", async () => {
-    const { code, stdout } = await exam(`touch ${NOWHERE}/x`, "--list --skip D,E --skip F");
+    const { code, stdout } = await exam(`touch ${MISSING_PATH}/x`, "--list --skip D,E --skip F");
     expect(code).toBe(0);
     expect(stdout.split("\n")).toEqual([
-      `zab/A\ttouch ${NOWHERE}/x ${A.flags}`,
+      `zab/A\ttouch ${MISSING_PATH}/x ${A.flags}`,
       expect.stringMatching(/^zab\/B\t/),
       expect.stringMatching(/^zab\/C\t/),
       "",
@@ -546,8 +546,8 @@ describe("assay exam", () => {
     ["an unknown scenario", "--program x --lab zab --scenario Z", "--scenario Z selects nothing"],
     [
       "a missing suite file",
-      `--program x --lab zab --suite ${NOWHERE}`,
-      `--suite ${NOWHERE}: no such file`,
+      `--program x --lab zab --suite ${MISSING_PATH}`,
+      `--suite ${MISSING_PATH}: no such file`,
     ],
     [
       "an endless list",
@@ -561,8 +561,8 @@ describe("assay exam", () => {
     ],
     [
       "a missing list",
-      `--program x --lab zab --known-failing ${NOWHERE}`,
-      `--known-failing ${NOWHERE}: no such file`,
+      `--program x --lab zab --known-failing ${MISSING_PATH}`,
+      `--known-failing ${MISSING_PATH}: no such file`,
     ],
     [
       "a wrong timeout",
@@ -819,7 +819,7 @@ describe("assay random", () => {
 });
 
 describe.concurrent("output that can't be written", () => {
-  const bash = (line: string) => run("bash", ["-c", line], { env: COMPILED });
+  const bash = (line: string) => run("bash", ["-c", line], { env: COMPILE_CACHE_ENV });
 
   test("is no error if the reader has closed the pipe, and doesn't change the exit code", {
     tags: "deep",
@@ -846,7 +846,7 @@ test("a signal to the command line ends the programs that it runs", async () => 
   const line = `${BIN_COMMAND} exam --lab zab --scenario A --program '${command}' & pid=$!
     until [ -s ${marker} ]; do sleep 0.05; done
     kill -TERM $pid; wait $pid; echo $?`;
-  expect((await run("bash", ["-c", line], { env: COMPILED })).stdout).toBe("143\n");
+  expect((await run("bash", ["-c", line], { env: COMPILE_CACHE_ENV })).stdout).toBe("143\n");
   await expectEnded(await waitForPid(marker));
 });
 

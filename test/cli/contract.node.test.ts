@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { contractSchema } from "../../src/report/contract.ts";
 import { testRows } from "../support/deep.ts";
-import { mutantProgram, NOWHERE, runCli, script, temporaryFolder } from "./support.ts";
+import { MISSING_PATH, mutantProgram, runCli, script, temporaryFolder } from "./support.ts";
 
 const folder = temporaryFolder();
 const FLAGS = ["--seed", "1", "--nodes", "1", "--rounds", "4", "--proposals", "1"];
@@ -182,7 +182,7 @@ test("random states fail the first check even if the final state is always the s
 });
 
 test("a program that can't start is an error, and only the first check runs", async () => {
-  const { code, stdout } = await contract(`${NOWHERE}/zabctl`);
+  const { code, stdout } = await contract(`${MISSING_PATH}/zabctl`);
   expect(code).toBe(2);
   expect(stdout).toMatch(
     /^trouble {2}hash .*could not start the program \(exit code 127\); there is no file .*zabctl; it said: .*not found\n/,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { unstable_readConfig } from "wrangler";
-import { MAX_KIB, MAX_KIB_IN_ALL, workerSize } from "../../scripts/support/worker_size.ts";
+import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "../../scripts/support/worker_size.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../src/base/limits.ts";
 
 /** Checks that wrangler.toml agrees with the code and the documents. */
@@ -50,5 +50,5 @@ test("the Worker's main file, its largest other file and all files together are 
   const { main, largest, all } = workerSize("build/worker");
   expect(main).toBeLessThan(MAX_KIB);
   expect(largest).toBeLessThan(MAX_KIB);
-  expect(all).toBeLessThan(MAX_KIB_IN_ALL);
+  expect(all).toBeLessThan(MAX_TOTAL_KIB);
 });

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { testRows } from "../support/deep.ts";
 import { STRICT_NPM, serveFile, writePackage } from "./stand_in_package.ts";
 import {
-  COMPILED,
+  COMPILE_CACHE_ENV,
   type Damage,
   flip,
   program,
@@ -95,7 +95,12 @@ test("gitlab.yml exits with the exam's code, and writes the files that it names"
   const { script, variables, artifacts } = load(textOf("gitlab.yml")).conformance;
   const paths = { package: variables.ASSAY, program: variables.PROGRAM };
   const folder = repository(paths, flip(0x1d));
-  const env = { ...COMPILED, ...STRICT_NPM, ...variables, CI_BUILDS_DIR: temporaryFolder() };
+  const env = {
+    ...COMPILE_CACHE_ENV,
+    ...STRICT_NPM,
+    ...variables,
+    CI_BUILDS_DIR: temporaryFolder(),
+  };
   const [build, ...others] = script as string[];
   expect(build).toMatch(/^cmake /);
   const ended = await run("bash", ["-ec", others.join("\n").replace(...QUICK)], {
@@ -129,7 +134,7 @@ describe.concurrent("exam.sh", () => {
     const line = printed.replace(file, await packageOf(folder)).replace(...QUICK);
     const ended = await run("sh", ["-c", line], {
       cwd: folder,
-      env: { ...COMPILED, ...STRICT_NPM },
+      env: { ...COMPILE_CACHE_ENV, ...STRICT_NPM },
     });
     expect(ended).toMatchObject({ code, stdout: expect.stringMatching(/^case +outcome/m) });
     expect(readFileSync(join(folder, "assay.xml"), "utf8")).toMatch(/^<\?xml /);

@@ -11,7 +11,7 @@ import { explainReportSchema } from "../../src/report/explain/explain_schema.ts"
 import { testRows } from "../support/deep.ts";
 import {
   BIN_COMMAND,
-  COMPILED,
+  COMPILE_CACHE_ENV,
   mutantProgram,
   program,
   published,
@@ -47,7 +47,7 @@ describe("assay explain", () => {
     const bash = `set -m; ${line} 2>err & pid=$!; ${wait}; kill -INT $pid; wait $pid; code=$?; cat err >&2; exit $code`;
     const { code, stdout, stderr } = await run("bash", ["-c", bash], {
       cwd: folder,
-      env: COMPILED,
+      env: COMPILE_CACHE_ENV,
     });
     expect(code).toBe(1);
     expect(stdout).toMatch(/^EXPLAINED {2}2 causes together explain everything seen in /);

@@ -1,7 +1,7 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { NOWHERE, runCli, temporaryFolder, write } from "./support.ts";
+import { MISSING_PATH, runCli, temporaryFolder, write } from "./support.ts";
 
 /** Errors that new users meet. Each must say what to do. */
 
@@ -11,7 +11,7 @@ write(folder, "hello", "#!/bin/sh\nprintf hello\n");
 chmodSync(join(folder, "hello"), 0o755);
 
 test.each([
-  [NOWHERE, `there is no file ${NOWHERE}`],
+  [MISSING_PATH, `there is no file ${MISSING_PATH}`],
   [join(folder, "plain"), `chmod +x ${join(folder, "plain")}`],
   [folder, `${folder} is a folder`],
 ])("the reason why %s can't start is printed only once", async (program, remedy) => {

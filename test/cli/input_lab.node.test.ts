@@ -2,7 +2,7 @@ import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { examSchema } from "../../src/report/exam/exam.ts";
-import { COPY, ENDINGS, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
+import { COPY, EXIT_CASES, FILES, type Files, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
 import { ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";
 
 /** Labs with a lab.yaml, on the command line. post_dumps.node.test.ts serves them. */
@@ -42,7 +42,7 @@ test.each(["COPY", "cat | COPY", "COPY {input}", 'COPY "{input}"', "sh -c 'COPY 
   },
 );
 
-test.each([...ENDINGS, ["if", false]])("%s is a rejection: %s", async (program, isRejection) => {
+test.each([...EXIT_CASES, ["if", false]])("%s is a rejection: %s", async (program, isRejection) => {
   const { outcomes } = await exam(suite, program, "--scenario", "bad/*");
   expect(outcomes).toEqual([isRejection ? "passed" : "trouble"]);
 });

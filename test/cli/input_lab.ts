@@ -31,7 +31,7 @@ export const FILES: Files = {
 export const COPY = `copy=$0.$$; cat "$@" >"$copy" && ! grep -q no "$copy" && cat "$copy"`;
 
 /** Ways for a program to exit, and whether each counts as rejecting the input. */
-export const ENDINGS = [
+export const EXIT_CASES = [
   ...[1, 2, 128, 255].map((code) => [`exit ${code}`, true] as const),
   ...[124, 126, 127, 139].map((code) => [`exit ${code}`, false] as const),
   ["kill -9 $$", false] as const,

@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import {
   BIN_COMMAND,
-  COMPILED,
+  COMPILE_CACHE_ENV,
   HASH_OF_A,
   run,
   runCli,
@@ -98,7 +98,7 @@ test("assay verify prints where a dump is wrong before it looks for the cause", 
 test("assay exits with 2 if its standard output exceeds a file size limit", async () => {
   const file = join(temporaryFolder(), "labs.txt");
   const line = `ulimit -f 4; ${BIN_COMMAND} labs > ${file}`;
-  const ended = await run("bash", ["-c", line], { env: COMPILED });
+  const ended = await run("bash", ["-c", line], { env: COMPILE_CACHE_ENV });
   expect(statSync(file).size).toBe(4096);
   expect(ended).toMatchObject({ code: 2, stderr: expect.stringContaining("EFBIG") });
 });

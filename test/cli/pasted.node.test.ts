@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { normalizePlatform } from "../../scripts/exam/examples.ts";
-import { BIN_COMMAND, COMPILED, ROOT, run, temporaryFolder, write } from "./support.ts";
+import { BIN_COMMAND, COMPILE_CACHE_ENV, ROOT, run, temporaryFolder, write } from "./support.ts";
 
 /** Runs the commands in the documents, and compares their output with the shown one. */
 
@@ -39,7 +39,7 @@ describe.concurrent("the examples", { tags: "deep" }, () => {
     expect(commands.filter(({ typed }) => typed.includes("://"))).toEqual([]);
     // npm sets npm_command, and then commands begin with npx.
     const env = {
-      ...COMPILED,
+      ...COMPILE_CACHE_ENV,
       PATH: `${folder}/bin:${process.env["PATH"]}`,
       npm_command: undefined,
     };

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
-import { COPY, ENDINGS, FILES, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
+import { COPY, EXIT_CASES, FILES, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
 import {
   flip,
   program,
@@ -241,7 +241,7 @@ test("wrong rejections and acceptances fail the job", async () => {
   expect([code, stdout.match(/^FAILED/gm)?.length]).toEqual([1, 4]);
 });
 
-test.each(ENDINGS)("%s is a rejection in the job: %s", async (body, isRejection) => {
+test.each(EXIT_CASES)("%s is a rejection in the job: %s", async (body, isRejection) => {
   const { code } = await job({ LAB: "invalid", PROGRAM: script(folder, "end.sh", body) });
   expect(code).toBe(isRejection ? 0 : 1);
 });

@@ -8,7 +8,7 @@ import { quoteProgram } from "../../src/cli/program/program_word.ts";
 import {
   expectEnded,
   isRunning,
-  NOWHERE,
+  MISSING_PATH,
   ROOT,
   script,
   temporaryFolder,
@@ -157,7 +157,7 @@ describe.concurrent("runProgram reports", () => {
   });
 
   test.each([
-    ["a missing file", `${NOWHERE}/program`, 127, /not found|No such file/],
+    ["a missing file", `${MISSING_PATH}/program`, 127, /not found|No such file/],
     ["a command that isn't on the PATH", "no-such-command-here", 127, /not found/],
     ["a file that isn't executable", "FILE", 126, /denied/i],
     ["a folder", "/", 126, /denied|directory/i],

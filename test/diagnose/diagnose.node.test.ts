@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { areEqual } from "../../src/base/bytes.ts";
-import { HASH_OF_NOTHING } from "../../src/base/hash_text.ts";
+import { EMPTY_SHA256 } from "../../src/base/hash_text.ts";
 import { hex } from "../../src/base/hex.ts";
 import { LIMITS } from "../../src/base/limits.ts";
 import { sha256Hex } from "../../src/base/sha256.ts";
@@ -93,10 +93,7 @@ describe("a dump that was damaged in transport", () => {
 });
 
 test("the hash of an empty file is recognised", async () => {
-  const { findings } = await diagnosisOfHash(
-    await expectedOf(published(zab, "A")),
-    HASH_OF_NOTHING,
-  );
+  const { findings } = await diagnosisOfHash(await expectedOf(published(zab, "A")), EMPTY_SHA256);
   expect(findings).toMatchObject([
     { bug: "empty", evidence: "this is the hash of 0 bytes: did the program run?" },
   ]);

@@ -7,7 +7,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import { u32 } from "../../src/labs/parts/parameter_types.ts";
 import { RESERVED_PARAMETERS } from "../../src/labs/parts/reserved.ts";
 import type { Suite } from "../../src/labs/parts/suite.ts";
-import { NOTHING_KNOWN, suitesOf } from "../../src/labs/parts/suite_data.ts";
+import { EMPTY_SUITE_DATA, suitesOf } from "../../src/labs/parts/suite_data.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { PAGE_PARAMETERS } from "../../src/report/page_url.ts";
 
@@ -39,7 +39,7 @@ test.each(REGISTRY)("the registry has the correct names for $id", async (entry) 
 });
 
 test("a lab can be loaded before its suite has been searched for", () => {
-  const suites = suitesOf([], NOTHING_KNOWN);
+  const suites = suitesOf([], EMPTY_SUITE_DATA);
   expect(findLabIssues({ ...lab, suites })).toEqual([]);
   expect(suites.map(({ id, is_published }) => [id, is_published])).toEqual([["catalogue", false]]);
 });

@@ -9,7 +9,7 @@ import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { parseResponse } from "../../src/report/read_answer.ts";
-import { bisectAnswerSchema, bisectResponse } from "../../src/report/runs/bisect_answer.ts";
+import { bisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_answer.ts";
 import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { type DiagnosisDocument, type Report, reportSchema } from "../../src/report/schema.ts";
 import { published } from "../support/scenarios.ts";
@@ -37,7 +37,7 @@ async function bisection() {
 
 describe.each<[string, z.ZodType, () => Promise<unknown>]>([
   ["a report", reportSchema, async () => mismatch],
-  ["an answer of a bisection", bisectAnswerSchema, bisection],
+  ["an answer of a bisection", bisectResponseSchema, bisection],
 ])("%s", (_, schema, given) => {
   test("is read without its unknown members", async () => {
     const answer = await given();
@@ -121,7 +121,7 @@ describe("from an older oracle without schema_version", () => {
       isRead: true,
       value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },
     });
-    expect(parseResponse(bisectAnswerSchema, olderBisection)).toMatchObject({
+    expect(parseResponse(bisectResponseSchema, olderBisection)).toMatchObject({
       isRead: true,
       value: { status: "divergence", diagnosis: null },
     });
@@ -140,5 +140,5 @@ test("events keep the members that are specific to their lab", async () => {
   const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
   const answer = bisectResponse(findings, await versionsOf(kv), "http://x");
   expect(answer.account?.events[0]).toHaveProperty("key");
-  expect(parseResponse(bisectAnswerSchema, answer)).toEqual({ isRead: true, value: answer });
+  expect(parseResponse(bisectResponseSchema, answer)).toEqual({ isRead: true, value: answer });
 });

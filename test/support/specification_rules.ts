@@ -11,7 +11,7 @@ interface Rule {
 }
 
 /** In these sections, each procedure has a paragraph that begins with its name. */
-const OF_PROCEDURES = ["Node state", "Operations", "Ticks and messages"];
+const PROCEDURE_SECTIONS = ["Node state", "Operations", "Ticks and messages"];
 
 /** The rules of a lab's page and of kernel.md. A rule uses another one if its text contains the other's name. */
 export class SpecificationRules {
@@ -50,7 +50,7 @@ export class SpecificationRules {
 }
 
 /** Rules that other rules refer to without naming them. `words` matches such a reference. */
-const USED_BY_WORDS: readonly (readonly [page: RegExp, section: string, words: RegExp])[] = [
+const IMPLICIT_REFERENCES: readonly (readonly [page: RegExp, section: string, words: RegExp])[] = [
   [/./, "splitmix64", /splitmix64/],
   [/./, "The stateful generator", /stateful splitmix64/],
   [/./, "The network", /splitmix64|broadcast|all peers/i],
@@ -64,7 +64,7 @@ function mentions({ text, section: user }: Rule, { name, section, page }: Rule):
   if (section === "Handlers") return HANDLER.test(user);
   if (name !== null && page === "kernel.md") return new RegExp(`\\b${name}\\b`, "i").test(text);
   if (name !== null) return new RegExp(`\`[^\`]*\\b${name}\\b`).test(text);
-  return USED_BY_WORDS.some(
+  return IMPLICIT_REFERENCES.some(
     ([of, used, words]) => used === section && of.test(page) && words.test(text),
   );
 }
@@ -75,7 +75,7 @@ function rulesOf(page: string): Rule[] {
   let [section, name] = ["", null as string | null];
   for (const paragraph of readFileSync(path, "utf8").split("\n\n")) {
     const heading = /^#+ (.*)/.exec(paragraph)?.[1];
-    const procedure = OF_PROCEDURES.includes(section)
+    const procedure = PROCEDURE_SECTIONS.includes(section)
       ? /^\*\*`?([A-Za-z_]+)(?:\([^)]*\))?`?/.exec(paragraph)?.[1]
       : undefined;
     if (heading !== undefined) [section, name] = [heading, null];

@@ -6,7 +6,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { causeOf, causesOf, NO_ANSWER, summarizeReport } from "../../src/report/answer.ts";
+import { causeOf, causesOf, EMPTY_SUMMARY, summarizeReport } from "../../src/report/answer.ts";
 import { causeBlocks, certaintyLabel } from "../../src/report/blocks.ts";
 import { decidingScenario, nextStepAfterDump, nextStepKind } from "../../src/report/next_step.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
@@ -56,7 +56,7 @@ test("the next step follows from the causes", async () => {
     origin: null,
   });
   const answerWith = (bugs: string[], isOnly: boolean) => ({
-    ...NO_ANSWER,
+    ...EMPTY_SUMMARY,
     causes: bugs.map((bug) => causeOf(finding({ bug }), isOnly)),
   });
   const textWith = (isOnly: boolean) =>

@@ -7,13 +7,13 @@ import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { EARLY_SCRIPT } from "../../src/api/http/headers.ts";
+import { INLINE_SCRIPT_HASH } from "../../src/api/http/headers.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import { paxos } from "../../src/labs/paxos/index.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { SHOWN_FIRST } from "../../src/labs/registry.ts";
+import { DEFAULT_EXAMPLE } from "../../src/labs/registry.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import {
   API_PAGE,
@@ -137,7 +137,7 @@ describe("the first screen", () => {
     const { files, layouts } = exampleFiles();
     for (const file of files) if (file) writeFileSync(join(cwd, file.name), file.bytes);
     for (const layout of layouts) writeFileSync(join(cwd, layout.name), layout.text);
-    const { example, bug } = SHOWN_FIRST;
+    const { example, bug } = DEFAULT_EXAMPLE;
     writeFileSync(join(cwd, "dump.bin"), dumpWith(scenarioById(zab, example), { bug, variant: 0 }));
     const page = await open();
     await page.getByText(ORACLE).first().waitFor();
@@ -176,7 +176,7 @@ describe("the first screen", () => {
     const html = readFileSync("src/web/index.html", "utf8");
     const script = html.slice(html.indexOf("<script>") + 8, html.indexOf("</script>"));
     const hash = createHash("sha256").update(script).digest("base64");
-    expect(EARLY_SCRIPT).toBe(`sha256-${hash}`);
+    expect(INLINE_SCRIPT_HASH).toBe(`sha256-${hash}`);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
-import { type BisectAnswer, bisectAnswerSchema } from "../../src/report/runs/bisect_answer.ts";
+import { type BisectAnswer, bisectResponseSchema } from "../../src/report/runs/bisect_answer.ts";
 import { type DigestsReport, digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { testRows } from "../support/deep.ts";
 import { publishedDigests } from "../support/listings.ts";
@@ -178,7 +178,7 @@ describe("a bisection", () => {
       "Content-Type": "application/json",
     });
     expect(response.status).toBe(200);
-    return bisectAnswerSchema.parse(await response.json());
+    return bisectResponseSchema.parse(await response.json());
   };
   const hashAfter = async (lab: string, id: string, step: number): Promise<string> =>
     (await call(`/v1/labs/${lab}/expected?scenario=${id}&after=${step}&format=text`)).text();
@@ -308,7 +308,7 @@ describe("a bisection", () => {
     const send = async (body: string, query = ""): Promise<BisectAnswer> => {
       const headers = { "Content-Type": type };
       const response = await post(`/v1/labs/zab/bisect?scenario=A${query}`, body, headers);
-      return bisectAnswerSchema.parse(await response.json());
+      return bisectResponseSchema.parse(await response.json());
     };
     expect(await send("")).toMatchObject({ status: "ask", of: "dump", next: { step: 999 } });
     const right = await hashAfter("zab", "A", 498);
@@ -358,7 +358,7 @@ test("the number of events listed for the first wrong tick is limited", {
     if (step < 2) digests[step] = { step, sha256: await response.text() };
   }
   const response = await post(`/v1/labs/zab/bisect?${query}`, JSON.stringify({ digests }));
-  const { account } = bisectAnswerSchema.parse(await response.json());
+  const { account } = bisectResponseSchema.parse(await response.json());
   expect(account?.events).toHaveLength(500);
   expect(account?.events_total).toBeGreaterThan(1000);
 });

@@ -4,7 +4,7 @@ import { findLab, LABS } from "../../src/labs/index.ts";
 import type { RunOptions } from "../../src/labs/lab.ts";
 import {
   type ExplainAnswer,
-  explainAnswerSchema,
+  explainResponseSchema,
 } from "../../src/report/explain/explain_schema.ts";
 import { finalHashOf, hashRun } from "../support/evidence.ts";
 import { type ProblemBody, post } from "./client.ts";
@@ -16,7 +16,7 @@ async function explained(lab: string, observations: unknown): Promise<ExplainAns
   const body = JSON.stringify({ observations });
   const response = await post(`/v1/labs/${lab}/explain`, body, JSON_TYPE);
   expect(response.status).toBe(200);
-  return explainAnswerSchema.parse(await response.json());
+  return explainResponseSchema.parse(await response.json());
 }
 
 /** Acts like a client: sends everything it has seen, and runs what is asked next. */

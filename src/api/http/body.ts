@@ -4,7 +4,7 @@ import { checkDigest, type PromisedDigest, parseContentDigest, StreamedDigest } 
 /** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
 const CHUNK_BYTES = 64 * 1024;
 /** Yield after this many bytes. Reading buffered data never blocks, so other requests would otherwise starve. */
-const BYTES_AT_ONCE = 256 * 1024;
+const BYTES_PER_SLICE = 256 * 1024;
 
 type Take = (chunk: Uint8Array) => void | Promise<void>;
 
@@ -108,7 +108,7 @@ class Intake {
   private readonly limit: number;
   private readonly sink: Take;
   private total = 0;
-  private nextPauseAt = BYTES_AT_ONCE;
+  private nextPauseAt = BYTES_PER_SLICE;
 
   constructor(kind: StreamKind, limit: number, sink: Take) {
     this.kind = kind;
@@ -126,7 +126,7 @@ class Intake {
     }
     await this.sink(chunk);
     if (this.total < this.nextPauseAt) return;
-    this.nextPauseAt = this.total + BYTES_AT_ONCE;
+    this.nextPauseAt = this.total + BYTES_PER_SLICE;
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
 

@@ -22,7 +22,7 @@ interface PartLimits {
 
 const DUMP: PartLimits = { max: 1, bytes: LIMITS.diffed_dump_bytes };
 
-const BY_KIND: Readonly<Record<CompareOption["kind"], PartLimits>> = {
+const LIMITS_BY_KIND: Readonly<Record<CompareOption["kind"], PartLimits>> = {
   flag: { max: 1, bytes: 80 },
   text: { max: 1, bytes: 1024 },
   list: { max: LIMITS.diff_parts, bytes: 1024 },
@@ -32,11 +32,13 @@ const BY_KIND: Readonly<Record<CompareOption["kind"], PartLimits>> = {
 const PARTS = new Map<string, PartLimits & { readonly option?: CompareOption }>([
   ["expected", DUMP],
   ["actual", DUMP],
-  ...COMPARE_OPTIONS.map((option) => [option.name, { ...BY_KIND[option.kind], option }] as const),
+  ...COMPARE_OPTIONS.map(
+    (option) => [option.name, { ...LIMITS_BY_KIND[option.kind], option }] as const,
+  ),
 ]);
 
 /** Query parameters that people send as parts by mistake. */
-const OF_THE_URL = ["format", "fail"];
+const QUERY_ONLY_NAMES = ["format", "fail"];
 
 export interface DiffForm {
   readonly expected: FormPart;
@@ -54,7 +56,7 @@ export async function readDiffForm(
     const detail = `there is no Content-Type; expected ${MULTIPART_TYPE} (${exampleDiffRequest(originOf(request.url))})`;
     throw new Problem("unsupported-media-type", [{ header: "Content-Type", detail }]);
   }
-  const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER}`;
+  const remedy = `expected dumps of at most ${LIMITS.diffed_dump_bytes} each. ${LARGER_FILES_HINT}`;
   const body = await readWholeBody(request, LIMITS.diff_body_bytes, runContext, remedy);
   const parts = readParts(type, body, LIMITS.diff_parts);
   const given = Map.groupBy(parts, ({ name }) => name);
@@ -89,7 +91,7 @@ export function fileOf({ filename }: FormPart): string | null {
   return filename?.startsWith("-") ? `./${filename}` : filename || null;
 }
 
-const LARGER = "assay diff takes larger files";
+const LARGER_FILES_HINT = "assay diff takes larger files";
 
 function missing(name: string): string {
   return `is missing; expected -F ${name}=@FILE`;
@@ -101,7 +103,7 @@ function partIssue(name: string, what: string): ProblemItem {
 
 /** Validates all form parts with this name. */
 function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] {
-  if (OF_THE_URL.includes(name)) {
+  if (QUERY_ONLY_NAMES.includes(name)) {
     return [partIssue(name, `is a part; expected it in the URL: /v1/diff?${name}=…`)];
   }
   const limits = PARTS.get(name);
@@ -116,12 +118,14 @@ function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] 
   const total = parts.reduce((sum, part) => sum + part.bytes.length, 0);
   if (option?.kind === "file" && parts.length > 1 && total > bytes) {
     const expected = `expected at most ${bytes} (layout_characters)`;
-    return [partIssue(name, `has ${total} bytes in all its files; ${expected}. ${LARGER}`)];
+    return [
+      partIssue(name, `has ${total} bytes in all its files; ${expected}. ${LARGER_FILES_HINT}`),
+    ];
   }
   return parts.flatMap((part) => {
     const { length } = part.bytes;
     if (length > bytes) {
-      const more = option === undefined ? `. ${LARGER}` : "";
+      const more = option === undefined ? `. ${LARGER_FILES_HINT}` : "";
       return [partIssue(name, `has ${length} bytes; expected at most ${bytes}${more}`)];
     }
     if (option !== undefined && option.kind !== "file") {

@@ -18,15 +18,15 @@ export type Origin = "computed" | "cached";
 /** Weak references to the dumps in use, so that concurrent requests share them. */
 const liveDumps = new Map<string, WeakRef<Expected>>();
 /** At this many entries, dead references are removed. */
-const HELD_ENTRIES = 100;
+const SWEEP_THRESHOLD = 100;
 
 /** Memory budget for recently used dumps. */
-const HOT_BYTES = 8 * 1024 * 1024;
-const recentDumps = new RecentlyUsed<Expected>(HOT_BYTES);
+const CACHE_BYTES = 8 * 1024 * 1024;
+const recentDumps = new RecentlyUsed<Expected>(CACHE_BYTES);
 /** Estimated overhead per dump: its scenario and everything derived from it. */
-const ENTRY_BYTES = 4 * 1024;
+const ENTRY_OVERHEAD_BYTES = 4 * 1024;
 /** Larger dumps don't enter the LRU cache. */
-const MAX_ENTRY_BYTES = HOT_BYTES / 4;
+const MAX_ENTRY_BYTES = CACHE_BYTES / 4;
 
 /**
  * The expected dump of a scenario, simulated unless this isolate has it cached. Cloudflare's cache only covers responses to GET, and
@@ -57,15 +57,15 @@ export async function expectedOf(
 }
 
 /** How many bytes to hash before pausing: about ten milliseconds of work. */
-const HASHED_AT_ONCE = 2 * 1024 * 1024;
+const HASH_BYTES_PER_SLICE = 2 * 1024 * 1024;
 
 async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promise<string> {
-  if (runContext.counter.shouldYieldAfter(unitsOfDump(Math.min(dump.length, HASHED_AT_ONCE))))
+  if (runContext.counter.shouldYieldAfter(unitsOfDump(Math.min(dump.length, HASH_BYTES_PER_SLICE))))
     await runContext.pause();
-  if (dump.length <= HASHED_AT_ONCE) return sha256Hex(dump);
+  if (dump.length <= HASH_BYTES_PER_SLICE) return sha256Hex(dump);
   const digest = new StreamedDigest("sha-256");
-  for (let at = 0; at < dump.length; at += HASHED_AT_ONCE) {
-    await digest.write(dump.subarray(at, at + HASHED_AT_ONCE));
+  for (let at = 0; at < dump.length; at += HASH_BYTES_PER_SLICE) {
+    await digest.write(dump.subarray(at, at + HASH_BYTES_PER_SLICE));
     await runContext.pause();
   }
   return hex(await digest.finish());
@@ -74,7 +74,7 @@ async function sha256Of(dump: Uint8Array, runContext: RequestRunContext): Promis
 /** Caches a dump. If another request has computed it first, returns that copy, so that both share its diagnosis results. */
 function cacheDump(key: string, made: Expected): Expected {
   const expected = liveDumps.get(key)?.deref() ?? made;
-  if (liveDumps.size >= HELD_ENTRIES) {
+  if (liveDumps.size >= SWEEP_THRESHOLD) {
     for (const [other, reference] of liveDumps)
       if (reference.deref() === undefined) liveDumps.delete(other);
   }
@@ -84,6 +84,6 @@ function cacheDump(key: string, made: Expected): Expected {
 }
 
 function markRecentlyUsed(key: string, expected: Expected): void {
-  const bytes = expected.dump.byteLength + ENTRY_BYTES;
+  const bytes = expected.dump.byteLength + ENTRY_OVERHEAD_BYTES;
   if (bytes <= MAX_ENTRY_BYTES) recentDumps.use(key, expected, bytes);
 }

@@ -3,7 +3,7 @@
  * longer than computing the response.
  */
 
-const PLAIN = "default-src 'none'; frame-ancestors 'none'";
+const BASE_CSP = "default-src 'none'; frame-ancestors 'none'";
 
 type HeaderSet = Readonly<Record<string, string>>;
 
@@ -24,22 +24,22 @@ function securityHeaders(contentSecurityPolicy: string, resourcePolicy: string):
   };
 }
 
-export const API_HEADERS = securityHeaders(PLAIN, "cross-origin");
+export const API_HEADERS = securityHeaders(BASE_CSP, "cross-origin");
 const API_PROTOTYPE = new Headers(API_HEADERS);
 /** For SVG diagrams, which contain an inline style element. */
-export const DRAWING_HEADERS = securityHeaders(
-  `${PLAIN}; style-src 'unsafe-inline'`,
+export const SVG_HEADERS = securityHeaders(
+  `${BASE_CSP}; style-src 'unsafe-inline'`,
   "cross-origin",
 );
 /** The hash of the inline script in src/web/index.html; a test compares them. */
-export const EARLY_SCRIPT = "sha256-uqBy6PD3fxFQhbZ2l5yNSVYwnczVmYGUJU8wD09Zmwg=";
+export const INLINE_SCRIPT_HASH = "sha256-uqBy6PD3fxFQhbZ2l5yNSVYwnczVmYGUJU8wD09Zmwg=";
 /** For the web UI, which only loads its own files and calls the API. */
 export const PAGE_HEADERS = securityHeaders(
   [
     "default-src 'none'",
     "script-src 'self'",
     "style-src 'self'",
-    `script-src-elem 'self' '${EARLY_SCRIPT}'`,
+    `script-src-elem 'self' '${INLINE_SCRIPT_HASH}'`,
     "img-src 'self' data:",
     "connect-src 'self'",
     "worker-src 'self'",
@@ -51,7 +51,7 @@ export const PAGE_HEADERS = securityHeaders(
 );
 
 /** Cache-Control for files with a content hash in their name. */
-export const FOREVER = "public, max-age=31536000, immutable";
+export const CACHE_FOREVER = "public, max-age=31536000, immutable";
 
 /** A response with {@link API_HEADERS} and `headers`. */
 export function apiResponse(body: BodyInit, status: number, headers: HeaderSet): Response {
@@ -62,10 +62,10 @@ export function apiResponse(body: BodyInit, status: number, headers: HeaderSet):
 }
 
 /** A header that no other code sets: if a response has it, it has all of {@link API_HEADERS}. */
-const MARK = "X-XSS-Protection";
+const MARKER_HEADER = "X-XSS-Protection";
 
 /** Sets headers on a response. Skips {@link API_HEADERS} if the response already has them. */
 export function setHeaders(response: Response, headers: HeaderSet): void {
-  if (headers === API_HEADERS && response.headers.has(MARK)) return;
+  if (headers === API_HEADERS && response.headers.has(MARKER_HEADER)) return;
   for (const name in headers) response.headers.set(name, headers[name] as string);
 }

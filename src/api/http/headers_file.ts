@@ -1,12 +1,12 @@
 import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
-import { API_HEADERS, FOREVER, PAGE_HEADERS } from "./headers.ts";
+import { API_HEADERS, CACHE_FOREVER, PAGE_HEADERS } from "./headers.ts";
 import { PAGE_FILES } from "./page.ts";
 
 /** For files that any website may read. */
 const PUBLIC = { ...API_HEADERS, "Access-Control-Allow-Origin": "*" };
 
 const RULES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  [`${PAGE_FILES}*`]: { ...PAGE_HEADERS, "Cache-Control": FOREVER },
+  [`${PAGE_FILES}*`]: { ...PAGE_HEADERS, "Cache-Control": CACHE_FOREVER },
   "/index.html": PAGE_HEADERS,
   "/openapi.json": PUBLIC,
   "/schemas/*": PUBLIC,

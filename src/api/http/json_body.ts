@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { BodyShape, Path, ValidationIssue } from "./json_shape.ts";
 
 /** Error messages truncate names to this length. */
-const SHOWN_NAME = 80;
+const MAX_NAME_LENGTH = 80;
 
 /**
  * Parses JSON and checks its shape; `expected` describes the shape. Throws `invalid-body` with a pointer to everything that is
@@ -35,12 +35,12 @@ export function parseJson<T>(text: string, shape: BodyShape<T>, expected: string
 /** The JSON pointer (RFC 6901) to a value. Long names are cut to fit a log line. */
 export function pointerTo(path: Path): string {
   const escaped = (name: string): string => name.replaceAll("~", "~0").replaceAll("/", "~1");
-  return path.map((part) => `/${escaped(String(part).slice(0, SHOWN_NAME))}`).join("");
+  return path.map((part) => `/${escaped(String(part).slice(0, MAX_NAME_LENGTH))}`).join("");
 }
 
 function nameOf(path: Path): string {
   if (path.length === 0) return "the body";
-  return path.map((part) => String(part).slice(0, SHOWN_NAME)).join(".") || '""';
+  return path.map((part) => String(part).slice(0, MAX_NAME_LENGTH)).join(".") || '""';
 }
 
 /** Brackets, commas and strings. Strings are matched as a whole, because they may contain the others. */
@@ -97,7 +97,7 @@ function findAmbiguousMembers(text: string, expected: string): ProblemItem[] {
 function describeIssue(json: unknown, { path, what }: ValidationIssue): string {
   const name = nameOf(path);
   if (what !== null && "unknown" in what) {
-    const keys = what.unknown.map((key) => JSON.stringify(key.slice(0, SHOWN_NAME)));
+    const keys = what.unknown.map((key) => JSON.stringify(key.slice(0, MAX_NAME_LENGTH)));
     return `${name} has ${keys.slice(0, 5).join(", ")}, which is not known`;
   }
   if (what !== null)

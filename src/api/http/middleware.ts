@@ -3,7 +3,7 @@ import { CLIENT_GONE, Problem } from "../../base/errors.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
 import { isGetOrHead, setCorsHeaders } from "./cors.ts";
-import { API_HEADERS, DRAWING_HEADERS, PAGE_HEADERS, setHeaders } from "./headers.ts";
+import { API_HEADERS, PAGE_HEADERS, SVG_HEADERS, setHeaders } from "./headers.ts";
 import { requireUrl } from "./origin.ts";
 import { PAGE_FILES } from "./page.ts";
 import { isLogged, logRequest } from "./request_log.ts";
@@ -33,7 +33,7 @@ export function withHeaders(c: Context, response: Response): Response {
 function headersOf(path: string) {
   if (path === "/" || path.startsWith(PAGE_FILES)) return PAGE_HEADERS;
   if (path.startsWith(SPECIFICATION) && !path.endsWith(".txt")) return PAGE_HEADERS;
-  return path.endsWith(".svg") ? DRAWING_HEADERS : API_HEADERS;
+  return path.endsWith(".svg") ? SVG_HEADERS : API_HEADERS;
 }
 
 export function errorResponse(error: Error, c: Context): Response {

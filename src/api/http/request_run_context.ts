@@ -7,7 +7,7 @@ import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
 const scheduler = new Scheduler();
 
 /** A lock that runs memory-heavy requests one at a time: two of the largest don't fit into an isolate (`scripts/worst.ts`). */
-const MUCH_MEMORY: Claim = { pool: { capacity: 1 }, amount: 1 };
+const HEAVY_LOCK: Claim = { pool: { capacity: 1 }, amount: 1 };
 /** A request that may need more memory than this is heavy. */
 const LIGHT_BYTES = 256 * 1024;
 /** A request becomes heavy after this many time slices, since its partial results take memory. */
@@ -18,8 +18,8 @@ const LIGHT_STEPS = 20_000;
 const LIGHT_TEXT = 16_384;
 
 /** Memory for buffered request bodies. Large bodies have a separate pool, because smaller requests usually finish quickly. */
-const BODIES: Pool = { capacity: LIMITS.held_bodies_bytes };
-const LARGE_BODIES: Pool = { capacity: LIMITS.held_bodies_bytes };
+const BODY_POOL: Pool = { capacity: LIMITS.held_bodies_bytes };
+const LARGE_BODY_POOL: Pool = { capacity: LIMITS.held_bodies_bytes };
 const LARGE_BODY = 1024 * 1024;
 /** Bodies up to this size bypass the pools. */
 const SMALL_BODY = 64 * 1024;
@@ -65,7 +65,7 @@ export class RequestRunContext implements RunContext {
 
   /** Acquires HEAVY_LOCK if the request is heavy. */
   async begin(): Promise<void> {
-    if (this.isHeavy && !this.task.held.has(MUCH_MEMORY.pool)) await this.turn(MUCH_MEMORY);
+    if (this.isHeavy && !this.task.held.has(HEAVY_LOCK.pool)) await this.turn(HEAVY_LOCK);
   }
 
   /** Acquires HEAVY_LOCK, unless a reduced diagnosis budget keeps the request light. */
@@ -82,7 +82,7 @@ export class RequestRunContext implements RunContext {
 
   pause(): Promise<void> {
     this.sliceCount++;
-    return this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? MUCH_MEMORY : null);
+    return this.turn(this.isHeavy || this.sliceCount > LIGHT_SLICES ? HEAVY_LOCK : null);
   }
 
   /** Yields without acquiring HEAVY_LOCK. For work with constant memory, such as hashing a streamed body. */
@@ -93,7 +93,7 @@ export class RequestRunContext implements RunContext {
   /** Reserves `bytes` in a body pool, waiting if needed, then calls `read`. The reservation lasts until the request ends. */
   async withBodyMemory<T>(bytes: number, read: () => Promise<T>): Promise<T> {
     if (bytes <= SMALL_BODY) return read();
-    await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODIES : BODIES, amount: bytes });
+    await this.turn({ pool: bytes > LARGE_BODY ? LARGE_BODY_POOL : BODY_POOL, amount: bytes });
     const { promise: tooSlow, reject } = Promise.withResolvers<never>();
     this.task.keepAlive(TRANSFER_MS, () => reject(busy("your request arrived too slowly")));
     try {
@@ -109,14 +109,14 @@ export class RequestRunContext implements RunContext {
    */
   beginStreaming(abort: () => void): () => void {
     this.isSending = true;
-    scheduler.hold(this.task, MUCH_MEMORY);
+    scheduler.hold(this.task, HEAVY_LOCK);
     this.task.keepAlive(TRANSFER_MS, abort);
     return () => this.end(true);
   }
 
   /** Releases HEAVY_LOCK, for example while this request waits for its client. */
   release(): void {
-    scheduler.release(this.task, MUCH_MEMORY.pool);
+    scheduler.release(this.task, HEAVY_LOCK.pool);
   }
 
   /** Registers a callback for the end of the request, for example to free memory. */
@@ -137,7 +137,7 @@ export class RequestRunContext implements RunContext {
 
   private async turn(claim: Claim | null): Promise<void> {
     this.signal.throwIfAborted();
-    this.task.isCostly ||= claim === MUCH_MEMORY || claim?.pool === LARGE_BODIES;
+    this.task.isCostly ||= claim === HEAVY_LOCK || claim?.pool === LARGE_BODY_POOL;
     const isGranted = await scheduler.turn(this.task, claim, LIMITS.waiting_seconds * 1_000);
     this.signal.throwIfAborted();
     if (!isGranted) throw busy(`this request waited ${LIMITS.waiting_seconds} seconds for others`);

@@ -50,13 +50,13 @@ export async function streamText(
 }
 
 /** For responses that depend on the request body. */
-export const NOT_STORED = { "Cache-Control": "no-store", Vary: "Accept" };
+export const NO_STORE_HEADERS = { "Cache-Control": "no-store", Vary: "Accept" };
 
 /** The status and headers for a verdict. A mismatch is a valid result, so the status is 200, or 422 if `fail` is on. */
 export function verdictStatus({ verdict }: { readonly verdict: string }, fail = false) {
   return {
     status: fail && verdict !== "match" ? 422 : 200,
-    headers: { "Assay-Verdict": verdict, ...NOT_STORED },
+    headers: { "Assay-Verdict": verdict, ...NO_STORE_HEADERS },
   };
 }
 
@@ -65,7 +65,7 @@ export function jsonOrText(
   format: "json" | "text",
   value: unknown,
   text: () => string,
-  { status = 200, headers = NOT_STORED } = {},
+  { status = 200, headers = NO_STORE_HEADERS } = {},
 ): Response {
   return format === "text"
     ? textResponse(text(), status, headers)

@@ -28,7 +28,7 @@ const HEARTBEAT_MS = 40;
 /** How long a request may be silent between two turns, for example to fetch a file, while another waits for its memory. */
 export const SILENT_MS = 2_000;
 /** A turn lasts one {@link afterSockets} round. After this many rounds, its request is presumed killed. */
-const MAX_ROUNDS_OF_A_TURN = 4;
+const MAX_ROUNDS_PER_TURN = 4;
 
 /** One request, as the scheduler sees it. */
 export class Task {
@@ -79,9 +79,9 @@ interface Wait {
 }
 
 /** A request keeps its rank for this many turns, enough for most cheap requests. Under load they would otherwise queue twice. */
-const TURNS_IN_PLACE = 2;
+const TURNS_AT_SAME_RANK = 2;
 /** A request moves back by at most this many places, so a flood of cheap requests can't starve it. */
-const MAX_TURNS_GIVEN = 20;
+const MAX_RANK_PENALTY = 20;
 
 export class Scheduler {
   private readonly waiting = new Map<Task, Wait>();
@@ -162,7 +162,7 @@ export class Scheduler {
 
   /** Watches the turn for a few more rounds. A missed heartbeat isn't proof: one long time slice can cause it too. */
   private async endTurnIfKilled(turn: Wait): Promise<void> {
-    for (let round = 0; round < MAX_ROUNDS_OF_A_TURN; round++) {
+    for (let round = 0; round < MAX_ROUNDS_PER_TURN; round++) {
       await afterSockets();
       if (this.running !== turn) return;
     }
@@ -174,9 +174,9 @@ export class Scheduler {
 
   private rankOf({ turns, isCostly, rank }: Task): number {
     this.turnsRequested++;
-    if (isCostly) return this.turnsRequested + MAX_TURNS_GIVEN;
-    if (turns > 0 && turns < TURNS_IN_PLACE) return rank;
-    return this.turnsRequested + Math.min(turns, MAX_TURNS_GIVEN);
+    if (isCostly) return this.turnsRequested + MAX_RANK_PENALTY;
+    if (turns > 0 && turns < TURNS_AT_SAME_RANK) return rank;
+    return this.turnsRequested + Math.min(turns, MAX_RANK_PENALTY);
   }
 
   private endTurn(turn: Wait): void {

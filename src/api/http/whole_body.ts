@@ -9,7 +9,7 @@ import { membersOf, text as textOf } from "./json_shape.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Initial buffer size for a body of unknown length. */
-const FIRST_BYTES = 16 * 1024;
+const INITIAL_BYTES = 16 * 1024;
 
 /**
  * Reads a whole body into memory, waiting for capacity if needed. The buffer is freed when the request ends. `remedy` is the advice
@@ -25,7 +25,7 @@ export async function readWholeBody(
   const announced = Number(request.headers.get("Content-Length") ?? Number.NaN);
   const isKnown = !plan.isGzip && announced <= max;
   return runContext.withBodyMemory(isKnown ? announced : max, async () => {
-    let whole = new Uint8Array(isKnown ? announced : FIRST_BYTES);
+    let whole = new Uint8Array(isKnown ? announced : INITIAL_BYTES);
     runContext.onEnd(() => releaseLarge(whole));
     let length = 0;
     const take = (chunk: Uint8Array): void => {

@@ -5,9 +5,9 @@ import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type Ask, type Tool, toolsOf } from "./tools.ts";
 import {
   handleRpcBody,
-  LEGACY,
-  META,
-  MODERN,
+  LEGACY_REVISIONS,
+  META_PREFIX,
+  MODERN_REVISION,
   type RpcBody,
   RpcError,
   type RpcRequest,
@@ -27,7 +27,10 @@ const INSTRUCTIONS =
   "to the rule that the program gets wrong. Answers say how much is known: only what is called proven is.";
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
-const ABOUT = { capabilities: { tools: { listChanged: false } }, instructions: INSTRUCTIONS };
+const SERVER_DESCRIPTION = {
+  capabilities: { tools: { listChanged: false } },
+  instructions: INSTRUCTIONS,
+};
 const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: false };
 /** Disables client caching, because the served labs may change at any time. */
 const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
@@ -44,7 +47,7 @@ export function handleMcp(
   return handleRpcBody(headers, body, async (request) => {
     const result = await resultOf(request, toolsOf(labs), callApi);
     if (!request.isModern) return result;
-    return { ...result, resultType: "complete", _meta: { [`${META}serverInfo`]: SERVER } };
+    return { ...result, resultType: "complete", _meta: { [`${META_PREFIX}serverInfo`]: SERVER } };
   });
 }
 
@@ -68,11 +71,12 @@ async function resultOf(
   }
   if (!isModern && method === "ping") return {};
   if (!isModern && method === "initialize") {
-    const protocolVersion = LEGACY.find((one) => one === params["protocolVersion"]) ?? LEGACY[0];
-    return { protocolVersion, serverInfo: SERVER, ...ABOUT };
+    const protocolVersion =
+      LEGACY_REVISIONS.find((one) => one === params["protocolVersion"]) ?? LEGACY_REVISIONS[0];
+    return { protocolVersion, serverInfo: SERVER, ...SERVER_DESCRIPTION };
   }
   if (isModern && method === "server/discover") {
-    return { supportedVersions: [MODERN], ...ABOUT, ...NO_CACHE };
+    return { supportedVersions: [MODERN_REVISION], ...SERVER_DESCRIPTION, ...NO_CACHE };
   }
   // We declare nothing that a client could subscribe to.
   if (isModern && method === "subscriptions/listen") {

@@ -7,11 +7,17 @@ import type { Arguments } from "./arguments.ts";
  */
 
 /** From this revision on, every request names its revision, in `_meta` and in a header. */
-export const MODERN = "2026-07-28";
+export const MODERN_REVISION = "2026-07-28";
 /** The revisions that begin with `initialize`, the newest first. */
-export const LEGACY = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05", "2024-10-07"];
+export const LEGACY_REVISIONS = [
+  "2025-11-25",
+  "2025-06-18",
+  "2025-03-26",
+  "2024-11-05",
+  "2024-10-07",
+];
 /** The prefix of the protocol's own keys in `_meta`. */
-export const META = "io.modelcontextprotocol/";
+export const META_PREFIX = "io.modelcontextprotocol/";
 
 /** The code of each error, and its HTTP status. */
 const ERRORS = {
@@ -129,10 +135,13 @@ function requestOf(headers: Headers, message: Arguments, isInBatch: boolean): Rp
   }
   const header = headers.get("MCP-Protocol-Version");
   const meta = isObject(params["_meta"]) ? params["_meta"] : {};
-  const named = meta[`${META}protocolVersion`];
-  const isModern = named !== undefined || (header !== null && header >= MODERN);
+  const named = meta[`${META_PREFIX}protocolVersion`];
+  const isModern = named !== undefined || (header !== null && header >= MODERN_REVISION);
   if (isModern && isInBatch) {
-    throw new RpcError("message", `revision ${MODERN} has no batches; expected one message`);
+    throw new RpcError(
+      "message",
+      `revision ${MODERN_REVISION} has no batches; expected one message`,
+    );
   }
   if (!isModern) checkLegacy(headers, method === "initialize" ? null : header);
   if (!isCall || !isId(id)) return null;
@@ -146,20 +155,26 @@ function checkLegacy(headers: Headers, revision: string | null): void {
   if (!accepted.includes("application/json") || !accepted.includes("text/event-stream")) {
     throw new RpcError("accept", "Accept must have both application/json and text/event-stream");
   }
-  if (revision !== null && !LEGACY.includes(revision)) {
-    const detail = `Unsupported protocol version: ${revision}; expected ${LEGACY.join(", ")}`;
+  if (revision !== null && !LEGACY_REVISIONS.includes(revision)) {
+    const detail = `Unsupported protocol version: ${revision}; expected ${LEGACY_REVISIONS.join(", ")}`;
     throw new RpcError("legacy-revision", detail);
   }
 }
 
 /** Checks `_meta` and the revision, and that the headers match the body, because proxies route by the headers. */
 function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arguments): void {
-  const requested = meta[`${META}protocolVersion`];
-  if (typeof requested !== "string" || !isObject(meta[`${META}clientCapabilities`])) {
-    throw new RpcError("meta", `_meta needs ${META}protocolVersion and ${META}clientCapabilities`);
+  const requested = meta[`${META_PREFIX}protocolVersion`];
+  if (typeof requested !== "string" || !isObject(meta[`${META_PREFIX}clientCapabilities`])) {
+    throw new RpcError(
+      "meta",
+      `_meta needs ${META_PREFIX}protocolVersion and ${META_PREFIX}clientCapabilities`,
+    );
   }
-  if (requested !== MODERN && (headers.get("MCP-Protocol-Version") ?? requested) === requested) {
-    const data = { supported: [MODERN], requested };
+  if (
+    requested !== MODERN_REVISION &&
+    (headers.get("MCP-Protocol-Version") ?? requested) === requested
+  ) {
+    const data = { supported: [MODERN_REVISION], requested };
     throw new RpcError("revision", `Unsupported protocol version: ${requested}`, data);
   }
   const name = method === "tools/call" ? params["name"] : null;

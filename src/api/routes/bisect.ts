@@ -7,8 +7,8 @@ import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { choice, withArticle } from "../../labs/parts/parameter_types.ts";
 import {
-  bisectAnswerSchema,
   bisectRequestSchema,
+  bisectResponseSchema,
   renderBisectResponse,
 } from "../../report/runs/bisect_answer.ts";
 import { parseJson } from "../http/json_body.ts";
@@ -130,7 +130,7 @@ export const bisect = defineEndpoint({
   responses: {
     200: {
       description: "The next ticks to send, or the first wrong tick",
-      content: json(bisectAnswerSchema, "text/plain"),
+      content: json(bisectResponseSchema, "text/plain"),
     },
   },
   async handle({ c, lab, scenario, query, bodyType, runContext }) {

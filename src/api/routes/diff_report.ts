@@ -11,7 +11,7 @@ import { diffUrl } from "../http/diff_url.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 
 /** Worst-case memory use of a comparison, in bytes per byte of input. */
-const HELD_BY_A_BYTE = 16;
+const MEMORY_PER_INPUT_BYTE = 16;
 
 /** Compares the two dumps of a request. Throws a Problem that names the part that can't be used. */
 export async function compareUploads(
@@ -24,7 +24,7 @@ export async function compareUploads(
   const { options } = form;
   const [a, b] = [form.expected.bytes, form.actual.bytes];
   // Equal dumps need no extra memory and little time, so they don't count as heavy.
-  if (!areEqual(a, b)) runContext.declareCost(HELD_BY_A_BYTE * (a.length + b.length));
+  if (!areEqual(a, b)) runContext.declareCost(MEMORY_PER_INPUT_BYTE * (a.length + b.length));
   await runContext.begin();
   const { layout = [], proto = [] } = options;
   await runContext.beforeParsing([...layout, ...proto].map(({ text }) => text).join(""));

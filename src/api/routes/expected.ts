@@ -26,7 +26,7 @@ const OFFERS = [
 ] as const;
 
 type Format = (typeof OFFERS)[number]["name"];
-const OTHER_NAMES: Readonly<Record<string, Format>> = { hash: "text", binary: "dump" };
+const FORMAT_ALIASES: Readonly<Record<string, Format>> = { hash: "text", binary: "dump" };
 
 const FORMAT = {
   type: choice("json", "text", "hash", "dump", "binary"),
@@ -57,7 +57,7 @@ export const getExpected = defineEndpoint({
   },
   async handle(call) {
     const { scenario, query, runContext } = call;
-    const format = OTHER_NAMES[query.format] ?? (query.format as Format);
+    const format = FORMAT_ALIASES[query.format] ?? (query.format as Format);
     const metadata = await scenario.metadata();
     return respondWithDump(call, format, (expected) =>
       expectedResponse(format, metadata, expected, runContext),
@@ -104,7 +104,7 @@ export const getAnnotated = defineEndpoint({
 });
 
 /** Responses for larger dumps are not cached. */
-const HOT_DUMP_BYTES = 16 * 1024;
+const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 
 /** Responds with the expected dump as formatted by `render`, and adds the provenance and caching headers. */
 function respondWithDump(
@@ -121,7 +121,7 @@ function respondWithDump(
     const { ignored } = scenario;
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
-    const isCacheable = origin === "cached" && expected.dump.length <= HOT_DUMP_BYTES;
+    const isCacheable = origin === "cached" && expected.dump.length <= MAX_CACHED_DUMP_BYTES;
     if (isCacheable && c.req.method !== "POST") responseCacheOf(registry).markCacheable(response);
     return response;
   });

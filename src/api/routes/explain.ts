@@ -4,7 +4,10 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { scenarioById } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { explainAnswerSchema, explainRequestSchema } from "../../report/explain/explain_schema.ts";
+import {
+  explainRequestSchema,
+  explainResponseSchema,
+} from "../../report/explain/explain_schema.ts";
 import { parseJson } from "../http/json_body.ts";
 import {
   choiceOf,
@@ -16,7 +19,7 @@ import {
 } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
-import { jsonOrText, NOT_STORED, textResponse } from "../http/respond.ts";
+import { jsonOrText, NO_STORE_HEADERS, textResponse } from "../http/respond.ts";
 import { readText } from "../http/whole_body.ts";
 import { BODY_HEADERS, DETAILS, formatParameter, json, plain } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -74,7 +77,7 @@ export const explainProgram = defineEndpoint({
   responses: {
     200: {
       description: "The findings and the scenarios to run next",
-      content: json(explainAnswerSchema, "text/plain", "text/markdown"),
+      content: json(explainResponseSchema, "text/plain", "text/markdown"),
     },
   },
   async handle({ c, lab, query: { format, details }, runContext }) {
@@ -109,7 +112,7 @@ export const explainProgram = defineEndpoint({
     );
     if (format !== "markdown")
       return jsonOrText(format, answer, () => renderAnswerText(lab, answer, details === true));
-    const headers = { ...NOT_STORED, "Content-Type": "text/markdown; charset=utf-8" };
+    const headers = { ...NO_STORE_HEADERS, "Content-Type": "text/markdown; charset=utf-8" };
     return textResponse(renderAnswerMarkdown(lab, answer, details === true), 200, headers);
   },
 });

@@ -13,7 +13,7 @@ import {
 import { MANIFEST } from "../../diagnose/recorded/manifest.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
-  CASES,
+  CASES_FILE,
   createAnnotator,
   goldenFile,
   inputError,
@@ -72,7 +72,7 @@ export async function serveLabFile(c: Context, served: ServedLab, path: string):
     openServedLab(c, served),
   );
   const isLabFile =
-    [CASES, MANIFEST, CONFIG_FILE].includes(path) ||
+    [CASES_FILE, MANIFEST, CONFIG_FILE].includes(path) ||
     (hasInputs && path === FILE_LIST) ||
     cases.some(({ input, expected }) => path === input?.path || path === expected?.path) ||
     options.proto?.some(({ name }) => path === name) ||
@@ -140,7 +140,7 @@ function allScenarios(lab: RecordedLab): ScenarioDocument[] {
   const missing = lab.cases.filter(({ name, isRejected }) => !isRejected && !recorded.has(name));
   if (missing.length === 0) return scenarios;
   const count = `${missing.length} of ${plural(lab.cases.length, "case")}`;
-  const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES, "flags"];
+  const [file, what] = lab.hasInputs ? [CONFIG_FILE, "inputs"] : [CASES_FILE, "flags"];
   const issue =
     missing.map((one) => inputError(lab, one)).find((text) => text !== null) ??
     `${file}: no dump is recorded for the ${what} of ${count} (${describeCases(missing)}); run assay record`;

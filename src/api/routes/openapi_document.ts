@@ -221,7 +221,7 @@ function schemaOf(schema: z.ZodType): Json {
 }
 
 /** Schemas of output that only the command line has. The document includes them too. */
-const OF_THE_COMMAND_LINE = [examSchema, programsExamSchema];
+const CLI_SCHEMAS = [examSchema, programsExamSchema];
 
 /**
  * Every schema that `paths` or the command line's output refer to, directly or through another schema. The global registry may have
@@ -233,7 +233,7 @@ function componentsOf(paths: Readonly<Record<string, Json>>): Json {
   });
   const requests = requestSchemas(paths);
   const components: Json = {};
-  const open = [paths, ...OF_THE_COMMAND_LINE.map(schemaOf)].flatMap(referencesOf);
+  const open = [paths, ...CLI_SCHEMAS.map(schemaOf)].flatMap(referencesOf);
   for (let id = open.pop(); id !== undefined; id = open.pop()) {
     if (Object.hasOwn(components, id)) continue;
     const { $id: _id, $schema: _dialect, ...schema } = schemas[id] as Json;

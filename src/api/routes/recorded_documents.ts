@@ -16,7 +16,7 @@ import type {
 /** The documents that describe a lab with recorded dumps, in the same form as for simulated labs. */
 
 /** The id of the suite with all cases. The GitHub action uses it. */
-const ALL = "published";
+const SUITE_ID = "published";
 
 export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySchema> {
   const { id } = lab;
@@ -68,14 +68,14 @@ export function recordedSuite(lab: RecordedLab): SuiteDocument {
     input && isRejected ? { id: name, input: inputHref(lab.id, input) } : [],
   );
   return {
-    id: ALL,
+    id: SUITE_ID,
     version: "1",
     title: "All recorded cases",
     sha256: lab.sha256,
     scenarios: lab.cases.filter(({ isRejected }) => !isRejected).map(({ name }) => name),
     ...(rejected.length > 0 && { rejected }),
     mutation: null,
-    href: `/v1/labs/${lab.id}/suites/${ALL}`,
+    href: `/v1/labs/${lab.id}/suites/${SUITE_ID}`,
   };
 }
 

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { Problem, type ProblemItem } from "../../base/errors.ts";
-import { HASH_OF_NOTHING, SHA256_DIGITS } from "../../base/hash_text.ts";
+import { EMPTY_SHA256, SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { GivenText } from "../../base/text/given_text.ts";
@@ -224,7 +224,7 @@ function givenHashes(sha256: string, digests: string | undefined): GivenHashes {
   return {
     sha256: sha256.toLowerCase(),
     // Empty output means that the program doesn't support --digests: every run of a suite has a step.
-    digests_sha256: given === HASH_OF_NOTHING ? null : given,
+    digests_sha256: given === EMPTY_SHA256 ? null : given,
   };
 }
 

@@ -1,4 +1,4 @@
-import { CASE_HEADING, FORMULA_END, FORMULA_ERROR } from "./line_cells.ts";
+import { CASE_HEADING, FORMULA_ERROR, FORMULA_ERROR_SUFFIX } from "./line_cells.ts";
 
 /** A row in a table of command-line flags. It defines a case or a scenario. */
 export interface FlagRow {
@@ -113,7 +113,7 @@ function rowsOf(text: string, separator: Separator): Row[] {
   const quoted = new RegExp(`${QUOTED}${separator}|\n|$)`, "y");
   const plain = new RegExp(`[^${separator}\n]*`, "y");
   const comment = new RegExp(
-    `[^\\S\n]*"?#(?!${FORMULA_END}"?(?:[${separator}\n]|$))[^\n]*(\n|$)`,
+    `[^\\S\n]*"?#(?!${FORMULA_ERROR_SUFFIX}"?(?:[${separator}\n]|$))[^\n]*(\n|$)`,
     "yu",
   );
   const rows: Row[] = [];

@@ -11,9 +11,9 @@ export const CASE_HEADING =
   /^(names?|ids?|cases?|(case|test) (name|id)|test cases?|scenarios?|titles?|tests?|labels?)$/i;
 
 /** The part after `#` of a spreadsheet's formula error. Spreadsheets take a cell that begins with `-` or `=` for a formula. */
-export const FORMULA_END = String.raw`(?:¿?\p{Lu}+\?|(?:REF|VALUE|NUM|NULL|DIV/0|BEZUG|WERT)!|N/A)`;
+export const FORMULA_ERROR_SUFFIX = String.raw`(?:¿?\p{Lu}+\?|(?:REF|VALUE|NUM|NULL|DIV/0|BEZUG|WERT)!|N/A)`;
 /** `#NAME?`, `#REF!` or `Err:508`. */
-export const FORMULA_ERROR = new RegExp(String.raw`^(?:#${FORMULA_END}|Err:\d+)$`, "u");
+export const FORMULA_ERROR = new RegExp(String.raw`^(?:#${FORMULA_ERROR_SUFFIX}|Err:\d+)$`, "u");
 
 /** Whether a line is empty, a comment, or spreadsheet filler (only separators, or `sep=`). */
 export function isIgnorableLine(line: string): boolean {

@@ -1,4 +1,4 @@
-const MAX = 3;
+const MAX_SUGGESTIONS = 3;
 
 /** Up to three of `names` that are likely meant by `text`, nearest first: they contain it, or few letters differ. */
 function nearNames(text: string, names: readonly string[]): string[] {
@@ -11,7 +11,7 @@ function nearNames(text: string, names: readonly string[]): string[] {
     })
     .filter(({ name, far }) => far <= Math.max(wanted.length, name.length) / 3)
     .toSorted((a, b) => a.far - b.far)
-    .slice(0, MAX)
+    .slice(0, MAX_SUGGESTIONS)
     .map(({ name }) => name);
 }
 

@@ -121,12 +121,13 @@ export class SubmittedLines {
 }
 
 /** The bytes that an ignorable line can start with: `#`, `,`, `;` and the `s` of `sep=`. */
-const SILENT = new Set([0x23, 0x2c, 0x3b, 0x73, 0x53]);
+const IGNORABLE_FIRST_BYTES = new Set([0x23, 0x2c, 0x3b, 0x73, 0x53]);
 
 function isIgnorable(content: Uint8Array): boolean {
   const [first] = content;
   return (
-    first === undefined || (SILENT.has(first) && isIgnorableLine(new TextDecoder().decode(content)))
+    first === undefined ||
+    (IGNORABLE_FIRST_BYTES.has(first) && isIgnorableLine(new TextDecoder().decode(content)))
   );
 }
 

@@ -10,7 +10,7 @@ import { labFolderIn } from "../lab_folder/lab_option.ts";
 import {
   type CommandLine,
   labOf,
-  OF_REPORTS,
+  REPORT_OPTIONS,
   readScenarioCommandLine,
   scenarioOf,
   timeoutOf,
@@ -46,7 +46,7 @@ export async function run(call: Invocation): Promise<number> {
   if (folder === null) return bisectSimulatedLab(call);
   const {
     selectedCase: caseOfLine,
-    OF_DUMPS,
+    DUMP_OPTIONS: OF_DUMPS,
     readLabContext: readFolderLine,
   } = await import("../lab_folder/folder_line.ts");
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
@@ -55,7 +55,7 @@ export async function run(call: Invocation): Promise<number> {
     "program",
     "steps",
     ...OF_DUMPS,
-    ...OF_REPORTS,
+    ...REPORT_OPTIONS,
   ]);
   const { line, lab } = context;
   checkOutputs(line);
@@ -74,7 +74,7 @@ async function bisectSimulatedLab(call: Invocation): Promise<number> {
     "program",
     "timeout",
     "endpoint",
-    ...OF_REPORTS,
+    ...REPORT_OPTIONS,
   ]);
   checkOutputs(line);
   const lab = await labOf(line);

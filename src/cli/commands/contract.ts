@@ -27,14 +27,14 @@ Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
   --output FILE         where the report goes in the format before it; repeat the pair for both formats
 `;
 
-const RENDERINGS: Renderings<[Contract]> = {
+const RENDERERS: Renderings<[Contract]> = {
   text: renderContractText,
   json: (contract) => `${JSON.stringify(contract, null, 2)}\n`,
 };
 
 export async function run(call: Invocation): Promise<number> {
   const line = await readScenarioCommandLine(call, ["program", "timeout", "format", "output"]);
-  checkOutputs(line, RENDERINGS);
+  checkOutputs(line, RENDERERS);
   const lab = await labOf(line);
   const program = programOf(line);
   const [first] = lab.suites[0].scenarios;
@@ -52,7 +52,7 @@ export async function run(call: Invocation): Promise<number> {
     scenario,
   );
   const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
-  writeFormats(line, RENDERINGS, contract);
+  writeFormats(line, RENDERERS, contract);
   const { trouble, broken } = contract.totals;
   if (trouble > 0) return EXIT.noVerdict;
   return broken > 0 ? EXIT.divergence : EXIT.match;

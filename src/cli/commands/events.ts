@@ -31,7 +31,7 @@ line in another form.
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERINGS: Renderings<[Scenario, EventsReport, isDetailed: boolean]> = {
+const RENDERERS: Renderings<[Scenario, EventsReport, isDetailed: boolean]> = {
   text: renderEventsReport,
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,
 };
@@ -46,7 +46,7 @@ export async function run(call: Invocation): Promise<number> {
     "format",
     "output",
   ]);
-  checkOutputs(line, RENDERINGS);
+  checkOutputs(line, RENDERERS);
   const scenario = scenarioOf(line, await labOf(line));
   const range = eventRangeOf(scenario, line.text("from"), line.text("until"), "--");
   if (line.text("program") !== undefined) return compareProgramEvents(line, scenario, range);
@@ -66,6 +66,6 @@ async function compareProgramEvents(
     notice(`assay events: with --events, ${message}\n${stderr}`.trimEnd());
     return EXIT.noVerdict;
   }
-  writeFormats(line, RENDERINGS, scenario, report, line.has("details"));
+  writeFormats(line, RENDERERS, scenario, report, line.has("details"));
   return report.verdict === "match" ? EXIT.match : EXIT.divergence;
 }

@@ -19,7 +19,7 @@ import { type Recording, recordCase } from "../lab_folder/record_case.ts";
 import {
   type CommandLine,
   jobsOf,
-  OF_REPORTS,
+  REPORT_OPTIONS,
   readCommandLine,
   requireText,
   timeoutOf,
@@ -63,7 +63,7 @@ const OUTCOMES = {
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, [
     ...(["lab", "program", "update", "scenario", "jobs", "timeout"] as const),
-    ...OF_REPORTS,
+    ...REPORT_OPTIONS,
   ]);
   checkOutputs(line);
   const name = requireText(line, "lab", "a folder with cases.tsv, such as ./skirmish");

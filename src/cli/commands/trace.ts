@@ -28,7 +28,7 @@ Shows what a right run does: the state of every node after each tick (operation)
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERINGS: Renderings<[Scenario, CommandLine]> = {
+const RENDERERS: Renderings<[Scenario, CommandLine]> = {
   text: (scenario, line) => traceAsText(scenario.lab, linesOf(scenario, line)),
   ndjson: (scenario, line) =>
     linesOf(scenario, line)
@@ -50,8 +50,8 @@ const RENDERINGS: Renderings<[Scenario, CommandLine]> = {
 export async function run(call: Invocation): Promise<number> {
   const optionNames = ["from", "until", "step", "mark", "changes", "events", "fields"] as const;
   const line = await readScenarioCommandLine(call, [...optionNames, "format", "output"]);
-  checkOutputs(line, RENDERINGS);
-  writeFormats(line, RENDERINGS, scenarioOf(line, await labOf(line)), line);
+  checkOutputs(line, RENDERERS);
+  writeFormats(line, RENDERERS, scenarioOf(line, await labOf(line)), line);
   return EXIT.match;
 }
 

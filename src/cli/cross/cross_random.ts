@@ -9,7 +9,7 @@ import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/folder_l
 import { type CommandLine, jobsOf } from "../options.ts";
 import { errorSummary } from "../program/program_failure.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
-import { BATCH, drawNewFlags, type RandomPlan } from "../random_flags/random_runs.ts";
+import { BATCH_SIZE, drawNewFlags, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { folderCrossLab } from "./cross_recorded_lab.ts";
@@ -59,7 +59,7 @@ export async function crossRandomFlags(
   const results = new Map<DrawnCase, Case>();
   const refused: Case[] = [];
   while (tried.size < count && !plan.isOver()) {
-    const batch = drawNewFlags(plan, tried, Math.min(BATCH, count - tried.size)).map(caseOf);
+    const batch = drawNewFlags(plan, tried, Math.min(BATCH_SIZE, count - tried.size)).map(caseOf);
     const found = await examiner.examineAll(batch, { jobs, interruption, isLast });
     for (const [one, result] of found) {
       if (isRefusedByAll(result)) refused.push(result);

@@ -4,8 +4,8 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
 
 /** How many scenarios are drawn, and how many run before the results are checked. */
-const DRAWN = 160;
-const AT_ONCE = 8;
+const SCENARIO_COUNT = 160;
+const BATCH_SIZE = 8;
 /** Heavier scenarios are skipped: small ones reveal protocol bugs just as well, and faster. */
 const MAX_WEIGHT = 50_000;
 
@@ -33,14 +33,14 @@ export async function runExtraScenarios(
       return { scenarios: 1, wrong: [large] };
   }
   const draws = new Draws({ hi: 0, lo: 1 });
-  const drawn = Array.from({ length: DRAWN }, (_, i) => {
+  const drawn = Array.from({ length: SCENARIO_COUNT }, (_, i) => {
     const draw = i % 2 === 0 ? (lab.directed ?? lab.random) : lab.random;
     return lab.scenario(draw(draws));
   });
   const small = drawn.filter(({ steps, weight }) => steps > 0 && weight <= MAX_WEIGHT);
   let scenarios = 0;
-  for (let i = 0; i < small.length && shouldContinue(); i += AT_ONCE) {
-    const batch = small.slice(i, i + AT_ONCE);
+  for (let i = 0; i < small.length && shouldContinue(); i += BATCH_SIZE) {
+    const batch = small.slice(i, i + BATCH_SIZE);
     await observer.observe(batch, jobs);
     const wrong: Scenario[] = [];
     for (const scenario of batch) {

@@ -6,12 +6,12 @@ import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
 import {
+  DUMP_OPTIONS,
   type FolderCase,
   type FolderLine,
   folderCase,
   folderInfoOf,
   ignoresNothing,
-  OF_DUMPS,
   readLabContext,
 } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
@@ -43,7 +43,7 @@ export async function examRecordedLab(
   call: Invocation,
   optionNames: readonly OptionName[],
 ): Promise<ExaminedLab<FolderCase>> {
-  const context = await readLabContext(folder, call, [...optionNames, ...OF_DUMPS], {
+  const context = await readLabContext(folder, call, [...optionNames, ...DUMP_OPTIONS], {
     repeated: ["program"],
   });
   const { line, lab, expectedDumps } = context;

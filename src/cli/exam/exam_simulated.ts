@@ -107,7 +107,7 @@ async function scoreOfExam(lab: Lab, name: string, cases: readonly Case[]): Prom
 }
 
 /** No new scenario begins after this time, so that slow programs don't delay the exam. */
-const SECONDS = 120;
+const DIAGNOSIS_SECONDS = 120;
 const DIVERGENCE_SEARCH_SECONDS = 20;
 /** Slower scenarios aren't rerun to find their first divergence. */
 const MAX_RERUN_SECONDS = 10;
@@ -129,7 +129,7 @@ async function findCommonCause(
     async observe(scenarios) {
       // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
-      if (end === Number.POSITIVE_INFINITY) resetDeadline(SECONDS);
+      if (end === Number.POSITIVE_INFINITY) resetDeadline(DIAGNOSIS_SECONDS);
       const fresh = scenarios.filter(({ listed }) => listed === null).length;
       if (fresh > 1) notice(`assay exam: tests the cause on ${plural(fresh, "new scenario")}`);
       const known = observer.observations.length;
@@ -158,7 +158,7 @@ async function findCommonCause(
   const isSettled = coversAllSuites(seen) && diagnosis?.findings.some(isReproducing);
   if (timer_fits.length > 0 && !isSettled) {
     observer = observer.fork();
-    resetDeadline(SECONDS);
+    resetDeadline(DIAGNOSIS_SECONDS);
     diagnosis = (await diagnose({ ...seen, timer_fits })) ?? diagnosis;
   }
   const cases = results.map(({ result }) => result);

@@ -1,5 +1,5 @@
 import { Problem } from "../../base/errors.ts";
-import { HASH_OF_NOTHING } from "../../base/hash_text.ts";
+import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
@@ -160,7 +160,7 @@ async function fetchAndCheckDump(
     return withoutDump("the program prints a hash too", "unsupported");
   }
   const why =
-    hash === HASH_OF_NOTHING
+    hash === EMPTY_SHA256
       ? "it is the hash of 0 bytes"
       : "a hash of something else, or a program that is not deterministic";
   if (report.verdict !== "match") {

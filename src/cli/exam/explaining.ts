@@ -25,7 +25,7 @@ import { shrinkFailure } from "./shrink.ts";
 /** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
 const MAX_ROUNDS = 12;
 /** How many failing scenarios are rerun to detect nondeterminism. */
-const REPEATED = 3;
+const RERUN_SCENARIOS = 3;
 
 export interface ExplainInput {
   readonly lab: Lab;
@@ -39,7 +39,7 @@ export interface ExplainInput {
 }
 
 /** The report on a program that can't be examined. */
-const NOTHING = {
+const EMPTY_REPORT = {
   spent_budget: null,
   beyond_suites: 0,
   unweighed: 0,
@@ -110,7 +110,7 @@ export class Explaining {
     if (hash?.outcome !== "kept") {
       const isRunFailure = hash?.outcome === "trouble" && !interruption.isOver;
       const trouble = isRunFailure ? [{ command: hash.command, message: hash.message ?? "" }] : [];
-      return { ...facts, is_ended: interruption.isOver, trouble, ...NOTHING };
+      return { ...facts, is_ended: interruption.isOver, trouble, ...EMPTY_REPORT };
     }
     const random = checks.find(({ id, outcome }) => id === "deterministic" && outcome === "broken");
     if (random !== undefined) {
@@ -185,7 +185,12 @@ export class Explaining {
   /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
   private async isNondeterministic(wrong: readonly Scenario[]): Promise<boolean> {
     const { examination, interruption } = this.input;
-    this.differing_runs = await findDifferingRunsAmong(examination, wrong, REPEATED, interruption);
+    this.differing_runs = await findDifferingRunsAmong(
+      examination,
+      wrong,
+      RERUN_SCENARIOS,
+      interruption,
+    );
     return this.differing_runs !== null;
   }
 
@@ -194,13 +199,19 @@ export class Explaining {
     const { lab, examination, interruption } = this.input;
     await observer.observe([contractScenario(lab)], 1);
     const wrong = wrongObservations(observer)
-      .slice(0, REPEATED)
+      .slice(0, RERUN_SCENARIOS)
       .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
     const finder = new DivergenceFinder(examination, lacks);
     const shouldContinue = (): boolean => !interruption.isOver;
     await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue });
     const dump = await this.diagnoseDump(observer, lacks);
-    return { is_ended: false, trouble: [], ...NOTHING, faults: [...finder.divergences], ...dump };
+    return {
+      is_ended: false,
+      trouble: [],
+      ...EMPTY_REPORT,
+      faults: [...finder.divergences],
+      ...dump,
+    };
   }
 
   /** Diagnoses a wrong dump as an exam does, for a program whose hashes don't lead to the cause. */

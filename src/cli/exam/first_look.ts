@@ -9,7 +9,7 @@ import type { Examination } from "./examine_scenario.ts";
 import { DivergenceFinder, wrongRunOf } from "./faults.ts";
 
 /** No new scenario begins after this time. */
-const SECONDS = 4;
+const TIME_LIMIT_SECONDS = 4;
 
 interface Looking {
   readonly lab: Lab;
@@ -26,7 +26,7 @@ export async function findEarlyDivergence(
   { lab, examination, interruption, jobs }: Looking,
   observer: ProgramObserver,
 ): Promise<string[]> {
-  const isInTime = interruption.startTimeLimit(SECONDS);
+  const isInTime = interruption.startTimeLimit(TIME_LIMIT_SECONDS);
   const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
   const small = listedScenarios(lab)
     .map((one) => scenarioOfSuite(lab, one))

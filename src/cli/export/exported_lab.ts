@@ -3,7 +3,7 @@ import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
 import { MANIFEST, type ManifestCase, manifestText } from "../../diagnose/recorded/manifest.ts";
 import {
-  CASES,
+  CASES_FILE,
   goldenFile,
   openRecordedLab,
   type RecordedLab,
@@ -29,7 +29,7 @@ export async function exportLab(lab: Lab, suite: string, id: string): Promise<Ex
     ({ name, scenario }) => [idInLab(lab, name), scenario] as const,
   );
   const files: NewFiles = new Map([
-    [CASES, scenarios.map(([name, { flags }]) => `${flags}\t${name}\n`).join("")],
+    [CASES_FILE, scenarios.map(([name, { flags }]) => `${flags}\t${name}\n`).join("")],
     [LAYOUT_FILE, kaitaiText(lab.id, lab.layout, runbookHints(lab))],
     [ATTRIBUTES, ATTRIBUTES_TEXT],
   ]);

@@ -16,7 +16,7 @@ import {
 } from "../../diagnose/recorded/lab_files.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
-  CASES,
+  CASES_FILE,
   goldenFile,
   ignoredBy,
   needsRecording,
@@ -107,7 +107,7 @@ async function testCase(lab: RecordedLab, one: RecordedCase): Promise<TestCase> 
 
 function caseRow({ name, flags, file, input }: TestCase, request: string): Row {
   const refuse = (why: string): never => {
-    const source = input === undefined ? CASES : CONFIG_FILE;
+    const source = input === undefined ? CASES_FILE : CONFIG_FILE;
     throw new LabFileError(`${source}: an exported test can't run ${JSON.stringify(name)}: ${why}`);
   };
   if (shellSyntaxIn(flags) !== null) {
@@ -152,7 +152,7 @@ async function fileRows({ files }: RecordedLab, cases: readonly TestCase[]): Pro
     : `delete ${OFFSET_TABLE} and run assay export --lab FOLDER`;
   const paths = cases.flatMap(({ input, file }) => [input?.path ?? "", file]).filter(Boolean);
   const rows: Row[] = [];
-  for (const path of [CASES, CONFIG_FILE, LAYOUT_FILE, ...paths]) {
+  for (const path of [CASES_FILE, CONFIG_FILE, LAYOUT_FILE, ...paths]) {
     const bytes = await files.read(path);
     if (bytes !== null) rows.push(["file", path, checksum(bytes), remedy]);
   }

@@ -41,7 +41,7 @@ export interface FolderLine {
 }
 
 /** The comparison options that apply to the dumps of a recorded lab. */
-export const OF_DUMPS = COMPARE_OPTIONS.filter(
+export const DUMP_OPTIONS = COMPARE_OPTIONS.filter(
   (option) => !option.isOnlyForDiff && !option.isOfOutput,
 )
   // Printed commands list the options that select fields first.
@@ -50,7 +50,7 @@ export const OF_DUMPS = COMPARE_OPTIONS.filter(
 
 /** The comparison options on the command line with their values, for commands that repeat the comparison. */
 export function dumpOptionsIn(line: CommandLine): [option: string, value: string][] {
-  return OF_DUMPS.flatMap((name) =>
+  return DUMP_OPTIONS.flatMap((name) =>
     (name === "ignore" ? line.texts(name) : line.all(name)).map((value): [string, string] => [
       name,
       value,

@@ -5,20 +5,20 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { notice } from "../usage.ts";
 
-const FILE = ".assay-record";
-const ASK_AGAIN_MILLISECONDS = 100;
+const LOCK_FILE = ".assay-record";
+const POLL_MILLISECONDS = 100;
 /** The owner touches the file this often. */
-const SIGN_MILLISECONDS = 5_000;
+const HEARTBEAT_MILLISECONDS = 5_000;
 /** An owner without a heartbeat for this long counts as dead. Its pid can't be checked on another machine or in another container. */
-const SILENCE_MILLISECONDS = 60_000;
+const STALE_MILLISECONDS = 60_000;
 
 /** Runs `work` while holding the folder's lock file. Waits, with a notice, if another `assay record` holds it. Removes stale locks. */
 export async function withFolderLock<T>(
   folder: string,
   work: () => Promise<T>,
-  staleMilliseconds = SILENCE_MILLISECONDS,
+  staleMilliseconds = STALE_MILLISECONDS,
 ): Promise<T> {
-  const file = join(folder, FILE);
+  const file = join(folder, LOCK_FILE);
   const own = JSON.stringify({ pid: process.pid, host: hostname(), id: randomUUID() });
   let known = { heartbeat: "", since: 0, isReported: false };
   for (;;) {
@@ -38,7 +38,7 @@ export async function withFolderLock<T>(
       notice(`assay record: waits for ${nameOf(owner.text)}, which records in ${folder}`);
       known.isReported = true;
     }
-    await setTimeout(ASK_AGAIN_MILLISECONDS);
+    await setTimeout(POLL_MILLISECONDS);
   }
   const heartbeatTimer = setInterval(() => {
     const now = new Date();
@@ -47,7 +47,7 @@ export async function withFolderLock<T>(
     } catch {
       // The next heartbeat may succeed.
     }
-  }, SIGN_MILLISECONDS).unref();
+  }, HEARTBEAT_MILLISECONDS).unref();
   const end = (): void => remove(file, own);
   process.on("exit", end);
   try {

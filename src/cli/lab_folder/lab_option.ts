@@ -23,15 +23,15 @@ export function labFolderIn(words: readonly string[]): string | null {
   const endpoint = optionIn(words, "endpoint")?.value;
   const isName = !!lab && !/[\\/]/.test(lab) && !REGISTRY.some(({ id }) => id === lab);
   return isName && endpoint !== undefined
-    ? `${readEndpoint(endpoint)}${LABS}${lab}`
+    ? `${readEndpoint(endpoint)}${LABS_PATH}${lab}`
     : labFolderOf(lab);
 }
 
-const LABS = "/v1/labs/";
+const LABS_PATH = "/v1/labs/";
 
 /** Whether `--lab` is the URL of a served lab: `https://assay.example.org/v1/labs/orchard`. */
 export function isServedLab(lab: string): boolean {
-  return /^https?:\/\//.test(lab) && lab.includes(LABS);
+  return /^https?:\/\//.test(lab) && lab.includes(LABS_PATH);
 }
 
 /** The position of an option, and the number of words that it takes with its value. */

@@ -6,12 +6,12 @@ import { OwnProgram } from "../program/own_program.ts";
 import { readDumpOrHash } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
-import { OF_DUMPS, readLabContext, selectedCase, selectedStep } from "./folder_line.ts";
+import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./folder_line.ts";
 import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
 
 /** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {
-  const optionNames = ["after", "sha256", ...OF_DUMPS, "format", "output", "color"] as const;
+  const optionNames = ["after", "sha256", ...DUMP_OPTIONS, "format", "output", "color"] as const;
   const context = await readLabContext(folder, call, optionNames, { positionals: 1 });
   const { line, lab, expectedDumps } = context;
   checkOutputs(line);

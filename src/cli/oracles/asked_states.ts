@@ -7,9 +7,9 @@ import { verifyDigests } from "../../front_door/verify_digests.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
-import { type BisectAnswer, bisectAnswerSchema } from "../../report/runs/bisect_answer.ts";
+import { type BisectAnswer, bisectResponseSchema } from "../../report/runs/bisect_answer.ts";
 import { type DigestsReport, digestsReportSchema } from "../../report/runs/digests_report.ts";
-import { DIAGNOSIS } from "./http_oracle.ts";
+import { DIAGNOSIS_PARAMETER } from "./http_oracle.ts";
 import { postForScenario } from "./remote_checker.ts";
 
 /** A server's limits don't apply: this is the user's own machine. */
@@ -43,7 +43,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
     let [lines, from]: [string[], number] = [[], 0];
     const send = async (until: number): Promise<void> => {
       const part = `${from === 0 ? "" : `&from=${from}`}${until === steps ? "" : `&until=${until}`}`;
-      const options = `${part}${DIAGNOSIS}${diagnoses ? 1 : 0}`;
+      const options = `${part}${DIAGNOSIS_PARAMETER}${diagnoses ? 1 : 0}`;
       const body = lines.join("");
       [lines, from] = [[], until];
       if (reports.some(({ first_divergence }) => first_divergence !== null)) return;
@@ -66,7 +66,7 @@ export const remoteStates = (endpoint: string): StateOracle => ({
   onDumps(scenario, known) {
     const body = JSON.stringify({ digests: known, of: "dump" });
     const request = { path: `bisect?${queryOf(scenario)}`, body, type: "application/json" };
-    return postForScenario(endpoint, scenario, request, bisectAnswerSchema);
+    return postForScenario(endpoint, scenario, request, bisectResponseSchema);
   },
 });
 

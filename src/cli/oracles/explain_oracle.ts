@@ -5,7 +5,7 @@ import type { ExplainMemory, ExplainOptions } from "../../diagnose/explain/expla
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { explain } from "../../front_door/explain.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { type ExplainAnswer, explainAnswerSchema } from "../../report/explain/explain_schema.ts";
+import { type ExplainAnswer, explainResponseSchema } from "../../report/explain/explain_schema.ts";
 import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import { postToLab } from "./remote_checker.ts";
@@ -30,7 +30,7 @@ class Ended extends Error {}
 /** Higher limits than on a server, where other requests wait. */
 export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
 /** The work budget for combinations of mutations. Far higher than on a server, so that --budget is the real limit. */
-const SEVERAL_WORK = 50 * LIMITS.several_work;
+const COMBINATION_WORK = 50 * LIMITS.several_work;
 
 class LocalExplainOracle implements ExplainOracle {
   readonly maxDigestLists = 16;
@@ -55,7 +55,7 @@ class LocalExplainOracle implements ExplainOracle {
     };
     const runContext = { counter: new YieldCounter(), pause };
     const { memory } = this;
-    const more = { single: LOCAL_BUDGET, several_work: SEVERAL_WORK, memory };
+    const more = { single: LOCAL_BUDGET, several_work: COMBINATION_WORK, memory };
     const options = { runContext, ...more, ...queryOptions, onSeveral };
     try {
       return await explain(lab, observations, options);
@@ -99,7 +99,7 @@ class RemoteExplainOracle implements ExplainOracle {
     const body = JSON.stringify({ observations: sent, ...(hasTimers && { timer_fits }) });
     const request = { path: "explain", body, type: "application/json" };
     try {
-      return await postToLab(this.endpoint, lab, request, explainAnswerSchema);
+      return await postToLab(this.endpoint, lab, request, explainResponseSchema);
     } catch (error) {
       if (!(error instanceof RefusedError) || !(hasTimers || hasEvents)) throw error;
       if (hasTimers) this.takesTimers = false;

@@ -6,13 +6,17 @@ import { queryOf } from "../../report/build.ts";
 import { parseResponse } from "../../report/read_answer.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
-import { asJson, DIAGNOSIS, postTo, readEndpoint } from "./http_oracle.ts";
+import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle.ts";
 
 /** The last stage to run when checking a submission. */
 export type Depth = Extract<Stage, "place" | "bugs" | "diagnosis">;
 
 /** The values of the query parameter for each depth. */
-const ASKED: Readonly<Record<Depth, string>> = { place: "0", bugs: "bugs", diagnosis: "1" };
+const DIAGNOSIS_VALUES: Readonly<Record<Depth, string>> = {
+  place: "0",
+  bugs: "bugs",
+  diagnosis: "1",
+};
 
 /** Asks the oracle at `endpoint`. Throws an OracleError if it gives no report. */
 export class RemoteChecker {
@@ -36,7 +40,7 @@ export class RemoteChecker {
     type: string,
     until: Depth,
   ): Promise<Report> {
-    const query = `${queryOf(scenario)}${DIAGNOSIS}${ASKED[until]}`;
+    const query = `${queryOf(scenario)}${DIAGNOSIS_PARAMETER}${DIAGNOSIS_VALUES[until]}`;
     const sent = { path: `verify?${query}`, body, type };
     const report = await postForScenario(this.endpoint, scenario, sent, reportSchema);
     // Older oracles leave out `step_name`.

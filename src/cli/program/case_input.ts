@@ -3,17 +3,17 @@ import { copyName } from "../../diagnose/recorded/input_cases.ts";
 import type { CaseInput } from "../../diagnose/recorded/read_cases.ts";
 
 /** The placeholder for the input's path in a command. Without it, the program gets the input on standard input. */
-const PLACE = "{input}";
+const INPUT_PLACEHOLDER = "{input}";
 /** Matches the placeholder, and the quoted or escaped parts of a command. */
 const PARTS = /\{input\}|'[^']*'|"(?:\\.|[^"\\])*"|\\./gs;
 
 export function takesPath(command: string): boolean {
-  return command.includes(PLACE);
+  return command.includes(INPUT_PLACEHOLDER);
 }
 
 /** Whether a part is just the placeholder, with or without quotes. */
 function isPlaceholder(part: string): boolean {
-  return part === PLACE || part.slice(1, -1) === PLACE;
+  return part === INPUT_PLACEHOLDER || part.slice(1, -1) === INPUT_PLACEHOLDER;
 }
 
 /** Whether a path can safely replace the placeholder. Inside a longer quote, as in `sh -c 'cat {input}'`, it can't be escaped reliably. */
@@ -26,7 +26,7 @@ export function canSubstitutePath(command: string, path: string): boolean {
 export function withPath(command: string, path: string): string {
   const word = fileWord(path);
   return command.replace(PARTS, (part) =>
-    isPlaceholder(part) ? word : part.replaceAll(PLACE, () => word),
+    isPlaceholder(part) ? word : part.replaceAll(INPUT_PLACEHOLDER, () => word),
   );
 }
 

@@ -39,7 +39,7 @@ const HEADER_BYTES = 16;
 const MAX_FOLDER_LENGTH = 80;
 
 /** The less memory and the fewer threads the launcher has, the sooner a program starts. */
-const SMALL_NODE = [
+const MINIMAL_NODE_FLAGS = [
   "--jitless",
   "--single-threaded",
   "--max-semi-space-size=1",
@@ -222,7 +222,7 @@ class Launcher {
     const given = [folder, address, HEADER_BYTES].map((one) => JSON.stringify(one));
     const { NODE_OPTIONS: _, ...env } = process.env;
     // In its own session, so that Ctrl-C in a terminal doesn't end it before the programs.
-    this.child = spawn(process.execPath, [...SMALL_NODE, "-e", `(${launcher})(${given})`], {
+    this.child = spawn(process.execPath, [...MINIMAL_NODE_FLAGS, "-e", `(${launcher})(${given})`], {
       stdio: ["ignore", "ignore", "ignore", "ipc"],
       detached: true,
       env,

@@ -21,7 +21,7 @@ export interface DigestCheckResult extends ComparedDigests {
 /** The UTF-8 bytes, read as Latin-1. */
 const BYTE_ORDER_MARK = "\xef\xbb\xbf";
 
-const NOTHING: DigestCheckResult = { note: null, check: null, report: null };
+const NO_DIGESTS: DigestCheckResult = { note: null, check: null, report: null };
 
 /**
  * Compares a program's digests with the expected ones, if it has --digests. Tolerates other line endings, other separators and empty
@@ -40,7 +40,7 @@ export class DigestChecker {
 
   async compare(scenario: Scenario): Promise<DigestCheckResult> {
     const { steps, flags, listed } = scenario;
-    if (this.isRefused === true || steps === 0) return NOTHING;
+    if (this.isRefused === true || steps === 0) return NO_DIGESTS;
     const expected_sha256 = listed?.digests_sha256 || null;
     const print = streamOutput(this.timed, `${flags} --digests`);
     const digests = new PrintedDigests(print, steps);
@@ -75,17 +75,18 @@ export class DigestChecker {
     if (error instanceof ProgramFailure) {
       const { kind, message } = error.trouble;
       this.isRefused ??= kind === "refused";
-      return kind === "refused" ? NOTHING : notCompared(`with --digests, ${message}`);
+      return kind === "refused" ? NO_DIGESTS : notCompared(`with --digests, ${message}`);
     }
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
     this.isRefused = false;
     if (parseError === null && error instanceof NoAnswerError) {
       const message = `the oracle gave no report on the digests: ${error.message}`;
-      return { ...NOTHING, trouble: { kind: "oracle", message, stderr: "" } };
+      return { ...NO_DIGESTS, trouble: { kind: "oracle", message, stderr: "" } };
     }
     if (parseError === null)
       return notCompared(`the oracle gave no report on it: ${error.message}`);
-    if (looksLikeDigests) return { ...NOTHING, defect: `--digests can't be read: ${parseError}` };
+    if (looksLikeDigests)
+      return { ...NO_DIGESTS, defect: `--digests can't be read: ${parseError}` };
     return notCompared(`--digests prints invalid output: ${parseError}`);
   }
 }
@@ -157,5 +158,5 @@ class PrintedDigests {
 }
 
 function notCompared(why: string): DigestCheckResult {
-  return { ...NOTHING, note: `the digests were not compared: ${why}` };
+  return { ...NO_DIGESTS, note: `the digests were not compared: ${why}` };
 }

@@ -20,9 +20,9 @@ import { describeUnexpectedExit, isErrorExit } from "./program_failure.ts";
 import { badOutput } from "./program_feed.ts";
 
 /** The placeholder in a command for the file that the program writes its dump to. */
-const PLACE = "{dump}";
+const DUMP_PLACEHOLDER = "{dump}";
 /** The dump's file name in printed commands. */
-const SHOWN_FILE = "dump.bin";
+const DUMP_FILE = "dump.bin";
 
 type Flags = Pick<RecordedCase, "flags" | "input" | "isRejected">;
 
@@ -36,7 +36,7 @@ export class OwnProgram {
 
   constructor(command: string, timeoutMilliseconds: number) {
     this.command = command;
-    this.writesFile = command.includes(PLACE);
+    this.writesFile = command.includes(DUMP_PLACEHOLDER);
     this.timeoutMilliseconds = timeoutMilliseconds;
   }
 
@@ -59,7 +59,7 @@ export class OwnProgram {
   /** A command that the user can paste to reproduce {@link dump}. */
   dumpCommand(one: Flags, after: number | null = null): string {
     const command = joinWords(
-      this.command.replaceAll(PLACE, SHOWN_FILE),
+      this.command.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE),
       this.dumpFlags(one, after),
     );
     return one.input ? commandWithInput(command, one.input) : command;
@@ -89,8 +89,8 @@ export class OwnProgram {
       return join(folder, name);
     };
     try {
-      const path = this.writesFile ? temporary(SHOWN_FILE) : "";
-      const program = this.command.replaceAll(PLACE, path);
+      const path = this.writesFile ? temporary(DUMP_FILE) : "";
+      const program = this.command.replaceAll(DUMP_PLACEHOLDER, path);
       const fed = one.input && (await provideInput(program, one.input, temporary));
       const { timeoutMilliseconds, environment } = this;
       const timed = { program, timeoutMilliseconds, environment, ...fed };
@@ -153,12 +153,12 @@ function readWrittenDump(path: string): Buffer | RunFailure {
   const tooLarge = badOutput(`the program wrote more than ${LIMITS.file_bytes} bytes`);
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) {
-    return badOutput(`the program wrote no file at ${PLACE}; expected its dump there`);
+    return badOutput(`the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there`);
   }
   if (!found.isDirectory()) return found.size > LIMITS.file_bytes ? tooLarge : readFileSync(path);
   const files = filesIn(path);
   if (files.length === 0) {
-    return badOutput(`the folder that the program wrote at ${PLACE} is empty`);
+    return badOutput(`the folder that the program wrote at ${DUMP_PLACEHOLDER} is empty`);
   }
   const size = files.reduce((sum, file) => sum + statSync(join(path, file)).size, 0);
   if (size > LIMITS.file_bytes) return tooLarge;

@@ -3,7 +3,7 @@ import type { RunFailure } from "../../report/exam/exam.ts";
 import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_word.ts";
 
 /** The exit code with which a program refuses a flag (conformance/README.md). */
-const REFUSED = 2;
+const USAGE_EXIT_CODE = 2;
 /** Go also ends a panicking program with exit code 2. Its output has such a line. */
 const GO_CRASH = /^(panic: |fatal error: |goroutine \d+ \[)/m;
 /** The exit codes of shells: not executable, not found, and 128 plus the number of the signal that killed a program. */
@@ -28,7 +28,7 @@ export function failureOf(
     const message = `the shell could not start the program (exit code ${code})${hint}`;
     return { kind: "not-started", message };
   }
-  if (code === REFUSED) {
+  if (code === USAGE_EXIT_CODE) {
     // A shell also uses this exit code for a syntax error.
     const syntaxError = cachedSyntaxError(command, args);
     if (syntaxError !== null) {
@@ -85,7 +85,7 @@ function signalName(number: number): string | null {
 }
 
 /** How runtimes begin the line with the reason for a crash; a stack trace follows. */
-const REASON = /^(panic: |fatal error: |thread '.*' panicked at |Exception in thread )/;
+const CRASH_REASON = /^(panic: |fatal error: |thread '.*' panicked at |Exception in thread )/;
 
 /**
  * The reason why a program ended, in one line: the runtime's reason if there is one, else the last line. Empty if it printed
@@ -96,7 +96,7 @@ export function errorSummary(stderr: string): string {
     .replaceAll("\t", " ")
     .split(/\r?\n/)
     .filter((line) => line.trim() !== "");
-  const at = lines.findIndex((line) => REASON.test(line));
+  const at = lines.findIndex((line) => CRASH_REASON.test(line));
   if (at < 0) return lines.at(-1)?.trim() ?? "";
   const reason = lines[at]?.trim() ?? "";
   // Rust prints the message on the line after the source location.

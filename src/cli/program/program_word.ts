@@ -22,13 +22,13 @@ export function quoteProgram(command: string): string {
 }
 
 /** Matches variable assignments, and shell builtins that also exist as executables, which may behave differently. */
-const SHELLS_OWN = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read|type)$|=/;
+const NEEDS_SHELL = /^(echo|printf|test|true|false|kill|pwd|time|command|cd|read|type)$|=/;
 
 /** The words of a line that runs in the same way without a shell; null for any other line. */
 export function plainWords(line: string): string[] | null {
   if (process.platform === "win32" || shellSyntaxIn(line) !== null) return null;
   const words = splitWords(line);
-  return SHELLS_OWN.test(words[0] ?? "") ? null : words;
+  return NEEDS_SHELL.test(words[0] ?? "") ? null : words;
 }
 
 /** A shell's message on a syntax error in a command line; null if there is none. */

@@ -43,7 +43,8 @@ function drawWord(word: PatternWord, draws: Draws): DrawnWord {
         drawNumber({ from: BigInt(segment.from), to: BigInt(segment.to) }, draws),
       );
       // Programs often handle plain text well, so half of the texts have nothing else.
-      const characters = draws.below(2) === 0 ? PLAIN : [...PLAIN, ...OTHERS];
+      const characters =
+        draws.below(2) === 0 ? PLAIN_CHARACTERS : [...PLAIN_CHARACTERS, ...SPECIAL_CHARACTERS];
       return {
         kind: "text",
         segment,
@@ -60,12 +61,12 @@ function drawWord(word: PatternWord, draws: Draws): DrawnWord {
   });
 }
 
-const PLAIN = [..."abcxyzABC019_ "];
+const PLAIN_CHARACTERS = [..."abcxyzABC019_ "];
 /**
  * Characters of two, three and four bytes in UTF-8, the last of which are two units in UTF-16, and some that need quotes. Those from
  * U+E000 to U+FFFF sort after 😀 in UTF-16, but before it in UTF-8.
  */
-const OTHERS = [..."éßж日한€\ufb01\uff21😀𝄞'\"\\$%"];
+const SPECIAL_CHARACTERS = [..."éßж日한€\ufb01\uff21😀𝄞'\"\\$%"];
 
 /** Powers of two up to those of 64 bits. */
 const POWERS = Array.from({ length: 65 }, (_, bit) => 1n << BigInt(bit));

@@ -103,17 +103,17 @@ function readWord(text: string): PatternWord {
   return [...before, { kind: "choice", options: options.map(readSegments) }];
 }
 
-const VARYING = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
+const RANGE = /(text:\d+\.\.\d+|-?\d+\.\.-?\d+)/;
 
 /** Matches malformed ranges: `1...9`, `0.5..1.5`, `text:5`. */
-const NO_RANGE = /^text:|\d\.\.|\.\.\d/;
+const MALFORMED_RANGE = /^text:|\d\.\.|\.\.\d/;
 
 function readSegments(text: string): PatternWord {
-  const parts = text.split(VARYING);
+  const parts = text.split(RANGE);
   const isCut = parts.some(
     (part, i) => i % 2 === 0 && /^\.\d|\d\.$/.test(part) && parts.length > 1,
   );
-  if (isCut || parts.some((part, i) => i % 2 === 0 && NO_RANGE.test(part))) {
+  if (isCut || parts.some((part, i) => i % 2 === 0 && MALFORMED_RANGE.test(part))) {
     throw new UsageError(
       `${text} is not a range; expected whole numbers, such as 1..9, or the lengths of a text, such as text:0..20`,
     );

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import { CASES } from "../../diagnose/recorded/recorded_lab.ts";
+import { CASES_FILE } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
@@ -18,7 +18,7 @@ export async function keepFindings(
   exams: readonly Exam[],
 ): Promise<ReadonlyMap<string, string>> {
   const { folder } = context;
-  const known = existsSync(join(folder, CASES)) ? (await openLabFolder(folder)).cases : [];
+  const known = existsSync(join(folder, CASES_FILE)) ? (await openLabFolder(folder)).cases : [];
   const names = new Map(known.map(({ name, flags }) => [flags, name]));
   const found = exams.flatMap(({ cases, random }) =>
     (random?.found ?? []).filter((_, i) => cases[i]?.report !== null).map(({ flags }) => flags),
@@ -27,14 +27,14 @@ export async function keepFindings(
     .filter((flags) => !names.has(flags))
     .map((flags) => newCase(names, flags));
   if (added.length === 0) return names;
-  addLines(join(folder, CASES), added);
+  addLines(join(folder, CASES_FILE), added);
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
   const recorder = { context, golden, program: reference, mayChange: () => false };
   for (const one of added) {
     const recording = await recordCase(recorder, one);
     if (recording.kind === "trouble") {
       throw new UsageError(
-        `${one.name} is in ${CASES} now, but can't be recorded: ${recording.trouble.message}`,
+        `${one.name} is in ${CASES_FILE} now, but can't be recorded: ${recording.trouble.message}`,
       );
     }
   }

@@ -7,14 +7,14 @@ import { programsOf } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import type { FolderLine } from "../lab_folder/folder_line.ts";
-import { createLabContext, OF_DUMPS } from "../lab_folder/folder_line.ts";
+import { createLabContext, DUMP_OPTIONS } from "../lab_folder/folder_line.ts";
 import { endOfOptions } from "../lab_folder/lab_option.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import {
   type CommandLine,
   integerOption,
   jobsOf,
-  OF_REPORTS,
+  REPORT_OPTIONS,
   readCommandLine,
   requireText,
   seedOf,
@@ -32,8 +32,8 @@ import { runRandomFlags } from "./random_runs.ts";
 const OPTIONS = [
   ...(["program", "lab", "jobs", "timeout", "names", "reference"] as const),
   ...(["count", "minutes", "seed", "list", "keep", "cross"] as const),
-  ...OF_DUMPS,
-  ...OF_REPORTS,
+  ...DUMP_OPTIONS,
+  ...REPORT_OPTIONS,
 ] as const;
 
 /** `assay random` for a recorded lab: compares programs with a reference on random flags. Returns the exit code. */

@@ -54,7 +54,7 @@ export interface RandomPlan {
 }
 
 /** Whether to continue is only decided between batches, so the same seed gives the same runs. */
-export const BATCH = 64;
+export const BATCH_SIZE = 64;
 /** After this many duplicate draws in a row, the pattern counts as exhausted. */
 const MAX_REPEATS = 1_000;
 
@@ -68,7 +68,7 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
   let runs = 0;
   let isWhole = false;
   while (runs < count && !isWhole && !isOver()) {
-    const size = Math.min(BATCH, count - runs);
+    const size = Math.min(BATCH_SIZE, count - runs);
     const batch = drawNewFlags(plan, known, size);
     isWhole = batch.length < size;
     const compared = await inParallel(batch, jobs, (flags) => compareRun(plan, programs, flags));

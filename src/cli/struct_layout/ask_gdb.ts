@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { didYouMean } from "../../base/text/near_names.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { UsageError } from "../usage.ts";
-import { MARK, plainName, VALUE } from "./type_text.ts";
+import { plainName, QUERY_MARK, VALUE_PREFIX } from "./type_text.ts";
 
 /** gdb may read much debug information first. */
 const TIMEOUT_MS = 120_000;
@@ -17,8 +17,10 @@ const SETTINGS = ["set auto-load off", "set debuginfod enabled off"].flatMap((on
 /** The gdb arguments that print the named types. */
 export function typeArguments(program: string, names: readonly string[]): string[] {
   const questions = names.flatMap((name) => [
-    `echo ${MARK}${name}\\n`,
-    name.startsWith(VALUE) ? `print/d ${name.slice(VALUE.length)}` : `ptype /o ${name}`,
+    `echo ${QUERY_MARK}${name}\\n`,
+    name.startsWith(VALUE_PREFIX)
+      ? `print/d ${name.slice(VALUE_PREFIX.length)}`
+      : `ptype /o ${name}`,
   ]);
   return gdbArguments(program, ["show endian", ...questions]);
 }

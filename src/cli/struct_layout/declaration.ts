@@ -86,18 +86,18 @@ export function isLibraryPointer(type: string, size: number): boolean {
 }
 
 /** Numeric types that are too wide for a Kaitai layout. */
-const LARGE = /^(?:long double|(?:unsigned )?__int128|[iu]128)$/;
+const WIDE_NUMBER = /^(?:long double|(?:unsigned )?__int128|[iu]128)$/;
 
 const SIGNED =
   /^(?:int(?:8|16|32|64)_t|ssize_t|ptrdiff_t|intptr_t|off_t|time_t|i(?:8|16|32|64|size)|wchar_t)$/;
 const UNSIGNED =
   /^(?:uint(?:8|16|32|64)_t|size_t|uintptr_t|u(?:8|16|32|64|size)|_?[Bb]ool|char(?:8|16|32)_t|std::byte)$/;
-const WORDS =
+const C_INTEGER =
   /^(?:(?:un)?signed|char|short|int|long)(?: (?:unsigned|signed|char|short|int|long))*$/;
 
 /** A built-in number of C, C++ or Rust; null for other types. */
 export function numericTypeOf(type: string, size: number): DataType | null {
-  if (LARGE.test(type)) return { kind: "opaque", size, what: `of type ${type}` };
+  if (WIDE_NUMBER.test(type)) return { kind: "opaque", size, what: `of type ${type}` };
   if (![1, 2, 4, 8].includes(size)) return null;
   if (/^(?:float|double|f32|f64)$/.test(type)) return { kind: "float", size };
   if (SIGNED.test(type)) return { kind: "signed", size };
@@ -105,6 +105,6 @@ export function numericTypeOf(type: string, size: number): DataType | null {
   // `char` has 4 bytes in Rust.
   if (type === "char")
     return size === 4 ? { kind: "unsigned", size } : { kind: "char", size, isSigned: true };
-  if (!WORDS.test(type)) return null;
+  if (!C_INTEGER.test(type)) return null;
   return { kind: /\bunsigned\b/.test(type) ? "unsigned" : "signed", size };
 }

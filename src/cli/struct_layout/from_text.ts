@@ -18,7 +18,7 @@ import {
   type StructMember,
   type StructText,
   type TypeText,
-  VALUE,
+  VALUE_PREFIX,
 } from "./type_text.ts";
 
 /** A struct parsed from gdb's text, and the types that are still unresolved. */
@@ -230,7 +230,7 @@ class TextReader {
       return { kind: "opaque", size, what: `of type ${name}` };
     const values = text.members.flatMap((member): EnumType["values"] => {
       if (member.value !== null) return [{ name: member.name, value: `${member.value}` }];
-      const answer = this.lookUp(`${VALUE}${name}::${member.name}`, isNeeded);
+      const answer = this.lookUp(`${VALUE_PREFIX}${name}::${member.name}`, isNeeded);
       return answer?.kind === "plain" ? [{ name: member.name, value: answer.text }] : [];
     });
     return {

@@ -39,10 +39,10 @@ export interface EnumText {
 }
 
 /** Begins the line that echoes the queried name before each of gdb's replies. */
-export const MARK = "## ";
+export const QUERY_MARK = "## ";
 /** Marks a query for the value of an enum member, rather than for a type. */
-export const VALUE = "value of ";
-const ANSWER = /^(?:\/\* offset .*?\*\/\s*)?type = (.*)$/;
+export const VALUE_PREFIX = "value of ";
+const TYPE_LINE = /^(?:\/\* offset .*?\*\/\s*)?type = (.*)$/;
 
 /** Parses gdb's output. Types are keyed by the queried name, and structs also by their own name. */
 export function readTypes(text: string): Map<string, TypeText> {
@@ -50,11 +50,11 @@ export function readTypes(text: string): Map<string, TypeText> {
   const lines = new Lines(text.split(/\r?\n/));
   let queriedName: string | null = null;
   for (let line = lines.next(); line !== null; line = lines.next()) {
-    if (line.startsWith(MARK)) queriedName = line.slice(MARK.length).trim();
+    if (line.startsWith(QUERY_MARK)) queriedName = line.slice(QUERY_MARK.length).trim();
     const [, value] = /^\$\d+ = (-?\d+)$/.exec(line) ?? [];
     if (queriedName !== null && value !== undefined)
       types.set(queriedName, { kind: "plain", text: value });
-    const [, start] = ANSWER.exec(line) ?? [];
+    const [, start] = TYPE_LINE.exec(line) ?? [];
     if (start === undefined) continue;
     const type = readType(start, lines);
     if (queriedName !== null) types.set(plainName(queriedName), type);

@@ -11,7 +11,7 @@ export interface StructLayout {
 /** The keys of a field in a layout, without its id. */
 type Keys = Readonly<Record<string, string | number | boolean>>;
 
-const POINTER = "a pointer differs in each run";
+const POINTER_REASON = "a pointer differs in each run";
 
 /** Wrappers of the standard libraries, whose one member has no name that users know: `std::array`, `Cell`. */
 const LIBRARY = /^(?:std|core|alloc)::/;
@@ -75,8 +75,8 @@ class LayoutWriter {
   private keysOf(type: DataType, path: string): Keys {
     const { size } = type;
     if (hasOnlyPointers(type)) {
-      this.notes.push(`${path} isn't compared: ${POINTER}`);
-      return { size, "-assay-ignore": POINTER };
+      this.notes.push(`${path} isn't compared: ${POINTER_REASON}`);
+      return { size, "-assay-ignore": POINTER_REASON };
     }
     switch (type.kind) {
       case "array":

@@ -10,7 +10,7 @@ import type { Recognised } from "../recognise.ts";
 import { inferParametersFromDigests } from "../shown_parameters.ts";
 
 /** Digests and event logs are recognised by this many leading lines. */
-const LINES = 200;
+const COMPARED_LINES = 200;
 const MAX_BYTES = 64 * 1024;
 const MAX_LINE_LENGTH = 256;
 
@@ -48,7 +48,7 @@ export async function recogniseRunLog(
     if (best === undefined && guessed) return { ...guessed, is_certain: false };
     if (best === undefined) return recogniseIgnoringTicks(registry, given);
     // Users often submit the event log after the dump of the same scenario. A wrong log only agrees in its first lines.
-    const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, LINES);
+    const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, COMPARED_LINES);
     return { ...found, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
   }
   const last = lastDigest(runLog);
@@ -58,7 +58,7 @@ export async function recogniseRunLog(
   const fallback = guessed && hasLength(likely) ? guessed : null;
   for (const { lab, scenario, count } of candidates) {
     const run = scenarioOfSuite(lab, scenario);
-    const allLinesMatch = count >= Math.min(steps, LINES);
+    const allLinesMatch = count >= Math.min(steps, COMPARED_LINES);
     if (fallback !== null && scenario !== fallback.scenario && !allLinesMatch) continue;
     const isAsLong = hasLength(run);
     const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
@@ -136,7 +136,7 @@ async function sharedLines(
 }
 
 async function* digestLines(scenario: Scenario): AsyncGenerator<string> {
-  const until = Math.min(scenario.steps, LINES);
+  const until = Math.min(scenario.steps, COMPARED_LINES);
   for await (const { step, sha256 } of digestsOf(scenario, { from: 0, until, stride: 1 })) {
     yield `${step} ${sha256}`;
   }
@@ -148,7 +148,11 @@ function* eventLines(scenario: Scenario): Generator<string> {
   let lines: string[] = [];
   observeAll(run, (event) => lines.push(eventLine(scenario.lab, event).trim()));
   try {
-    for (let count = 0; count < LINES && run.step_index < run.steps; count += lines.length) {
+    for (
+      let count = 0;
+      count < COMPARED_LINES && run.step_index < run.steps;
+      count += lines.length
+    ) {
       lines = [];
       run.step();
       yield* lines;

@@ -80,7 +80,7 @@ export interface DigestsLimits {
   readonly hashed_bytes: number;
 }
 
-const LIMITS_OF_REQUEST: DigestsLimits = {
+const REQUEST_LIMITS: DigestsLimits = {
   lines: LIMITS.digest_lines,
   // Each line is also compared with the step before it.
   hashed_bytes: 2 * LIMITS.digest_bytes,
@@ -134,7 +134,7 @@ export class DigestsComparator {
   constructor(
     scenario: Scenario,
     part: StepRange,
-    limits: DigestsLimits = LIMITS_OF_REQUEST,
+    limits: DigestsLimits = REQUEST_LIMITS,
     runContext?: RunContext,
     isExact = false,
   ) {

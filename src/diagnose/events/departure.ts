@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { unitsOfDump, type Work, YieldCounter } from "../../base/work.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
 import { eventRecord } from "./event_lines.ts";
-import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
+import { observeAll, UNITS_PER_EVENT } from "./events_of_run.ts";
 import { differenceInStep, type StepDifference } from "./step_difference.ts";
 
 /**
@@ -21,7 +21,7 @@ export interface Departure extends StepDifference {
 const QUIET_STEPS = 4;
 
 /** Reading a node's hidden state takes as long as handling this many messages. */
-const UNITS_OF_A_NODE = 10;
+const UNITS_PER_NODE = 10;
 
 /** Null if events and dumps are equal until either run ends, or until `max` units of work are spent. */
 export function* findRunDivergence(
@@ -56,7 +56,7 @@ function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) 
     for (let step = 0; step < steps; step++) {
       if (work < 0 || (bytes < 0 && first !== null)) return { first, lasting: null };
       let isVisible = own.step() !== other.step();
-      let units = 2 * (1 + own.events * UNITS_OF_AN_EVENT);
+      let units = 2 * (1 + own.events * UNITS_PER_EVENT);
       // Once the states add up to the limit, only events and the scope are compared.
       if (!isVisible && bytes >= 0) {
         const state = own.run.digestInput();
@@ -65,7 +65,7 @@ function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) 
         units += 2 * unitsOfDump(state.length);
       }
       const isHidden = !isVisible && own.hidden() !== other.hidden();
-      if (!isVisible) units += 2 * nodes * UNITS_OF_A_NODE;
+      if (!isVisible) units += 2 * nodes * UNITS_PER_NODE;
       quiet = isVisible || isHidden ? 0 : quiet + 1;
       if (quiet === 0) since ??= step;
       else if (quiet >= QUIET_STEPS) [since, isShown] = [null, false];

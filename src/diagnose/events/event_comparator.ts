@@ -68,7 +68,7 @@ interface Divergence {
 }
 
 /** Parsing a line as JSON takes as long as simulating this many messages. */
-const UNITS_OF_A_LINE = 20;
+const UNITS_PER_LINE = 20;
 const LAST_ASCII = 127;
 
 /**
@@ -169,7 +169,7 @@ export class EventComparator {
       if (event) this.onEvent?.(event);
       await this.rest.take(submitted.number, () => event ?? this.read(text), text);
     }
-    if (this.runContext?.counter.shouldYieldAfter(UNITS_OF_A_LINE)) await this.runContext.pause();
+    if (this.runContext?.counter.shouldYieldAfter(UNITS_PER_LINE)) await this.runContext.pause();
   }
 
   private async compare(text: string): Promise<void> {

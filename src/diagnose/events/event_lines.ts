@@ -19,7 +19,7 @@ export type ListedEvent = RunEvent | MessageSending;
 export type EventRecord = Readonly<Record<string, unknown>>;
 
 /** The kinds of events for messages. */
-export const LISTED_MESSAGES: readonly unknown[] = ["sent", "delivered", "lost"];
+export const MESSAGE_EVENT_KINDS: readonly unknown[] = ["sent", "delivered", "lost"];
 
 /** Puts an event's members in the order in which they are printed. */
 export function eventRecord({ events }: Pick<Lab, "events">, event: ListedEvent): EventRecord {

@@ -22,7 +22,7 @@ interface EventOptions {
 }
 
 /** Formatting an event takes as long as simulating this many messages. */
-export const UNITS_OF_AN_EVENT = 4;
+export const UNITS_PER_EVENT = 4;
 
 /**
  * Lists a run's events in the steps of `range`, in chunks of whole lines. An empty chunk is a chance to pause. Throws a Problem
@@ -55,7 +55,7 @@ export function* streamEventLog(
     while (run.step_index < until) {
       before = count;
       run.step();
-      if (!counter.shouldYieldAfter((count - before) * UNITS_OF_AN_EVENT + 1)) continue;
+      if (!counter.shouldYieldAfter((count - before) * UNITS_PER_EVENT + 1)) continue;
       yield text;
       text = "";
       yield "";
@@ -104,7 +104,7 @@ function* listEvents(lab: Lab, run: Run): Work<string | null> {
     const before = lines.length;
     run.step();
     if (lines.length > LIMITS.verified_events) return null;
-    if (counter.shouldYieldAfter((lines.length - before) * UNITS_OF_AN_EVENT + 1)) yield;
+    if (counter.shouldYieldAfter((lines.length - before) * UNITS_PER_EVENT + 1)) yield;
   }
   return lines.join("");
 }

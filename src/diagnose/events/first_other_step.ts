@@ -1,10 +1,10 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { workOf } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
-import { DEARER, isRunAborted } from "../../labs/mutations/run.ts";
+import { INSTRUMENTED_SLOWDOWN, isRunAborted } from "../../labs/mutations/run.ts";
 import type { BufferedEvents } from "./buffered_events.ts";
 import { eventRecord } from "./event_lines.ts";
-import { observeAll, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
+import { observeAll, UNITS_PER_EVENT } from "./events_of_run.ts";
 
 /** A program's event log. */
 export interface SeenEvents {
@@ -44,7 +44,9 @@ export function* findDivergentStep(
     const didStep = tryChangedRun(() => run.step() ?? true) !== null;
     const isMissing = step >= from && events.stepAt(at) <= step;
     if (
-      counter.shouldYieldAfter(DEARER * (workOf(run) - spent) + UNITS_OF_AN_EVENT * (at - compared))
+      counter.shouldYieldAfter(
+        INSTRUMENTED_SLOWDOWN * (workOf(run) - spent) + UNITS_PER_EVENT * (at - compared),
+      )
     )
       yield;
     if (!didStep || !isSame || isMissing) return step;

@@ -23,7 +23,7 @@ export interface Action {
 }
 
 /** Reading a node's hidden state takes as long as handling this many messages. */
-const UNITS_OF_A_NODE = 40;
+const UNITS_PER_NODE = 40;
 /** Older actions are dropped: no timer that they set is still running. */
 const MAX_ACTIONS = 20_000;
 
@@ -74,7 +74,7 @@ export function* collectActions(
       const [sent, tick] = [run.messages, run.step_index];
       run.step();
       close(tick);
-      if (counter.shouldYieldAfter(run.messages - sent + UNITS_OF_A_NODE * nodes)) yield;
+      if (counter.shouldYieldAfter(run.messages - sent + UNITS_PER_NODE * nodes)) yield;
     }
     return actions;
   } finally {

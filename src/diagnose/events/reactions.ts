@@ -6,7 +6,7 @@ import { eventRecord, isSending, type ListedEvent } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
 
 /** In a larger cluster, reading all nodes before each message takes too long. */
-export const WATCHED_NODES = 16;
+export const MAX_WATCHED_NODES = 16;
 
 /** A node's handling of one message, timer or command, or the periodic work of its tick. */
 export interface Reaction {
@@ -17,7 +17,7 @@ export interface Reaction {
   readonly trigger: RunEvent | null;
   /** The messages that the node sends, and lab-specific events. */
   readonly events: readonly ListedEvent[];
-  /** All nodes before and after; empty in a cluster of more than {@link WATCHED_NODES}. */
+  /** All nodes before and after; empty in a cluster of more than {@link MAX_WATCHED_NODES}. */
   readonly before: readonly NodeValues[];
   readonly after: readonly NodeValues[];
 }
@@ -72,7 +72,7 @@ export function reactionsOfStep(
 ): Reaction[] {
   const step = run.step_index;
   const hasMessages = lab.scope.message_types.length > 0;
-  const isWatched = !hasMessages || run.scope().length <= WATCHED_NODES;
+  const isWatched = !hasMessages || run.scope().length <= MAX_WATCHED_NODES;
   const read = () => (isWatched ? readNodeValues(run, lab, withHidden) : []);
   const all: Reaction[] = [];
   let events: ListedEvent[] = [];

@@ -2,7 +2,7 @@ import { isObject } from "../../base/text/given_text.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { EventMember } from "../../labs/parts/events.ts";
 import type { ValueForm } from "../../labs/parts/message_shapes.ts";
-import { type EventRecord, LISTED_MESSAGES } from "./event_lines.ts";
+import { type EventRecord, MESSAGE_EVENT_KINDS } from "./event_lines.ts";
 
 /** An invalid line in an event log. The message completes a sentence that begins with the line's number. */
 export class LineParseError extends Error {
@@ -22,7 +22,7 @@ type Members = Readonly<Record<string, ValueForm | "id" | readonly string[] | "t
 const ID_LIMIT = 0xffff_ffff;
 const MAX_MAGNITUDE = 2 ** 64;
 /** How many characters of a line or value an error message shows. */
-const SHOWN = 80;
+const MAX_QUOTED_LENGTH = 80;
 
 /**
  * Reads an event of a lab from a line, with its members in order. Throws a LineParseError if the line isn't a JSON object, has an
@@ -45,7 +45,7 @@ export function readEvent(lab: Lab, line: string): EventRecord {
 function membersOf({ messages = [], timers = [], events }: Lab, value: EventRecord): Members {
   const kind = value["kind"];
   const base = { kind: [kind as string], tick: "id" } as const;
-  if (messages.length > 0 && LISTED_MESSAGES.includes(kind)) {
+  if (messages.length > 0 && MESSAGE_EVENT_KINDS.includes(kind)) {
     const form = messages.find(({ name }) => name === value["type"]);
     if (form === undefined) {
       const known = messages.map(({ name }) => name).join(", ");
@@ -59,7 +59,7 @@ function membersOf({ messages = [], timers = [], events }: Lab, value: EventReco
   }
   const own = events.find((one) => one.kind === kind);
   if (own === undefined) {
-    const shared = messages.length > 0 ? LISTED_MESSAGES : [];
+    const shared = messages.length > 0 ? MESSAGE_EVENT_KINDS : [];
     const timer = timers.length > 0 ? ["timer"] : [];
     const known = [...shared, ...timer, ...events.map((one) => one.kind)].join(", ");
     throw new LineParseError(`is of the kind ${quoteValue(kind)}`, `one of ${known}`);
@@ -131,9 +131,9 @@ function describeForm(form: Members[string]): string {
 }
 
 function quoteValue(value: unknown): string {
-  return value === undefined ? "(none)" : JSON.stringify(value).slice(0, SHOWN);
+  return value === undefined ? "(none)" : JSON.stringify(value).slice(0, MAX_QUOTED_LENGTH);
 }
 
 function quote(text: string): string {
-  return JSON.stringify(text.slice(0, SHOWN));
+  return JSON.stringify(text.slice(0, MAX_QUOTED_LENGTH));
 }

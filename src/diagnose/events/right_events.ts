@@ -3,7 +3,7 @@ import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import { type EventRecord, eventRecord, type ListedEvent } from "./event_lines.ts";
-import { type EventRange, observeAll, tooManyInStep, UNITS_OF_AN_EVENT } from "./events_of_run.ts";
+import { type EventRange, observeAll, tooManyInStep, UNITS_PER_EVENT } from "./events_of_run.ts";
 
 /** An event of the correct run, and its line without the LF. */
 export interface ExpectedEvent {
@@ -58,9 +58,7 @@ export class ExpectedEvents {
     while (this.events.length === 0 && run.step_index < range.until) {
       const sent = run.messages;
       run.step();
-      if (
-        counter.shouldYieldAfter(1 + run.messages - sent + this.events.length * UNITS_OF_AN_EVENT)
-      )
+      if (counter.shouldYieldAfter(1 + run.messages - sent + this.events.length * UNITS_PER_EVENT))
         yield;
     }
   }

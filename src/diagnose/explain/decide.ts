@@ -23,22 +23,22 @@ export interface Asked {
 }
 
 /** The maximum number of candidates to compare, and the maximum number of scenarios to try. */
-const CANDIDATES = 4;
-const SCENARIOS = 40;
-const WORK = 30_000;
+const MAX_CANDIDATES = 4;
+const MAX_SCENARIOS = 40;
+const DEFAULT_WORK = 30_000;
 
 /** Looks for a random scenario in which the candidates differ, preferably all of them. Returns null if there is none. */
 export async function findDecidingScenario(
   runs: ChangedRuns,
   candidates: readonly Candidate[],
-  { seen, of, work = WORK }: Asked,
+  { seen, of, work = DEFAULT_WORK }: Asked,
   runContext?: RunContext,
 ): Promise<Deciding | null> {
   const { lab } = runs;
-  const compared = candidates.slice(0, CANDIDATES);
+  const compared = candidates.slice(0, MAX_CANDIDATES);
   const draws = new Draws({ hi: 0, lo: 1 });
   let best: Deciding | null = null;
-  for (let i = 0; i < SCENARIOS; i++) {
+  for (let i = 0; i < MAX_SCENARIOS; i++) {
     const draw = i % 2 === 0 ? lab.random : (lab.directed ?? lab.random);
     const scenario = lab.scenario(draw(draws));
     if (scenario.steps === 0 || scenario.steps > work / 4 || seen.has(scenario.flags)) continue;
@@ -58,9 +58,9 @@ export async function findDecidingScenario(
 }
 
 /** The maximum number of equivalent changes to compare with the cause. */
-const MAX = 2;
+const MAX_EQUIVALENTS = 2;
 /** The limit on messages and steps for distinguishing equivalent mutations. It is low, because that runs before each proof. */
-const ALIKE_WORK = 4000;
+const EQUIVALENTS_WORK = 4000;
 
 /**
  * Some changes give the same dumps in all scenarios of the suites and therefore count as one. If only one cause is left, this looks
@@ -85,8 +85,8 @@ export async function distinguishEquivalents(
     ? null
     : findDecidingScenario(
         runs,
-        [candidate, ...alike.slice(0, MAX)],
-        { ...options, work: ALIKE_WORK },
+        [candidate, ...alike.slice(0, MAX_EQUIVALENTS)],
+        { ...options, work: EQUIVALENTS_WORK },
         runContext,
       );
 }

@@ -24,7 +24,7 @@ export interface AskedProgram {
 }
 
 /** The maximum number of scenarios to rerun for their events. It doesn't apply if a proof is possible. */
-const LISTED = 40;
+const MAX_RERUNS = 40;
 
 /**
  * Diagnoses a program and tests the diagnosis: it must give the program's events, and predict the program in new scenarios. A wrong
@@ -109,7 +109,9 @@ class Confirmation {
     const hasEvents = (now.events ?? null) !== null;
     if (!hasEvents && hasAllStates(now) === hasAllStates(first)) return false;
     const incomplete = hasEvents ? others : others.filter((one) => !hasAllStates(one));
-    const more = incomplete.slice(0, isAll ? undefined : LISTED).map(({ scenario }) => scenario);
+    const more = incomplete
+      .slice(0, isAll ? undefined : MAX_RERUNS)
+      .map(({ scenario }) => scenario);
     if (more.length > 0) await this.observe(more);
     return true;
   }

@@ -109,7 +109,7 @@ export class Observing {
     }
     this.steps -= steps;
     if (this.steps < 0) {
-      throw new WorkLimitError("steps", this.limits.steps, scenario.command, FEWER);
+      throw new WorkLimitError("steps", this.limits.steps, scenario.command, LIMIT_REMEDY);
     }
     const run = scenario.start({ message_limit: Math.min(this.work, LIMITS.messages) });
     try {
@@ -136,7 +136,7 @@ export class Observing {
       spend: (size) => {
         this.bytes -= size;
         if (this.bytes < 0) {
-          throw new WorkLimitError("bytes to hash", this.limits.bytes, command, FEWER);
+          throw new WorkLimitError("bytes to hash", this.limits.bytes, command, LIMIT_REMEDY);
         }
       },
     });
@@ -146,7 +146,7 @@ export class Observing {
   }
 }
 
-const FEWER = { expected: "fewer observations of scenarios that aren't in a suite" };
+const LIMIT_REMEDY = { expected: "fewer observations of scenarios that aren't in a suite" };
 
 export function evidenceOf(lab: Lab, observed: readonly Observed[]): Evidence {
   return { lab, cases: observed.map(({ seen }) => seen).filter(hasAnyHash) };

@@ -54,13 +54,15 @@ export function indexText(labs: readonly ServedLab[]): string {
 export const LAB_ID = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
 
 /** Replaces `..`, which URLs can't have. Labs need it for layouts that they share, outside their folders. */
-const UP = "_up";
+const PARENT_SEGMENT = "_up";
 /** Matches real folder names that would clash with `_up`. They are escaped with one more underscore. */
-const LIKE_UP = /^_+up$/;
+const PARENT_LOOKALIKE = /^_+up$/;
 
 /** The asset that holds a file of a lab. */
 export function labAsset(id: string, path: string): string {
-  const parts = path.split("/").map((part) => (part === ".." ? UP : part.replace(LIKE_UP, "_$&")));
+  const parts = path
+    .split("/")
+    .map((part) => (part === ".." ? PARENT_SEGMENT : part.replace(PARENT_LOOKALIKE, "_$&")));
   return `/labs/${id}/${parts.join("/")}`;
 }
 
@@ -69,6 +71,8 @@ export function fileOfAsset(asset: string): { readonly id: string; readonly path
   const [, id = "", path = ""] = /^\/labs\/([^/]+)\/(.+)$/s.exec(asset) ?? [];
   const parts = path
     .split("/")
-    .map((part) => (part === UP ? ".." : part.replace(LIKE_UP, (name) => name.slice(1))));
+    .map((part) =>
+      part === PARENT_SEGMENT ? ".." : part.replace(PARENT_LOOKALIKE, (name) => name.slice(1)),
+    );
   return id === "" ? null : { id, path: parts.join("/") };
 }

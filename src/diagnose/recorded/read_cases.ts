@@ -26,7 +26,7 @@ export interface CaseInput extends ListedFile {
 /** Names are parts of file names and URLs. */
 const NAME = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,79}$/;
 /** Matches a name after spaces or a comma, which editors and spreadsheets may write instead of a tab. */
-const OTHER_TAB = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
+const TAB_SUBSTITUTE = /( {2,}|,\s*)([A-Za-z][\w.-]*)$/;
 /** Matches the dashes that word processors and spreadsheets substitute for `--`. */
 const LONG_DASH = /(?:^|\s)([\u2013\u2014])\w/;
 
@@ -109,7 +109,7 @@ function quotedFlags(
 /** Explains why a line may be a heading or have mistyped flags; null if it is unambiguous. */
 function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | null {
   const [flags = ""] = row.cells;
-  const [, sign = "", after = ""] = OTHER_TAB.exec(row.isDivided ? "" : flags) ?? [];
+  const [, sign = "", after = ""] = TAB_SUBSTITUTE.exec(row.isDivided ? "" : flags) ?? [];
   if (sign.startsWith(",")) {
     return `a comma stands before ${after}; expected a tab. If ${after} belongs to the flags, write a tab and a name after it`;
   }

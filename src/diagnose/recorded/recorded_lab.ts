@@ -22,7 +22,7 @@ import { loadLayout } from "./load_layout.ts";
 import { MANIFEST, type Manifest, readManifest } from "./manifest.ts";
 import { type RecordedCase, readCases } from "./read_cases.ts";
 
-export const CASES = "cases.tsv";
+export const CASES_FILE = "cases.tsv";
 
 /** The file of a recorded case: `bin` is the dump, `txt` its fields for readers, `digests` has a line for each step. */
 export function goldenFile(name: string, kind: "bin" | "txt" | "digests" = "bin"): string {
@@ -104,19 +104,19 @@ async function casesOf(
   manifest: Manifest | null,
   patterns: CasePatterns | null,
 ): Promise<RecordedCase[]> {
-  const bytes = await files.read(CASES);
+  const bytes = await files.read(CASES_FILE);
   if (patterns !== null) {
     if (bytes === null) return findInputCases(files, patterns);
     throw new LabFileError(
-      `${CASES}: ${CONFIG_FILE} names input files too; expected one source of cases`,
+      `${CASES_FILE}: ${CONFIG_FILE} names input files too; expected one source of cases`,
     );
   }
   if (bytes !== null) {
     const { text, isUnicode } = new GivenText(bytes);
-    return readCases(CASES, text, { recorded: manifest?.cases, isUnicode });
+    return readCases(CASES_FILE, text, { recorded: manifest?.cases, isUnicode });
   }
   throw new LabFileError(
-    `${CASES}: no such file; expected the lab's cases, FLAGS<TAB>NAME, or a ${CONFIG_FILE} with input`,
+    `${CASES_FILE}: no such file; expected the lab's cases, FLAGS<TAB>NAME, or a ${CONFIG_FILE} with input`,
   );
 }
 

@@ -15,7 +15,7 @@ export interface RulePath {
 }
 
 /** The maximum call depth. A rule further from the running rule is too remote to explain anything. */
-const MAX_CALLS = 4;
+const MAX_CALL_DEPTH = 4;
 
 /**
  * Builds one path from steps, or none if there are no steps. It starts at the first step's rule, and includes the second step's rule
@@ -35,7 +35,7 @@ export function pathsFrom(lab: Lab, running: RuleId, role?: string): RulePath[] 
   const skipped = skippedBy(lab, role);
   const paths: RulePath[] = [{ rules: [running], steps: [], skipped }];
   const add = ({ rules, steps }: RulePath, next: RuleId, calling: readonly RuleId[]): void => {
-    if (rules.length > MAX_CALLS || paths.some((one) => lastRuleOf(one) === next)) return;
+    if (rules.length > MAX_CALL_DEPTH || paths.some((one) => lastRuleOf(one) === next)) return;
     paths.push({ rules: [...rules, next], steps: [...steps, ...calling], skipped });
   };
   for (const path of paths) {

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
-import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import { type FieldSource, UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
 import { type Edit, type EditPattern, recurringPatterns } from "./edits.ts";
@@ -40,7 +40,7 @@ export interface NoAlignment {
   readonly skipped: Skipped;
 }
 
-const LIMITS_OF_ALIGNMENT: AlignmentLimits = {
+const DEFAULT_LIMITS: AlignmentLimits = {
   bytes: LIMITS.align_bytes,
   ordered_bytes: LIMITS.ordered_bytes,
   paired_bytes: LIMITS.shown_dump_bytes,
@@ -51,7 +51,7 @@ const LIMITS_OF_ALIGNMENT: AlignmentLimits = {
 /** The alignment limits for a diagnosis. The step limit shrinks in proportion to a reduced `work` budget. */
 export function alignmentLimits(work: number = LIMITS.diagnosis_work): AlignmentLimits {
   const share = Math.min(1, work / LIMITS.diagnosis_work);
-  return { ...LIMITS_OF_ALIGNMENT, steps: Math.floor(LIMITS.align_steps * share) };
+  return { ...DEFAULT_LIMITS, steps: Math.floor(LIMITS.align_steps * share) };
 }
 
 /**
@@ -62,7 +62,7 @@ export function* alignFields(
   map: FieldSource,
   expected: Uint8Array,
   actual: Uint8Array,
-  limits: AlignmentLimits = LIMITS_OF_ALIGNMENT,
+  limits: AlignmentLimits = DEFAULT_LIMITS,
   meter: Meter = { steps: 0 },
   fitsLayout: (dump: Uint8Array) => boolean = () => false,
 ): Work<Alignment | NoAlignment> {
@@ -147,7 +147,7 @@ function* countShifted(
   let [root, field] = [0, 0];
   const cursor = map.cursor(expected);
   while (cursor.next()) {
-    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     while (root < roots.length && (roots[root] as FieldRange).last < field) root++;
     const isRoot = root < roots.length && (roots[root] as FieldRange).first <= field;
     if (!isRoot && !isAtOffset(expected, actual, cursor.offset, cursor.size)) shifted++;

@@ -2,7 +2,7 @@ import { areEqual } from "../../base/bytes.ts";
 import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { DumpTree } from "../../formats/dump/dump_tree.ts";
-import { type FieldSource, UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import { type FieldSource, UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import type { Found } from "../difference.ts";
@@ -90,7 +90,7 @@ class FieldPartners {
     for (const [j, depth] of unmatchedDepths[1].entries())
       depths[actual.numbers[j] as number] = depth;
     for (let i = 0, j = -1; i < expected.size; i++) {
-      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
       if (unmatchedDepths[0][i] !== PAIRED) continue;
       j = unmatchedDepths[1].indexOf(PAIRED, j + 1);
       this.changeUpTo(i, j);

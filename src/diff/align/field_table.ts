@@ -5,7 +5,7 @@ import type { Leaf } from "../../formats/dump/field_map.ts";
 import {
   type FieldSource,
   type FieldSteps,
-  UNITS_OF_A_FIELD,
+  UNITS_PER_FIELD,
 } from "../../formats/dump/field_source.ts";
 import { type Element, ElementTable } from "./element_table.ts";
 
@@ -58,7 +58,7 @@ export class FieldTable {
     const counter = new YieldCounter();
     const cursor = map.cursor(dump);
     for (let number = 0; cursor.next(); number++) {
-      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
       const { offset, size } = cursor;
       const { index, repeats } = cursor.leaf as Leaf;
       const end = offset + size;

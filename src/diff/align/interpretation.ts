@@ -32,17 +32,17 @@ const FEW_GAPS: Costs = { substitution: 1, gap: 2 };
 const MANY_GAPS: Costs = { substitution: 3, gap: 1 };
 
 /** Dumps of equal size are only aligned if that halves the cost of comparing by offset, so a wrong digit isn't taken for a shift. */
-const SAVING = 2;
+const MIN_SAVING_FACTOR = 2;
 /**
  * At most one byte in four of the shorter dump may need an edit. Otherwise the dumps have too little in common, for example
  * because one has decimal text or another run.
  */
-const AGREEMENT = 4;
+const MIN_BYTES_PER_EDIT = 4;
 /**
  * At least this many non-zero bytes must agree, as many as a magic has. Zeros don't count, because any two dumps have some
  * in common.
  */
-const COMMON_BYTES = 8;
+const MIN_COMMON_BYTES = 8;
 
 /** Why there is no alignment. */
 export type Skipped =
@@ -211,7 +211,8 @@ function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped
     const found = yield* explainChanges(input, withReplacements(script));
     if (areSameFields && !editsCoverWholeFields(found, actual, map.cursor(actual))) continue;
     if (isOneGap(found)) return found;
-    if (explanationLength(found, input.actual) * SAVING > input.expected.length) continue;
+    if (explanationLength(found, input.actual) * MIN_SAVING_FACTOR > input.expected.length)
+      continue;
     if (best === null || isBetter(found, best, input.actual)) best = found;
   }
   return best ?? reason;
@@ -229,8 +230,8 @@ function* findUsefulScript(input: Alignable, costs: Costs): Work<Change[] | Skip
   const sizeDifference = Math.max(expected.length, actual.length) - shorter;
   const max =
     sizeDifference === 0
-      ? Math.floor(costByOffset(expected, actual, costs) / SAVING)
-      : sizeDifference + Math.floor(shorter / AGREEMENT);
+      ? Math.floor(costByOffset(expected, actual, costs) / MIN_SAVING_FACTOR)
+      : sizeDifference + Math.floor(shorter / MIN_BYTES_PER_EDIT);
   const within = (cost: number) => ({ ...limits, cost: Math.min(limits.cost, cost) });
   const script = yield* alignBytesInSlices(expected, actual, costs, within(max), meter);
   if (script === null) {
@@ -253,13 +254,13 @@ function* findUsefulScript(input: Alignable, costs: Costs): Work<Change[] | Skip
   return script;
 }
 
-/** Whether enough non-zero bytes agree, see COMMON_BYTES. */
+/** Whether enough non-zero bytes agree, see MIN_COMMON_BYTES. */
 function hasEnoughInCommon(expected: Uint8Array, script: readonly Change[]): boolean {
   let common = 0;
   for (const { kind, expected_offset, expected_size } of withEqualRanges(script, expected.length)) {
     if (kind !== "equal") continue;
     for (let i = expected_offset; i < expected_offset + expected_size; i++) {
-      if (expected[i] !== 0 && ++common === COMMON_BYTES) return true;
+      if (expected[i] !== 0 && ++common === MIN_COMMON_BYTES) return true;
     }
   }
   return false;

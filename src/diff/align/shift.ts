@@ -7,7 +7,7 @@ import {
   LayoutMismatch,
   type Leaf,
 } from "../../formats/dump/field_map.ts";
-import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import { UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { Walk } from "../../formats/dump/walk.ts";
 import type { Comparison } from "../stream/comparator.ts";
@@ -238,7 +238,7 @@ class GapSearch {
       // Elements that have lost all fields take no bytes, so a wrong count of them would never reach the end.
       for (let left = dump.length + walk.program.length; left > 0; left--) {
         if (!cursor.next()) return true;
-        if (this.counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+        if (this.counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
         visit?.(cursor, cursor.leaf as Leaf);
       }
     } catch (error) {

@@ -42,15 +42,15 @@ export interface SearchLimits {
 const STEPS_PER_SLICE = 200_000;
 
 /** Marks a point that can't be reached. It stays negative after a few additions. */
-const NOWHERE = -(2 ** 30);
+const UNREACHABLE = -(2 ** 30);
 
 /** How a point was reached, in one byte: the lower bits are the last step, the others say whether a gap continues. */
 const BY_SUBSTITUTION = 0;
 const BY_INSERTION = 1;
 const BY_REMOVAL = 2;
 const LAST_STEP = 3;
-const INSERTION_GOES_ON = 4;
-const REMOVAL_GOES_ON = 8;
+const INSERTION_EXTENDED = 4;
+const REMOVAL_EXTENDED = 8;
 
 /** How the points of one cost were reached. A diagonal is the position in `to` minus that in `from`. */
 interface Trace {
@@ -73,12 +73,12 @@ export function* findEditSteps(
   const traces: Trace[] = [];
   const steps = yield* expandWavefronts(from, to, costs, limits, meter, traces);
   // The traces take up to 16 MiB, and are old enough that the garbage collector would free them late.
-  for (const { reachedBy } of traces.slice(FEW_TRACES)) release(reachedBy);
+  for (const { reachedBy } of traces.slice(SMALL_TRACES)) release(reachedBy);
   return steps;
 }
 
 /** The first traces are too small to be worth freeing. */
-const FEW_TRACES = 256;
+const SMALL_TRACES = 256;
 
 function* expandWavefronts(
   from: Uint8Array | Uint32Array,
@@ -95,7 +95,7 @@ function* expandWavefronts(
   const ringSize = Math.max(costs.substitution, opening) + 1;
   const middle = Math.min(limits.cost, Math.max(from.length, to.length)) + 1;
   const wavefronts = (count: number) =>
-    Array.from({ length: count }, () => new Int32Array(2 * middle + 1).fill(NOWHERE));
+    Array.from({ length: count }, () => new Int32Array(2 * middle + 1).fill(UNREACHABLE));
   const [all, inserting, removing] = [wavefronts(ringSize), wavefronts(2), wavefronts(2)];
   let pause = meter.steps + STEPS_PER_SLICE;
   for (let cost = 0; cost <= limits.cost; cost++) {
@@ -115,13 +115,13 @@ function* expandWavefronts(
       const opened = (openable[k - 1] as number) + 1;
       const extended = ((inserted as Int32Array)[k - 1] as number) + 1;
       let insertion = Math.max(opened, extended);
-      if (insertion > to.length) insertion = NOWHERE;
+      if (insertion > to.length) insertion = UNREACHABLE;
       const openedRemoval = openable[k + 1] as number;
       const extendedRemoval = (removed as Int32Array)[k + 1] as number;
       let removal = Math.max(openedRemoval, extendedRemoval);
-      if (removal - diagonal > from.length) removal = NOWHERE;
+      if (removal - diagonal > from.length) removal = UNREACHABLE;
       let furthest = cost === 0 ? 0 : (substitutable[k] as number) + 1;
-      if (furthest > to.length || furthest - diagonal > from.length) furthest = NOWHERE;
+      if (furthest > to.length || furthest - diagonal > from.length) furthest = UNREACHABLE;
       let by = BY_SUBSTITUTION;
       if (insertion > furthest) {
         furthest = insertion;
@@ -131,8 +131,8 @@ function* expandWavefronts(
         furthest = removal;
         by = BY_REMOVAL;
       }
-      if (extended >= opened) by |= INSERTION_GOES_ON;
-      if (extendedRemoval >= openedRemoval) by |= REMOVAL_GOES_ON;
+      if (extended >= opened) by |= INSERTION_EXTENDED;
+      if (extendedRemoval >= openedRemoval) by |= REMOVAL_EXTENDED;
       (insertions as Int32Array)[k] = insertion;
       (removals as Int32Array)[k] = removal;
       reachedBy[diagonal - lowest] = by;
@@ -176,7 +176,7 @@ function traceBack(traces: readonly Trace[], costs: Costs, end: number): number[
       continue;
     }
     const isInsertion = by === BY_INSERTION;
-    const extendedFlag = isInsertion ? INSERTION_GOES_ON : REMOVAL_GOES_ON;
+    const extendedFlag = isInsertion ? INSERTION_EXTENDED : REMOVAL_EXTENDED;
     const towards = isInsertion ? -1 : 1;
     while ((reached() & extendedFlag) !== 0) {
       steps.push(isInsertion ? STEP.extendInsertion : STEP.extendRemoval);

@@ -67,8 +67,8 @@ interface Shared {
 }
 
 /** The fixed work units for recognising and comparing a packed file, however small. */
-const UNITS_OF_A_FILE = 500;
-const NOT_CHOSEN: Diff = {
+const UNITS_PER_FILE = 500;
+const EXCLUDED_BY_ONLY: Diff = {
   ...NO_DIFF,
   ignored: [{ name: THE_REST.text, reason: "--only", count: 1 }],
 };
@@ -300,7 +300,7 @@ class Comparison {
 
   private async unpack(file: Packed): Promise<Uint8Array> {
     const { runContext, depth, inflate } = this.shared;
-    if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_FILE)) await runContext.pause();
+    if (runContext?.counter.shouldYieldAfter(UNITS_PER_FILE)) await runContext.pause();
     if (depth === LIMITS.nested_files) throw tooDeepError();
     return file.unpack(inflate);
   }
@@ -351,7 +351,7 @@ class Comparison {
       };
     } catch (error) {
       // Another packed file may have the chosen names, or a difference.
-      if (error instanceof NothingCompared) return NOT_CHOSEN;
+      if (error instanceof NothingCompared) return EXCLUDED_BY_ONLY;
       if (!(error instanceof CutShort)) throw error;
       addParseError({
         message: error.limit,

@@ -6,9 +6,9 @@ import { TOP } from "../../formats/binary/node_table.ts";
 import type { Candidate, Sign } from "../../formats/index.ts";
 
 /** The bits of evidence that a format needs without a magic number or file name. scripts/wrong_guesses.ts measures the error rate. */
-const SURE = 20;
+const MIN_BITS_TO_RECOGNISE = 20;
 /** With fewer bits, the format isn't even suggested. */
-const POSSIBLE = 8;
+const MIN_BITS_TO_SUGGEST = 8;
 
 export interface Recognised {
   readonly name: string;
@@ -60,9 +60,9 @@ export async function recognise(
       return { read: found, possible: [], failed: null };
     } else failed ??= found;
   }
-  const possible = parsed.filter((one) => evidenceOf(one) >= POSSIBLE);
+  const possible = parsed.filter((one) => evidenceOf(one) >= MIN_BITS_TO_SUGGEST);
   const [only] = parsed;
-  if (only !== undefined && parsed.length === 1 && evidenceOf(only) >= SURE) {
+  if (only !== undefined && parsed.length === 1 && evidenceOf(only) >= MIN_BITS_TO_RECOGNISE) {
     return { read: only, possible: [], failed: null };
   }
   return { read: null, possible: possible.map(({ name }) => name), failed };

@@ -26,7 +26,7 @@ import { recogniseFiles } from "./recognise_files.ts";
 /** The number of bytes around the difference that a report shows. */
 const SHOWN_BYTES = 64;
 /** How far to look back for the beginning of a line. */
-const LINE_BYTES = 1024;
+const MAX_LOOKBACK_BYTES = 1024;
 
 /** Compares two files without a layout: in a format of the table, or as bytes. */
 export async function compareRaw(
@@ -61,7 +61,7 @@ export async function compareRaw(
   const known = isSame ? null : (text?.changes ?? observed);
   const [earliest, latest] = [known?.[0], known?.at(-1)];
   const begin = Math.min(
-    Math.max(line, prefix - LINE_BYTES),
+    Math.max(line, prefix - MAX_LOOKBACK_BYTES),
     earliest?.expected_offset ?? Infinity,
   );
   const after = latest === undefined ? suffix : Math.min(suffix, expected.length - endOf(latest));
@@ -146,7 +146,7 @@ function countDifferingRuns(expected: Uint8Array, actual: Uint8Array): number {
 }
 
 /** The whole search can take seconds, which is too long for files that a format has already explained. */
-const STEPS_BESIDE_A_FORMAT = LIMITS.align_steps / 64;
+const MAX_STEPS_WITH_FORMAT = LIMITS.align_steps / 64;
 
 /** Takes the `changes` if they are known. Otherwise it searches the bytes, unless the format has found another order. */
 function* alignRaw(
@@ -162,7 +162,7 @@ function* alignRaw(
       : alignByChanges(changes, map, expected, actual);
   }
   // The format has already explained the differences, so a long search would add little.
-  const steps = Math.min(limits.steps, STEPS_BESIDE_A_FORMAT);
+  const steps = Math.min(limits.steps, MAX_STEPS_WITH_FORMAT);
   const search = alignFields(map, expected, actual, { ...limits, steps });
   const isShort = Math.max(expected.length, actual.length) <= LIMITS.ordered_bytes;
   if (changes === undefined) {

@@ -7,7 +7,7 @@ import type { Diff } from "../difference.ts";
 import type { Pass } from "./format_diff.ts";
 
 /** A word counts as varying if it differs in this share of the lines, and in at least MIN_LINES. */
-const NEARLY_ALL = 0.8;
+const MIN_VARYING_SHARE = 0.8;
 const MIN_LINES = 5;
 const MAX_WORDS = 4;
 
@@ -24,7 +24,7 @@ export function* groupVaryingParts(
   // Each round compares all lines again, and a word can't vary in nearly all of them if few differ.
   const mayVary = (name: string) =>
     name === TIMESTAMPS ||
-    (plain.diff.wrong >= MIN_LINES && plain.diff.wrong >= NEARLY_ALL * lineCount());
+    (plain.diff.wrong >= MIN_LINES && plain.diff.wrong >= MIN_VARYING_SHARE * lineCount());
   let names = guessVaryingParts(plain.diff).filter(
     (name) => !ignored.includes(name) && mayVary(name),
   );
@@ -32,7 +32,7 @@ export function* groupVaryingParts(
   for (let round = 0; round < 2 && names.length > 0; round++) {
     const grouped = yield* compare(names);
     const { varying = 0, counts } = grouped.places ?? {};
-    const min = Math.max(MIN_LINES, NEARLY_ALL * (lineCount() - grouped.diff.wrong));
+    const min = Math.max(MIN_LINES, MIN_VARYING_SHARE * (lineCount() - grouped.diff.wrong));
     const confirmed = names.filter(
       (name) => (counts?.get(name) ?? 0) >= (name === TIMESTAMPS ? 1 : min),
     );

@@ -16,7 +16,7 @@ const NO_VALUE: WrongValue = { name: "", expected: "", actual: "" };
 /** The maximum number of values collected for hints. */
 const MAX_VALUES = 1000;
 /** Longer lines aren't searched for wrong numbers. */
-const MAX_SEARCHED = 1024;
+const MAX_LINE_LENGTH = 1024;
 
 /** The first wrong values of two texts, for hints about numbers. */
 export class WrongValues {
@@ -42,7 +42,7 @@ export class WrongValues {
         const [one, other] = [textOf(inExpected, expected), textOf(inActual, actual)];
         if (!areLines)
           return [{ name: pathText(wildcardPath(path())), expected: one, actual: other }];
-        const isShort = Math.max(one.length, other.length) <= MAX_SEARCHED;
+        const isShort = Math.max(one.length, other.length) <= MAX_LINE_LENGTH;
         const words = isShort ? wrongWords(one, other) : [];
         return words.length === 0 ? [NO_VALUE] : words;
       });

@@ -1,7 +1,7 @@
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
-import { IS_NOTHING } from "../../formats/kaitai/layout/field_kinds.ts";
+import { NO_MATCHING_CASE } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
 import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
@@ -153,7 +153,7 @@ class LayoutDiff {
       return;
     }
     // A field whose index is ignored in only one of the dumps is still compared.
-    const isNothing = kind.ignored === IS_NOTHING || otherKind.ignored === IS_NOTHING;
+    const isNothing = kind.ignored === NO_MATCHING_CASE || otherKind.ignored === NO_MATCHING_CASE;
     const areCompared =
       (kind.field === otherKind.field && !isNothing) ||
       (kind.ignored ?? otherKind.ignored) === null;
@@ -323,7 +323,7 @@ function hasComparedField(fields: ReadFields, [from, until]: FieldRange): boolea
 function isNothing(fields: ReadFields, [from, until]: FieldRange): boolean {
   if (from + 1 !== until) return false;
   const { ignored, isUnused } = fields.kind(from);
-  return isUnused || ignored === IS_NOTHING;
+  return isUnused || ignored === NO_MATCHING_CASE;
 }
 
 /** The layout's key for a list that only one dump has; null if it doesn't tell the elements apart. */

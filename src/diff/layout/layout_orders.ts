@@ -2,7 +2,7 @@ import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { YieldCounter } from "../../base/work.ts";
-import { UNITS_OF_A_FIELD } from "../../formats/dump/field_source.ts";
+import { UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
 import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
@@ -29,7 +29,7 @@ export interface ReorderedList {
 }
 
 /** Shorter lists are sorted by almost any field by chance. This minimum doesn't apply if the layout declares the key. */
-const TELLING_ELEMENTS = 4;
+const MIN_SORTED_ELEMENTS = 4;
 
 /** Explains reordered lists. `cause` is set if their order explains all differences, `moved` if it explains the first. */
 export function* explainReorderings(
@@ -59,10 +59,10 @@ function* findReordered(
   const field = fieldOf(expected, first);
   const count = expected.neighbourCount(first.expected);
   const { key, orders } = known ?? (yield* findSortKey(expected, field, first.expected, first.key));
-  const isSignificant = field.key !== null || count >= TELLING_ELEMENTS;
+  const isSignificant = field.key !== null || count >= MIN_SORTED_ELEMENTS;
   const isSorted = isSignificant && /^(numbers|UTF-8)$/.test(orders[0] ?? "");
   const path = pathOfList(expected, first);
-  const sortedBy = count < TELLING_ELEMENTS ? null : yield* findWrongSortKey(differences, first);
+  const sortedBy = count < MIN_SORTED_ELEMENTS ? null : yield* findWrongSortKey(differences, first);
   return { of: "elements", path, key, count, isSame: first.isSame, isSorted, sortedBy };
 }
 
@@ -93,7 +93,7 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
   const counter = new YieldCounter();
   let [direction, last] = [0, null as ElementKey | null];
   for (let at = from; at < until; at = fields.next(at)) {
-    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     const part = findChildField(fields, at, id);
     const value = part < 0 ? null : keyOf(fields.value(part));
     if (value === null) return 0;
@@ -111,7 +111,7 @@ function* findOrderCause(
   field: LayoutField,
   { key, orders, longest }: SortedBy,
 ): Work<FilesCause> {
-  const isSignificant = field.key !== null || longest >= TELLING_ELEMENTS;
+  const isSignificant = field.key !== null || longest >= MIN_SORTED_ELEMENTS;
   const [order = null] = isSignificant ? orders : [];
   const found =
     order && (yield* detectSortOrders(actualFields, field, [0, actualFields.size], key)).orders;
@@ -174,7 +174,7 @@ function* detectSortOrders(
   const seen = new Set<unknown>();
   let [longest, index, next] = [0, 0, -1];
   for (let at = from; at < until; at++) {
-    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     if (fields.kind(at).field !== list) continue;
     const part = key === null ? at : findChildField(fields, at, key);
     const value = part < 0 ? null : keyOf(fields.value(part));

@@ -12,7 +12,7 @@ export interface ResizedField {
 }
 
 /** A shorter common suffix, or one of only zeros, may match by chance. */
-const TELLING_BYTES = 4;
+const MIN_SUFFIX_BYTES = 4;
 
 /** Explains a dump that the layout doesn't fit by the size of its first wrong field; null unless all later bytes match. */
 export function findResizedField({
@@ -30,7 +30,7 @@ export function findResizedField({
   const isInPlace = actual.start(first.actual[0]) / 8 === start && end + shift >= start;
   if (!isPlain || !isInPlace || next === expected.size) return null;
   const rest = expected.dump.subarray(end);
-  if (rest.length < TELLING_BYTES || rest.every((byte) => byte === 0)) return null;
+  if (rest.length < MIN_SUFFIX_BYTES || rest.every((byte) => byte === 0)) return null;
   if (!areEqual(rest, actual.written.subarray(end + shift))) return null;
   const differences = new LayoutDifferences(expected, actual);
   differences.add(first);

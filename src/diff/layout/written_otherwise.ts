@@ -34,7 +34,7 @@ export interface DifferentWidths extends OtherWidths {
   readonly differences: LayoutDifferences;
 }
 
-const NOTHING: WrittenOtherwise = {
+const NO_EXPLANATION: WrittenOtherwise = {
   cause: null,
   keyed: null,
   moved: null,
@@ -112,10 +112,11 @@ export function* explainFiles(
   isFit: boolean,
 ): Work<WrittenOtherwise> {
   const { expected: expectedFields, actual: actualFields, total, moved } = differences;
-  if (isFit && total + moved.length === 0) return NOTHING;
+  if (isFit && total + moved.length === 0) return NO_EXPLANATION;
   const actual = isFit ? actualFields.dump : actualFields.written;
   const reversed = yield* findByteOrder(expectedFields, actual);
-  if (reversed !== null) return { ...NOTHING, cause: { kind: "byte-order", fields: reversed } };
+  if (reversed !== null)
+    return { ...NO_EXPLANATION, cause: { kind: "byte-order", fields: reversed } };
   const mayBeCounted = !isFit || mayBeMiscounted(differences);
   const cause =
     expectedFields.dump.length === actualFields.dump.length
@@ -124,9 +125,10 @@ export function* explainFiles(
         : null
       : // Bytes that seem to be behind the end of a text may be anything if the fields are shifted.
         yield* findEncodingMistake(expectedFields, actualFields.written);
-  if (cause !== null && !isPaddingInSubstream(cause, expectedFields)) return { ...NOTHING, cause };
+  if (cause !== null && !isPaddingInSubstream(cause, expectedFields))
+    return { ...NO_EXPLANATION, cause };
   const widths = yield* findWidths(differences);
-  if (widths !== null) return { ...NOTHING, widths };
+  if (widths !== null) return { ...NO_EXPLANATION, widths };
   // A NUL-terminated text can hide a wrong length prefix, so even a file that parses may have miscounted lengths.
   const counted =
     mayBeCounted && expectedFields.parseError === null
@@ -134,11 +136,11 @@ export function* explainFiles(
       : null;
   if (counted !== null) {
     const corrected = yield* compareFields(expectedFields, counted.corrected);
-    return { ...NOTHING, counted, keyed: keyedDifferences(corrected) };
+    return { ...NO_EXPLANATION, counted, keyed: keyedDifferences(corrected) };
   }
-  if (!isFit) return NOTHING;
+  if (!isFit) return NO_EXPLANATION;
   return {
-    ...NOTHING,
+    ...NO_EXPLANATION,
     ...(yield* explainReorderings(differences)),
     keyed: keyedDifferences(differences),
   };

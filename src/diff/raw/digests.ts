@@ -7,7 +7,7 @@ export const DIGEST_BYTES = [16, 20, 28, 32, 48, 64];
 /** A digest alone, or as sha256sum, openssl and container tools print it. */
 const DIGEST_LINE = /^(?:[\w-]* ?\(.*\) ?= |(?:sha|md)\d+:|0x)?((?:[\da-f]{2})+)(?: [ *].+)?$/i;
 /** In random bytes of these sizes, nearly always more than this percentage is distinct. */
-const MIN_DISTINCT = 70;
+const MIN_DISTINCT_PERCENT = 70;
 
 /** Checks whether the lines that begin at `offsets` both hold a hex digest. */
 export function findDigestLines(files: TwoFiles, offsets: readonly number[]): Digests | null {
@@ -27,7 +27,7 @@ export function findDigests([expected, actual]: TwoFiles): Digests | null {
   if (actual.length !== length || !DIGEST_BYTES.includes(length)) return null;
   const flipped = expected.map((byte, i) => byte ^ (actual[i] as number));
   const looksRandom = (bytes: Uint8Array) =>
-    100 * new Set(bytes).size > MIN_DISTINCT * length && bytes.some((byte) => byte >= 0x80);
+    100 * new Set(bytes).size > MIN_DISTINCT_PERCENT * length && bytes.some((byte) => byte >= 0x80);
   return [expected, actual, flipped].every(looksRandom)
     ? { kind: "digests", bits: 8 * length }
     : null;

@@ -13,7 +13,7 @@ const MIN_SEGMENT_BYTES = 4;
 const MAX_TRIED = 64;
 /** Matched segments must cover this percentage of the bytes. Otherwise the cause is more likely byte order. */
 const MIN_MATCHED_PERCENT = 75;
-const HASHES = 1 << 16;
+const HASH_BUCKETS = 1 << 16;
 
 /** Checks whether two files of equal size have the same segments in another order, between their common prefix and suffix. */
 export function findMovedBytes(
@@ -54,7 +54,7 @@ function matchSegments(
     return hash >>> 16;
   };
   /** Hash chains: the last offset of each hash, and for each offset the previous one with the same hash. */
-  const last = new Int32Array(HASHES).fill(-1);
+  const last = new Int32Array(HASH_BUCKETS).fill(-1);
   const before = new Int32Array(expected.length);
   for (let at = 0; at + MIN_SEGMENT_BYTES <= expected.length; at++) {
     const hash = hashAt(expected, at);

@@ -9,11 +9,11 @@ export interface RecurringBytes {
 }
 
 /** The size of the widest number type. */
-const FIELD_BYTES = 8;
+const MAX_FIELD_BYTES = 8;
 /** A distance that occurs less often may be chance. */
 const MIN_REPEATS = 3;
 /** How many differences are looked at to choose the distance. */
-const SAMPLED = 200;
+const SAMPLE_SIZE = 200;
 
 /** Checks whether two files of equal size differ only at a fixed stride, as when one field of fixed-size records is wrong. */
 export function findRecurringBytes(
@@ -29,7 +29,7 @@ export function findRecurringBytes(
     return at;
   };
   const counts = new Map<number, number>();
-  for (let [at, start, seen] = [prefix, prefix, 0]; at < end && seen < SAMPLED; seen++) {
+  for (let [at, start, seen] = [prefix, prefix, 0]; at < end && seen < SAMPLE_SIZE; seen++) {
     const following = next(at + 1);
     if (following < end && following > at + 1) {
       counts.set(following - start, (counts.get(following - start) ?? 0) + 1);
@@ -39,7 +39,7 @@ export function findRecurringBytes(
   }
   const [[distance, repeats] = [0, 0]] = [...counts].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
   if (repeats < MIN_REPEATS) return null;
-  const widest = Math.min(FIELD_BYTES, distance >>> 1);
+  const widest = Math.min(MAX_FIELD_BYTES, distance >>> 1);
   // The field may begin before the first byte that differs, so places count from the earliest such beginning.
   const origin = prefix - widest + 1;
   let [low, high, places, last] = [distance, 0, 0, -1];

@@ -4,7 +4,7 @@ import { isUnnamed, rowEnd, unnamedPath } from "../../formats/dump/unnamed_bytes
 import type { Leaf } from "../../formats/dump/walk.ts";
 
 /** Blocks of up to this many bytes, such as hashes and keys, are compared as one value. */
-export const WHOLE_BYTES = 32;
+export const MAX_UNDIVIDED_BYTES = 32;
 
 /** Bytes of a block that differ: `from` .. `until` - 1, counted in the block. */
 export interface DifferingRun {
@@ -15,7 +15,7 @@ export interface DifferingRun {
 /** Whether two values are blocks of bytes that are compared in parts. */
 export function areBlocks({ type, kind }: Leaf, expected: Uint8Array, actual: Uint8Array): boolean {
   if (type !== "hex" || expected.length !== actual.length) return false;
-  return isUnnamed(kind) || expected.length > WHOLE_BYTES;
+  return isUnnamed(kind) || expected.length > MAX_UNDIVIDED_BYTES;
 }
 
 /** The runs of differing bytes in two blocks, split at the rows of a hex dump. */
@@ -42,7 +42,7 @@ export function formatRun(leaf: Leaf, bytes: Uint8Array): string {
 }
 
 /** How many characters of a long value are shown before its first difference. */
-const LISTED_BEFORE = 64;
+const CONTEXT_CHARACTERS = 64;
 
 /** Two values as a report lists them: long ones from just before their first difference, with "..." for the rest. */
 export function excerptValues(
@@ -55,7 +55,7 @@ export function excerptValues(
   if (Math.max(one.length, other.length) > max) {
     while (same < one.length && one[same] === other[same]) same++;
   }
-  const from = Math.max(0, same - LISTED_BEFORE);
+  const from = Math.max(0, same - CONTEXT_CHARACTERS);
   const until = from + max;
   const part = (value: string | null) => {
     if (value === null || (from === 0 && value.length <= until)) return value;

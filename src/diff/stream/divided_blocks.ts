@@ -2,7 +2,7 @@ import { hexOffset } from "../../base/hex.ts";
 import { type FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
 import { isUnnamed, rowEnd } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
-import { formatRun, WHOLE_BYTES } from "./block_parts.ts";
+import { formatRun, MAX_UNDIVIDED_BYTES } from "./block_parts.ts";
 
 interface KnownBytes {
   /** Whether the byte at an offset of the dump differs. */
@@ -90,7 +90,7 @@ class DividedSteps extends FieldSteps {
   private enter(start: number): void {
     const { offset, size, leaf } = this.inner;
     this.offset = start;
-    const isBlock = leaf?.type === "hex" && !isUnnamed(leaf.kind) && size > WHOLE_BYTES;
+    const isBlock = leaf?.type === "hex" && !isUnnamed(leaf.kind) && size > MAX_UNDIVIDED_BYTES;
     if (!isBlock || this.known.isWhole(this.field)) {
       this.leaf = leaf;
       this.size = size;

@@ -5,7 +5,7 @@ import { type Leaf, plainLeaf } from "../../formats/dump/walk.ts";
 
 const LINE_FEED = 0x0a;
 /** A longer line is compared in parts of this many bytes. */
-const LINE_BYTES = 4096;
+const MAX_LINE_BYTES = 4096;
 
 /** The fields of two files without a layout: lines of text, or rows of bytes. */
 export class RawFields implements FieldSource {
@@ -47,7 +47,7 @@ export function lineAt(bytes: Uint8Array, start: number): Uint8Array {
 }
 
 function lineEnd(bytes: Uint8Array, start: number): number {
-  const limit = Math.min(bytes.length, start + LINE_BYTES);
+  const limit = Math.min(bytes.length, start + MAX_LINE_BYTES);
   for (let at = start; at < limit; at++) if (bytes[at] === LINE_FEED) return at + 1;
   return limit;
 }

@@ -7,7 +7,7 @@ export interface Gap {
 }
 
 /** The search budget, in comparisons per item of the sequences. */
-const MAX_STEPS = 8;
+const MAX_STEPS_PER_ITEM = 8;
 
 /** The gap without the items that are equal at its beginning and at its end. */
 export function trimEqualEnds(expected: Int32Array, actual: Int32Array, gap: Gap): Gap {
@@ -40,7 +40,7 @@ export function searchEdits(
   const trail: Int32Array[] = [];
   const reach = new Int32Array(2 * max + 3);
   const middle = max + 1;
-  let steps = MAX_STEPS * (size + otherSize) + limit * limit;
+  let steps = MAX_STEPS_PER_ITEM * (size + otherSize) + limit * limit;
   for (let edits = 0; edits <= max; edits++) {
     trail.push(reach.slice(middle - edits - 1, middle + edits + 2));
     for (let diagonal = -edits; diagonal <= edits; diagonal += 2) {

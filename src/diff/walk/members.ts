@@ -1,17 +1,17 @@
 import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { type Scope, WHOLE } from "../../formats/selection.ts";
+import { FULL_SCOPE, type Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { Hash, ignoreReason } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
 import { pairEqualItems } from "./pairing.ts";
 
 /** Up to this many names, a linear search is quicker than a hash table. */
-const FEW = 32;
-const UNITS_OF_A_NAME = 4;
+const MAX_LINEAR_SEARCH = 32;
+const UNITS_PER_NAME = 4;
 const HASH = new Hash();
 /** The identity pairing [0, 1, 2, …] for each small size. */
-const IN_PLACE = Array.from({ length: FEW + 1 }, (_, size) =>
+const IDENTITY_PAIRINGS = Array.from({ length: MAX_LINEAR_SEARCH + 1 }, (_, size) =>
   new Int32Array(size).map((_, i) => i),
 );
 
@@ -32,7 +32,7 @@ export class Members {
 
   /** How many earlier members have the same name as member `i`. */
   repeat(i: number): number {
-    if (i < FEW) {
+    if (i < MAX_LINEAR_SEARCH) {
       const name = this.name(i);
       let count = 0;
       for (let before = 0; before < i; before++) if (this.name(before) === name) count++;
@@ -45,7 +45,7 @@ export class Members {
   }
 
   scope(i: number, around: Scope): Scope {
-    if (around === WHOLE) return around;
+    if (around === FULL_SCOPE) return around;
     return around.member(this.name(i), around.namesRepeats ? this.repeat(i) : 0);
   }
 
@@ -55,7 +55,7 @@ export class Members {
     for (let i = 0; i < counted.length; i++) {
       if (ignoreReason(this.tree, this.parts[i] as number, this.scope(i, around)) !== null)
         counted[i] = -1;
-      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_NAME)) yield;
     }
     return counted;
   }
@@ -63,9 +63,9 @@ export class Members {
   /** Fast path of {@link partnersIn} for the usual case: small records with the same names in the same order. Otherwise null. */
   partnersInPlace(others: Members): Int32Array | null {
     const { length } = this.parts;
-    if (length > FEW || length !== others.parts.length) return null;
+    if (length > MAX_LINEAR_SEARCH || length !== others.parts.length) return null;
     for (let i = 0; i < length; i++) if (this.name(i) !== others.name(i)) return null;
-    return IN_PLACE[length] as Int32Array;
+    return IDENTITY_PAIRINGS[length] as Int32Array;
   }
 
   /** For each member, the index of the member of `others` with the same name, or -1. Duplicate names are paired in order. */
@@ -75,11 +75,11 @@ export class Members {
     let from = 0;
     for (; from < size && from < otherSize && this.name(from) === others.name(from); from++) {
       partners[from] = from;
-      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_NAME)) yield;
     }
     if (from < size) partners.fill(-1, from);
     if (from === size || from === otherSize) return partners;
-    if (Math.max(size, otherSize) - from <= FEW) {
+    if (Math.max(size, otherSize) - from <= MAX_LINEAR_SEARCH) {
       this.pairFew(others, from, partners);
       return partners;
     }
@@ -92,7 +92,7 @@ export class Members {
     for (let i = from; i < size; i++) {
       const j = same[i - from] as number;
       if (j >= 0 && this.name(i) === others.name(j)) partners[i] = j;
-      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_NAME)) yield;
     }
     releaseLarge(expected, actual, same);
     return partners;
@@ -117,7 +117,7 @@ export class Members {
     const numbers = new Int32Array(this.parts.length);
     for (let i = from; i < numbers.length; i++) {
       numbers[i] = numberOf(this.name(i), numbering);
-      if (counter.shouldYieldAfter(UNITS_OF_A_NAME)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_NAME)) yield;
     }
     return numbers;
   }

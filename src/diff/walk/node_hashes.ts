@@ -1,11 +1,11 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { type Scope, WHOLE } from "../../formats/selection.ts";
+import { FULL_SCOPE, type Scope } from "../../formats/selection.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
 /** Hashes of nodes of at least this size are cached, because every enclosing list needs them again. */
 const MIN_CACHED_BYTES = 2048;
 /** Smaller nodes that are nested at least this deep go into a direct-mapped cache. */
-const [DEEP, SLOTS] = [3, 4096];
+const [MIN_CACHED_DEPTH, CACHE_SLOTS] = [3, 4096];
 
 /** A 64-bit hash. It only pairs elements; equality is always checked on bytes and values. */
 export class Hash implements ValueSink {
@@ -167,10 +167,10 @@ export class NodeHashes {
       this.setHash(hash.high, hash.low);
       return false;
     }
-    const scope = given.leftOutBy === null ? given : WHOLE;
+    const scope = given.leftOutBy === null ? given : FULL_SCOPE;
     const cache = this.isFiltered()
       ? undefined
-      : (this.cache.get(node) ?? this.recent.get(node % SLOTS));
+      : (this.cache.get(node) ?? this.recent.get(node % CACHE_SLOTS));
     if (cache?.node === node && cache.scope === scope) {
       this.setHash(cache.high, cache.low);
       return false;
@@ -202,7 +202,8 @@ export class NodeHashes {
       const { high, low } = this;
       if (tree.end(node) - tree.start(node) >= MIN_CACHED_BYTES)
         this.cache.set(node, { node, scope, high, low });
-      else if (open.length >= DEEP) this.recent.set(node % SLOTS, { node, scope, high, low });
+      else if (open.length >= MIN_CACHED_DEPTH)
+        this.recent.set(node % CACHE_SLOTS, { node, scope, high, low });
     }
     const above = open.at(-1);
     if (above !== undefined) this.addPart(above);

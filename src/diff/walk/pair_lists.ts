@@ -1,6 +1,6 @@
 import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
-import { memberOf, type Scope, WHOLE } from "../../formats/selection.ts";
+import { FULL_SCOPE, memberOf, type Scope } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
 import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
 import { Hash, type IsCounted, ignoreReason } from "./node_hashes.ts";
@@ -24,7 +24,7 @@ interface Numbered {
 /** The maximum number of members tried as an element's key. */
 const MAX_KEYS = 4;
 /** This many elements are sampled to see which members ever agree, and which tell elements apart. */
-const SAMPLE = 1000;
+const SAMPLE_SIZE = 1000;
 
 export function pairByIndex([expected, actual]: TwoLists, key: string | null = null): ListPairing {
   const partners = new Int32Array(expected.size);
@@ -51,7 +51,7 @@ export function* areKeysAbsent(
   };
   function* lacks(other: Elements, list: Elements, isUnmatched: (i: number) => boolean) {
     const keys = new Set<number | null>();
-    for (let i = 0; i < list.size && keys.size < SAMPLE; i++) {
+    for (let i = 0; i < list.size && keys.size < SAMPLE_SIZE; i++) {
       if (!isUnmatched(i)) continue;
       if (counter.shouldYieldAfter(4)) yield;
       keys.add(keyOf(list, elementAt(list, i)));
@@ -151,7 +151,7 @@ export class ListPairer {
       if (this.counter.shouldYieldAfter(8)) yield;
       if (!read(expected, i, one) || !read(actual, i, other) || one.high !== other.high)
         return false;
-      if (i < SAMPLE && seen.add(one.high).size <= i) return false;
+      if (i < SAMPLE_SIZE && seen.add(one.high).size <= i) return false;
     }
     return true;
   }
@@ -173,7 +173,7 @@ export class ListPairer {
         if (part === NONE || !(isValue || mayHaveParts)) return null;
         const hasTolerance = this.hasTolerance || tree.about?.(part).tolerance !== undefined;
         if (isValue) hash.hashValue(tree, part, hasTolerance);
-        else if (list.hashes.begin(part, WHOLE)) yield* list.hashes.finish();
+        else if (list.hashes.begin(part, FULL_SCOPE)) yield* list.hashes.finish();
         const { high, low } = isValue ? hash : list.hashes;
         const number = numbering.numberOf(high, low);
         if (hash.hasFloat || seenIn[number] === side + 1) return null;
@@ -267,11 +267,11 @@ export class ListPairer {
     const [values, names] = [new Set<string>(), new Set<string>()];
     for (const list of this.lists) {
       const { tree, hashes } = list;
-      for (let i = 0; i < Math.min(SAMPLE, list.size); i++) {
+      for (let i = 0; i < Math.min(SAMPLE_SIZE, list.size); i++) {
         const element = elementAt(list, i);
         const parts = tree.shape(element) === "record" ? tree.parts(element) : [];
-        for (let at = 0; at < Math.min(SAMPLE, parts.length); at++) {
-          if (hashes.begin(parts[at] as number, WHOLE)) yield* hashes.finish();
+        for (let at = 0; at < Math.min(SAMPLE_SIZE, parts.length); at++) {
+          if (hashes.begin(parts[at] as number, FULL_SCOPE)) yield* hashes.finish();
           const name = tree.name(parts[at] as number);
           if (list === this.lists[0]) values.add(`${hashes.high} ${name}`);
           else if (values.has(`${hashes.high} ${name}`)) names.add(name);

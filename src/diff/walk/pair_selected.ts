@@ -32,7 +32,7 @@ interface Marked extends Elements {
 }
 
 /** The work units for one element, which may involve formatting its key. */
-const UNITS_OF_AN_ELEMENT = 8;
+const UNITS_PER_ELEMENT = 8;
 /** The limits on optional elements tried as partners: in total, and consecutively. Beyond them, optional elements are left out. */
 const [MAX_CHOICES, MAX_SKIPPED] = [10_000, 32];
 
@@ -70,7 +70,7 @@ export function* pairSelected(
 function* markOptional(list: Elements, scope: Scope, counter: YieldCounter): Work<Marked> {
   const isOptional = new Uint8Array(list.size);
   for (let i = 0; i < list.size; i++) {
-    if (counter.shouldYieldAfter(UNITS_OF_AN_ELEMENT)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
     if (mayBeAbsent(list.tree, elementAt(list, i), scopeAt(list, i, scope))) isOptional[i] = 1;
   }
   return { ...list, isOptional };
@@ -132,7 +132,7 @@ function* findMatchingPairing(
   const tried = new Set<number>();
   if (!extend(-1, -1)) return partners;
   while (stack.length > 0) {
-    if (counter.shouldYieldAfter(UNITS_OF_AN_ELEMENT)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
     const [i, j, before] = stack.splice(-3) as [number, number, number];
     if (tried.has(i * actual.size + j)) continue;
     if (expected.isOptional[i] || actual.isOptional[j]) tried.add(i * actual.size + j);

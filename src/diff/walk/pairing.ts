@@ -14,10 +14,10 @@ export interface Pairing {
 }
 
 /** Insertions and removals must halve the number of differences. Otherwise one wrong number among equal ones would look like two shifts. */
-const SAVING = 2;
+const MIN_SAVING_FACTOR = 2;
 /** The maximum edit distance searched: in a whole sequence, and between two anchors (items that each sequence has exactly once). */
 const MAX_EDITS = 600;
-const MAX_BETWEEN = 60;
+const MAX_EDITS_BETWEEN_ANCHORS = 60;
 
 /**
  * Pairs the items of two sequences. Equal items have equal numbers, below `distinct`. Unless `mayDiffer` is set, a reordering is
@@ -58,7 +58,7 @@ export function* pairItems(
     yield* searchBetweenAnchors(expected, actual, whole, distinct, found, counter);
   else for (const gap of edits) found.add(gap);
   const partners = found.finish();
-  if (SAVING * found.cost <= costByPosition(expected, actual, whole)) {
+  if (MIN_SAVING_FACTOR * found.cost <= costByPosition(expected, actual, whole)) {
     return { partners, isMoved: false, isGivenUp: edits === null };
   }
   releaseLarge(partners);
@@ -84,7 +84,7 @@ function* searchBetweenAnchors(
     const gap = trimEqualEnds(expected, actual, { from, until, start, end });
     // Most gaps are empty, or one changed item.
     const isSmall = gap.until - gap.from <= 1 && gap.end - gap.start <= 1;
-    const edits = isSmall ? null : searchEdits(expected, actual, gap, MAX_BETWEEN);
+    const edits = isSmall ? null : searchEdits(expected, actual, gap, MAX_EDITS_BETWEEN_ANCHORS);
     if (edits === null) found.add(gap);
     else for (const edit of edits) found.add(edit);
     [from, start] = [until + 1, end + 1];

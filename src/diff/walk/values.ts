@@ -3,9 +3,9 @@ import { type Distance, distanceOf } from "../../formats/tolerance.ts";
 import type { NumberType, Tree, ValueSink } from "../../formats/tree.ts";
 
 /** Precedes a unit outside 0 to 254, which is stored in the next four bytes. */
-const WIDE = 0xff;
+const ESCAPE = 0xff;
 /** Marks the place of a number among the other units. */
-const A_NUMBER = -2;
+const NUMBER_MARKER = -2;
 
 /** Records what a value writes to its sink, so that two values can be compared. */
 class Meaning implements ValueSink {
@@ -27,8 +27,8 @@ class Meaning implements ValueSink {
 
   add(unit: number): void {
     this.reserve(5);
-    const isByte = unit >= 0 && unit < WIDE;
-    this.units[this.size++] = isByte ? unit : WIDE;
+    const isByte = unit >= 0 && unit < ESCAPE;
+    this.units[this.size++] = isByte ? unit : ESCAPE;
     if (!isByte)
       for (let shift = 0; shift < 32; shift += 8) this.units[this.size++] = unit >> shift;
   }
@@ -39,14 +39,14 @@ class Meaning implements ValueSink {
       // A value may have megabytes, and reading it can't pause, so plain bytes are copied without a call for each.
       const { units } = this;
       let { size } = this;
-      while (at < end && bytes[at] !== WIDE) units[size++] = bytes[at++] as number;
+      while (at < end && bytes[at] !== ESCAPE) units[size++] = bytes[at++] as number;
       this.size = size;
-      if (at < end) this.add(WIDE);
+      if (at < end) this.add(ESCAPE);
     }
   }
 
   number(value: number, type: NumberType, digits?: string): void {
-    this.add(A_NUMBER);
+    this.add(NUMBER_MARKER);
     this.digits[this.count] = digits;
     this.numbers[this.count] = value;
     this.types[this.count++] = type;

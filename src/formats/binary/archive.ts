@@ -11,7 +11,7 @@ export const METADATA: NodeType = { isMetadata: true };
 export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 
 /** The cost of reading one entry in units of work: a reader pauses after 250 entries. */
-export const UNITS_OF_AN_ENTRY = 80;
+export const UNITS_PER_ENTRY = 80;
 
 /** Adds the entries of one archive. */
 export class Entries {

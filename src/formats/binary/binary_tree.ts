@@ -13,7 +13,7 @@ import { NodeTable, TOP } from "./node_table.ts";
 import type { Packed, Value } from "./node_type.ts";
 
 /** Type tags, so that a literal, a text and a byte string never compare equal. */
-const [A_WORD, A_TEXT, SOME_BYTES] = [-3, -4, -5];
+const [LITERAL_TAG, TEXT_TAG, BYTES_TAG] = [-3, -4, -5];
 /** The approximate number of characters shown for a record or list. */
 const MAX_PREVIEW_LENGTH = 120;
 
@@ -139,14 +139,14 @@ export class BinaryTree implements Tree {
     if (isVerbatim || isPacked(value)) {
       into.addBytes(this.bytes, this.start(node), this.end(node));
     } else if (value instanceof Uint8Array) {
-      into.add(isText ? A_TEXT : SOME_BYTES);
+      into.add(isText ? TEXT_TAG : BYTES_TAG);
       into.addBytes(value, 0, value.length);
     } else if (typeof value === "number" && into.wantsNumbers) {
       into.number(value, float ?? "integer");
     } else if (typeof value === "bigint" && into.wantsNumbers && Number.isFinite(Number(value))) {
       into.number(Number(value), "integer", String(value));
     } else {
-      if (typeof value === "string") into.add(A_WORD);
+      if (typeof value === "string") into.add(LITERAL_TAG);
       const text = exactText(value);
       for (let i = 0; i < text.length; i++) into.add(text.charCodeAt(i));
     }

@@ -21,9 +21,9 @@ const BREAK = 0xff;
 const [BIGNUM, NEGATIVE_BIGNUM] = [2, 3];
 /** A longer bignum stays a tag with bytes: its digits would take quadratic time. */
 const MAX_BIGNUM_BYTES = 512;
-const WORDS = ["false", "true", "null", "undefined"];
+const LITERALS = ["false", "true", "null", "undefined"];
 
-const WORD: NodeType = {};
+const LITERAL: NodeType = {};
 const FLOATS: readonly NodeType[] = [
   { style: "float16", float: "f4" },
   { style: "float32", float: "f4" },
@@ -167,7 +167,7 @@ function readSimple(input: Cursor, out: NodeTable, start: number, info: number):
   const number = info === ONE_BYTE ? input.byte() : info;
   if (info === ONE_BYTE && number < 32)
     throw new Broken(start, "a simple value below 32 has two bytes");
-  out.value(WORD, start, input.at, WORDS[number - 20] ?? `simple(${number})`);
+  out.value(LITERAL, start, input.at, LITERALS[number - 20] ?? `simple(${number})`);
 }
 
 function halfFloat(bits: number): number {

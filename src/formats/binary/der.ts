@@ -178,9 +178,9 @@ function readChunks(input: Cursor, whole: Head): Uint8Array {
 }
 
 /** The tags that DER inside a string usually begins with. A BIT STRING allows fewer, because an elliptic curve point begins with 4. */
-const INSIDE_BITS = [INTEGER, CONSTRUCTED | SEQUENCE];
-const INSIDE_OCTETS = [
-  ...INSIDE_BITS,
+const TAGS_IN_BIT_STRING = [INTEGER, CONSTRUCTED | SEQUENCE];
+const TAGS_IN_OCTET_STRING = [
+  ...TAGS_IN_BIT_STRING,
   BIT_STRING,
   OCTET_STRING,
   5,
@@ -199,8 +199,8 @@ function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8
   const skipped = head.type === BIT_STRING ? 1 : 0;
   const isLikely =
     head.type === OCTET_STRING
-      ? INSIDE_OCTETS.includes(content[0] ?? 0)
-      : skipped === 1 && content[0] === 0 && INSIDE_BITS.includes(content[1] ?? 0);
+      ? TAGS_IN_OCTET_STRING.includes(content[0] ?? 0)
+      : skipped === 1 && content[0] === 0 && TAGS_IN_BIT_STRING.includes(content[1] ?? 0);
   if (!isLikely || head.isConstructed) return false;
   const input = new Cursor(outer.bytes, outer.at - content.length + skipped, outer.at);
   const rollBack = out.mark();

@@ -5,9 +5,9 @@ import { Broken, TooLarge } from "./broken.ts";
 import type { Inflate } from "./node_type.ts";
 
 /** Starting a decoder counts as this many bytes, so that empty files have a limit too. */
-const BYTES_OF_A_START = 4096;
+const OVERHEAD_BYTES_PER_FILE = 4096;
 /** The base cost of a chunk in units of work. Empty blocks produce no bytes, but must lead to pauses too. */
-const UNITS_OF_A_CHUNK = 1024;
+const UNITS_PER_CHUNK = 1024;
 
 /** Creates the in-memory decompressor for one comparison. It limits the size of each file and of all files together. */
 export function inflaterFor(runContext: RunContext | undefined): Inflate {
@@ -21,13 +21,13 @@ export function inflaterFor(runContext: RunContext | undefined): Inflate {
     if (left < 0)
       throw new TooLarge(
         0,
-        `unpacking has reached its limit of ${mib(maxTotal)} for one comparison, where each packed file adds ${BYTES_OF_A_START / 1024} KiB`,
+        `unpacking has reached its limit of ${mib(maxTotal)} for one comparison, where each packed file adds ${OVERHEAD_BYTES_PER_FILE / 1024} KiB`,
       );
-    if (runContext?.counter.shouldYieldAfter(UNITS_OF_A_CHUNK + (bytes >>> 3)))
+    if (runContext?.counter.shouldYieldAfter(UNITS_PER_CHUNK + (bytes >>> 3)))
       await runContext.pause();
   };
   return async (bytes, method) => {
-    await spend(BYTES_OF_A_START);
+    await spend(OVERHEAD_BYTES_PER_FILE);
     const { Decompressor } = await import("../../base/decompressor.ts");
     const decompressor = new Decompressor(method);
     const chunks: Uint8Array[] = [];

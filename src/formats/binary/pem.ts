@@ -6,7 +6,7 @@ import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
 const BLOCK: NodeType = { shape: "record", style: "plain text", form: TEXT_ENCODING };
-const MARKED_BLOCK: NodeType = { ...BLOCK, style: "text after a byte order mark (BOM)" };
+const BLOCK_WITH_BOM: NodeType = { ...BLOCK, style: "text after a byte order mark (BOM)" };
 /** In concatenated files, each block may have its own byte order mark. */
 const BOM = "\xef\xbb\xbf";
 const BEGIN = /(?<=^|^\xef\xbb\xbf)-----BEGIN ([ -~]{0,200}?)-----(?=[ \t]*[\r\n])/gm;
@@ -25,7 +25,7 @@ export const PEM: BinaryFormat = {
     if (begin === null) throw new Broken(0, "no line begins with -----BEGIN");
     while (begin !== null) {
       const hasMark = text.startsWith(BOM, at);
-      out.open(hasMark ? MARKED_BLOCK : BLOCK, at);
+      out.open(hasMark ? BLOCK_WITH_BOM : BLOCK, at);
       addText(out, "text_before", hasMark ? at + BOM.length : at, begin.index);
       at = readBlock(text, begin, out);
       begin = find(BEGIN, text, at);

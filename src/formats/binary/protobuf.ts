@@ -5,7 +5,7 @@ import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 import { type Guess, guessSchema } from "./protobuf/guess_schema.ts";
 import { fieldOf, hasKeyTwice, type Member, membersOf } from "./protobuf/members.ts";
-import { type Field, KINDS, type Message } from "./protobuf/schema.ts";
+import { type Field, type Message, PROTO_TYPES } from "./protobuf/schema.ts";
 import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./protobuf/wire.ts";
 
 type Known = Guess & { readonly maxNodes: number };
@@ -20,7 +20,7 @@ export function protobufFormat(declared?: Message): BinaryFormat<Known> {
     read({ bytes }, out, { message, evidence, maxNodes, isPartial = false }) {
       const reader = new Reader(new Wire(bytes), out, maxNodes, isPartial);
       out.evidence += evidence;
-      out.open(KINDS.message.type, 0);
+      out.open(PROTO_TYPES.message.type, 0);
       const error = reader.readFields(message, { from: 0, until: bytes.length }, false);
       if (error !== null) throw errorOf(error);
       out.close(bytes.length);
@@ -152,7 +152,7 @@ class Reader {
     const { wire, out } = this;
     const { start, from, until, end } = record;
     if (field.isGuessed && wire.isText(from, until) && wire.each(from, until, () => {}) !== null) {
-      this.readRecord({ name: field.name, kind: KINDS.string }, record, role);
+      this.readRecord({ name: field.name, kind: PROTO_TYPES.string }, record, role);
       return;
     }
     out.open(this.typeOf(field, record, from === until && role === "member"), start);
@@ -160,7 +160,7 @@ class Reader {
     if (error !== null) {
       if (!field.isGuessed) throw errorOf(error);
       const rest = wire.bytes.subarray(error.offset, until);
-      out.member("unreadable").value(KINDS.bytes.type, error.offset, until, rest);
+      out.member("unreadable").value(PROTO_TYPES.bytes.type, error.offset, until, rest);
     }
     out.close(end);
   }
@@ -175,7 +175,7 @@ class Reader {
     const padding = this.paddingOf(record);
     const isDefault = isEmpty && field.isImplicit;
     // The standard extends the sign to 64 bits, but some encoders stop at 32.
-    const isNegative = kind === KINDS.int32 && (number as number) < 0;
+    const isNegative = kind === PROTO_TYPES.int32 && (number as number) < 0;
     if (padding === "" && !isDefault && !isNegative && !showsKind && !doubt) return kind.type;
     const noun = isNegative ? `a negative int32 in ${record.until - record.from} bytes` : kind.noun;
     return {

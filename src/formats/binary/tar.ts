@@ -11,7 +11,7 @@ import {
   METADATA_TEXT,
   modeText,
   timeText,
-  UNITS_OF_AN_ENTRY,
+  UNITS_PER_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
@@ -37,7 +37,7 @@ export const TAR: BinaryFormat<boolean> = {
     while (!isAtEnd(input)) {
       extended = new ExtendedHeader(input, extended);
       readEntry(input, extended, out, entries, targets);
-      if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
     }
     out.close(bytes.length);
     let end = input.at;
@@ -157,7 +157,7 @@ function ownerOf(extended: ExtendedHeader): Written {
   return [ownerText(extended.header, given), extended.styleOf(isExtended, ownerText, /^0:0$/)];
 }
 
-const EVENTS = new Map([
+const TIME_LABELS = new Map([
   ["atime", "accessed"],
   ["ctime", "changed"],
 ]);
@@ -171,7 +171,7 @@ function timeOf(extended: ExtendedHeader): Written {
     ...header.gnuTimes.map(
       (time, i) => time !== 0 && `${i ? "changed" : "accessed"} ${timeText(time)}`,
     ),
-    ...others.map(({ key, text }) => `${EVENTS.get(key) ?? key} ${paxTime(text)}`).sort(),
+    ...others.map(({ key, text }) => `${TIME_LABELS.get(key) ?? key} ${paxTime(text)}`).sort(),
   ]);
   const style = joinPhrases([
     extended.styleOf(mtime !== undefined, ({ time }) => timeText(time), /^1970-01-01 00:00:00 /),

@@ -14,7 +14,7 @@ const FORMATS: Readonly<Record<string, string>> = {
 };
 const [CHECKSUM_AT, SPACE] = [148, 0x20];
 /** In GNU sparse files: the offsets of the flag that says the map continues, in the header and in each further block. */
-const [GOES_ON, BLOCK_GOES_ON] = [482, 504];
+const [IS_EXTENDED_AT, BLOCK_IS_EXTENDED_AT] = [482, 504];
 
 export type Header = ReturnType<typeof readHeader>;
 
@@ -65,8 +65,8 @@ export function readHeader(input: Cursor) {
   };
   const isSparse = magic === GNU && type === "S";
   if (!isSparse) unused(magic === GNU ? 369 : 500, BLOCK);
-  for (let isExtended = isSparse && block[GOES_ON]; isExtended; )
-    isExtended = input.take(BLOCK)[BLOCK_GOES_ON];
+  for (let isExtended = isSparse && block[IS_EXTENDED_AT]; isExtended; )
+    isExtended = input.take(BLOCK)[BLOCK_IS_EXTENDED_AT];
   const sparseMap = input.bytes.subarray(isSparse ? start + 369 : input.at, input.at);
   return {
     ...header,

@@ -8,7 +8,7 @@ import {
   escapeText,
   joinPhrases,
   METADATA_TEXT,
-  UNITS_OF_AN_ENTRY,
+  UNITS_PER_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
 import { Broken } from "./broken.ts";
@@ -70,7 +70,7 @@ function* readByDirectory(
   for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
     const header = readHeader(list, CENTRAL);
     listed.push({ start: header.start, offset: header.offset });
-    if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
   // Some writers let the count overflow.
   if (count !== listed.length && count !== listed.length % 0x10000) {
@@ -90,7 +90,7 @@ function* readByDirectory(
       entries.addMetadata("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
     }
     out.close(at);
-    if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
   out.close(bytes.length);
   const last = sorted.length === 0 ? start : input.at;
@@ -115,7 +115,7 @@ function* readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries):
     const sizes = local.flags & HAS_DESCRIPTOR ? findDescriptor(input) : {};
     addEntry(input, out, entries, local, { ...local, ...sizes });
     out.close(input.at);
-    if (counter.shouldYieldAfter(UNITS_OF_AN_ENTRY)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
   throw new Broken(input.at, "the central directory is missing, cut off or damaged");
 }
@@ -156,7 +156,9 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
     `${methodName}${LEVELS[(flags & LEVEL) >> 1]}`,
     descriptor,
     ((local.flags ^ flags) & HAS_DESCRIPTOR) !== 0 && "a data descriptor by one header only",
-    descriptor !== false && NUMBERS.some((one) => local[one] !== 0) && describeLocalFields(local),
+    descriptor !== false &&
+      DESCRIPTOR_FIELDS.some((one) => local[one] !== 0) &&
+      describeLocalFields(local),
     (flags & IS_UTF8) !== 0 && "a name in UTF-8",
     otherFlags !== 0 && `the flags 0x${otherFlags.toString(16)}`,
     central.internal !== 0 && (central.internal === 1 ? "as text" : `as type ${central.internal}`),
@@ -186,10 +188,10 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
 }
 
 /** With a data descriptor, a local header may have 0 for each of these. */
-const NUMBERS = ["checksum", "packedSize", "size"] as const;
+const DESCRIPTOR_FIELDS = ["checksum", "packedSize", "size"] as const;
 
 function describeLocalFields(local: Header): string {
-  return `a local ${NUMBERS.filter((one) => local[one] !== 0)
+  return `a local ${DESCRIPTOR_FIELDS.filter((one) => local[one] !== 0)
     .map(describeField)
     .join(" and ")}`;
 }
@@ -200,8 +202,9 @@ function describeField(field: string): string {
 
 /** Where the local header contradicts the directory. */
 function describeHeaderConflicts(local: Header, central: Header): string {
-  const isLeftOut = (one: (typeof NUMBERS)[number]) => local.flags & HAS_DESCRIPTOR && !local[one];
-  const fields = ["method", ...NUMBERS.filter((one) => !isLeftOut(one))] as const;
+  const isLeftOut = (one: (typeof DESCRIPTOR_FIELDS)[number]) =>
+    local.flags & HAS_DESCRIPTOR && !local[one];
+  const fields = ["method", ...DESCRIPTOR_FIELDS.filter((one) => !isLeftOut(one))] as const;
   return joinPhrases([
     !areEqual(local.name, central.name) && `name "${escapeText(local.name)}"`,
     ((local.flags ^ central.flags) & ~HAS_DESCRIPTOR) !== 0 &&

@@ -72,12 +72,12 @@ function dosTime(bits: number): string {
   return `${date} ${part(11, 5)}:${part(5, 6)}:${part(0, 5, 2)}`;
 }
 
-const EVENTS = ["modified", "accessed", "created"];
+const TIME_LABELS = ["modified", "accessed", "created"];
 
 /** Flags say which times follow. The directory has the same flags, but only the first time. */
 function unixTimes(data: Uint8Array): string {
   const [flags = 0] = data;
-  const events = EVENTS.filter((_, bit) => flags & (1 << bit));
+  const events = TIME_LABELS.filter((_, bit) => flags & (1 << bit));
   const count = (data.length - 1) / 4;
   if (flags > 7 || !Number.isInteger(count) || count < 1 || count > events.length) {
     return describeRawField({ id: TIMES, data });
@@ -94,7 +94,7 @@ const [TICKS, SECONDS_UNTIL_1970] = [10_000_000n, 11_644_473_600n];
 function ntfsTimes(data: Uint8Array): string | null {
   if (data.length !== 32 || hex(data.subarray(0, 8)) !== "0000000001001800") return null;
   const input = new Cursor(data, 8);
-  const times = EVENTS.map((event) => {
+  const times = TIME_LABELS.map((event) => {
     const ticks = BigInt(input.integer(8, false, true));
     const digits = String(ticks % TICKS).padStart(7, "0");
     return `${event} ${timeText(ticks / TICKS - SECONDS_UNTIL_1970, digits)}`;

@@ -1,7 +1,7 @@
 import { hex } from "../../base/hex.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { About, Shape, Tree, ValueSink } from "../tree.ts";
-import { type FieldSource, UNITS_OF_A_FIELD } from "./field_source.ts";
+import { type FieldSource, UNITS_PER_FIELD } from "./field_source.ts";
 import { isUnnamed } from "./unnamed_bytes.ts";
 import type { Leaf } from "./walk.ts";
 
@@ -35,7 +35,7 @@ export class DumpTree implements Tree {
     const cursor = map.cursor(dump);
     let number = 0;
     for (; cursor.next(); number++) {
-      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
       if (isUnnamed((cursor.leaf as Leaf).kind)) continue;
       tree.numbers.push(number);
       tree.ends.push(cursor.offset + cursor.size);
@@ -131,10 +131,10 @@ export class DumpTree implements Tree {
   }
 
   about(node: number): About {
-    if (this.shape(node) !== "list") return NOTHING;
+    if (this.shape(node) !== "list") return NO_INFO;
     const { keyKind, repeats } = this.leaf(node);
     const isInnermost = repeats.length === this.elementsAround(node) + 1;
-    return keyKind !== null && isInnermost ? { key: keyKind } : NOTHING;
+    return keyKind !== null && isInnermost ? { key: keyKind } : NO_INFO;
   }
 
   isReadAlike(node: number, other: DumpTree, otherNode: number): boolean {
@@ -158,4 +158,4 @@ export class DumpTree implements Tree {
   }
 }
 
-const NOTHING: About = {};
+const NO_INFO: About = {};

@@ -281,11 +281,11 @@ function reserveFor(
 ): void {
   // The number hasn't passed a power of two since the last call.
   if (Math.clz32(before) === Math.clz32(written)) return;
-  writer.reserve(offset, Math.ceil((size / written) * (count - written) * SPARE));
+  writer.reserve(offset, Math.ceil((size / written) * (count - written) * HEADROOM_FACTOR));
 }
 
 /** Spare capacity, because later elements may be longer: their numbers have more digits. */
-const SPARE = 17 / 16;
+const HEADROOM_FACTOR = 17 / 16;
 
 function writeAscii(writer: Writer, offset: number, text: string): number {
   writer.ensureCapacity(offset, text.length);

@@ -1,7 +1,7 @@
 import type { Leaf } from "./walk.ts";
 
 /** The cost of one field in units of work; a simulated message costs 1. */
-export const UNITS_OF_A_FIELD = 4;
+export const UNITS_PER_FIELD = 4;
 
 /** Maps the bytes of dumps to fields. Comparing, aligning and reporting use a layout only through this interface. */
 export interface FieldSource {

@@ -95,7 +95,7 @@ function isPlain(byte: number): boolean {
 const DECODER = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Characters that are invisible or look like a space, and U+FFFD, which readers would take for broken bytes. */
-const UNCLEAR = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
+const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Z}\p{Noncharacter_Code_Point}\uFFFD]/u;
 
 /**
  * Bytes as UTF-8 text. Invalid bytes, the backslash and invisible characters become `\xNN`, so that two texts are equal
@@ -119,7 +119,7 @@ export function utf8Text(bytes: Uint8Array): string {
 /** Decodes a non-ASCII character, or escapes its bytes if it would be invisible. */
 function showCharacter(sequence: Uint8Array): string {
   const character = DECODER.decode(sequence);
-  return UNCLEAR.test(character) ? Array.from(sequence, escaped).join("") : character;
+  return INVISIBLE.test(character) ? Array.from(sequence, escaped).join("") : character;
 }
 
 function escaped(byte: number): string {

@@ -25,7 +25,7 @@ export interface BrokenJson extends JsonParseError {
 }
 
 /** How many bytes to search for a token on each side of the error. */
-const NEAR = 40;
+const CONTEXT_BYTES = 40;
 const TOKEN = String.raw`("[^"\n]*"|[^\s,:"[\]{}]+|\S)`;
 const [FIRST, LAST] = [new RegExp(`^${TOKEN}`, "u"), new RegExp(`${TOKEN}\\s*$`, "u")];
 
@@ -43,8 +43,8 @@ export function jsonParseError({ bytes, firstError }: JsonScan): JsonParseError 
     start,
     line: 1 + countLines(bytes, 0, offset),
     column: 1 + utf16Length(bytes.subarray(start, offset)),
-    found: isCut ? null : (FIRST.exec(textOf(offset, offset + NEAR))?.[0] ?? "\ufffd"),
-    before: LAST.exec(textOf(Math.max(0, offset - NEAR), offset))?.[1] ?? null,
+    found: isCut ? null : (FIRST.exec(textOf(offset, offset + CONTEXT_BYTES))?.[0] ?? "\ufffd"),
+    before: LAST.exec(textOf(Math.max(0, offset - CONTEXT_BYTES), offset))?.[1] ?? null,
     isBegun: isOpening(bytes[first]),
     isLines: text > first,
   };

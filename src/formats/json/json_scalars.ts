@@ -10,18 +10,18 @@ export const OPEN_OBJECT = 0x7b;
 export const CLOSE_OBJECT = 0x7d;
 const U = 0x75;
 const ENCODER = new TextEncoder();
-const WORDS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"].map((word) =>
+const LITERALS = ["true", "false", "null", "NaN", "Infinity", "-Infinity"].map((word) =>
   ENCODER.encode(word),
 );
 const MAX_NUMBER_BYTES = 4096;
 /** The letters that may follow a backslash, and what they stand for. */
-const [LETTERS, MEANT] = ['"\\/bfnrt', '"\\/\b\f\n\r\t'] as const;
+const [ESCAPE_LETTERS, ESCAPE_VALUES] = ['"\\/bfnrt', '"\\/\b\f\n\r\t'] as const;
 
 /** The classes of bytes outside strings. */
-const [OTHER, NUMERIC, SPACE, MARK] = [0, 1, 2, 3] as const;
+const [OTHER, NUMERIC, SPACE, PUNCTUATION] = [0, 1, 2, 3] as const;
 const KINDS = new Uint8Array(256).fill(OTHER);
 for (const byte of ENCODER.encode("\t\n\v\f\r ")) KINDS[byte] = SPACE;
-for (const byte of ENCODER.encode(',:"[]{}')) KINDS[byte] = MARK;
+for (const byte of ENCODER.encode(',:"[]{}')) KINDS[byte] = PUNCTUATION;
 for (const byte of ENCODER.encode("0123456789+-.eE")) KINDS[byte] = NUMERIC;
 
 export function isSpace(byte: number): boolean {
@@ -55,7 +55,7 @@ export function afterWord(bytes: Uint8Array, start: number): number {
   let at = start;
   while (at < bytes.length && KINDS[bytes[at] as number] === NUMERIC) at++;
   if (endsWord(bytes, at)) return at === start || at - start > MAX_NUMBER_BYTES ? -1 : at;
-  for (const word of WORDS) {
+  for (const word of LITERALS) {
     let size = 0;
     while (size < word.length && bytes[start + size] === word[size]) size++;
     if (size === word.length) return endsWord(bytes, start + size) ? start + size : -1;
@@ -86,9 +86,9 @@ function writeEscape(bytes: Uint8Array, start: number, into: ValueSink): number 
   const unit = unitAt(bytes, start);
   if (unit < 0) {
     const letter = bytes[start + 1] as number;
-    const known = LETTERS.indexOf(String.fromCharCode(letter));
+    const known = ESCAPE_LETTERS.indexOf(String.fromCharCode(letter));
     if (known < 0) into.add(0x10000 + letter);
-    else writeCharacter(MEANT.charCodeAt(known), into);
+    else writeCharacter(ESCAPE_VALUES.charCodeAt(known), into);
     return start + 2;
   }
   const second = unit >> 10 === 0x36 ? unitAt(bytes, start + 6) : -1;

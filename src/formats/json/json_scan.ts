@@ -29,7 +29,7 @@ const CHUNK_BYTES = 16 * 1024;
 /** The scan gives up once text lines outnumber JSON lines by more than this. */
 const MAX_EXCESS_TEXT_LINES = 16;
 const LINE_FEED = 0x0a;
-const [NO_JSON, PAUSED] = [-1, -2] as const;
+const [INVALID_JSON, PAUSED] = [-1, -2] as const;
 
 /** A long object or array. */
 export interface CachedValue {
@@ -122,13 +122,13 @@ export class JsonScan {
       const read = this.firstError === null ? bytes : bytes.subarray(0, lineEnd(bytes, start));
       this.at = at;
       const isScalar = !isOpening(bytes[start]);
-      let end: number = isScalar && !(takesScalar && texts === 0) ? NO_JSON : PAUSED;
+      let end: number = isScalar && !(takesScalar && texts === 0) ? INVALID_JSON : PAUSED;
       while (end === PAUSED) {
         const before = this.at;
         end = this.run(read, before + CHUNK_BYTES);
         if (counter.shouldYieldAfter(1 + ((Math.max(end, this.at) - before) >>> 4))) yield;
       }
-      if (end === NO_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
+      if (end === INVALID_JSON || (isScalar && afterSpace(bytes, end) < bytes.length)) {
         this.firstError ??= { token: this.at, text: start };
         [this.count, this.depth] = [texts, 0];
         this.addStart(start);
@@ -145,16 +145,16 @@ export class JsonScan {
   private run(bytes: Uint8Array, until: number): number {
     for (let { at } = this; ; ) {
       this.at = at;
-      if (at >= bytes.length) return NO_JSON;
+      if (at >= bytes.length) return INVALID_JSON;
       if (at >= until) return PAUSED;
       this.addStart(at);
       const first = bytes[at] as number;
       if (isOpening(first)) {
-        if (!this.enter(at)) return NO_JSON;
+        if (!this.enter(at)) return INVALID_JSON;
         at = afterSpace(bytes, at + 1);
         if (bytes[at] !== closing(first)) {
           if (first === OPEN_OBJECT) at = this.afterName(bytes, at);
-          if (at < 0) return NO_JSON;
+          if (at < 0) return INVALID_JSON;
           continue;
         }
       } else at = first === QUOTE ? afterString(bytes, at) : afterWord(bytes, at);
@@ -165,11 +165,11 @@ export class JsonScan {
         if (bytes[at] === COMMA) {
           at = afterSpace(bytes, at + 1);
           if (opening === OPEN_OBJECT) at = this.afterName(bytes, at);
-          if (at < 0) return NO_JSON;
+          if (at < 0) return INVALID_JSON;
           break;
         }
         this.at = at;
-        if (bytes[at] !== closing(opening)) return NO_JSON;
+        if (bytes[at] !== closing(opening)) return INVALID_JSON;
         this.leave(++at);
       }
     }
@@ -178,10 +178,10 @@ export class JsonScan {
   /** Returns where the member's value begins. */
   private afterName(bytes: Uint8Array, start: number): number {
     this.at = start;
-    const end = bytes[start] === QUOTE ? afterString(bytes, start) : NO_JSON;
-    if (end < 0) return NO_JSON;
+    const end = bytes[start] === QUOTE ? afterString(bytes, start) : INVALID_JSON;
+    if (end < 0) return INVALID_JSON;
     this.at = afterSpace(bytes, end);
-    return bytes[this.at] === COLON ? afterSpace(bytes, this.at + 1) : NO_JSON;
+    return bytes[this.at] === COLON ? afterSpace(bytes, this.at + 1) : INVALID_JSON;
   }
 
   private addStart(start: number): void {

@@ -38,10 +38,10 @@ const [FILE, LINES] = [-2, -3];
 /** A type tag, so that a plain text line never equals a JSON literal. */
 const TEXT = -3;
 /** Caches recent member names by a hash of their bytes. All trees share it, because long JSON lines files have a tree per line. */
-const NAMES: (Name | undefined)[] = new Array(256).fill(undefined);
+const NAME_CACHE: (Name | undefined)[] = new Array(256).fill(undefined);
 const CACHED_NAME_BYTES = 256;
-const ABOUT_LINES: About = { isNumbered: true };
-const ABOUT_VALUES: About = {};
+const LINES_INFO: About = { isNumbered: true };
+const VALUE_INFO: About = {};
 const NO_FORMS: readonly string[] = [];
 
 /** A file of JSON, read in place. A node is the offset of a value. */
@@ -135,8 +135,8 @@ export class JsonTree implements Tree {
     const start = this.nameStart(end);
     let hash = 0;
     for (let at = start + 1; at < end - 1; at++) hash = (31 * hash + (bytes[at] as number)) | 0;
-    const slot = hash & (NAMES.length - 1);
-    const known = NAMES[slot];
+    const slot = hash & (NAME_CACHE.length - 1);
+    const known = NAME_CACHE[slot];
     if (known !== undefined && isAt(bytes, known.written, start + 1, end - 1)) return known.text;
     if (end - start > CACHED_NAME_BYTES) return unescaped(bytes.subarray(start + 1, end - 1));
     const written: string = Reflect.apply(
@@ -147,12 +147,12 @@ export class JsonTree implements Tree {
     const text = /[\\\x80-\xff]/.test(written)
       ? unescaped(bytes.subarray(start + 1, end - 1))
       : written;
-    NAMES[slot] = { written, text };
+    NAME_CACHE[slot] = { written, text };
     return text;
   }
 
   about(node: number): About {
-    return node === LINES ? ABOUT_LINES : ABOUT_VALUES;
+    return node === LINES ? LINES_INFO : VALUE_INFO;
   }
 
   index(list: number, i: number): number {

@@ -9,7 +9,7 @@ import { haveSameBytes } from "./walk/same_fields.ts";
 const flipListId = (number: number) => -2 - number;
 
 /** Added to single bits in a value, so that they never equal a byte. */
-const A_BIT = 256;
+const BIT_TAG = 256;
 /** Limits `changedParts`, whose result the differ compares without pausing. */
 const MAX_FAST_PATH_ROWS = 128;
 /** The elements of longer lists are cached. */
@@ -131,7 +131,7 @@ export class LayoutTree implements Tree {
       for (let bit = start; bit < end; bit++) into.add(fields.bit(node, bit));
     } else if ((start & 7) !== 0) {
       // The unreadable rest may begin inside a byte and be megabytes long, so only its first byte is written bit by bit.
-      for (let bit = start; (bit & 7) !== 0; bit++) into.add(A_BIT + fields.bit(node, bit));
+      for (let bit = start; (bit & 7) !== 0; bit++) into.add(BIT_TAG + fields.bit(node, bit));
       into.addBytes(this.bytes, Math.ceil(start / 8), end / 8);
     } else if (type.kind !== "integer" && type.kind !== "float") {
       into.addBytes(this.bytes, start >>> 3, end >>> 3);

@@ -1,5 +1,5 @@
 import { finished, type Work, YieldCounter } from "../../base/work.ts";
-import { type Scope, type Selection, WHOLE } from "../selection.ts";
+import { FULL_SCOPE, type Scope, type Selection } from "../selection.ts";
 import { excludingOption, FieldKinds } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import { LayoutTree } from "./layout_tree.ts";
@@ -27,20 +27,20 @@ export function* readDumpInSlices(
 }
 
 /** The cost of matching one part, which may format its key, in units of work. */
-const UNITS_OF_A_PART = 8;
+const UNITS_PER_PART = 8;
 
 /** Marks the descendants of a node that its scope excludes as ignored. */
 function* select(tree: LayoutTree, node: number, scope: Scope, counter: YieldCounter): Work<void> {
   const isList = tree.shape(node) === "list";
   const parts = tree.parts(node);
   for (let i = 0; i < parts.length; i++) {
-    if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
     const part = parts[i] as number;
     const inner = isList ? scope.element(tree, node, i, part) : scope.member(tree.name(part));
     const option = excludingOption(inner);
     // Elements that --only selects by index must keep that index, so the other elements aren't optional.
     if (option !== null) leaveOut(tree, part, option, isList && !scope.choosesIndexes);
-    else if (inner !== WHOLE && tree.shape(part) !== "value") {
+    else if (inner !== FULL_SCOPE && tree.shape(part) !== "value") {
       yield* select(tree, part, inner, counter);
     }
   }

@@ -29,11 +29,11 @@ interface Sample {
 /** A plausible column name, as opposed to a number or a log line. */
 const PLAIN_NAME = /^\p{L}[\p{L}\d_ .()/%-]{0,39}$/u;
 /** Matches cells that can't be column names: they begin like a number or date, or contain a time or a pair such as pid=7. */
-const NO_NAME = /^\s*[-+.]?\d|=|\d:\d/;
+const NOT_A_NAME = /^\s*[-+.]?\d|=|\d:\d/;
 /** A year, or a quarter, month or day of it. */
 const PERIOD = /^\s*(18|19|20|21)\d\d([-/ ]?[A-Z]\d\d?|([-/]\d\d){1,2})?\s*$/;
 /** A cell without a comma, or with one between two digits. */
-const DECIMAL_COMMA_AT_MOST = /^[^,]*((?<=\d),\d[^,]*)?$/;
+const ONLY_DECIMAL_COMMA = /^[^,]*((?<=\d),\d[^,]*)?$/;
 
 /**
  * Detects a table's dialect. A `.tsv` has tabs; otherwise the best separator splits the most sample rows into the same number of
@@ -56,7 +56,7 @@ export function dialectOf(bytes: Uint8Array, fileName = ""): Dialect {
     width: first.length,
     fittingSeparators: fitting.map((one) => String.fromCharCode(one.separator)),
     columns: first.map((_, i) => header?.[i]?.trim() || numberedColumn(i)),
-    hasNumbersInHeader: header?.some((name) => NO_NAME.test(name)) ?? false,
+    hasNumbersInHeader: header?.some((name) => NOT_A_NAME.test(name)) ?? false,
     isEvident: isAll && rows.length > 1 && header === first && first.every(isPlain),
   };
 }
@@ -94,7 +94,7 @@ function bestSamples(samples: readonly Sample[]): readonly Sample[] {
   const maxRows = Math.max(1, ...samples.map(({ rows }) => rows.length));
   const tied = samples.filter(({ rows }) => rows.length === maxRows);
   const isClean = (cell: string) =>
-    unquote(cell) !== cell || (!/[";\t]/.test(cell) && DECIMAL_COMMA_AT_MOST.test(cell));
+    unquote(cell) !== cell || (!/[";\t]/.test(cell) && ONLY_DECIMAL_COMMA.test(cell));
   const clean = tied.filter(({ rows }) => rows.flat().every(isClean));
   return clean.length > 0 ? clean : tied;
 }
@@ -117,7 +117,9 @@ function beginsWithHeader([top, ...below]: readonly Row[]): boolean {
   const isPeriodAboveData = (cell: string, i: number) =>
     PERIOD.test(cell) && below.some((row) => !PERIOD.test(row[i] as string));
   const hasPeriods = top.some(isPeriodAboveData);
-  return hasIndex || top.every((cell) => !NO_NAME.test(cell) || (hasPeriods && PERIOD.test(cell)));
+  return (
+    hasIndex || top.every((cell) => !NOT_A_NAME.test(cell) || (hasPeriods && PERIOD.test(cell)))
+  );
 }
 
 function unquote(cell: string): string {

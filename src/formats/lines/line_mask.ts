@@ -11,7 +11,7 @@ const IS_WORD = new RegExp(`^${WORD}$`);
 const WORDS = new RegExp(`${WORD_START}(${WORD})${VALUE}`, "g");
 
 /** The placeholder for a masked part. A line's text never contains a line feed. */
-const ANY = "\n";
+const PLACEHOLDER = "\n";
 
 /** Whether a value of --ignore masks parts of lines: `timestamps`, or a key such as `pid=`. */
 export function isMaskName(name: string): boolean {
@@ -82,7 +82,7 @@ export class LineMask {
     let [from, to] = [0, 0];
     for (const { index, 0: one } of this.partsIn(line)) {
       while (from < index) rest[to++] = line[from++] as number;
-      rest[to++] = ANY.charCodeAt(0);
+      rest[to++] = PLACEHOLDER.charCodeAt(0);
       from += one.length;
     }
     while (from < line.length) rest[to++] = line[from++] as number;
@@ -92,8 +92,8 @@ export class LineMask {
   /** Replaces the placeholders in a masked line with `<any>` or `<time>`, for display. */
   shown(masked: string): string {
     return this.words
-      .reduce((text, name) => text.replaceAll(name + ANY, `${name}<any>`), masked)
-      .replaceAll(ANY, "<time>");
+      .reduce((text, name) => text.replaceAll(name + PLACEHOLDER, `${name}<any>`), masked)
+      .replaceAll(PLACEHOLDER, "<time>");
   }
 
   /** Maps an offset in the masked line to the offset in the original line. */

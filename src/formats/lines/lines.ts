@@ -9,7 +9,7 @@ import { MaskedLines } from "./masked_lines.ts";
 import { LINE_ENDS, LINE_FEED, type MaskedText, TextValues, textEnd } from "./text_value.ts";
 
 const [ROOT, LIST] = [-2, -3];
-const ABOUT: About = { mustBeThere: true, areDistinctive: true };
+const LINE_INFO: About = { mustBeThere: true, areDistinctive: true };
 /** The search for line ends may pause after this many bytes. */
 const CHUNK_BYTES = 1 << 16;
 
@@ -101,7 +101,7 @@ class LineTree implements Tree {
   }
 
   about(): About {
-    return ABOUT;
+    return LINE_INFO;
   }
 
   index(_list: number, i: number): number {

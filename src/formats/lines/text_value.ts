@@ -38,7 +38,7 @@ function writeText(bytes: Uint8Array, start: number, end: number, into: ValueSin
 }
 
 /** Outside the range of bytes, so that it never equals any text. */
-const A_MASKED_PART = -4;
+const MASKED_PART_TAG = -4;
 
 /** A line or a cell, with its masked parts. */
 export interface MaskedText extends Span {
@@ -63,7 +63,7 @@ export class TextValues {
     let done = start;
     for (let i = from; i < until; i += PART_SIZE) {
       writeText(bytes, done, table[i] as number, into);
-      into.add(A_MASKED_PART);
+      into.add(MASKED_PART_TAG);
       done = table[i + 1] as number;
     }
     writeText(bytes, done, end, into);

@@ -16,7 +16,7 @@ const BEGINNINGS = [
 ];
 
 /** Texts that could be decoded, but are nearly always ordinary text. */
-const EVERYDAY = [
+const ORDINARY_TEXTS = [
   // A word
   /^[a-z_-]{1,32}\d*$/i,
   // Decimal numbers, dates and times
@@ -35,7 +35,7 @@ export function mayBePasted(files: readonly Uint8Array[], areTexts: boolean): bo
     new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, HEAD_BYTES)).trim(),
   );
   if (!heads.every((head) => BEGINNINGS.some((pattern) => pattern.test(head)))) return false;
-  if (EVERYDAY.some((pattern) => heads.every((head) => pattern.test(head)))) return false;
+  if (ORDINARY_TEXTS.some((pattern) => heads.every((head) => pattern.test(head)))) return false;
   const [one, other] = heads.map((head) => HASH.exec(head)?.[0].length);
   return one === undefined || one !== other;
 }

@@ -26,18 +26,18 @@ export class Misprint extends Error {
 const HEAD_CHARACTERS = 1024;
 
 /** An ellipsis, which marks omitted bytes. */
-const CUT = /\.{2,}|…/;
+const ELLIPSIS = /\.{2,}|…/;
 
 /** The beginning of a text, up to the first ellipsis. */
 export function headOf(text: string): string {
-  const [head = ""] = text.trimStart().slice(0, HEAD_CHARACTERS).split(CUT);
+  const [head = ""] = text.trimStart().slice(0, HEAD_CHARACTERS).split(ELLIPSIS);
   return head.trimEnd();
 }
 
 /** Creates the error for an unexpected character at `at`. */
 export function unexpected(text: string, at: number, expected: string): Misprint {
   const [rest = ""] = text.slice(at, at + 24).split(/[\r\n>\]]/);
-  if (rest.search(CUT) === 0 || rest.search(CUT) === 1) {
+  if (rest.search(ELLIPSIS) === 0 || rest.search(ELLIPSIS) === 1) {
     return new Misprint(at, `bytes are left out ("${rest.trim()}"); expected all of them`);
   }
   const code = text.codePointAt(at);

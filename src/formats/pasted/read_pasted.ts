@@ -12,7 +12,7 @@ import { STRING_LITERAL } from "./string_literal.ts";
 /** Bytes that were printed as text, as people paste them into bug reports. */
 
 /** In order of priority: the first notation that fits is used. */
-const FORMS: readonly Form[] = [
+const NOTATIONS: readonly Form[] = [
   HEX_DUMP,
   BUFFER,
   STRING_LITERAL,
@@ -23,7 +23,7 @@ const FORMS: readonly Form[] = [
   BASE64,
 ];
 
-const PLAINEST: Readonly<Record<Encoding, Form>> = {
+const DEFAULT_NOTATIONS: Readonly<Record<Encoding, Form>> = {
   hex: HEX_DIGITS,
   base64: BASE64,
   numbers: NUMBERS,
@@ -31,7 +31,7 @@ const PLAINEST: Readonly<Record<Encoding, Form>> = {
 
 /** Detects the notation of a single text; null if none fits. */
 export function detectNotation(text: string, named?: Encoding): Form | null {
-  return FORMS.find((notation) => notation.fits(text, named)) ?? null;
+  return NOTATIONS.find((notation) => notation.fits(text, named)) ?? null;
 }
 
 /** Detects the notation of each compared text. If the user named an encoding, at least one text must use it; the other may differ. */
@@ -49,12 +49,12 @@ export function detectNotations(
   if (named === undefined) return own;
   const isMet = own.some((notation) => notation?.encodings.includes(named));
   return own.map((notation, i) =>
-    texts[i] === null ? null : (isMet && notation) || PLAINEST[named],
+    texts[i] === null ? null : (isMet && notation) || DEFAULT_NOTATIONS[named],
   );
 }
 
 /** Ambiguous texts: detected as `first`, but read as `second` if the other text clearly uses that notation. */
-const SECOND_FORMS: readonly {
+const AMBIGUOUS_NOTATIONS: readonly {
   first: Form;
   second: Form;
   fits(text: string, other: string): boolean;
@@ -87,7 +87,7 @@ function resolveAmbiguity(
   named?: Encoding,
 ): (Form | null)[] {
   return notations.map((notation, i) => {
-    const shared = SECOND_FORMS.find(
+    const shared = AMBIGUOUS_NOTATIONS.find(
       ({ first, second, fits }) =>
         first === notation &&
         second === notations[1 - i] &&

@@ -15,12 +15,12 @@ interface Values {
   readonly outage?: readonly Outage[];
 }
 
-const OWN = ["partition", "outage"];
+const CUT_PARAMETERS = ["partition", "outage"];
 
 /** Cuts links of a simulated network: `partition` for the whole run, `outage` for a while. */
 export const clusterCuts: CutPlan = {
   of: "links",
-  parameters: OWN,
+  parameters: CUT_PARAMETERS,
 
   cutsIn(scenario) {
     const { nodes } = scenario.values as Values;
@@ -135,7 +135,7 @@ function withCuts(scenario: CutScenario, userCuts: readonly MadeCut[]): Recut {
       .map((link) => [cut.from, cut.end, link.src, link.dst]),
   );
   const parameters = Object.fromEntries([
-    ...scenario.query.filter(([name]) => !OWN.includes(name)),
+    ...scenario.query.filter(([name]) => !CUT_PARAMETERS.includes(name)),
     ...formatListParameter(
       "partition",
       whole.map(({ src, dst }) => [src, dst]),

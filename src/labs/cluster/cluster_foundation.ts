@@ -1,17 +1,22 @@
 import type { U64 } from "../../base/u64.ts";
 import type { NetworkRules } from "../kernel/message_queue.ts";
 import type { Arrived, FoundationDefect, FoundationWatch } from "../parts/events.ts";
-import { type Drawing, findGeneratorDefect, SURE, toBigInt } from "../parts/generator.ts";
+import {
+  type Drawing,
+  findGeneratorDefect,
+  PROBABILITY_SCALE,
+  toBigInt,
+} from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
 
 /** Further samples add no information. */
-const MAX_DRAWINGS = 400;
+const MAX_SAMPLES = 400;
 const DELAYS = 3;
 /**
  * The probability that a wrong delay matches by chance, out of PROBABILITY_SCALE. It is above one in three because short delays are
  * skipped more often than long ones: an earlier message on the link may have held the message up.
  */
-const BY_CHANCE = 4_500;
+const DELAY_MATCH_PROBABILITY = 4_500;
 
 interface Sent {
   readonly tick: number;
@@ -73,7 +78,7 @@ export class ClusterFoundation implements FoundationWatch {
       use: "delay",
       x: this.seed ^ BigInt(from ^ to ^ key),
       fits: (random) => random % BigInt(DELAYS) === delay,
-      chance: BY_CHANCE,
+      chance: DELAY_MATCH_PROBABILITY,
     });
   }
 
@@ -86,11 +91,11 @@ export class ClusterFoundation implements FoundationWatch {
       x: this.seed ^ BigInt(node),
       fits: (random) =>
         random % BigInt(EXPECTED_TIMING.span) === BigInt(tick - EXPECTED_TIMING.min),
-      chance: Math.ceil(SURE / EXPECTED_TIMING.span),
+      chance: Math.ceil(PROBABILITY_SCALE / EXPECTED_TIMING.span),
     });
   }
 
   private addSample(sample: Drawing): void {
-    if (this.samples.length < MAX_DRAWINGS) this.samples.push(sample);
+    if (this.samples.length < MAX_SAMPLES) this.samples.push(sample);
   }
 }

@@ -2,8 +2,8 @@ import { clusterCuts } from "./cluster_cuts.ts";
 import {
   type ClusterParameters,
   declaration,
-  LARGE,
   normalizeCluster,
+  OVERFLOW_SCENARIO,
   resolveCluster,
 } from "./cluster_parameters.ts";
 import { clusterTimerConstants } from "./fit_timing.ts";
@@ -17,7 +17,7 @@ export function clusterLab(id: string, prefix: string) {
     resolve: resolveCluster,
     normalize: normalizeCluster,
     steps: ({ rounds }: ClusterParameters) => rounds,
-    large: LARGE,
+    large: OVERFLOW_SCENARIO,
     cuts: clusterCuts,
     timer_constants: clusterTimerConstants(`${id}.md`),
     layout_section: `${id}.md, "Canonical dump"`,

@@ -149,7 +149,7 @@ function distinct<T extends object>(list: readonly T[]): T[] {
  * A scenario in which (i + 1) * rounds, which schedules the commands, exceeds 32 bits. A program that overflows proposes late
  * commands too early, and so in an earlier term. A correct program runs it in milliseconds, but takes minutes to print its digests.
  */
-export const LARGE: ReadonlyMap<string, string> = new Map([
+export const OVERFLOW_SCENARIO: ReadonlyMap<string, string> = new Map([
   ["seed", "1"],
   ["nodes", "2"],
   ["rounds", "2000000"],

@@ -1,8 +1,9 @@
 import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 
-export const COMMANDS = "Commands go to the wrong leader, in the wrong tick or nowhere";
-export const HEARTBEATS = "Heartbeats aren't sent when they are due";
-const TIMER = "The election timer runs out in the wrong tick";
+export const WRONG_COMMAND_ROUTING =
+  "Commands go to the wrong leader, in the wrong tick or nowhere";
+export const WRONG_HEARTBEATS = "Heartbeats aren't sent when they are due";
+const WRONG_TIMER = "The election timer runs out in the wrong tick";
 
 /**
  * Describes the shared parts of a cluster. `arrival` is the section about the arrival of messages. `fields` are the fields of a node's
@@ -17,7 +18,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
   const timer: RulePlace = {
     about: "when the election timer runs out",
-    wrong: TIMER,
+    wrong: WRONG_TIMER,
     section: `${lab}.md, "Node state"`,
     word: "reset_timer",
   };
@@ -35,7 +36,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
   };
   const injected: RulePlace = {
     about: "which leader takes the commands",
-    wrong: COMMANDS,
+    wrong: WRONG_COMMAND_ROUTING,
     section: `${lab}.md, "Cluster loop"`,
     word: "Inject",
   };
@@ -106,7 +107,7 @@ export function clusterPlaces(lab: string, arrival: string, fields: readonly str
     timer_start: timer,
     HEARTBEAT_TICKS: {
       about: "when heartbeats are sent",
-      wrong: HEARTBEATS,
+      wrong: WRONG_HEARTBEATS,
       section: `${lab}.md, "on_tick"`,
       word: "heartbeat_due =",
     },

@@ -23,9 +23,9 @@ export interface Unplugged {
 }
 
 /** A sentence names up to this many links one by one. */
-const NAMED_LINKS = 6;
+const MAX_NAMED_LINKS = 6;
 /** Up to this many links with the same start and end become separate cuts. */
-const SINGLE_LINKS = 3;
+const MAX_SEPARATE_LINKS = 3;
 
 /**
  * A scenario's cuts, sorted by start. A partition lasts for the whole run. Links with the same start and end are grouped into
@@ -126,7 +126,7 @@ function splitByNodePair(links: readonly Link[]): (readonly Link[])[] {
   const pairs = Map.groupBy(links, ({ src, dst }) =>
     [Math.min(src, dst), Math.max(src, dst)].join(),
   );
-  return pairs.size > SINGLE_LINKS ? [links] : [...pairs.values()];
+  return pairs.size > MAX_SEPARATE_LINKS ? [links] : [...pairs.values()];
 }
 
 interface Sides {
@@ -158,7 +158,8 @@ export function describeCut(links: readonly Link[], nodes: number): string {
   if (count === nodes * (nodes - 1)) return "every link is cut";
   const sides = sidesOf(links);
   if (sides !== null) return describeSides(sides, nodes);
-  if (count > NAMED_LINKS) return `${count} of the ${nodes * (nodes - 1)} one-way links are cut`;
+  if (count > MAX_NAMED_LINKS)
+    return `${count} of the ${nodes * (nodes - 1)} one-way links are cut`;
   return `the links ${joinList(links.map(({ src, dst }) => `${src} -> ${dst}`))} are cut`;
 }
 

@@ -42,9 +42,9 @@ interface Election {
 }
 
 /** This many consecutive elections that fail for the same reason become one episode. */
-const FOLDED = 3;
+const MIN_FOLDED_ELECTIONS = 3;
 /** The longest time for a request and its reply, in ticks. */
-const ANSWERED = 2 * LONGEST_DELAY + 1;
+const ROUND_TRIP_TICKS = 2 * LONGEST_DELAY + 1;
 
 /** An episode for each election, in the order of their numbers. */
 export function describeElections(
@@ -63,7 +63,7 @@ export function describeElections(
     let end = i + 1;
     while (failure !== null && elections[end]?.failure?.kind === failure.kind) end++;
     const streak = elections.slice(i, end);
-    if (streak.length >= FOLDED) episodes.push(describer.foldedEpisode(streak));
+    if (streak.length >= MIN_FOLDED_ELECTIONS) episodes.push(describer.foldedEpisode(streak));
     else episodes.push(...streak.map((election) => describer.episode(election)));
     i = end;
   }
@@ -90,7 +90,11 @@ class ElectionDescriber {
     const { noun, support } = this.texts;
     const [first] = candidacies as readonly [Candidacy];
     const majority = Math.floor(nodes / 2) + 1;
-    if (candidacies.some(({ end, from, until }) => end === "run over" && until - from < ANSWERED)) {
+    if (
+      candidacies.some(
+        ({ end, from, until }) => end === "run over" && until - from < ROUND_TRIP_TICKS,
+      )
+    ) {
       return { kind: "run over", words: "the run ends before that" };
     }
     if (candidacies.every(({ lostRequests }) => lostRequests === nodes - 1)) {
@@ -113,7 +117,7 @@ class ElectionDescriber {
       words: `node ${last.node} learns of ${noun} ${last.reported}`,
     };
     // A candidacy that outlasted a round trip failed for another reason.
-    if (learns && last.until - last.from < ANSWERED) return learns;
+    if (learns && last.until - last.from < ROUND_TRIP_TICKS) return learns;
     const unheard = candidacies.find((one) => one.lostSupport > 0);
     if (unheard !== undefined) {
       return { kind: "answers", words: `${support}s for node ${unheard.node} are lost` };

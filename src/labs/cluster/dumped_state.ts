@@ -1,5 +1,5 @@
 /** The number of integers for each node that determine a dump. */
-export const DUMPED_NUMBERS = 5;
+export const STATE_VALUES_PER_NODE = 5;
 
 /** Stores an integer that affects the dump. Returns 0 if it hasn't changed. */
 export function storeAndDiff(numbers: Int32Array, at: number, value: number): number {

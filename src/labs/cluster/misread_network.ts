@@ -40,7 +40,7 @@ export interface NetworkVariant {
 /** The number of different delays. */
 const DELAYS = 3;
 
-export const RIGHT_NETWORK: NetworkVariant = {
+export const CORRECT_NETWORK: NetworkVariant = {
   counts: "cluster",
   order: ["src", "seq"],
   loses: "arriving",

@@ -11,13 +11,13 @@ interface ReplicaCut {
   readonly until: number;
 }
 
-const OF_CUT = ["cut", "cut_from", "cut_until"];
-const OWN = ["workload", ...OF_CUT];
+const CUT_PARAMETERS = ["cut", "cut_from", "cut_until"];
+const REPLACED_PARAMETERS = ["workload", ...CUT_PARAMETERS];
 
 /** The workload `partition` cuts off replicas until heal() runs (docs/specification/kv.md, "Workload"). */
 export const cuts: CutPlan = {
   of: "nodes",
-  parameters: OF_CUT,
+  parameters: CUT_PARAMETERS,
 
   cutsIn(scenario) {
     const cut = cutIn(scenario);
@@ -55,7 +55,7 @@ export const cuts: CutPlan = {
 };
 
 function withCut({ query }: CutScenario, cut: ReplicaCut | null): Recut {
-  const rest = Object.fromEntries(query.filter(([name]) => !OWN.includes(name)));
+  const rest = Object.fromEntries(query.filter(([name]) => !REPLACED_PARAMETERS.includes(name)));
   const own: Record<string, string> =
     cut === null
       ? { workload: "default" }

@@ -3,8 +3,8 @@ import {
   type Drawing,
   findGeneratorDefect,
   GAMMA,
+  PROBABILITY_SCALE,
   randomOf,
-  SURE,
   toBigInt,
 } from "../parts/generator.ts";
 import { VALUES } from "./cluster.ts";
@@ -12,8 +12,8 @@ import type { KvParameters } from "./parameters.ts";
 import { resolve } from "./parameters.ts";
 
 /** Further operations add no information. */
-const OPERATIONS = 60;
-const DRAWS = 3;
+const MAX_OPERATIONS = 60;
+const DRAWS_PER_OPERATION = 3;
 
 /** Checks the random numbers behind a program's first operations. */
 class WorkloadFoundation implements FoundationWatch {
@@ -30,8 +30,8 @@ class WorkloadFoundation implements FoundationWatch {
   }
 
   take({ operation, key, value }: Readonly<Record<string, unknown>>): void {
-    if (this.operations === OPERATIONS) return;
-    const at = DRAWS * this.operations++;
+    if (this.operations === MAX_OPERATIONS) return;
+    const at = DRAWS_PER_OPERATION * this.operations++;
     const isPut = operation === "Put";
     const number = /^k(\d+)$/.exec(String(key))?.[1];
     this.addSample("kind", at, (random) => (random >> 62n !== 3n) === isPut, isPut ? 7_500 : 2_500);
@@ -39,7 +39,7 @@ class WorkloadFoundation implements FoundationWatch {
       "key",
       at + 1,
       (random) => String(random % this.keys) === number,
-      Math.ceil(SURE / Number(this.keys)),
+      Math.ceil(PROBABILITY_SCALE / Number(this.keys)),
     );
     if (!isPut || !/^\d+$/.test(String(value))) return;
     this.values.push(BigInt(String(value)));
@@ -47,7 +47,7 @@ class WorkloadFoundation implements FoundationWatch {
       "value",
       at + 2,
       (random) => String(random % BigInt(VALUES)) === value,
-      Math.ceil(SURE / VALUES),
+      Math.ceil(PROBABILITY_SCALE / VALUES),
     );
   }
 
@@ -68,7 +68,7 @@ class WorkloadFoundation implements FoundationWatch {
   /** If the correct generator gives most of the values, in any order, the numbers are correct and their use is wrong. */
   private isOnlyUsageWrong(): boolean {
     const outputs = new Set<bigint>();
-    for (let at = 0; at < (DRAWS + 1) * OPERATIONS; at++) {
+    for (let at = 0; at < (DRAWS_PER_OPERATION + 1) * MAX_OPERATIONS; at++) {
       outputs.add(randomOf(this.argument(at)) % BigInt(VALUES));
     }
     const found = this.values.filter((value) => outputs.has(value % BigInt(VALUES))).length;

@@ -46,12 +46,12 @@ export function byInsertion(snapshot: Snapshot): Entry[] {
   return entriesOf(snapshot, insertionOrderOf(snapshot).slots);
 }
 
-const FIRST_BUCKETS = 16;
+const INITIAL_BUCKETS = 16;
 
 /** Live keys in the order of Java's HashMap: by bucket, then by insertion. */
 export function byJavaHash(snapshot: Snapshot): Entry[] {
   const { slots, max } = insertionOrderOf(snapshot);
-  let buckets = FIRST_BUCKETS;
+  let buckets = INITIAL_BUCKETS;
   // A HashMap grows when it is three quarters full, and never shrinks.
   while (4 * max > 3 * buckets) buckets *= 2;
   return entriesOf(snapshot, slots)

@@ -30,10 +30,10 @@ export interface WorkloadVariant {
 }
 
 /** Negative keys are stored under substitute numbers that count down from this one. Random keys are lower. */
-const ABOVE_KEYS = 0xffff_ffff;
+const FIRST_SUBSTITUTE_KEY = 0xffff_ffff;
 const MODULUS = BigInt(VALUES);
 
-export const RIGHT_WORKLOAD: WorkloadVariant = {
+export const CORRECT_WORKLOAD: WorkloadVariant = {
   draws: ["kind", "key", "value"],
   kind: (draw) => draw >> 62n,
   deletes: (kind) => kind === 3,
@@ -46,7 +46,7 @@ export const RIGHT_WORKLOAD: WorkloadVariant = {
 /** The workload with the rules of a cluster, so that known bugs can be combined with misreadings. */
 function workloadOf({ kindIsHighBits, firstDeletingKind, valueIsReduced }: Rules): WorkloadVariant {
   return {
-    ...RIGHT_WORKLOAD,
+    ...CORRECT_WORKLOAD,
     ...(kindIsHighBits ? {} : { kind: (draw) => draw & 3n }),
     ...(valueIsReduced ? {} : { value: (draw) => draw }),
     deletes: (kind) => kind >= firstDeletingKind,
@@ -122,7 +122,7 @@ export class MisreadCluster extends Cluster {
 
   private slotNumberOf(key: number): number {
     if (key >= 0) return key;
-    const number = this.negative.get(key) ?? ABOVE_KEYS - this.negative.size;
+    const number = this.negative.get(key) ?? FIRST_SUBSTITUTE_KEY - this.negative.size;
     this.negative.set(key, number);
     return number;
   }

@@ -1,7 +1,7 @@
 import type { Misreading } from "../parts/bug.ts";
 import { REMAINDERS, type Remainder, signedRemainder } from "../parts/remainders.ts";
 import { VALUES } from "./cluster.ts";
-import { RIGHT_WORKLOAD, scaleToRange, type WorkloadVariant } from "./misread_cluster.ts";
+import { CORRECT_WORKLOAD, scaleToRange, type WorkloadVariant } from "./misread_cluster.ts";
 
 export interface WorkloadMisreading extends Misreading {
   readonly variant: Partial<WorkloadVariant>;
@@ -15,7 +15,7 @@ type Row = readonly [
 ];
 
 /** Wrong ways to compute a remainder of a draw. `how` completes "the remainder of r2 …". */
-const OF_NUMBERS: readonly (readonly [
+const WRONG_REMAINDERS: readonly (readonly [
   id: string,
   how: string,
   remainder: WorkloadVariant["key"],
@@ -33,7 +33,7 @@ function remainderBy(remainder: Remainder): WorkloadVariant["key"] {
     BigInt(remainder(Number(draw >> 32n), Number(draw & 0xffff_ffffn), Number(divisor)));
 }
 
-const OF_KINDS: readonly Row[] = [
+const KIND_MISREADINGS: readonly Row[] = [
   ...[0, 1, 2].map(
     (deleting): Row => [
       `kind-${deleting}-deletes`,
@@ -52,8 +52,8 @@ const OF_KINDS: readonly Row[] = [
   ),
 ];
 
-const OF_KEYS: readonly Row[] = [
-  ...OF_NUMBERS.map(
+const KEY_MISREADINGS: readonly Row[] = [
+  ...WRONG_REMAINDERS.map(
     ([id, how, key]): Row => [
       `key-${id}`,
       "key",
@@ -69,8 +69,8 @@ const OF_KEYS: readonly Row[] = [
   ],
 ];
 
-const OF_VALUES: readonly Row[] = [
-  ...OF_NUMBERS.map(
+const VALUE_MISREADINGS: readonly Row[] = [
+  ...WRONG_REMAINDERS.map(
     ([id, how, remainder]): Row => [
       `value-${id}`,
       "value",
@@ -82,11 +82,11 @@ const OF_VALUES: readonly Row[] = [
     "value-from-one",
     "value",
     `A value is 1 .. ${VALUES}, one more than it should be.`,
-    { value: (draw) => RIGHT_WORKLOAD.value(draw) + 1n },
+    { value: (draw) => CORRECT_WORKLOAD.value(draw) + 1n },
   ],
 ];
 
-const OF_DRAWS = (
+const DRAW_MISREADINGS = (
   [
     ["kind", "value", "key"],
     ["key", "kind", "value"],
@@ -103,7 +103,7 @@ const OF_DRAWS = (
   ],
 );
 
-const OF_ITERATIONS: readonly Row[] = [
+const ITERATION_MISREADINGS: readonly Row[] = [
   [
     "cut-after-operation",
     "cut_from",
@@ -124,7 +124,7 @@ const OF_ITERATIONS: readonly Row[] = [
   ],
 ];
 
-const OF_FAILURES: readonly Row[] = [
+const FAILURE_MISREADINGS: readonly Row[] = [
   [
     "failed-operation-again",
     "propose",
@@ -151,8 +151,12 @@ const inSection =
 
 /** Misreadings of docs/specification/kv.md that no mutation of our sources can simulate. */
 export const misreadings: readonly WorkloadMisreading[] = [
-  ...[...OF_KINDS, ...OF_KEYS, ...OF_VALUES, ...OF_DRAWS, ...OF_ITERATIONS].map(
-    inSection("Workload"),
-  ),
-  ...OF_FAILURES.map(inSection("Operations")),
+  ...[
+    ...KIND_MISREADINGS,
+    ...KEY_MISREADINGS,
+    ...VALUE_MISREADINGS,
+    ...DRAW_MISREADINGS,
+    ...ITERATION_MISREADINGS,
+  ].map(inSection("Workload")),
+  ...FAILURE_MISREADINGS.map(inSection("Operations")),
 ];

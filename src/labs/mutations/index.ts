@@ -4,7 +4,7 @@ import type { BugVariant } from "../parts/bug.ts";
 import type { BrokenRule } from "../parts/places.ts";
 import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
 import { joinSentence, readColumns, sumsOf } from "./mutation_columns.ts";
-import { DEARER, MAX_FUEL, MutantEnded, MutantRun } from "./run.ts";
+import { INSTRUMENTED_SLOWDOWN, MAX_FUEL, MutantEnded, MutantRun } from "./run.ts";
 
 /** One small change to a lab's simulation, described in words. */
 export interface Mutation {
@@ -149,7 +149,7 @@ export class Mutations {
         run.step();
         const before = spent;
         spent = run.messages + run.step_index;
-        if (!counter.shouldYieldAfter(DEARER * (spent - before))) continue;
+        if (!counter.shouldYieldAfter(INSTRUMENTED_SLOWDOWN * (spent - before))) continue;
         const seen = $.c.slice();
         $.watch(false);
         yield;

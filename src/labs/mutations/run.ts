@@ -11,7 +11,7 @@ import { OutOfFuel } from "./switch.ts";
 export const MAX_FUEL = 1 << 24;
 
 /** In the instrumented code, a message or a step takes up to this many times as long. */
-export const DEARER = 4;
+export const INSTRUMENTED_SLOWDOWN = 4;
 
 /** Why a mutant stopped early: it used up its fuel, or it crashed. */
 export type Ending = "endless" | "crash";

@@ -27,10 +27,12 @@ export function numberIn(text: string, prefix: string): number | null {
 }
 
 /** A quotation has at most this many characters, because a submitted text may be very long. */
-const QUOTED = 40;
+const MAX_QUOTED_LENGTH = 40;
 
 /** Quotes a text from a dump. Other characters than printable ASCII become `\xNN`. */
 export function quoted(text: string): string {
-  const bytes = Uint8Array.from(text.slice(0, QUOTED), (character) => character.charCodeAt(0));
-  return `"${ascii(bytes)}"${text.length > QUOTED ? "..." : ""}`;
+  const bytes = Uint8Array.from(text.slice(0, MAX_QUOTED_LENGTH), (character) =>
+    character.charCodeAt(0),
+  );
+  return `"${ascii(bytes)}"${text.length > MAX_QUOTED_LENGTH ? "..." : ""}`;
 }

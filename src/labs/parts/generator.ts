@@ -10,10 +10,10 @@ interface GeneratorVariant {
 }
 
 export const GAMMA = 0x9e37_79b9_7f4a_7c15n;
-const FIRST = 0xbf58_476d_1ce4_e7b5n;
-const SECOND = 0x94d0_49bb_1331_11ebn;
+const FIRST_MULTIPLIER = 0xbf58_476d_1ce4_e7b5n;
+const SECOND_MULTIPLIER = 0x94d0_49bb_1331_11ebn;
 /** The first multiplier as Vigna published it. */
-const VIGNA = 0xbf58_476d_1ce4_e5b9n;
+const VIGNA_MULTIPLIER = 0xbf58_476d_1ce4_e5b9n;
 
 interface Constants {
   readonly gamma?: bigint;
@@ -24,7 +24,7 @@ interface Constants {
 /** splitmix64 with other constants. */
 function mixer({
   gamma = GAMMA,
-  multipliers = [FIRST, SECOND],
+  multipliers = [FIRST_MULTIPLIER, SECOND_MULTIPLIER],
   shifts = [30n, 27n, 31n],
 }: Constants) {
   return (x: bigint): bigint => {
@@ -42,24 +42,27 @@ const correctMix = mixer({});
 function mixWithSignedShifts(x: bigint): bigint {
   const shifted = (z: bigint, by: bigint): bigint => BigInt.asIntN(64, z) >> by;
   let z = BigInt.asUintN(64, x + GAMMA);
-  z = BigInt.asUintN(64, (z ^ shifted(z, 30n)) * FIRST);
-  z = BigInt.asUintN(64, (z ^ shifted(z, 27n)) * SECOND);
+  z = BigInt.asUintN(64, (z ^ shifted(z, 30n)) * FIRST_MULTIPLIER);
+  z = BigInt.asUintN(64, (z ^ shifted(z, 27n)) * SECOND_MULTIPLIER);
   return BigInt.asUintN(64, z ^ shifted(z, 31n));
 }
 
 const VARIANTS: readonly GeneratorVariant[] = [
   {
     does: "multiplies by its two constants in the wrong order",
-    mix: mixer({ multipliers: [SECOND, FIRST] }),
+    mix: mixer({ multipliers: [SECOND_MULTIPLIER, FIRST_MULTIPLIER] }),
   },
   {
     does: "has Vigna's first multiplier, which ends in E5B9; the labs' ends in E7B5",
-    mix: mixer({ multipliers: [VIGNA, SECOND] }),
+    mix: mixer({ multipliers: [VIGNA_MULTIPLIER, SECOND_MULTIPLIER] }),
   },
-  { does: "multiplies by its first constant twice", mix: mixer({ multipliers: [FIRST, FIRST] }) },
+  {
+    does: "multiplies by its first constant twice",
+    mix: mixer({ multipliers: [FIRST_MULTIPLIER, FIRST_MULTIPLIER] }),
+  },
   {
     does: "multiplies by its second constant twice",
-    mix: mixer({ multipliers: [SECOND, SECOND] }),
+    mix: mixer({ multipliers: [SECOND_MULTIPLIER, SECOND_MULTIPLIER] }),
   },
   { does: "doesn't add gamma", mix: mixer({ gamma: 0n }) },
   { does: "adds gamma twice", mix: mixer({ gamma: 2n * GAMMA }) },
@@ -110,11 +113,11 @@ export interface GeneratorDefect {
 }
 
 /** Probabilities are integers; this value means 100 %. */
-export const SURE = 10_000;
+export const PROBABILITY_SCALE = 10_000;
 /** A common mistake is only named if the odds against it fitting every sample by chance are at least this high. */
-const UNLIKELY = 100 * SURE;
+const MIN_ODDS = 100 * PROBABILITY_SCALE;
 /** The significance threshold, in standard deviations. */
-const CLEARLY = 3;
+const MIN_DEVIATIONS = 3;
 /** From this seed on, a program may lose digits in a double or in 32 bits, and get wrong numbers from a correct generator. */
 const LARGE_SEED = 1n << 31n;
 
@@ -126,23 +129,23 @@ export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): Gene
   const isCorrect = ({ x, fits }: Drawing): boolean => fits(correctMix(x));
   const uses = [...Map.groupBy(all, ({ use }) => use).values()];
   const isByChance = (own: readonly Drawing[]): boolean =>
-    !isBeyondChance(own.filter(isCorrect).length, own, CLEARLY);
+    !isBeyondChance(own.filter(isCorrect).length, own, MIN_DEVIATIONS);
   if (uses.length === 0 || !uses.every(isByChance)) return null;
   const odds = all.reduce(
-    (odds, { chance }) => Math.min(UNLIKELY, odds * Math.floor(SURE / chance)),
+    (odds, { chance }) => Math.min(MIN_ODDS, odds * Math.floor(PROBABILITY_SCALE / chance)),
     1,
   );
   const wrongUses = uses.filter((own) => !own.every(isCorrect)).length;
   const variants = VARIANTS.filter(({ isCast }) => !isCast || wrongUses > 1);
   const found =
-    odds < UNLIKELY
+    odds < MIN_ODDS
       ? undefined
       : variants.find(({ mix }) => all.every(({ x, fits }) => fits(mix(x))));
   // With only one use, that use's rule may be wrong instead. Each use also needs enough samples to reveal a correct generator.
   const isSure =
     seed < LARGE_SEED &&
     uses.length > 1 &&
-    uses.every((own) => isBeyondChance(own.length, own, 2 * CLEARLY));
+    uses.every((own) => isBeyondChance(own.length, own, 2 * MIN_DEVIATIONS));
   if (found === undefined && !isSure) return null;
   return { drawings: all.length, right: all.filter(isCorrect).length, does: found?.does ?? null };
 }
@@ -150,8 +153,8 @@ export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): Gene
 /** Whether `count` fitting samples exceed what chance would give by more than `deviations` standard deviations. */
 function isBeyondChance(count: number, all: readonly Drawing[], deviations: number): boolean {
   const mean = all.reduce((sum, { chance }) => sum + chance, 0);
-  const variance = all.reduce((sum, { chance }) => sum + chance * (SURE - chance), 0);
-  const beyond = SURE * count - mean;
+  const variance = all.reduce((sum, { chance }) => sum + chance * (PROBABILITY_SCALE - chance), 0);
+  const beyond = PROBABILITY_SCALE * count - mean;
   return beyond > 0 && beyond * beyond > deviations * deviations * variance;
 }
 

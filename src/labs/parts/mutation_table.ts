@@ -80,16 +80,16 @@ function parseVariants(text: string): BugVariant[] {
 }
 
 /** The letters for wrong dumps: without `l`, `e` and `c`. */
-const DUMPS = "0123456789abdfghijkmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_+=*";
+const WRONG_DUMP_LETTERS = "0123456789abdfghijkmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_+=*";
 
 /** The letter for a wrong final dump: six bits of its SHA-256. */
 export function letterOf(sha256: string): string {
-  return DUMPS[Number.parseInt(sha256.slice(0, 2), 16) & 63] as string;
+  return WRONG_DUMP_LETTERS[Number.parseInt(sha256.slice(0, 2), 16) & 63] as string;
 }
 
 /** Whether a letter of {@link MutationData.outcomes} means a wrong final dump. */
 export function isWrongDumpLetter(letter: string): boolean {
-  return DUMPS.includes(letter);
+  return WRONG_DUMP_LETTERS.includes(letter);
 }
 
 const KEY_LENGTH = 5;

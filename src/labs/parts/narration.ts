@@ -52,11 +52,11 @@ export function nounWithIds(noun: string, ids: readonly number[]): string {
 }
 
 /** A sentence names at most this many nodes individually. */
-const NAMED = 8;
+const MAX_NAMED_IDS = 8;
 
 /** Like {@link nounWithIds}, but gives only the count for a long list: `51 nodes`. */
 export function nounWithIdsOrCount(noun: string, ids: readonly number[]): string {
-  return ids.length > NAMED ? `${ids.length} ${noun}s` : nounWithIds(noun, ids);
+  return ids.length > MAX_NAMED_IDS ? `${ids.length} ${noun}s` : nounWithIds(noun, ids);
 }
 
 /** `tick 7`, `ticks 7 to 9`: from <= step < until. */

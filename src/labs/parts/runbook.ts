@@ -5,17 +5,17 @@ import type { DivergenceSite, RunbookRow } from "../lab.ts";
 /** Runbook rows that precede each lab's own: for submissions that aren't dumps, and integers in the wrong byte order. */
 
 const NOT_A_DUMP = "not-a-dump";
-const SENT = "sent-";
+const SENT_PREFIX = "sent-";
 
 /** Whether the row with this id says that the submission isn't a dump. */
 export function isNotADumpRow(id: string): boolean {
-  return id === NOT_A_DUMP || id.startsWith(SENT);
+  return id === NOT_A_DUMP || id.startsWith(SENT_PREFIX);
 }
 
 /** A row for submissions whose first bytes show that they aren't dumps. */
 function notADump(what: string, where: string, culprit: string, pattern: RegExp): RunbookRow {
   return {
-    id: SENT + what,
+    id: SENT_PREFIX + what,
     where,
     culprit,
     source: "assay",
@@ -69,7 +69,7 @@ export const sharedRows: readonly RunbookRow[] = [
     matches: ({ is_truncated }) => is_truncated,
   },
   {
-    id: `${SENT}text-first`,
+    id: `${SENT_PREFIX}text-first`,
     where: "text before the magic",
     culprit: "The program printed text before the dump. Print messages to standard error.",
     source: "assay",

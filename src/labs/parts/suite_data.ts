@@ -25,13 +25,13 @@ export interface FoundData {
 }
 
 /** The suite of a new lab until `npm run suites` has generated one. No other suite may be empty. */
-export const NOT_SEARCHED = { version: "0", scenarios: [] } as const;
+export const UNGENERATED_SUITE = { version: "0", scenarios: [] } as const;
 
 /** The data of a new lab. */
-export const NOTHING_KNOWN: SuiteData = {
+export const EMPTY_SUITE_DATA: SuiteData = {
   listings: {},
-  catalogue: NOT_SEARCHED,
-  thorough: NOT_SEARCHED,
+  catalogue: UNGENERATED_SUITE,
+  thorough: UNGENERATED_SUITE,
   kills: {},
   ambiguous: "",
   mutation: null,

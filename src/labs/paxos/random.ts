@@ -14,7 +14,7 @@ import { CANDIDATE, FOLLOWER, LEADER } from "./node.ts";
 import type { PaxosParameters } from "./parameters.ts";
 
 /** In this many ticks, a cluster without faults nearly always elects a leader. */
-const ELECTION = 320;
+const ELECTION_TICKS = 320;
 
 /**
  * A random valid scenario of moderate size, with partitions, outages of single links, splits of the cluster, or faults that hit leaders
@@ -24,7 +24,7 @@ export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9]);
   const rounds = draws.between(0, draws.pick([900, 1800, 2500]));
   const kind = draws.below(8);
-  const isDirected = nodes > 1 && rounds > ELECTION && kind > 1;
+  const isDirected = nodes > 1 && rounds > ELECTION_TICKS && kind > 1;
   const proposals = draws.below(draws.pick(isDirected ? [20, 100, 300, 300] : [1, 2, 20, 200]));
   const seed = draws.u64();
   const given = withoutFaults(seed, nodes, rounds, proposals);
@@ -45,14 +45,15 @@ type Size = Omit<PaxosParameters, "outage">;
 function directedPlan(draws: Draws, size: Size): Outage[] {
   const { rounds } = size;
   const plan: Outage[] = [];
-  let from = draws.between(100, ELECTION + 100);
+  let from = draws.between(100, ELECTION_TICKS + 100);
   for (let faults = draws.between(1, 6); faults > 0 && from < rounds; faults--) {
     const cluster = new Cluster({ ...size, outage: plan });
     while (cluster.tick < from) cluster.step();
     awaitMoment(draws, cluster);
     const at = cluster.tick;
     if (at >= rounds) break;
-    const until = at + draws.pick([draws.below(60), ELECTION, ELECTION, draws.below(700)]);
+    const until =
+      at + draws.pick([draws.below(60), ELECTION_TICKS, ELECTION_TICKS, draws.below(700)]);
     plan.push(...cut(draws, victimOf(draws, cluster), size.nodes, at, until));
     from = draws.pick([
       at + draws.below(20),
@@ -85,7 +86,7 @@ function awaitMoment(draws: Draws, cluster: Cluster): void {
     hasNewBallotAs(LEADER),
   ];
   const hasCome = draws.pick(moments);
-  for (let i = 0; i < ELECTION && !hasCome(); i++) cluster.step();
+  for (let i = 0; i < ELECTION_TICKS && !hasCome(); i++) cluster.step();
   for (let i = draws.below(LONGEST_DELAY + 1); i > 0; i--) cluster.step();
 }
 

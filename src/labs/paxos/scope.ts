@@ -21,7 +21,7 @@ export const hidden: readonly ScopeColumn[] = [
 ];
 
 /** Show at most this many slots. A leader may have thousands of undecided ones. */
-const REPORTED_SLOTS = 8;
+const MAX_REPORTED_SLOTS = 8;
 
 export function hiddenRowOf(
   node: Node,
@@ -45,7 +45,7 @@ function undecided(node: Node): string {
   if (node.role !== LEADER) return "none";
   for (
     let slot = node.learned.first_gap;
-    slot < proposals.end && reported.length < REPORTED_SLOTS;
+    slot < proposals.end && reported.length < MAX_REPORTED_SLOTS;
     slot++
   ) {
     if (proposals.at(slot) === NONE || node.learned.has(slot)) continue;

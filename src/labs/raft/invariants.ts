@@ -37,7 +37,7 @@ export const invariants: readonly Invariant[] = [
   },
 ];
 
-const RISING = ["current_term", "commit_index"] as const;
+const MONOTONIC_FIELDS = ["current_term", "commit_index"] as const;
 
 /** A node's state after the previous tick. */
 interface Seen {
@@ -121,7 +121,7 @@ export class InvariantChecker {
   private checkAgainstPreviousTick(node: Node, found: BrokenInvariant[]): void {
     const before = this.previous[node.id] as Seen;
     const { current_term, voted_for, role, commit_index, last_entry } = node;
-    for (const name of RISING) {
+    for (const name of MONOTONIC_FIELDS) {
       if (node[name] >= before[name]) continue;
       found.push([
         "nothing-goes-down",

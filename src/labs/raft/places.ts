@@ -2,7 +2,7 @@ import {
   CLUSTER_SAME_RULES,
   clusterPlaces,
   clusterRules,
-  HEARTBEATS,
+  WRONG_HEARTBEATS,
 } from "../cluster/cluster_places.ts";
 import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 import { placesIn } from "../parts/places.ts";
@@ -50,7 +50,7 @@ export const places: Places = {
   needsNoOp: noOp,
   sendHeartbeats: {
     about: "what a leader does when a heartbeat is due",
-    wrong: HEARTBEATS,
+    wrong: WRONG_HEARTBEATS,
     section: 'raft.md, "on_tick"',
     word: "heartbeat_due =",
   },

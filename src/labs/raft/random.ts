@@ -11,11 +11,11 @@ import type { Outage } from "../kernel/links.ts";
 import { Cluster } from "./cluster.ts";
 
 /** Without faults, there is a leader after about this many ticks. */
-const FIRST_LEADER = 300;
+const FIRST_LEADER_TICKS = 300;
 /** Most replies to a proposal have arrived after this many ticks. */
-const UNDER_WAY = 4;
+const REPLY_TICKS = 4;
 /** After this many ticks, the other nodes have usually elected a new leader. */
-const ELECTION = 320;
+const ELECTION_TICKS = 320;
 
 interface Size {
   readonly seed: U64;
@@ -34,7 +34,7 @@ export function randomScenario(draws: Draws): Map<string, string> {
   if (nodes === 1) return given;
   if (draws.below(5) === 0) given.set("partition", randomPartition(draws, nodes).join(","));
   const kind = draws.below(6);
-  if (kind === 0 || (kind < 5 && rounds <= FIRST_LEADER)) {
+  if (kind === 0 || (kind < 5 && rounds <= FIRST_LEADER_TICKS)) {
     given.set("outage", randomOutages(draws, nodes, rounds).join(","));
   } else if (kind < 5) {
     const size = { seed: parseU64(seed) as U64, nodes, rounds, proposals };
@@ -47,10 +47,14 @@ export function randomScenario(draws: Draws): Map<string, string> {
 function directedOutages(draws: Draws, size: Size): Outage[] {
   const { nodes, rounds } = size;
   const outage: Outage[] = [];
-  let from = pickOutageStart(draws, size, draws.between(FIRST_LEADER - 100, FIRST_LEADER + 100));
+  let from = pickOutageStart(
+    draws,
+    size,
+    draws.between(FIRST_LEADER_TICKS - 100, FIRST_LEADER_TICKS + 100),
+  );
   for (let times = draws.between(1, 4); times > 0 && from < rounds; times--) {
     const side = (1 << leaderAt(from, size, outage)) | (draws.below(2) * draws.below(2 ** nodes));
-    const until = from + draws.pick([draws.below(60), ELECTION, draws.below(700)]);
+    const until = from + draws.pick([draws.below(60), ELECTION_TICKS, draws.below(700)]);
     const direction = draws.pick(["both", "both", "out", "in"]);
     for (const [src, dst] of directedLinks(nodes, side, direction)) {
       outage.push({ from, until, src, dst });
@@ -64,7 +68,7 @@ function directedOutages(draws: Draws, size: Size): Outage[] {
 function pickOutageStart(draws: Draws, { rounds, proposals }: Size, from: number): number {
   const next = Math.ceil((from * (proposals + 1)) / Math.max(1, rounds));
   if (draws.below(2) === 0 || next > proposals) return from;
-  return Math.floor((next * rounds) / (proposals + 1)) + draws.between(1, UNDER_WAY);
+  return Math.floor((next * rounds) / (proposals + 1)) + draws.between(1, REPLY_TICKS);
 }
 
 /** The leader with the highest term at a tick, ignoring partitions; node 0 if there is none. */

@@ -4,7 +4,7 @@ import type { Run, Scenario } from "../lab.ts";
 import type { Episode, Narration } from "../parts/narration.ts";
 
 /** Examining a node's state takes as long as this many messages. */
-const UNITS_OF_A_NODE = 2;
+const UNITS_PER_NODE = 2;
 
 /** The episodes of a run in order of their beginning. */
 export interface Episodes {
@@ -40,7 +40,7 @@ function* collectEpisodes(run: Run, scenario: Scenario, narration: Narration): W
     const sent = run.messages;
     run.step();
     narrator.step(run.step_index - 1, run.scope());
-    if (counter.shouldYieldAfter(run.messages - sent + UNITS_OF_A_NODE * first.length)) yield;
+    if (counter.shouldYieldAfter(run.messages - sent + UNITS_PER_NODE * first.length)) yield;
   }
   narrator.end();
   // A cut comes before what it causes.

@@ -7,9 +7,9 @@ import type { Run, Scenario, Scope, ScopeValue } from "../lab.ts";
 import type { RunEvent } from "../parts/events.ts";
 
 /** Examining a node's state takes as long as this many messages. */
-const UNITS_OF_A_ROW = 4;
+const UNITS_PER_ROW = 4;
 /** The cost of a row with hidden fields, some of which are lists of all nodes. */
-const UNITS_OF_A_FULL_ROW = 80;
+const UNITS_PER_FULL_ROW = 80;
 
 /** The cluster after a step. */
 export interface TraceLine {
@@ -72,7 +72,7 @@ function* describeSteps(
   const isFull = fields === "all";
   const maxStates = isFull ? LIMITS.full_trace_states : LIMITS.trace_states;
   const maxRows = isFull ? LIMITS.full_trace_rows : LIMITS.trace_rows;
-  const unitsPerRow = isFull ? UNITS_OF_A_FULL_ROW : UNITS_OF_A_ROW;
+  const unitsPerRow = isFull ? UNITS_PER_FULL_ROW : UNITS_PER_ROW;
   // Each line needs the states after its step and before it. Without a stride, the latter is already known.
   const statesPerLine = stride === 1 ? 1 : 2;
   const reported = Math.ceil((until - from) / stride);

@@ -77,8 +77,8 @@ function tooLarge(from: number, until: number, limit: string): Problem {
 }
 
 /** The number of steps in a diagram by default, and how many of them come before the marked one. */
-const USUAL_STEPS = 40;
-const BEFORE_MARK = 25;
+const DEFAULT_STEPS = 40;
+const STEPS_BEFORE_MARK = 25;
 
 /** The default window of a diagram: around the marked step, or at the beginning of the run. */
 export function defaultWindow(
@@ -86,7 +86,8 @@ export function defaultWindow(
   given: { readonly from: number | null; readonly until: number | null },
   mark: number | null,
 ): { from: number; until: number } {
-  const before = given.until === null ? (mark ?? 0) - BEFORE_MARK : given.until - USUAL_STEPS;
+  const before =
+    given.until === null ? (mark ?? 0) - STEPS_BEFORE_MARK : given.until - DEFAULT_STEPS;
   const from = given.from ?? Math.max(0, before);
-  return { from, until: given.until ?? Math.min(steps, from + USUAL_STEPS) };
+  return { from, until: given.until ?? Math.min(steps, from + DEFAULT_STEPS) };
 }

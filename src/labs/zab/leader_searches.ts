@@ -19,7 +19,7 @@ interface Victory {
 }
 
 /** Searches that end within this many ticks of a victory belong to it. A leader contacts all nodes within 50 ticks. */
-const SOON = 60;
+const GROUPING_TICKS = 60;
 
 const [LOOKING, LEADING] = ["Looking", "Leading"];
 
@@ -75,8 +75,8 @@ export class LeaderSearches implements ElectionListener {
           ? node === victory.node && until === victory.tick
           : end === "follows" &&
             from <= victory.tick &&
-            until >= victory.tick - SOON &&
-            until <= victory.tick + SOON,
+            until >= victory.tick - GROUPING_TICKS &&
+            until <= victory.tick + GROUPING_TICKS,
       );
       for (const search of own) rest.delete(search);
       return episodeOfVictory(victory, own);
@@ -139,7 +139,7 @@ function groupByEndTick(searches: readonly Search[]): Search[][] {
     const last = group?.at(-1);
     const isSame =
       last !== undefined &&
-      search.until - last.until <= SOON &&
+      search.until - last.until <= GROUPING_TICKS &&
       (search.end === "run over") === (last.end === "run over") &&
       group?.every(({ node }) => node !== search.node) === true;
     if (isSame) group?.push(search);

@@ -1,8 +1,8 @@
 import {
   CLUSTER_SAME_RULES,
-  COMMANDS,
   clusterPlaces,
   clusterRules,
+  WRONG_COMMAND_ROUTING,
 } from "../cluster/cluster_places.ts";
 import type { BrokenRules, Places, RulePlace, SameRules } from "../parts/places.ts";
 import { placesIn } from "../parts/places.ts";
@@ -87,7 +87,7 @@ export const places: Places = {
   },
   establishedLeader: {
     about: "which leader takes the commands",
-    wrong: COMMANDS,
+    wrong: WRONG_COMMAND_ROUTING,
     section: 'zab.md, "Cluster loop"',
     word: "Inject",
   },

@@ -2,12 +2,12 @@ import { randomOutages, randomPartition, withoutFaults } from "../cluster/fault_
 import type { Draws } from "../kernel/draws.ts";
 
 /** Larger clusters run for fewer ticks, because the number of messages grows with the square of the nodes. */
-const SMALL = 9;
+const MAX_SMALL_CLUSTER_NODES = 9;
 
 /** A random valid scenario of moderate size, with partitions, outages of single links, or splits of the cluster. */
 export function randomScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([1, 2, 3, 3, 3, 4, 5, 5, 7, 9, 11, 15]);
-  const rounds = draws.between(0, nodes > SMALL ? 800 : 3000);
+  const rounds = draws.between(0, nodes > MAX_SMALL_CLUSTER_NODES ? 800 : 3000);
   const given = withoutFaults(
     draws.u64(),
     nodes,
@@ -28,7 +28,9 @@ export function directedScenario(draws: Draws): Map<string, string> {
   const nodes = draws.pick([2, 3, 3, 4, 5, 5, 6, 7, 8, 11, 12, 13]);
   const kind = draws.below(4);
   const rounds =
-    kind === 0 ? draws.between(1, 420) : draws.between(300, nodes > SMALL ? 700 : 1600);
+    kind === 0
+      ? draws.between(1, 420)
+      : draws.between(300, nodes > MAX_SMALL_CLUSTER_NODES ? 700 : 1600);
   const proposals = draws.pick([
     draws.below(6),
     draws.below(40),

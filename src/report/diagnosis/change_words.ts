@@ -38,7 +38,7 @@ export function describeMutation(lab: Lab, change: MutationDescription): ChangeD
 }
 
 /** The maximum number of alternative locations that a cause names. */
-const OTHER_PLACES = 2;
+const MAX_OTHER_PLACES = 2;
 
 /** Describes the first of several mutations that no suite tells apart, and names the other sections that may be wrong instead. */
 export function describeEquivalentMutations(
@@ -52,8 +52,10 @@ export function describeEquivalentMutations(
     (about) => about !== describeAffectedPart(lab, own),
   );
   if (others.length === 0) return words;
-  const named = others.slice(0, OTHER_PLACES).map((about) => `in ${about}`);
-  const places = [...named, ...(others.length > OTHER_PLACES ? ["elsewhere"] : [])].join(", or ");
+  const named = others.slice(0, MAX_OTHER_PLACES).map((about) => `in ${about}`);
+  const places = [...named, ...(others.length > MAX_OTHER_PLACES ? ["elsewhere"] : [])].join(
+    ", or ",
+  );
   const sentence = `${words.sentence} The mistake may also be ${places}: the suites can't tell these apart.`;
   return { ...words, sentence };
 }

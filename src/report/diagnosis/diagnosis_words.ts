@@ -3,7 +3,7 @@ import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
 import { fixOf } from "../../diagnose/corruption_bugs.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
 import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnose/findings.ts";
-import { TO_PREDICT } from "../../diagnose/findings.ts";
+import { REQUIRED_PREDICTIONS } from "../../diagnose/findings.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses.ts";
 import type { Explanation } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -39,7 +39,7 @@ export function diagnosisDocument(
 }
 
 /** The evidence for a known bug that gives every state of a program, but not its events. */
-export const SIMILAR =
+export const SIMILAR_BUG_EVIDENCE =
   "gives the same states, but other messages. Your bug is similar, not the same";
 
 export function findingDocument(lab: Lab, finding: Finding, program?: string): FindingDocument {
@@ -52,7 +52,7 @@ export function findingDocument(lab: Lab, finding: Finding, program?: string): F
     with: bugs[1]?.id ?? null,
     detail: null,
     ...describeFinding(lab, finding, program),
-    evidence: isSimilar ? SIMILAR : describeSupport(lab, support),
+    evidence: isSimilar ? SIMILAR_BUG_EVIDENCE : describeSupport(lab, support),
     gives: reproducedExtent(support),
     runbook: support.kind === "runbook" ? support.row.id : null,
     breaks: bugs.length < 2 ? brokenBy(lab, changes) : null,
@@ -246,9 +246,9 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
     case "events":
       return "Give your program --events: another bug may give the same states, but other messages.";
     case "fresh":
-      return next.runs < TO_PREDICT.runs
-        ? `Run assay explain: ${TO_PREDICT.runs} right predictions in new scenarios prove the cause; so far there are ${next.runs}.`
-        : `All ${next.runs} predictions in new scenarios were right, but your program fails only ${next.wrong} of them; a proof needs ${TO_PREDICT.wrong}.`;
+      return next.runs < REQUIRED_PREDICTIONS.runs
+        ? `Run assay explain: ${REQUIRED_PREDICTIONS.runs} right predictions in new scenarios prove the cause; so far there are ${next.runs}.`
+        : `All ${next.runs} predictions in new scenarios were right, but your program fails only ${next.wrong} of them; a proof needs ${REQUIRED_PREDICTIONS.wrong}.`;
   }
 }
 

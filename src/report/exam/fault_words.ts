@@ -209,14 +209,14 @@ export interface BehindState {
   readonly role?: string | undefined;
 }
 
-const NOTHING: BehindState = { causes: [], timer: null, silentProcedure: null, before: null };
+const NO_CONTEXT: BehindState = { causes: [], timer: null, silentProcedure: null, before: null };
 
 /** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
 export function stateDivergence(
   lab: Lab,
   report: Report,
   place: string = "",
-  { causes, timer, silentProcedure, before, role }: BehindState = NOTHING,
+  { causes, timer, silentProcedure, before, role }: BehindState = NO_CONTEXT,
 ): DivergenceDescription | null {
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;

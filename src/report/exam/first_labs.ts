@@ -1,7 +1,7 @@
 import { magicOf } from "../../formats/dump/layout.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
-import { SHOWN_FIRST } from "../../labs/registry.ts";
+import { DEFAULT_EXAMPLE } from "../../labs/registry.ts";
 
 /** The lab data for the web UI's first screen. It is embedded in the HTML, so that screen needs no further request. */
 export interface FirstLab {
@@ -28,7 +28,7 @@ export function labPreviews(labs: Labs): FirstLab[] {
     name: lab.name,
     program: lab.program,
     magic: magicOf(lab.layout),
-    example: lab.id === SHOWN_FIRST.lab ? SHOWN_FIRST.example : null,
+    example: lab.id === DEFAULT_EXAMPLE.lab ? DEFAULT_EXAMPLE.example : null,
     scenarios: lab.scenarios.map((scenario) => ({
       id: scenario.id,
       title: scenario.title,

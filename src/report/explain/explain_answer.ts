@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
-import { type Cause, NO_ANSWER, type ReportSummary } from "../answer.ts";
+import { type Cause, EMPTY_SUMMARY, type ReportSummary } from "../answer.ts";
 import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
 
 /** Summarizes the result of `explain`. `report` is null for the API, which doesn't run the program. */
@@ -23,7 +23,7 @@ export function summarizeExplanation(
     evidence: withoutFullStop(closest.sentence),
   };
   return {
-    ...NO_ANSWER,
+    ...EMPTY_SUMMARY,
     wrong: report?.faults[0] ?? null,
     rule: report?.rule ?? null,
     causes: causes.length === 0 && partial !== null ? [partial] : causes,

@@ -12,7 +12,7 @@ import {
   describeBugsOrMutations,
   effectsDocument,
   leftOutDocument,
-  SIMILAR,
+  SIMILAR_BUG_EVIDENCE,
 } from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
 import { stepSummaryDocument } from "../runs/trace_schema.ts";
@@ -170,7 +170,7 @@ function similarDocument(found: ProgramExplanation): ExplainAnswer["closest"] {
       finding === undefined
         ? (set?.members ?? []).map((one) => explainedChange(found, one))
         : [explainedChange(found, finding)],
-    sentence: `This ${SIMILAR}.`,
+    sentence: `This ${SIMILAR_BUG_EVIDENCE}.`,
     has_other_events: true,
   };
 }

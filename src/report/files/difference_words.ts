@@ -17,8 +17,8 @@ const SHOWN_CHARACTERS = 60;
 const STYLE_CHARACTERS = 90;
 
 /** Advice for reordered elements. Either file may be the unsorted one. */
-export const FROM_A_MAP = "; if they come from a hash map, sort them in both programs";
-export const BOTH_SORTED =
+export const HASH_MAP_ADVICE = "; if they come from a hash map, sort them in both programs";
+export const SORT_RULE_ADVICE =
   "; both look sorted, so check that both programs sort by the same rule and locale";
 
 /** A sentence for each difference. Only the first reordering gets advice. `describe` may add to a sentence. */
@@ -35,7 +35,7 @@ export function describeDiff(
     return [`the values are the same, but ${form}`, ...rest.map((one) => describe(one))];
   }
   const advised = differences.find(({ what }) => what === "moved");
-  const advice = advised?.order?.areSorted ? BOTH_SORTED : FROM_A_MAP;
+  const advice = advised?.order?.areSorted ? SORT_RULE_ADVICE : HASH_MAP_ADVICE;
   return differences.flatMap((one) => [
     [describe(one) + (one === advised ? advice : ""), describeLookAlike(one, differences)]
       .filter(Boolean)
@@ -103,11 +103,11 @@ export function floatNotes({ floats, tolerated }: Pick<Diff, "floats" | "tolerat
 }
 
 /** Above this many ulp, the relative distance is more informative. */
-const MANY_STEPS = 1e6;
+const MAX_SHOWN_ULP = 1e6;
 
 /** In the form that `--tolerance` takes. */
 function describeDistance({ max, path }: FloatSummary): string {
-  const steps = max.ulp > MANY_STEPS ? "" : `, ulp=${max.ulp}`;
+  const steps = max.ulp > MAX_SHOWN_ULP ? "" : `, ulp=${max.ulp}`;
   return `by at most abs=${roundedUp(max.absolute)}, rel=${roundedUp(max.relative)}${steps}; furthest at ${describePlace(path)}`;
 }
 

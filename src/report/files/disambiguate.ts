@@ -1,7 +1,7 @@
 import { visible } from "../words/visible.ts";
 
 /** Cyrillic and Greek letters, and the Latin letters that look the same. */
-const TWINS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";
+const HOMOGLYPHS = "аеіорсухАВЕКМНОРСТХοΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";
 const LATIN = "aeiopcyxABEKMHOPCTXoABEZHIKMNOPTYX";
 
 /** Reduces a text to what a reader can see. */
@@ -10,7 +10,7 @@ function appearanceOf(text: string): string {
     .replace(/\p{Default_Ignorable_Code_Point}/gu, "")
     .replace(/\p{Zs}/gu, " ")
     .normalize("NFKC")
-    .replace(/[^ -~]/g, (letter) => LATIN[TWINS.indexOf(letter)] ?? letter);
+    .replace(/[^ -~]/g, (letter) => LATIN[HOMOGLYPHS.indexOf(letter)] ?? letter);
 }
 
 /** Shows the code points of an expected name that only prints like an actual one; null if none does. */

@@ -4,12 +4,12 @@ import { distanceOf, type NumberType } from "../../formats/tolerance.ts";
 import type { Report } from "../schema.ts";
 
 /** The largest distance that rounding may explain, in units in the last place. */
-const FEW_STEPS = 1000;
+const MAX_ROUNDING_ULP = 1000;
 
 /** ` (2 ulp)` if rounding may explain the distance of two floats; else empty. */
 function describeUlp(expected: number, actual: number, type: NumberType): string {
   const { ulp } = distanceOf(expected, actual, type);
-  return ulp === 0 || ulp > FEW_STEPS ? "" : ` (${ulp} ulp)`;
+  return ulp === 0 || ulp > MAX_ROUNDING_ULP ? "" : ` (${ulp} ulp)`;
 }
 
 /** Suggests why two numeric fields, given as hex, differ: rounding, a conversion or an overflow. Empty if none fits. */
@@ -29,7 +29,7 @@ export function explainFieldDifference(
   return describeUlp(floatOf(expected), floatOf(actual), size === "4" ? "f4" : "f8");
 }
 
-const WHOLE = /^-?\d+$/;
+const INTEGER = /^-?\d+$/;
 const NUMBER = /^-?\d+(\.\d+)?(e[-+]?\d+)?$/i;
 
 /** Suggests why two numbers in text or JSON differ: an integer conversion, an overflow or float64 rounding. Empty if none fits. */
@@ -38,7 +38,7 @@ export function explainNumberDifference(...texts: [expected: string, actual: str
   const [right, wrong] = texts.map(wholeNumberOf);
   const conversion = right == null || wrong == null ? "" : describeConversion(right, wrong);
   if (conversion !== "") return conversion;
-  if (right != null && wrong != null && texts.every((text) => WHOLE.test(text))) {
+  if (right != null && wrong != null && texts.every((text) => INTEGER.test(text))) {
     return describeOverflow(right, wrong, 64) || describeOverflow(right, wrong, 32);
   }
   if (Object.is(Number(texts[0]), Number(texts[1]))) return " (equal as 64-bit floats)";
@@ -134,7 +134,7 @@ function evidenceOf(
 }
 
 function isOffByOne({ expected, actual }: WrongValue): boolean {
-  if (!WHOLE.test(expected) || !WHOLE.test(actual)) return false;
+  if (!INTEGER.test(expected) || !INTEGER.test(actual)) return false;
   const [right, wrong] = [BigInt(expected), BigInt(actual)];
   return (right - wrong) ** 2n === 1n && !isRounded(right, wrong);
 }

@@ -2,14 +2,14 @@ import type { FilesFindings } from "../../diff/files/files_findings.ts";
 import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
 import type { Report } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
-import { BOTH_SORTED, describeOrder, FROM_A_MAP } from "./difference_words.ts";
+import { describeOrder, HASH_MAP_ADVICE, SORT_RULE_ADVICE } from "./difference_words.ts";
 import { describeDifference } from "./files_cause_words.ts";
 import { formatOrder } from "./format_words.ts";
 
 type OrderDocument = NonNullable<NonNullable<Report["files"]>["order"]>;
 
 /** A list this short may be a tuple, such as the sides of a box, so it gets no advice to sort. */
-const FEW = 3;
+const MAX_TUPLE_LENGTH = 3;
 
 /** Describes the first difference if it is a reordering; otherwise null. */
 export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocument | null {
@@ -27,7 +27,7 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
     }
     case "bytes": {
       const { from, until } = moved;
-      const description = `bytes ${from} to ${until} are all there, ${IN_ANOTHER_ORDER}${FROM_A_MAP}`;
+      const description = `bytes ${from} to ${until} are all there, ${IN_ANOTHER_ORDER}${HASH_MAP_ADVICE}`;
       return { of: "bytes", count: until - from + 1, description };
     }
     case "elements": {
@@ -37,7 +37,7 @@ export function orderDocument({ moved, text, layout }: FilesFindings): OrderDocu
         const description = `${describeDifference(wrong)}, which changes the order of ${path}`;
         return { of: path, count, wrong: wrong.path, description };
       }
-      const mayBeTuple = key === null && count <= FEW;
+      const mayBeTuple = key === null && count <= MAX_TUPLE_LENGTH;
       const what = describeOrder(path, "elements", isSame ? count : null);
       return {
         of: path,
@@ -52,6 +52,6 @@ function adviceOf(key: string | null, isSorted: boolean, cause: FilesCause | nul
   const by = key === null ? "" : ` by ${key}`;
   if (isSorted) return `; sort them${by} before you write them`;
   return cause?.kind === "element-order" && cause.expected && cause.actual
-    ? BOTH_SORTED
-    : FROM_A_MAP;
+    ? SORT_RULE_ADVICE
+    : HASH_MAP_ADVICE;
 }

@@ -23,7 +23,7 @@ import {
 } from "../schema.ts";
 import { asDetails, block, textOf } from "../words/block.ts";
 import { describeVersions } from "../words/versions_words.ts";
-import { accountSchema, stepSummaryDocument } from "./trace_schema.ts";
+import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
 
 /** The requests and responses of a bisection. */
@@ -43,7 +43,7 @@ export const bisectRequestSchema = z
   })
   .meta({ id: "BisectRequest" });
 
-export const bisectAnswerSchema = z
+export const bisectResponseSchema = z
   .strictObject({
     schema_version: schemaVersion,
     status: z.enum(["ask", "divergence", "match"]),
@@ -74,7 +74,7 @@ export const bisectAnswerSchema = z
         is_first: z.boolean().describe("Whether every tick before it is known to be right"),
       })
       .nullable(),
-    account: accountSchema.nullable().describe("What a right run does in the first wrong tick"),
+    account: stepSummarySchema.nullable().describe("What a right run does in the first wrong tick"),
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
@@ -88,7 +88,7 @@ export const bisectAnswerSchema = z
   })
   .meta({ id: "BisectAnswer" });
 
-export type BisectAnswer = z.infer<typeof bisectAnswerSchema>;
+export type BisectAnswer = z.infer<typeof bisectResponseSchema>;
 
 /** Builds the response to one round of a bisection. `origin` is the oracle's address. */
 export function bisectResponse(

@@ -46,15 +46,15 @@ const PITCHES = [
   { steps: Number.POSITIVE_INFINITY, pitch: 14 },
 ] as const;
 /** An upper limit for the width of a label's character. */
-const CHARACTER = 7;
+const CHARACTER_WIDTH = 7;
 const SWATCH = 30;
 const ITEM_GAP = 20;
 /** The sideways offset between arrows that would overlap. */
-const PARALLEL = 4;
+const PARALLEL_OFFSET = 4;
 /** The offsets of the label rows below a lane. A proposal's label goes in the first row with space. */
 const PAYLOAD_ROWS = [31, 45] as const;
 /** A message type with more than this many messages per step gets thinner arrows. */
-const DENSE = 2;
+const DENSE_MESSAGES_PER_STEP = 2;
 const TITLE_CHARACTERS = 110;
 
 interface Frame extends Plot {
@@ -170,11 +170,12 @@ function arrows(frame: Frame, lab: Lab): string[] {
     const before = drawn.get(key) ?? 0;
     drawn.set(key, before + 1);
     const number = types.indexOf(type);
-    const { x1, y1, ...end } = arrowOf(frame, message, before * PARALLEL);
+    const { x1, y1, ...end } = arrowOf(frame, message, before * PARALLEL_OFFSET);
     const [x2, y2] = [Math.floor(end.x2), Math.floor(end.y2)];
     const title = `<title>${escapeHtml(eventAsRow(lab, message))}</title>`;
     const line = `d="M${x1} ${y1}L${x2} ${y2}"`;
-    const isDense = countOf(message) > DENSE * (frame.window.until - frame.window.from);
+    const isDense =
+      countOf(message) > DENSE_MESSAGES_PER_STEP * (frame.window.until - frame.window.from);
     const classes = `t${number % MESSAGE_COLOURS.length}${dashOf(number)}${isDense ? " dense" : ""}`;
     if (kind === "lost") {
       return `<g class="${classes} lost">${title}<path ${line}/><path class="cross" d="${cross(x2, y2)}"/></g>`;
@@ -263,12 +264,12 @@ function labels(frame: Frame, { lab }: Scenario): string[] {
     if (isTimer(event)) continue;
     const text = kindOf(lab.events, event).mark(event).label;
     const at = xOf(frame, event.tick);
-    const half = (text.length * CHARACTER) >> 1;
+    const half = (text.length * CHARACTER_WIDTH) >> 1;
     const place = PAYLOAD_ROWS.map((below) => yOf(frame, event.node) + below).find(
       (height) => at - half >= (ends.get(height) ?? 0),
     );
     if (place === undefined) continue;
-    ends.set(place, at + half + CHARACTER);
+    ends.set(place, at + half + CHARACTER_WIDTH);
     lines.push(`<text class="label" x="${at}" y="${place}">${escapeHtml(text)}</text>`);
   }
   return lines;
@@ -333,7 +334,7 @@ function layOutLegend(
 ): { rows: number; markup: string } {
   let [at, row] = [16, 0];
   const lines = items.map(({ swatch, text }) => {
-    const itemWidth = SWATCH + text.length * CHARACTER + ITEM_GAP;
+    const itemWidth = SWATCH + text.length * CHARACTER_WIDTH + ITEM_GAP;
     if (at + itemWidth > width && at > 16) {
       at = 16;
       row++;

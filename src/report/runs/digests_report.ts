@@ -23,7 +23,7 @@ import {
 } from "../schema.ts";
 import { asDetails, type Block, block, textOf } from "../words/block.ts";
 import { describeVersions } from "../words/versions_words.ts";
-import { accountSchema, stepSummaryDocument } from "./trace_schema.ts";
+import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
 
 export const digestsReportSchema = z
@@ -86,7 +86,7 @@ export const digestsReportSchema = z
           ),
       })
       .nullable(),
-    account: accountSchema
+    account: stepSummarySchema
       .nullable()
       .describe(
         "What a right run does in the first wrong tick; null if that tick is not known exactly",

@@ -1,7 +1,7 @@
 import {
   type EventRecord,
-  LISTED_MESSAGES,
   type ListedEvent,
+  MESSAGE_EVENT_KINDS,
 } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { kindOf, type LabEvent } from "../../labs/parts/events.ts";
@@ -36,7 +36,7 @@ export function describeEvent(lab: Words, event: AnyEvent): string {
 /** The event with all its values, for comparing it with another one. */
 export function eventAsRow(lab: Words, event: AnyEvent): string {
   const { kind, from, to, type, contents, seq, sent } = event as EventRecord;
-  if (!LISTED_MESSAGES.includes(kind)) return describeEventBriefly(lab, event);
+  if (!MESSAGE_EVENT_KINDS.includes(kind)) return describeEventBriefly(lab, event);
   const origin = sent === undefined ? "" : `, sent in ${sent}`;
   return `${kind} ${from} -> ${to}  ${type} ${JSON.stringify(contents)}  (seq ${seq}${origin})`;
 }

@@ -56,7 +56,7 @@ const value = z
   .union([z.number(), z.string(), z.null()])
   .describe("Decoded as in a report; null if the state has no such field");
 
-export const accountSchema = z
+export const stepSummarySchema = z
   .strictObject({
     step,
     events: z.array(eventSchema).describe(`The first ${LIMITS.listed_events}, in order`),
@@ -77,7 +77,7 @@ export const accountSchema = z
   .meta({ id: "Account", description: "What a right run does in one step" });
 
 /** Converts a step's summary to JSON. */
-export function stepSummaryDocument(account: StepSummary): z.infer<typeof accountSchema> {
+export function stepSummaryDocument(account: StepSummary): z.infer<typeof stepSummarySchema> {
   const { events, changes, ...totals } = account;
   return { ...totals, events: events.map(eventDocument), changes: [...changes] };
 }

@@ -18,12 +18,12 @@ export const shownExpected: typeof shownValue = (type, value, hexBytes) =>
   hexBytes === "" && value === null ? "nothing" : shownValue(type, value, hexBytes);
 
 /** How many characters of a long value are shown, and how many of them precede the first difference. */
-const SHOWN = 60;
-const BEFORE = 8;
+const MAX_SHOWN_LENGTH = 60;
+const CONTEXT_LENGTH = 8;
 
 /** `is 0, expected 1`. Long values are cut to the part that differs. */
 export function describePair(actual: string, expected: string, verb = "is"): string {
-  const [actualText, expectedText] = partsThatDiffer(actual, expected, SHOWN);
+  const [actualText, expectedText] = partsThatDiffer(actual, expected, MAX_SHOWN_LENGTH);
   return `${verb} ${actualText}, expected ${expectedText}`;
 }
 
@@ -34,7 +34,7 @@ export function partsThatDiffer(one: string, other: string, max: number): [strin
   const isLong = first.length > max || second.length > max;
   // If one value is a prefix of the other, they differ at its end.
   const at = differing < 0 ? first.length : differing;
-  const from = isLong ? Math.max(0, at - BEFORE) : 0;
+  const from = isLong ? Math.max(0, at - CONTEXT_LENGTH) : 0;
   const part = (characters: readonly string[]): string => {
     const end = from + max < characters.length ? "..." : "";
     return `${from > 0 ? "..." : ""}${characters.slice(from, from + max).join("")}${end}`;

@@ -5,7 +5,7 @@ import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
 import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
-import { REGISTRY, SHOWN_FIRST } from "../../labs/registry.ts";
+import { DEFAULT_EXAMPLE, REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
 import type { Report } from "../../report/schema.ts";
@@ -126,7 +126,7 @@ export const HANDLERS = {
   async example({ subject }: About) {
     const { scenario, dump } = await expectedOf(subject);
     const run = (options: RunOptions) => runOf(scenario, options).dump();
-    const { lab, example, bug } = SHOWN_FIRST;
+    const { lab, example, bug } = DEFAULT_EXAMPLE;
     const isFirst = subject.lab === lab && subject.scenario === example;
     return isFirst ? run({ bugs: [{ bug, variant: 0 }] }) : wrongDumpOf(scenario.lab, dump, run);
   },

@@ -5,7 +5,7 @@ import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 
 /** How many time slices are run in advance, to estimate the bytes parsed per slice. */
-const SAMPLED = 8;
+const SAMPLE_SLICES = 8;
 
 /**
  * A run context that reports roughly what percentage of both files has been parsed with the layout. It assumes that the rest parses
@@ -33,7 +33,7 @@ function estimateBytesPerSlice(layout: LayoutFile, dump: Uint8Array): number {
   const walk = new DumpWalk(layout, dump).withValues();
   let end = 0;
   try {
-    for (let slices = 0; slices < SAMPLED; ) {
+    for (let slices = 0; slices < SAMPLE_SLICES; ) {
       const reached = walk.step();
       if (reached === "end") return 0;
       if (reached === "pause") slices++;
@@ -43,5 +43,5 @@ function estimateBytesPerSlice(layout: LayoutFile, dump: Uint8Array): number {
     if (error instanceof DumpParseError) return 0;
     throw error;
   }
-  return end / SAMPLED;
+  return end / SAMPLE_SLICES;
 }

@@ -4,22 +4,22 @@
  */
 
 /** The key in session storage for the build from which the page was reloaded. */
-const LEFT = "assay-left-build";
+const PREVIOUS_BUILD_KEY = "assay-left-build";
 /** This build, identified by the page's first script, whose name depends on all others. */
 const BUILD = document.querySelector<HTMLScriptElement>("script[type=module]")?.src ?? "";
 
 /** How browsers report a module that can't be loaded. */
-const GONE = /dynamically imported module|module script failed/i;
+const MODULE_LOAD_ERROR = /dynamically imported module|module script failed/i;
 
 export function isModuleLoadError(detail: string): boolean {
-  return GONE.test(detail);
+  return MODULE_LOAD_ERROR.test(detail);
 }
 
 /** Reloads the page. Returns false if this build has already done so, as it wouldn't help again. */
 export function reloadOnce(): boolean {
   try {
-    if (sessionStorage.getItem(LEFT) === BUILD) return false;
-    sessionStorage.setItem(LEFT, BUILD);
+    if (sessionStorage.getItem(PREVIOUS_BUILD_KEY) === BUILD) return false;
+    sessionStorage.setItem(PREVIOUS_BUILD_KEY, BUILD);
   } catch {
     // Without storage, the page would reload for ever.
     return false;
@@ -31,9 +31,9 @@ export function reloadOnce(): boolean {
 /** Whether the page was reloaded from another build. Returns true only once. */
 export function wasReloaded(): boolean {
   try {
-    const previousBuild = sessionStorage.getItem(LEFT);
+    const previousBuild = sessionStorage.getItem(PREVIOUS_BUILD_KEY);
     if (previousBuild === null || previousBuild === BUILD) return false;
-    sessionStorage.removeItem(LEFT);
+    sessionStorage.removeItem(PREVIOUS_BUILD_KEY);
     return true;
   } catch {
     return false;

@@ -1,7 +1,7 @@
 import { wholeRun } from "../../diagnose/digests/digests_comparator.ts";
 import { verifyDigests } from "../../front_door/verify_digests.ts";
 import { eventsMatch, verifyEvents } from "../../front_door/verify_events.ts";
-import { NO_ANSWER } from "../../report/answer.ts";
+import { EMPTY_SUMMARY } from "../../report/answer.ts";
 import { eventDivergence } from "../../report/exam/fault_words.ts";
 import { summarizeRunLog } from "../../report/next_step.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
@@ -47,7 +47,7 @@ export async function reportEventLog({
     answer,
     run: describeRun(scenario),
     sentence: `Your event log${first?.actual ? "," : ":"} ${eventsVerdict(scenario.lab, report)}.`,
-    blocks: eventsBlocks(scenario.lab, report, NO_ANSWER).flat(),
+    blocks: eventsBlocks(scenario.lab, report, EMPTY_SUMMARY).flat(),
     report: renderEventsReport(scenario, report, true, answer),
     divergence: divergence && {
       sentence: divergence.sentence,
@@ -70,7 +70,7 @@ export async function reportDigests({ subject, runLog, diagnoses }: Listed): Pro
     answer,
     run: describeRun(scenario),
     sentence: `Your digests: ${digestsVerdict(scenario.lab, report)}.`,
-    blocks: digestsBlocks(scenario, report, NO_ANSWER).flat(),
+    blocks: digestsBlocks(scenario, report, EMPTY_SUMMARY).flat(),
     report: renderDigestsReport(scenario, report, true, answer),
   };
 }

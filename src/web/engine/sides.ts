@@ -73,15 +73,15 @@ export function sidesOfFiles(
 }
 
 /** For large files: the number of cells shown before the first difference, and in total. */
-const [BEFORE, PART] = [64, 64 * 1024];
+const [EXCERPT_LEAD_CELLS, EXCERPT_CELLS] = [64, 64 * 1024];
 
 /** An excerpt of large files around `offset` in the actual file, or around the gap before that byte. It has no field names. */
 export function sidesAround(offset: number, ...shown: Shown): Sides {
   const all = alignColumns(...shown);
   const cell = cellOf(all, "actual", offset - 1) ?? 0;
-  const from = Math.max(0, cell - (cell % 16) - BEFORE);
+  const from = Math.max(0, cell - (cell % 16) - EXCERPT_LEAD_CELLS);
   return {
-    ...sidesWithoutLayout(shown[0], shown[1], sliceColumns(all, from, from + PART)),
+    ...sidesWithoutLayout(shown[0], shown[1], sliceColumns(all, from, from + EXCERPT_CELLS)),
     isExcerpt: true,
   };
 }

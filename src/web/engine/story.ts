@@ -20,7 +20,7 @@ import {
 } from "../model/story_event.ts";
 
 /** Events that change nothing are omitted if they recur within this many steps. Leaders send heartbeats every 50 ticks. */
-const REPEATED = 120;
+const REPEAT_WINDOW_STEPS = 120;
 
 /**
  * The events of a correct run from step `from` on, without repetitions, up to LIMITS.told_events and LIMITS.told_messages. Throws a
@@ -38,7 +38,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
     if (sentence === null) return isChanging ? "The state changes without an event." : null;
     const last = lastSteps.get(sentence) ?? Number.NEGATIVE_INFINITY;
     lastSteps.set(sentence, reaction.step);
-    return isChanging || reaction.step - last >= REPEATED ? sentence : null;
+    return isChanging || reaction.step - last >= REPEAT_WINDOW_STEPS ? sentence : null;
   };
   const recordReaction = (reaction: Reaction): void => {
     const { step, node, before, after } = reaction;
@@ -54,7 +54,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   };
   try {
     // Replay the preceding steps, so that the same repetitions are omitted and event indexes don't depend on `from`.
-    while (run.step_index < Math.min(from - REPEATED, run.steps)) run.step();
+    while (run.step_index < Math.min(from - REPEAT_WINDOW_STEPS, run.steps)) run.step();
     while (run.step_index < Math.min(from, run.steps)) {
       for (const one of reactionsOfStep(run, lab, { withHidden: false })) sentenceIfNew(one, false);
     }

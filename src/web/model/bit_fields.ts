@@ -5,7 +5,7 @@ import { actualBytesBeside } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";
 
 /** A dump may have millions of bit fields. This limit on decoded ones applies separately to equal and to differing bytes. */
-const MAX = 50_000;
+const MAX_BIT_FIELDS = 50_000;
 
 /** Maps each field whose bytes hold several bit fields to those bit fields. `differing` holds the fields that differ. */
 export function bitFieldsOf(
@@ -14,7 +14,7 @@ export function bitFieldsOf(
   differing: ReadonlySet<number | null>,
 ): ReadonlyMap<number, readonly BitField[]> {
   const found = new Map<number, BitField[]>();
-  const remaining = { same: MAX, differing: MAX };
+  const remaining = { same: MAX_BIT_FIELDS, differing: MAX_BIT_FIELDS };
   for (let at = 0; at < read.size; at++) {
     const { leaf, type, isUnused } = read.kind(at);
     if (leaf === null || !("kind" in type) || type.kind !== "bits") continue;

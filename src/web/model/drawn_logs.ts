@@ -140,7 +140,7 @@ export function columnCountFor(logs: readonly LogTail[]): number {
 }
 
 /** The number of colours for terms in logs.css. */
-const COLOURS = 6;
+const TERM_COLOUR_COUNT = 6;
 
 /** Assigns a colour to each term. It follows from the term's number, unless an earlier term in the picture has that colour. */
 export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]) {
@@ -149,9 +149,9 @@ export function coloursOf(logs: readonly Pick<DrawnLog, "entries" | "dropped">[]
   for (const term of new Set(
     drawn.flatMap(({ reign }) => reign || []).sort(compareDottedNumbers),
   )) {
-    const taken = [...colours.values()].slice(1 - COLOURS);
-    let colour = Number.parseInt(term, 10) % COLOURS;
-    while (taken.includes(colour)) colour = (colour + 1) % COLOURS;
+    const taken = [...colours.values()].slice(1 - TERM_COLOUR_COUNT);
+    let colour = Number.parseInt(term, 10) % TERM_COLOUR_COUNT;
+    while (taken.includes(colour)) colour = (colour + 1) % TERM_COLOUR_COUNT;
     colours.set(term, colour);
   }
   return colours;

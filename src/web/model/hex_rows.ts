@@ -21,7 +21,7 @@ export interface RowRange {
 export type Line = { readonly row: number } | { readonly hidden: number };
 
 /** How many rows are shown above and below a difference. */
-const AROUND = 2;
+const CONTEXT_ROWS = 2;
 
 /** Shows the rows around `places`, which must be sorted, and hides the rest. A row has `bytes` cells. */
 export function rowsAround(
@@ -43,8 +43,8 @@ export function rowsAround(
     row = until;
   };
   for (const { from, until } of places) {
-    add(Math.max(0, Math.floor(from / bytes) - AROUND), true);
-    add(Math.min(rows, Math.floor((until - 1) / bytes) + 1 + AROUND), false);
+    add(Math.max(0, Math.floor(from / bytes) - CONTEXT_ROWS), true);
+    add(Math.min(rows, Math.floor((until - 1) / bytes) + 1 + CONTEXT_ROWS), false);
   }
   add(rows, true);
   return { ranges, lines: line };

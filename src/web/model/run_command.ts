@@ -16,26 +16,26 @@ interface Flagged extends Pick<LabSummary, "id" | "program"> {
 }
 
 /** Matches a word of a shell command, which may be partly quoted, or an operator that ends a command or redirects it. */
-const PARTS =
+const SHELL_TOKEN =
   /[|;&]+|(?:(?<!\S)[0-9])?[<>]+&?|(?:[^\s"'\\|;&<>]|\\[^\n]|"(?:[^"\\]|\\.)*"|'[^']*')+/gs;
 const QUOTED = /\\(.)|"((?:[^"\\]|\\.)*)"|'([^']*)'/gs;
 /** A line continuation in a Unix or Windows shell. */
-const CONTINUED = /[\\^`][ \t]*\r?\n/g;
+const LINE_CONTINUATION = /[\\^`][ \t]*\r?\n/g;
 /** Flags that choose the output, not the run. */
-const OUTPUTS = ["--dump", "--digests", "--events"];
-const AFTER = "--dump-after";
-const SCENARIO = "--scenario";
+const OUTPUT_FLAGS = ["--dump", "--digests", "--events"];
+const AFTER_FLAG = "--dump-after";
+const SCENARIO_FLAG = "--scenario";
 
 /** Reads the flags of the command that ran a program, which may be anywhere in the text. Returns null if the text has no flags. */
 export function parseRunCommand(text: string, lab: Flagged): NamedRun | null {
   const { program, parameters } = lab;
   const names = new Map([
     ...parameters.map(({ flag, name }) => [flag, name] as const),
-    [AFTER, AFTER],
+    [AFTER_FLAG, AFTER_FLAG],
   ]);
   // Many programs take a scenario id with this flag. In some labs, it is an ordinary parameter instead.
-  if (!names.has(SCENARIO)) names.set(SCENARIO, SCENARIO);
-  const known = [...names.keys(), ...OUTPUTS];
+  if (!names.has(SCENARIO_FLAG)) names.set(SCENARIO_FLAG, SCENARIO_FLAG);
+  const known = [...names.keys(), ...OUTPUT_FLAGS];
   const words = splitCommands(text)
     .map((command) => argumentsIn(command.flatMap(splitFlag), program))
     .find((one) => one.length > 0);
@@ -45,7 +45,7 @@ export function parseRunCommand(text: string, lab: Flagged): NamedRun | null {
   let hasListedFlags = false;
   for (let i = 0; i < words.length; ) {
     const word = words[i++] as string;
-    if (OUTPUTS.includes(word)) continue;
+    if (OUTPUT_FLAGS.includes(word)) continue;
     if (!isFlag(word)) {
       errors.push(`${JSON.stringify(word)} belongs to no flag.`);
       continue;
@@ -63,16 +63,16 @@ export function parseRunCommand(text: string, lab: Flagged): NamedRun | null {
     else if (given.has(name)) errors.push(`${word} is there twice.`);
     else given.set(name, value);
   }
-  const after = given.get(AFTER) ?? null;
-  given.delete(AFTER);
-  const scenario = given.get(SCENARIO);
-  if (names.get(SCENARIO) === SCENARIO && scenario !== undefined) {
+  const after = given.get(AFTER_FLAG) ?? null;
+  given.delete(AFTER_FLAG);
+  const scenario = given.get(SCENARIO_FLAG);
+  if (names.get(SCENARIO_FLAG) === SCENARIO_FLAG && scenario !== undefined) {
     const ids = lab.scenarios.map(({ id }) => id);
     if (!ids.includes(scenario)) {
       const hint = didYouMean(scenario, ids, `expected one such as ${ids[0]}.`);
       errors.push(`${lab.id} has no scenario ${JSON.stringify(scenario)}; ${hint}`);
     }
-    if (given.size > 1) errors.push(`Give ${SCENARIO} or the flags of a run, not both.`);
+    if (given.size > 1) errors.push(`Give ${SCENARIO_FLAG} or the flags of a run, not both.`);
     return { scenario, parameters: {}, after, errors };
   }
   return { scenario: null, parameters: Object.fromEntries(given), after, errors };
@@ -82,7 +82,7 @@ export function parseRunCommand(text: string, lab: Flagged): NamedRun | null {
 function splitCommands(text: string): string[][] {
   const commands: string[][] = [[]];
   let isFile = false;
-  for (const [part] of text.replace(CONTINUED, " ").matchAll(PARTS)) {
+  for (const [part] of text.replace(LINE_CONTINUATION, " ").matchAll(SHELL_TOKEN)) {
     if (/^[|;&]/.test(part)) commands.push([]);
     else if (/^[0-9]?[<>]/.test(part)) isFile = true;
     else if (isFile) isFile = false;

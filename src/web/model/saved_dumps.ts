@@ -7,9 +7,9 @@ import { hasNames } from "./dump_fields.ts";
 import { describeDifference } from "./field_values.ts";
 import { lineAt, rowsAround } from "./hex_rows.ts";
 
-const WIDTH = 8;
+const BYTES_PER_ROW = 8;
 /** Applies to both bytes and fields. Nobody reads more, and the report also embeds the files. */
-const ROWS = 1_000;
+const MAX_ROWS = 1_000;
 
 /** Both files for a saved report, and the rows around their differences if the web UI shows any. Very large files are left out. */
 export function savedDumps(
@@ -21,7 +21,7 @@ export function savedDumps(
   const given = { notes, files: small };
   if (sides?.actual == null) return { ...given, fields: [], more_fields: 0, rows: [] };
   const places = differencesOf(sides);
-  const shown = hasNames(sides.fields) ? places.slice(0, ROWS) : [];
+  const shown = hasNames(sides.fields) ? places.slice(0, MAX_ROWS) : [];
   return {
     ...given,
     fields: shown.map((place) => describeDifference(place, sides)),
@@ -31,10 +31,10 @@ export function savedDumps(
 }
 
 function rowsOf(places: readonly MarkedDifference[], { columns }: Sides): SavedDumps["rows"] {
-  const rows = rowsAround(places, Math.ceil(columns.size / WIDTH), WIDTH);
-  return Array.from({ length: Math.min(rows.lines, ROWS) }, (_, i) => {
+  const rows = rowsAround(places, Math.ceil(columns.size / BYTES_PER_ROW), BYTES_PER_ROW);
+  return Array.from({ length: Math.min(rows.lines, MAX_ROWS) }, (_, i) => {
     const line = lineAt(rows, i);
-    if ("hidden" in line) return { equal_bytes: line.hidden * WIDTH };
-    return { cells: cellsOf(columns, line.row * WIDTH, (line.row + 1) * WIDTH) };
+    if ("hidden" in line) return { equal_bytes: line.hidden * BYTES_PER_ROW };
+    return { cells: cellsOf(columns, line.row * BYTES_PER_ROW, (line.row + 1) * BYTES_PER_ROW) };
   });
 }

@@ -10,11 +10,11 @@ export interface Shape {
 }
 
 /** The width of a character in pixels, at the text size in bytes.css, rounded up. */
-const CHARACTER = 7.25;
-const LINE = 20;
+const CHARACTER_WIDTH = 7.25;
+const LINE_HEIGHT = 20;
 /** The gap between two dumps, in characters, and the padding at both ends of a row, in pixels. Both must match bytes.css. */
 const GAP = 3;
-const ENDS = 16;
+const ROW_PADDING = 16;
 
 /** The width of one dump's part of a row, in characters. Equal for all rows, even the last. */
 export function widthOf(
@@ -31,13 +31,13 @@ export function widthOf(
 export function choosePaneShape(width: number, isPair: boolean, digits: number): Shape {
   const sides = isPair ? 2 : 1;
   const fits = (bytes: Shape["bytes"], hasText: boolean, count: number): boolean =>
-    (count * widthOf({ bytes, has_text: hasText }, digits) + (count - 1) * GAP) * CHARACTER +
-      ENDS <=
+    (count * widthOf({ bytes, has_text: hasText }, digits) + (count - 1) * GAP) * CHARACTER_WIDTH +
+      ROW_PADDING <=
     width;
   for (const has_text of [true, false]) {
     const bytes = ([16, 8] as const).find((count) => fits(count, has_text, sides));
-    if (bytes !== undefined) return { bytes, is_stacked: false, has_text, row_height: LINE };
+    if (bytes !== undefined) return { bytes, is_stacked: false, has_text, row_height: LINE_HEIGHT };
   }
-  const row_height = isPair ? 2 * LINE + 4 : LINE;
+  const row_height = isPair ? 2 * LINE_HEIGHT + 4 : LINE_HEIGHT;
   return { bytes: 8, is_stacked: true, has_text: fits(8, true, 1), row_height };
 }

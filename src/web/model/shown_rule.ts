@@ -19,13 +19,13 @@ export interface ShownRule {
 }
 
 /** The web UI has space for more lines than a terminal. */
-const LINES = 12;
+const MAX_LINES = 12;
 
 /** The last rule of a path, with the path's steps marked. */
 export function shownRule(path: RulePath): ShownRule | null {
   const rule = ruleOf(lastRuleOf(path));
   if (rule === undefined) return null;
-  const steps = shownSteps(path, LINES);
+  const steps = shownSteps(path, MAX_LINES);
   const paragraphs = steps.map(({ id, text }) => ({
     text: oneLine(text)
       .replaceAll("**", "")

@@ -39,11 +39,11 @@ export function adjacentEventIndex(
 export const SPEEDS = {
   slow: (letters: number) => 1200 + 45 * letters,
   normal: (letters: number) => Math.min(2000, 1000 + 3 * letters),
-  fast: () => FLIGHT,
+  fast: () => FLIGHT_MS,
 } as const;
 
 /** How long a message moves, in milliseconds. */
-export const FLIGHT = 500;
+export const FLIGHT_MS = 500;
 
 /** An event's changed fields, a line for each group of nodes: `Node 2: voted_for none → 1`. */
 export function describeChanges({ changes }: StoryEvent, row_name: string): string[] {

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { readNodeValues, WATCHED_NODES } from "../../diagnose/events/reactions.ts";
+import { MAX_WATCHED_NODES, readNodeValues } from "../../diagnose/events/reactions.ts";
 import type { Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf } from "../../labs/parts/events.ts";
 import { lastWhere } from "./last_where.ts";
@@ -50,7 +50,7 @@ export function timelineOf(scenario: Scenario): Timeline {
   const tracks = first.map((row) => row.map((value) => ({ steps: [-1], values: [value] })));
   const deadline = electionDeadlineColumn(lab);
   const timers: { steps: number[]; values: ScopeValue[] }[] = [];
-  const votes = first.length <= WATCHED_NODES ? lab.votes : undefined;
+  const votes = first.length <= MAX_WATCHED_NODES ? lab.votes : undefined;
   const voters = first.map((): (typeof timers)[number] => ({ steps: [], values: [] }));
   const readHidden = (step: number) => {
     if (deadline === undefined) return;

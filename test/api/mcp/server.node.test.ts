@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { ArgumentError, type Arguments, checkArgument } from "../../../src/api/mcp/arguments.ts";
 import { handleMcp } from "../../../src/api/mcp/server.ts";
 import { toolsOf } from "../../../src/api/mcp/tools.ts";
-import { LEGACY, META, MODERN } from "../../../src/api/mcp/transport.ts";
+import { LEGACY_REVISIONS, META_PREFIX, MODERN_REVISION } from "../../../src/api/mcp/transport.ts";
 import { ENGINE_VERSION } from "../../../src/labs/version.ts";
 
 /** Compares our server with one built on the MCP SDK, and our argument validation with Ajv. */
@@ -68,11 +68,14 @@ const hello = (protocolVersion: string) => {
   return { protocolVersion, capabilities: {}, clientInfo: { name: "test", version: "1" } };
 };
 const metaOf = (revision: unknown) => {
-  return { [`${META}protocolVersion`]: revision, [`${META}clientCapabilities`]: {} };
+  return { [`${META_PREFIX}protocolVersion`]: revision, [`${META_PREFIX}clientCapabilities`]: {} };
 };
 
 const MESSAGES: readonly { method: string; params?: Arguments; id?: unknown }[] = [
-  ...[...LEGACY, "2020-01-01"].map((one) => ({ method: "initialize", params: hello(one) })),
+  ...[...LEGACY_REVISIONS, "2020-01-01"].map((one) => ({
+    method: "initialize",
+    params: hello(one),
+  })),
   ...["ping", "server/discover", "tools/list", "resources/list", "toString"].map((method) => ({
     method,
   })),
@@ -88,14 +91,14 @@ const MESSAGES: readonly { method: string; params?: Arguments; id?: unknown }[] 
 ];
 
 test.each(MESSAGES)("%j gets the SDK's response in each revision", async (message) => {
-  for (const revision of [null, ...LEGACY, "2020-01-01"]) {
+  for (const revision of [null, ...LEGACY_REVISIONS, "2020-01-01"]) {
     await compare(message, { "MCP-Protocol-Version": revision });
   }
   const { method, params } = message;
   const name = (params?.["name"] as string) ?? null;
   await compare(
-    { ...message, params: { ...params, _meta: metaOf(MODERN) } },
-    { "MCP-Protocol-Version": MODERN, "Mcp-Method": method, "Mcp-Name": name },
+    { ...message, params: { ...params, _meta: metaOf(MODERN_REVISION) } },
+    { "MCP-Protocol-Version": MODERN_REVISION, "Mcp-Method": method, "Mcp-Name": name },
   );
 });
 
@@ -114,12 +117,19 @@ test.each<HeaderList>([
   { "Content-Type": "Application/JSON; charset=utf-8" },
 ])("a request with the headers %j gets the SDK's response", async (changed) => {
   const right = {
-    "MCP-Protocol-Version": MODERN,
+    "MCP-Protocol-Version": MODERN_REVISION,
     "Mcp-Method": "tools/call",
     "Mcp-Name": "list_labs",
   };
-  const lacking = { [`${META}protocolVersion`]: MODERN };
-  for (const _meta of [metaOf(MODERN), metaOf("2030-01-01"), metaOf(1), lacking, {}, undefined]) {
+  const lacking = { [`${META_PREFIX}protocolVersion`]: MODERN_REVISION };
+  for (const _meta of [
+    metaOf(MODERN_REVISION),
+    metaOf("2030-01-01"),
+    metaOf(1),
+    lacking,
+    {},
+    undefined,
+  ]) {
     const message = { method: "tools/call", params: { name: "list_labs", _meta } };
     await compare(message, { ...right, ...changed });
   }
@@ -148,7 +158,7 @@ test.each<[string, Arguments[], string]>([
   ["only notifications", [NOTIFICATION, NOTIFICATION], "2025-03-26"],
   ["no message", [], "2025-03-26"],
   ["an invalid message", [PING, { id: 2 }], "2025-03-26"],
-  ["a modern message", [{ ...PING, params: { _meta: metaOf(MODERN) } }], MODERN],
+  ["a modern message", [{ ...PING, params: { _meta: metaOf(MODERN_REVISION) } }], MODERN_REVISION],
 ])("a batch with %s gets the SDK's responses", async (_, batch, revision) => {
   const headers = {
     "Content-Type": "application/json",
@@ -168,8 +178,8 @@ test.each<[string, Arguments[], string]>([
 });
 
 test.each([
-  [LEGACY[0], {}],
-  [MODERN, { versionNegotiation: { mode: "auto" } }],
+  [LEGACY_REVISIONS[0], {}],
+  [MODERN_REVISION, { versionNegotiation: { mode: "auto" } }],
 ] as const)("the SDK's client works in revision %s", async (revision, options) => {
   const client = new Client({ name: "test", version: "1" }, options);
   const transport = new StreamableHTTPClientTransport(new URL("http://oracle.test/mcp"), {

@@ -6,7 +6,7 @@ import {
 import { eventsSha256 } from "../../../src/diagnose/events/events_of_run.ts";
 import type { CaseEvidence, Evidence } from "../../../src/diagnose/evidence.ts";
 import { diagnoseAndConfirm } from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
-import { TO_PREDICT } from "../../../src/diagnose/findings.ts";
+import { REQUIRED_PREDICTIONS } from "../../../src/diagnose/findings.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
@@ -63,8 +63,8 @@ describe("a bug that explains all suites", LONG, () => {
     );
     expect(sayings(diagnosis)).toEqual(["proven: commit-late"]);
     const { runs = 0, wrong = 0 } = diagnosis.foretold ?? {};
-    expect(runs).toBeGreaterThanOrEqual(TO_PREDICT.runs);
-    expect(wrong).toBeGreaterThanOrEqual(TO_PREDICT.wrong);
+    expect(runs).toBeGreaterThanOrEqual(REQUIRED_PREDICTIONS.runs);
+    expect(wrong).toBeGreaterThanOrEqual(REQUIRED_PREDICTIONS.wrong);
     expect(asked.filter(({ listed }) => listed !== null)).toEqual([]);
     expect(diagnosis.next).toBeNull();
   });
@@ -82,7 +82,7 @@ describe("a bug that explains all suites", LONG, () => {
   }, async () => {
     const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
     const { diagnosis, asked } = await said(program, { listings: false });
-    expect(asked.length).toBeGreaterThanOrEqual(TO_PREDICT.runs);
+    expect(asked.length).toBeGreaterThanOrEqual(REQUIRED_PREDICTIONS.runs);
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
   });
 
@@ -93,10 +93,10 @@ describe("a bug that explains all suites", LONG, () => {
     const program = programWith(await findHypothesis(kv, "`firstDeletingKind` is `4`"));
     const budget = { ...PATIENT, bytes: 2 ** 26 };
     const { diagnosis, asked } = await said(program, { budget });
-    expect(asked.length).toBe(TO_PREDICT.runs);
+    expect(asked.length).toBe(REQUIRED_PREDICTIONS.runs);
     expect(sayings(diagnosis)).toEqual(["reproduces: a change"]);
     expect(diagnosis.left_out).toContainEqual({ what: "more-observations", why: "work-spent" });
-    expect(diagnosis.foretold?.runs).toBeLessThan(TO_PREDICT.runs);
+    expect(diagnosis.foretold?.runs).toBeLessThan(REQUIRED_PREDICTIONS.runs);
     const [finding] = diagnosisDocument(kv, diagnosis).findings;
     expect(finding?.evidence).toMatch(
       /^gives everything your program printed in the \d+ of \d+ scenarios it was tried in, /,

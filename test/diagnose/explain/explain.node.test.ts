@@ -8,8 +8,8 @@ import { versionsOf } from "../../../src/labs/version.ts";
 import { explainResponse } from "../../../src/report/explain/explain_document.ts";
 import { renderResponseMarkdown } from "../../../src/report/explain/explain_markdown.ts";
 import {
-  explainAnswerSchema,
   explainReportSchema,
+  explainResponseSchema,
 } from "../../../src/report/explain/explain_schema.ts";
 import { renderExplainText, renderResponseText } from "../../../src/report/explain/explain_text.ts";
 import { finalHashOf, hashRun } from "../../support/evidence.ts";
@@ -165,7 +165,7 @@ describe("an answer", () => {
     const answers = await conversation(kv, options);
     const found = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
     const answer = explainResponse(found, await versionsOf(kv), "https://oracle.test");
-    expect(explainAnswerSchema.parse(answer)).toEqual(answer);
+    expect(explainResponseSchema.parse(answer)).toEqual(answer);
     expect(renderResponseText(kv, answer)).toContain(answer.message);
     expect(renderResponseMarkdown(kv, answer)).toMatch(/^## \w/);
     if (answer.first_wrong !== null) {

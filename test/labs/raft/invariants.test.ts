@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { declaration } from "../../../src/labs/cluster/cluster_parameters.ts";
-import { DUMPED_NUMBERS } from "../../../src/labs/cluster/dumped_state.ts";
+import { STATE_VALUES_PER_NODE } from "../../../src/labs/cluster/dumped_state.ts";
 import { scenarioById } from "../../../src/labs/define.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 import { variantsOf } from "../../../src/labs/parts/bug.ts";
@@ -58,7 +58,7 @@ describe("under faults", () => {
           };
           const ends = Math.max(parameters.rounds, ...parameters.outage.map(({ until }) => until));
           while (cluster.tick < ends) step();
-          const state = new Int32Array(parameters.nodes * DUMPED_NUMBERS);
+          const state = new Int32Array(parameters.nodes * STATE_VALUES_PER_NODE);
           hasChanged(cluster, state);
           for (let since = cluster.tick; ; ) {
             if (cluster.tick > ends + PATIENCE) throw new Error("the cluster does not converge");

@@ -3,7 +3,7 @@ import { isOrderCauseTrue } from "./applied_order.ts";
 import type { Pair } from "./file_check.ts";
 import { typeName } from "./model.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
-import { encodeFloat, encodeInteger, NO_HABITS, writePattern } from "./write_values.ts";
+import { encodeFloat, encodeInteger, NO_QUIRKS, writePattern } from "./write_values.ts";
 
 /** A cause that changes individual fields, regardless of their position. */
 type FieldCause = Exclude<FilesCause, { kind: "padding" | "element-order" }>;
@@ -16,7 +16,7 @@ export function isCausedBy(
 ): boolean {
   if (cause.kind === "element-order") return isOrderCauseTrue(cause, parsedFiles);
   if (cause.kind === "padding") {
-    const quirks = { ...NO_HABITS, padded: cause.fields };
+    const quirks = { ...NO_QUIRKS, padded: cause.fields };
     return matchesPattern(writePattern(layout, values, quirks, true), actual);
   }
   const [parsed] = parsedFiles;

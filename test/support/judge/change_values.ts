@@ -12,7 +12,7 @@ import {
   type Values,
   type WholeKind,
 } from "./model.ts";
-import { type Habits, NO_HABITS, writeValues } from "./write_values.ts";
+import { type Habits, NO_QUIRKS, writeValues } from "./write_values.ts";
 
 type Changed = Record<string, Value>;
 
@@ -22,10 +22,10 @@ interface Slot {
   readonly values: Changed;
 }
 
-const HABITS: readonly Habits[] = [
-  { ...NO_HABITS, countsCharacters: true },
-  { ...NO_HABITS, zeros: 1 },
-  { ...NO_HABITS, zeros: 1, areCounted: true },
+const STRING_QUIRKS: readonly Habits[] = [
+  { ...NO_QUIRKS, countsCharacters: true },
+  { ...NO_QUIRKS, zeros: 1 },
+  { ...NO_QUIRKS, zeros: 1, areCounted: true },
 ];
 
 const ORDERS: readonly OrderName[] = ["descending", "text", "little-endian bytes", "length"];
@@ -42,9 +42,9 @@ export function makeActualFile(choices: Choices, layout: Layout, values: Values)
     const kind = choices.below(14);
     if (kind < 8) changeField(choices, choices.pick(slotsOf(layout.main, changed)));
     else if (kind === 8) written = changeIntegerEncoding(choices, written);
-    else if (kind === 9) quirks = choices.pick(HABITS);
+    else if (kind === 9) quirks = choices.pick(STRING_QUIRKS);
     else if (kind === 10) damages++;
-    else if (kind === 12) quirks = { ...NO_HABITS, padded: paddedTypes(choices, layout) };
+    else if (kind === 12) quirks = { ...NO_QUIRKS, padded: paddedTypes(choices, layout) };
     else if (kind === 13) sortLists(choices, slotsOf(layout.main, changed));
     else changeCount(choices, slotsOf(layout.main, changed));
   }

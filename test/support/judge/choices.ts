@@ -1,7 +1,7 @@
 import { Draws } from "../../../src/labs/kernel/draws.ts";
 
 /** Reading a layout takes longer than comparing two small files, so several samples share one. */
-const GROUP = 50;
+const SAMPLES_PER_GROUP = 50;
 
 /**
  * All random decisions of a sample, as a list of small numbers. The same list makes the same sample, so a shorter list with lower
@@ -21,7 +21,7 @@ export class Choices {
 
   /** Samples of one group have the same choices up to {@link part}. */
   static random(seed: number, sample: number): Choices {
-    const [common, own] = [Math.floor(sample / GROUP), 2 ** 31 + sample].map((lo) => {
+    const [common, own] = [Math.floor(sample / SAMPLES_PER_GROUP), 2 ** 31 + sample].map((lo) => {
       const draws = new Draws({ hi: seed, lo });
       return (bound: number) => draws.below(bound);
     }) as [Choices["next"], Choices["next"]];

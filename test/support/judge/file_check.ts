@@ -21,7 +21,7 @@ import {
   unnamedIn,
 } from "./named_elements.ts";
 import {
-  LEFTOVER,
+  AFTER_TERMINATOR,
   type Leaf,
   type ParseResult,
   readValues,
@@ -88,7 +88,7 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
     const rests = files.map((file, i) => String(file.subarray(start + (sizes[i] as number))));
     // The ignored bytes after a terminator are a leaf of their own.
     const rest = answer.expected.leaves.find(
-      (one) => one.start === end && one.ignored === LEFTOVER,
+      (one) => one.start === end && one.ignored === AFTER_TERMINATOR,
     );
     const isCorrect = path === first.path && (rest?.end ?? end) - start === sizes[0];
     checker.check("resized field", isCorrect && rests[0] === rests[1], line);

@@ -2,7 +2,7 @@ import type { Choices } from "./choices.ts";
 import type { Extent, Field, Kind, Structure, Value, Values, WholeKind } from "./model.ts";
 
 const LETTERS = ["a", "b", "c", " ", "O", "x"];
-const OTHERS = ["é", "日", "ü"];
+const NON_ASCII_LETTERS = ["é", "日", "ü"];
 
 /** Random values for a structure, also for fields that aren't there: a change may make them appear. */
 export function makeValues(choices: Choices, { fields }: Structure): Values {
@@ -50,7 +50,7 @@ export function makeValue(choices: Choices, kind: Kind): Value {
     case "switch":
       return kind.cases.map((type) => (type === null ? {} : makeValues(choices, type)));
     case "text": {
-      const letters = kind.encoding === "ASCII" ? LETTERS : [...LETTERS, ...OTHERS];
+      const letters = kind.encoding === "ASCII" ? LETTERS : [...LETTERS, ...NON_ASCII_LETTERS];
       return choices.list(maxTextLength(kind.extent), () => choices.pick(letters)).join("");
     }
     case "bytes": {

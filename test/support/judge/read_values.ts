@@ -38,13 +38,13 @@ export interface ParseResult {
 }
 
 /** The ignore reason for bytes after a string's terminator. */
-export const LEFTOVER = "behind the end";
+export const AFTER_TERMINATOR = "behind the end";
 
 /** A copy of the file in which the ignored bytes after string terminators are zero. */
 export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uint8Array {
   const cleared = Uint8Array.from(file);
   for (const { ignored, start, end } of leaves)
-    if (ignored === LEFTOVER) cleared.fill(0, start, end);
+    if (ignored === AFTER_TERMINATOR) cleared.fill(0, start, end);
   return cleared;
 }
 
@@ -60,7 +60,7 @@ class ParseError extends Error {
   }
 }
 
-const BEHIND: FieldPosition = {
+const TRAILING_BYTES: FieldPosition = {
   path: null,
   order: [Number.POSITIVE_INFINITY],
   ignored: null,
@@ -186,7 +186,7 @@ class Reader {
           this.at = Math.min(next, end + unitOf(encoding));
         this.add(place, kind, start, value);
         // The layout ignores the bytes after the terminator.
-        if (this.at < next) this.unnamed(next, { ...place, ignored: LEFTOVER });
+        if (this.at < next) this.unnamed(next, { ...place, ignored: AFTER_TERMINATOR });
         break;
       }
       case "structure":
@@ -208,8 +208,8 @@ class Reader {
     this.structure(type, place);
     this.skipBits();
     if (this.at < next) {
-      const order = [...place.order, ...BEHIND.order];
-      this.unnamed(next, { ...BEHIND, order, ignored: place.ignored, around: place.path });
+      const order = [...place.order, ...TRAILING_BYTES.order];
+      this.unnamed(next, { ...TRAILING_BYTES, order, ignored: place.ignored, around: place.path });
     }
     this.end = outerEnd;
   }
@@ -273,7 +273,7 @@ class Reader {
 
   private add(place: FieldPosition, kind: Kind | null, start: number, value: Leaf["value"]): void {
     const bytes = Buffer.from(this.file.subarray(start, this.at)).toString("hex");
-    const raw = place.ignored === LEFTOVER ? bytes.replace(/^0+$/, "") : bytes;
+    const raw = place.ignored === AFTER_TERMINATOR ? bytes.replace(/^0+$/, "") : bytes;
     this.leaves.push({ ...place, kind, raw, start, end: this.at, value });
   }
 
@@ -318,7 +318,7 @@ class Reader {
 
   rest(failedField: FieldPosition | null): void {
     if (this.at < this.file.length || failedField !== null) {
-      this.unnamed(this.file.length, failedField ?? BEHIND);
+      this.unnamed(this.file.length, failedField ?? TRAILING_BYTES);
     }
   }
 }

@@ -180,7 +180,7 @@ function nameOf({ path, around }: Leaf): string {
 }
 
 /** The ignore reason for a field that only `--ignore` covers. */
-export const GIVEN = "--ignore";
+export const IGNORED_BY_OPTION = "--ignore";
 
 /** Marks the fields in `names` as ignored. A field that doesn't parse is never ignored. */
 function markIgnored({ leaves, failedPath }: ParseResult, names: readonly string[]): ParseResult {
@@ -188,7 +188,7 @@ function markIgnored({ leaves, failedPath }: ParseResult, names: readonly string
     isNamed(leaf.path ?? leaf.around ?? "", names) &&
     !(failedPath !== null && i === leaves.length - 1);
   const marked = leaves.map((leaf, i) =>
-    isFree(leaf, i) ? { ...leaf, ignored: leaf.ignored ?? GIVEN } : leaf,
+    isFree(leaf, i) ? { ...leaf, ignored: leaf.ignored ?? IGNORED_BY_OPTION } : leaf,
   );
   return { leaves: marked, failedPath };
 }

@@ -8,7 +8,7 @@ import {
   resolvePath,
 } from "./named_elements.ts";
 import type { Leaf } from "./read_values.ts";
-import { GIVEN, haveSameBytes, isWithin, type RightAnswer } from "./right_answer.ts";
+import { haveSameBytes, IGNORED_BY_OPTION, isWithin, type RightAnswer } from "./right_answer.ts";
 import { haveSameValue, isShownAs } from "./shown_value.ts";
 
 /** Whether a statement is true and describes the first difference. */
@@ -73,7 +73,7 @@ function isReordered({ expected, actual }: RightAnswer, list: string, isSame: bo
   const views = [
     () => true,
     isCompared,
-    (leaf: Leaf) => isCompared(leaf) || leaf.ignored === GIVEN,
+    (leaf: Leaf) => isCompared(leaf) || leaf.ignored === IGNORED_BY_OPTION,
   ];
   return views.some((isShown) => {
     const [inExpected, inActual] = [expected, actual].map((all) => elementsOf(all, list, isShown));

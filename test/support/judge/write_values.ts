@@ -22,7 +22,7 @@ export interface Habits {
   readonly padded: readonly string[];
 }
 
-export const NO_HABITS: Habits = {
+export const NO_QUIRKS: Habits = {
   zeros: 0,
   areCounted: false,
   countsCharacters: false,
@@ -30,7 +30,7 @@ export const NO_HABITS: Habits = {
 };
 
 /** Writes the dump of a program whose state is `values`, field by field. */
-export function writeValues(layout: Layout, values: Values, quirks = NO_HABITS): Uint8Array {
+export function writeValues(layout: Layout, values: Values, quirks = NO_QUIRKS): Uint8Array {
   return Uint8Array.from(writePattern(layout, values, quirks), (byte) => byte ?? 0);
 }
 

@@ -1,5 +1,5 @@
 import { type Work, YieldCounter } from "../../../base/work.ts";
-import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
+import { UNITS_PER_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import {
@@ -82,7 +82,7 @@ function* findMiscountedLengths(
   const integers = new Map<string, number>();
   const wrong = new Set<number>();
   for (let at = 0; at < fields.size; at++) {
-    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     const { leaf, ignored, type, field } = fields.kind(at);
     if (leaf === null || ignored !== null || field === null || !("kind" in type)) continue;
     const [start, end] = [fields.start(at) >>> 3, (fields.start(at + 1) + 7) >>> 3];
@@ -145,7 +145,7 @@ export function* readByCharacters(
     const walk = new DumpWalk(kinds.layout, dump, unit);
     try {
       while (walk.next()) {
-        if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+        if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
         const { found } = walk;
         const length = lengths.of(found);
         if (length === null) continue;
@@ -174,7 +174,7 @@ function* hasTexts({ kinds, dump }: ReadFields, texts: ReadonlySet<string>): Wor
   const lengths = new TextLengths();
   const walk = new DumpWalk(kinds.layout, dump);
   while (missing.size > 0 && walk.next()) {
-    if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
     const { found } = walk;
     const length = lengths.of(found);
     if (length !== null) missing.delete(`${lengthPath(found, length.field)} ${found.value()}`);

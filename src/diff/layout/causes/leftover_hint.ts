@@ -1,6 +1,6 @@
 import { areEqual } from "../../../base/bytes.ts";
 import type { LayoutLeaf } from "../../../formats/kaitai/layout/field_kinds.ts";
-import { LEFTOVER_MARK, mayHaveLeftover } from "../../../formats/kaitai/layout/field_type.ts";
+import { IGNORE_LEFTOVER_KEY, mayHaveLeftover } from "../../../formats/kaitai/layout/field_type.ts";
 import { formatParsedField } from "../../../formats/kaitai/naming/shown_field.ts";
 
 /** The hint for a field whose bytes differ only after its terminator; null for any other difference. */
@@ -17,5 +17,5 @@ export function leftoverHint(
   const isAfter = areEqual(expected.subarray(0, end), actual.subarray(0, end));
   if (!isAfter || expected.length !== actual.length) return null;
   const value = type.kind === "text" ? `"${formatParsedField(found)}"` : "the same";
-  return `${field.id} is ${value} in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add ${LEFTOVER_MARK}: REASON to ${field.id} in the layout.`;
+  return `${field.id} is ${value} in both files, but the bytes after its terminator differ. They may be uninitialised. To allow that, add ${IGNORE_LEFTOVER_KEY}: REASON to ${field.id} in the layout.`;
 }

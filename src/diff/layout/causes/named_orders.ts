@@ -58,7 +58,7 @@ function byUtf8(a: ElementKey, b: ElementKey): number {
   return byCodePoints(String(a), String(b));
 }
 
-const NUMBERS: readonly NamedOrder[] = [
+const NUMBER_ORDERS: readonly NamedOrder[] = [
   { name: "numbers", compare: byValue },
   { name: "text", compare: (a, b) => byValue(String(a), String(b)) },
   {
@@ -69,7 +69,7 @@ const NUMBERS: readonly NamedOrder[] = [
   { name: "descending", compare: (a, b) => byValue(b, a) },
 ];
 
-const TEXTS: readonly NamedOrder[] = [
+const TEXT_ORDERS: readonly NamedOrder[] = [
   { name: "UTF-8", compare: byUtf8 },
   { name: "UTF-16", compare: byValue },
   { name: "numbers", compare: (a, b) => Number(a) - Number(b) },
@@ -95,7 +95,7 @@ export class OrderTest {
     const { last } = this;
     this.last = key;
     if (key === null) return;
-    this.left ??= typeof key === "string" ? TEXTS : NUMBERS;
+    this.left ??= typeof key === "string" ? TEXT_ORDERS : NUMBER_ORDERS;
     if (last === null) return;
     for (const order of this.left) {
       // Not `>= 0`: NaN breaks the order, too.

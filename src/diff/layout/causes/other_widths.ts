@@ -1,6 +1,6 @@
 import { enlarged } from "../../../base/memory.ts";
 import { type Work, YieldCounter } from "../../../base/work.ts";
-import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
+import { UNITS_PER_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
@@ -83,7 +83,7 @@ function* rewriteWidths(
   let done = 0;
   try {
     while (walk.next()) {
-      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
       const { type, holder, start, end } = walk.found;
       if (!numbers.has(type)) continue;
       // A structure with a declared size can't hold a number of another width.

@@ -1,6 +1,6 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { type Work, YieldCounter } from "../../../base/work.ts";
-import { UNITS_OF_A_FIELD } from "../../../formats/dump/field_source.ts";
+import { UNITS_PER_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
 import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
@@ -38,7 +38,7 @@ export function* findEncodingMistake(
   let [done, row] = [0, 0];
   try {
     while (guesses.length > 0 && walk.next()) {
-      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
       const { found } = walk;
       const { start, end } = found;
       if (done < start) keep((guess) => guess.matchBytes(done, start));
@@ -77,7 +77,7 @@ export function* findByteOrder(
   // The first pass finds the reversed field kinds. The second checks that every field of those kinds is reversed.
   for (const isFirst of [true, false]) {
     for (let at = 0; at < expectedFields.size; at++) {
-      if (counter.shouldYieldAfter(UNITS_OF_A_FIELD)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_FIELD)) yield;
       const kind = expectedFields.kind(at);
       if (kind.leaf === null || kind.ignored !== null || kind.isSkipped) continue;
       const [start, end] = [

@@ -1,13 +1,15 @@
 import protobuf, { type FieldBase, type ReflectionObject, type Type } from "protobufjs";
 import { type Definitions, ProtoError } from "./proto_files.ts";
-import { type Field, KINDS, type Kind, type Message } from "./schema.ts";
+import { type Field, type Kind, type Message, PROTO_TYPES } from "./schema.ts";
 import { LEN, tagOf } from "./wire.ts";
 
 const BOOL = new Map([
   [0, "false"],
   [1, "true"],
 ]);
-const SCALARS = new Map(Object.entries(KINDS).filter(([, { type }]) => type.shape === undefined));
+const SCALARS = new Map(
+  Object.entries(PROTO_TYPES).filter(([, { type }]) => type.shape === undefined),
+);
 
 /** All messages that the files declare, each before those nested in it. */
 export function messagesIn({ root }: Definitions): Type[] {
@@ -71,13 +73,19 @@ class SchemaBuilder {
             { ...part, slot: part.name, isImplicit: true },
           ] as const,
       );
-      return { name, kind: KINDS.message, message: new Map(parts), isRepeated: true, isMap: true };
+      return {
+        name,
+        kind: PROTO_TYPES.message,
+        message: new Map(parts),
+        isRepeated: true,
+        isMap: true,
+      };
     }
     const { repeated, hasPresence, delimited, partOf } = declared as protobuf.Field;
     return {
       name,
       ...type,
-      ...(delimited && { kind: KINDS.group }),
+      ...(delimited && { kind: PROTO_TYPES.group }),
       isRepeated: repeated,
       isImplicit: !hasPresence && !isExtension && type.message === undefined,
       slot: partOf?.name ?? name,
@@ -85,14 +93,14 @@ class SchemaBuilder {
   }
 
   private typeOf(name: string, declared: FieldBase): Pick<Field, "kind" | "message" | "words"> {
-    if (name === "bool") return { kind: KINDS.bool, words: BOOL };
+    if (name === "bool") return { kind: PROTO_TYPES.bool, words: BOOL };
     if (SCALARS.has(name)) return { kind: SCALARS.get(name) as Kind };
     const found = resolve(name, declared);
     if (found === null) throw this.unknownType(name, declared);
     // protobufjs needs the resolved type to recognise a group.
     declared.resolvedType = found;
     if (found instanceof protobuf.Type)
-      return { kind: KINDS.message, message: this.messageOf(found) };
+      return { kind: PROTO_TYPES.message, message: this.messageOf(found) };
     // If several names have the same number, the first wins.
     const words =
       this.enums.get(found) ??
@@ -102,7 +110,7 @@ class SchemaBuilder {
           .map(([word, number]) => [number, word]),
       );
     this.enums.set(found, words);
-    return { kind: KINDS.int32, words };
+    return { kind: PROTO_TYPES.int32, words };
   }
 
   private unknownType(name: string, declared: FieldBase): ProtoError {

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../base/limits.ts";
 import { TooLarge } from "../broken.ts";
-import { type Field, KINDS, type Kind, type Message } from "./schema.ts";
+import { type Field, type Kind, type Message, PROTO_TYPES } from "./schema.ts";
 import { GROUP, I32, I64, LEN, tagOf, VARINT, Wire } from "./wire.ts";
 
 export interface Guess {
@@ -78,7 +78,7 @@ interface Seen {
 const MAX_DEPTH = LIMITS.nested_values / 2 - 2;
 
 /** Evidence scores in bits. A random byte is the tag of one of two given fields with probability 1/32, and a given length with 1/256. */
-const BITS = {
+const EVIDENCE_BITS = {
   nextNumber: 4,
   smallNumber: 1,
   largeNumber: -4,
@@ -121,11 +121,12 @@ class Guesser {
         };
         message.set(tagOf(number, wireType), field);
         if (packed !== null) message.set(tagOf(number, LEN), field);
-        const fits = isRecord || (kind === KINDS.string && tagPayloads.count(isLongText) > 0);
-        const bits = fieldNumberEvidence(number, previous) + (fits ? BITS.fittingLength : 0);
+        const fits = isRecord || (kind === PROTO_TYPES.string && tagPayloads.count(isLongText) > 0);
+        const bits =
+          fieldNumberEvidence(number, previous) + (fits ? EVIDENCE_BITS.fittingLength : 0);
         // A field that only one file has counts half, or the chance matches of two unrelated files would add up.
         const share = tagPayloads.isInAllFiles || packed !== null ? 1 : 1 / 2;
-        this.evidence += isMixed && packable === null ? BITS.otherWireType : bits * share;
+        this.evidence += isMixed && packable === null ? EVIDENCE_BITS.otherWireType : bits * share;
       }
       previous = number;
     }
@@ -139,7 +140,7 @@ class Guesser {
       payloads.each((wire, start, end, file) => {
         count++;
         wire.each(start, end, ({ tag, from, until }) => {
-          if (--this.recordsLeft < 0) throw ENOUGH;
+          if (--this.recordsLeft < 0) throw RECORD_LIMIT_REACHED;
           const seen = fields.get(tag >>> 3) ?? {
             byWireType: new Map(),
             isRepeated: false,
@@ -155,17 +156,17 @@ class Guesser {
       });
     } catch (error) {
       // The reader reports the limit when it reaches a field that the schema lacks.
-      if (error !== ENOUGH) throw error;
+      if (error !== RECORD_LIMIT_REACHED) throw error;
     }
     return fields;
   }
 }
 
-const ENOUGH = new TooLarge(0, "too many records");
+const RECORD_LIMIT_REACHED = new TooLarge(0, "too many records");
 
 function fieldNumberEvidence(number: number, previous: number): number {
-  if (number - previous <= 2) return BITS.nextNumber;
-  return number < 16 ? BITS.smallNumber : BITS.largeNumber;
+  if (number - previous <= 2) return EVIDENCE_BITS.nextNumber;
+  return number < 16 ? EVIDENCE_BITS.smallNumber : EVIDENCE_BITS.largeNumber;
 }
 
 /** The wire type of the numbers that may be packed in some places and not in others; null if there are none. */
@@ -183,11 +184,12 @@ function packedWireType({ byWireType, isRepeated }: Seen): number | null {
 }
 
 function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
-  if (wireType === GROUP) return KINDS.group;
-  if (wireType === VARINT) return KINDS.int64;
-  if (wireType === I32) return areFloats(payloads, KINDS.float, 1e10) ? KINDS.float : KINDS.fixed32;
+  if (wireType === GROUP) return PROTO_TYPES.group;
+  if (wireType === VARINT) return PROTO_TYPES.int64;
+  if (wireType === I32)
+    return areFloats(payloads, PROTO_TYPES.float, 1e10) ? PROTO_TYPES.float : PROTO_TYPES.fixed32;
   if (wireType === I64)
-    return areFloats(payloads, KINDS.double, 1e30) ? KINDS.double : KINDS.fixed64;
+    return areFloats(payloads, PROTO_TYPES.double, 1e30) ? PROTO_TYPES.double : PROTO_TYPES.fixed64;
   const filled = payloads.count((_, from, until) => from < until);
   const texts = payloads.count(
     (wire, from, until) => from < until && isPlainText(wire, from, until),
@@ -195,9 +197,9 @@ function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
   if (texts < filled && depth < MAX_DEPTH) {
     // A few broken messages must not hide the others, but a hash that parses by chance must not turn all hashes into messages.
     if (payloads.every(isMessage) || 2 * payloads.count(isUsualMessage) >= filled)
-      return KINDS.message;
+      return PROTO_TYPES.message;
   }
-  return 2 * texts >= filled ? KINDS.string : KINDS.bytes;
+  return 2 * texts >= filled ? PROTO_TYPES.string : PROTO_TYPES.bytes;
 }
 
 /** Whether all values fit 32 bits, and at least one is a negative 10-byte varint. If so, 5-byte varints may be negative too. */

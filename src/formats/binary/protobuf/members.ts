@@ -1,5 +1,5 @@
 import { TooLarge } from "../broken.ts";
-import { type Field, KINDS, type Message } from "./schema.ts";
+import { type Field, type Message, PROTO_TYPES } from "./schema.ts";
 import {
   GROUP,
   I32,
@@ -80,11 +80,11 @@ export function fieldOf(wire: Wire, message: Message, { tag, from, until }: Wire
   const known = message.get(tag);
   if (known !== undefined) return known;
   const [name, wireType] = [String(tag >>> 3), tag & 7];
-  if (wireType === GROUP) return { name, kind: KINDS.group, message: NO_FIELDS };
-  if (wireType === VARINT) return { name, kind: KINDS.int64 };
-  if (wireType === I32) return { name, kind: KINDS.fixed32, showsKind: true };
-  if (wireType === I64) return { name, kind: KINDS.fixed64, showsKind: true };
-  return { name, kind: wire.isText(from, until) ? KINDS.string : KINDS.bytes };
+  if (wireType === GROUP) return { name, kind: PROTO_TYPES.group, message: NO_FIELDS };
+  if (wireType === VARINT) return { name, kind: PROTO_TYPES.int64 };
+  if (wireType === I32) return { name, kind: PROTO_TYPES.fixed32, showsKind: true };
+  if (wireType === I64) return { name, kind: PROTO_TYPES.fixed64, showsKind: true };
+  return { name, kind: wire.isText(from, until) ? PROTO_TYPES.string : PROTO_TYPES.bytes };
 }
 
 /** Whether two entries of a map have the same key. The last one counts then, so their order matters. */

@@ -22,7 +22,7 @@ export interface Definitions {
 }
 
 /** The well-known types that the library keeps in files of their own. */
-const RARE = new Map<string, INamespace[]>([
+const EXTRA_WELL_KNOWN_TYPES = new Map<string, INamespace[]>([
   ["api", [api, type]],
   ["source_context", [sourceContext]],
   ["type", [type]],
@@ -31,7 +31,8 @@ const RARE = new Map<string, INamespace[]>([
 /** The well-known types that an import provides, with their names; empty for other imports. */
 function wellKnown(path: string): [name: string, json: AnyNestedObject][] {
   const name = /^google\/protobuf\/(\w+)\.proto$/.exec(path)?.[1];
-  const files = name === undefined ? [] : (RARE.get(name) ?? [protobuf.common.get(path)]);
+  const files =
+    name === undefined ? [] : (EXTRA_WELL_KNOWN_TYPES.get(name) ?? [protobuf.common.get(path)]);
   return files.flatMap((file) =>
     Object.entries((file as typeof api | null)?.nested.google.nested.protobuf.nested ?? {}),
   );

@@ -91,6 +91,6 @@ const DECODINGS = {
 };
 
 /** The field types by their names in .proto files. An enum is an int32 with named values. */
-export const KINDS = Object.fromEntries(
+export const PROTO_TYPES = Object.fromEntries(
   Object.entries(DECODINGS).map(([name, one]) => [name, { ...one, name }]),
 ) as Readonly<Record<keyof typeof DECODINGS, Kind>>;

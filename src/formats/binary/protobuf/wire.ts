@@ -48,7 +48,7 @@ export class Wire {
     for (let at = from; at < until; ) {
       const record = this.recordAt(at, until);
       if ("message" in record) return record;
-      if ((record.tag & 7) === END_GROUP) return { offset: at, message: ENDS_NOTHING };
+      if ((record.tag & 7) === END_GROUP) return { offset: at, message: UNMATCHED_END_GROUP };
       visit(record);
       at = record.end;
     }
@@ -134,7 +134,8 @@ export class Wire {
       const inner = this.recordAt(at, limit, depth + 1);
       if ("message" in inner) return { ...inner, offset: start };
       if (inner.tag === tag - GROUP + END_GROUP) last = inner;
-      else if ((inner.tag & 7) === END_GROUP) return { offset: start, message: ENDS_NOTHING };
+      else if ((inner.tag & 7) === END_GROUP)
+        return { offset: start, message: UNMATCHED_END_GROUP };
       at = inner.end;
     }
     if (last.end - start > LONG_GROUP) this.endTags.set(start, last);
@@ -142,5 +143,5 @@ export class Wire {
   }
 }
 
-const ENDS_NOTHING = "a group ends that hasn't begun";
+const UNMATCHED_END_GROUP = "a group ends that hasn't begun";
 const UTF8 = new TextDecoder();

@@ -55,10 +55,10 @@ export class UnreadInstance {
 }
 
 /** A placeholder for an instance that is being evaluated, to detect cycles. */
-const BEGUN: LayoutValue = [];
+const IN_PROGRESS: LayoutValue = [];
 
 /** The base cost of an expression in units of work, on top of its operators. */
-const BEGUN_UNITS = 4;
+const UNITS_PER_EXPRESSION = 4;
 
 /** Evaluates a layout's expressions with the values of one dump. */
 export class DumpExpressions implements ExpressionHost {
@@ -83,7 +83,7 @@ export class DumpExpressions implements ExpressionHost {
   ): Result {
     this.budget.beginExpression();
     try {
-      this.budget.spend(BEGUN_UNITS);
+      this.budget.spend(UNITS_PER_EXPRESSION);
       return work({ self: struct, item, index, host: this });
     } catch (error) {
       const reason = expressionErrorMessage(error);
@@ -176,21 +176,21 @@ export class DumpExpressions implements ExpressionHost {
   private once(of: ReadStruct, name: string, calculate: () => LayoutValue): LayoutValue {
     const { values } = of;
     const known = values.get(name);
-    if (known === BEGUN) throw new Error(`the instance ${name} needs itself`);
+    if (known === IN_PROGRESS) throw new Error(`the instance ${name} needs itself`);
     if (known !== undefined) return known;
     if (this.depth === LIMITS.layout_levels) {
       const max = LIMITS.layout_levels;
       throw new Error(`more than ${max} instances need each other (layout_levels)`);
     }
     this.depth++;
-    values.set(name, BEGUN);
+    values.set(name, IN_PROGRESS);
     try {
       const value = calculate();
       values.set(name, value);
       return value;
     } finally {
       this.depth--;
-      if (values.get(name) === BEGUN) values.delete(name);
+      if (values.get(name) === IN_PROGRESS) values.delete(name);
     }
   }
 

@@ -3,7 +3,7 @@ export interface Word {
   readonly text: string;
 }
 
-const WORDS = [
+const TOKEN_PATTERNS = [
   ["float", /\d[\d_]*(?:\.\d[\d_]*(?:[eE][-+]?\d+)?|[eE][-+]?\d+)/y],
   ["number", /0[xX][\da-fA-F_]+|0[bB][01_]+|0[oO][0-7_]+|\d[\d_]*/y],
   ["pattern", /f"(?:\\[\s\S]|[^"\\])*"/y],
@@ -29,7 +29,7 @@ export function tokenize(source: string): Word[] {
 }
 
 function tokenAt(source: string, at: number): Word | null {
-  for (const [kind, pattern] of WORDS) {
+  for (const [kind, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = at;
     const found = pattern.exec(source);
     if (found !== null) return { kind, text: found[0] };

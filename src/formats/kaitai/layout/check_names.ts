@@ -5,7 +5,7 @@ import { refuse, type SourcePlace } from "./layout_error.ts";
 import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 
 /** The cost of reading or checking one type or field of a layout, in units of work. */
-export const UNITS_OF_A_PART = 20;
+export const UNITS_PER_PART = 20;
 
 /** Refuses a layout that uses undefined names, so that the error comes before any dump is read. */
 export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<void> {
@@ -31,7 +31,7 @@ export function* checkNames(names: LayoutNames, counter: YieldCounter): Work<voi
       for (const expression of expressionsOf(field)) {
         checkExpression(expression, type, field, files);
       }
-      if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
+      if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
     }
     for (const inner of type.types.values()) yield* check(inner);
   }

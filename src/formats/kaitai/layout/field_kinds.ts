@@ -2,7 +2,7 @@ import { hex } from "../../../base/hex.ts";
 import { unnamedLeaf } from "../../dump/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../dump/walk.ts";
 import { isSpecificElement, wildcardPath } from "../../path.ts";
-import { type Scope, Selection, THE_REST, WHOLE } from "../../selection.ts";
+import { FULL_SCOPE, type Scope, Selection, THE_REST } from "../../selection.ts";
 import type { ReadStruct } from "../expressions/layout_value.ts";
 import { isInValue, withKeys } from "../naming/named_field.ts";
 import { formatParsedField } from "../naming/shown_field.ts";
@@ -52,7 +52,7 @@ export class FieldKind {
   /** The layout's hint at the cause of a mismatch: its own, or that of the nearest structure around it. */
   readonly culprit: string | null;
   /** The selection as it applies to all fields of this kind. */
-  scope: Scope = WHOLE;
+  scope: Scope = FULL_SCOPE;
   /** If this kind is a copy for elements that a rule excludes by index or key: the original kind. Otherwise this kind. */
   origin: FieldKind = this;
   /** Whether these are excluded elements, which a dump may lack anywhere in their list. */
@@ -124,7 +124,7 @@ const MAX_KINDS = 4096;
 export const ANYWHERE = "…";
 
 /** The reason for ignoring a field whose switch has no matching case. Such a field has no bytes. */
-export const IS_NOTHING = "it has no type";
+export const NO_MATCHING_CASE = "it has no type";
 
 const UNREAD: PlainType = { kind: "contents", label: "hex", expected: new Uint8Array(0) };
 const SKIPPED: PlainType = { ...UNREAD };
@@ -210,7 +210,7 @@ export class FieldKinds {
       outer.ignored ??
       (this.layout.hasIgnored ? field.ignored : null) ??
       excludingOption(scope) ??
-      ("label" in type && type.label === "nothing" ? IS_NOTHING : null);
+      ("label" in type && type.label === "nothing" ? NO_MATCHING_CASE : null);
     const isSame = (kind: FieldKind) =>
       kind.type === type && kind.ignored === ignored && kind.scope === scope;
     const isAnywhere = this.all.length >= MAX_KINDS;

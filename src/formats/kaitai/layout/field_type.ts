@@ -15,7 +15,7 @@ export interface FieldExtent {
 }
 
 /** The key that lets the bytes after a terminator differ. */
-export const LEFTOVER_MARK = "-assay-ignore-after-terminator";
+export const IGNORE_LEFTOVER_KEY = "-assay-ignore-after-terminator";
 
 /** Whether a field of this type may have bytes after its terminator. */
 export function mayHaveLeftover(type: FieldType): boolean {

@@ -1,5 +1,5 @@
 import { didYouMean, editDistance } from "../../../base/text/near_names.ts";
-import { type FieldType, LEFTOVER_MARK } from "./field_type.ts";
+import { type FieldType, IGNORE_LEFTOVER_KEY } from "./field_type.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
 import { wholeNumberOf, type YamlNode } from "./yaml_node.ts";
 
@@ -24,9 +24,9 @@ export const KEYS = {
 } as const;
 
 /** Assay's extension keys. */
-const OWN_KEYS = [
+const ASSAY_KEYS = [
   "-assay-ignore",
-  LEFTOVER_MARK,
+  IGNORE_LEFTOVER_KEY,
   "-assay-culprit",
   "-assay-key",
   "-assay-signed",
@@ -34,23 +34,23 @@ const OWN_KEYS = [
   "-assay-value",
 ];
 
-const OF_ANY_FIELD = words(
+const COMMON_FIELD_KEYS = words(
   "id doc doc-ref type if terminator consume include eos-error valid repeat repeat-expr repeat-until",
 );
-const OF_INSTANCES = words("pos io");
-const OF_BYTES = words("contents size size-eos pad-right parent process");
+const INSTANCE_KEYS = words("pos io");
+const BYTES_KEYS = words("contents size size-eos pad-right parent process");
 
 /** The other keys that a field may have, by the kind of its type. */
-const OF_TYPES: Readonly<Record<FieldType["kind"], ReadonlySet<string>>> = {
+const KEYS_BY_TYPE: Readonly<Record<FieldType["kind"], ReadonlySet<string>>> = {
   integer: words("enum"),
   float: words("enum"),
   bits: words("enum"),
   text: words("size size-eos pad-right encoding process"),
-  bytes: OF_BYTES,
-  contents: OF_BYTES,
-  own: OF_BYTES,
+  bytes: BYTES_KEYS,
+  contents: BYTES_KEYS,
+  own: BYTES_KEYS,
   // Its cases may be texts or numbers.
-  switch: new Set([...OF_BYTES, "encoding", "enum"]),
+  switch: new Set([...BYTES_KEYS, "encoding", "enum"]),
 };
 
 /**
@@ -65,8 +65,8 @@ export function checkKeys(
 ): void {
   for (const [key, node] of members) {
     const isAssayKey = key.startsWith("-assay-");
-    if (keys.has(key) || OWN_KEYS.includes(key) || (key.startsWith("-") && !isAssayKey)) continue;
-    const known = isAssayKey ? OWN_KEYS : [...keys];
+    if (keys.has(key) || ASSAY_KEYS.includes(key) || (key.startsWith("-") && !isAssayKey)) continue;
+    const known = isAssayKey ? ASSAY_KEYS : [...keys];
     if (isAssayKey || parsingKeysNear(keys).some((one) => mayMean(key, one))) {
       const remedy = didYouMean(key, known, `expected one of ${known.join(", ")}`);
       refuse(node, `${of} has the unknown key ${key}; ${remedy}`);
@@ -83,14 +83,16 @@ const PARSING_KEYS = {
   meta: words("imports encoding endian bit-endian"),
   type: words("meta params seq instances types enums"),
 };
-const DESCRIBING = words("id doc doc-ref");
+const DOCUMENTATION_KEYS = words("id doc doc-ref");
 
 /** The keys that affect parsing and may have been misspelt or misplaced in a section that allows `keys`. */
 function parsingKeysNear(keys: ReadonlySet<string>): string[] {
   if (keys === KEYS.member) return [];
   const typeKeys = [...PARSING_KEYS.meta, ...PARSING_KEYS.type];
   if (keys === KEYS.meta) return typeKeys;
-  return [...typeKeys, ...KEYS.switch, ...ALL].filter((key) => !DESCRIBING.has(key));
+  return [...typeKeys, ...KEYS.switch, ...ALL_FIELD_KEYS].filter(
+    (key) => !DOCUMENTATION_KEYS.has(key),
+  );
 }
 
 /** Whether `key` is a misspelling of `known`, or one of its words: `until` for `repeat-until`. */
@@ -100,12 +102,12 @@ function mayMean(key: string, known: string): boolean {
   return isWord || editDistance(typed, known) <= Math.max(typed.length, known.length) / 3;
 }
 
-const ALL = new Set([
-  ...OF_ANY_FIELD,
-  ...OF_INSTANCES,
+const ALL_FIELD_KEYS = new Set([
+  ...COMMON_FIELD_KEYS,
+  ...INSTANCE_KEYS,
   "value",
-  ...OWN_KEYS,
-  ...Object.values(OF_TYPES).flatMap((keys) => [...keys]),
+  ...ASSAY_KEYS,
+  ...Object.values(KEYS_BY_TYPE).flatMap((keys) => [...keys]),
 ]);
 
 /** Checks for unknown field keys, and rejects `pos`, `io` and `value` outside instances. */
@@ -115,7 +117,7 @@ export function checkFieldKeys(
   isInstance: boolean,
   warn: Warn,
 ): void {
-  checkKeys(id, members, ALL, warn);
+  checkKeys(id, members, ALL_FIELD_KEYS, warn);
   if (isInstance) return;
   for (const key of ["pos", "io", "value"]) {
     const node = members.get(key);
@@ -127,10 +129,10 @@ export function checkFieldKeys(
 export function checkKeysOfType(id: string, members: Members, type: FieldType, warn: Warn): void {
   const { kind, label } = type;
   for (const [key, node] of members) {
-    const isKnown = key.startsWith("-") || OF_ANY_FIELD.has(key) || OF_INSTANCES.has(key);
-    if (isKnown || !ALL.has(key) || OF_TYPES[kind].has(key)) continue;
-    const others = Object.entries(OF_TYPES).filter(([, keys]) => keys.has(key));
-    const where = others.map(([other]) => NAMES[other as FieldType["kind"]]).join(", ");
+    const isKnown = key.startsWith("-") || COMMON_FIELD_KEYS.has(key) || INSTANCE_KEYS.has(key);
+    if (isKnown || !ALL_FIELD_KEYS.has(key) || KEYS_BY_TYPE[kind].has(key)) continue;
+    const others = Object.entries(KEYS_BY_TYPE).filter(([, keys]) => keys.has(key));
+    const where = others.map(([other]) => TYPE_DESCRIPTIONS[other as FieldType["kind"]]).join(", ");
     const isItsSize =
       "bytes" in type && node.kind === "text" && wholeNumberOf(node.text) === BigInt(type.bytes);
     const report = key === "encoding" || (key === "size" && isItsSize) ? warn : refuse;
@@ -138,7 +140,7 @@ export function checkKeysOfType(id: string, members: Members, type: FieldType, w
   }
 }
 
-const NAMES: Readonly<Record<FieldType["kind"], string>> = {
+const TYPE_DESCRIPTIONS: Readonly<Record<FieldType["kind"], string>> = {
   integer: "whole numbers",
   float: "fractions",
   bits: "bits",

@@ -2,11 +2,11 @@ import { didYouMean } from "../../../base/text/near_names.ts";
 import type { LayoutEnum, LayoutType } from "./field_type.ts";
 import { refuse, type SourcePlace } from "./layout_error.ts";
 
-const OTHER_NUMBER = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
+const FOREIGN_NUMBER_TYPE = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
 
 /** A hint for names such as `uint16` or `u32`. Layouts name numbers by their bytes: `u2`. */
 function suggestNumberType(name: string): string | null {
-  const [, kind = "", bits, order = ""] = OTHER_NUMBER.exec(name) ?? [];
+  const [, kind = "", bits, order = ""] = FOREIGN_NUMBER_TYPE.exec(name) ?? [];
   if (bits === undefined) return null;
   const letter = /^[uf]/.test(kind) ? kind.charAt(0) : "s";
   const bytes = Number(bits) / 8;

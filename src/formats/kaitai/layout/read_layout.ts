@@ -8,7 +8,7 @@ import {
   readEncoding,
   readField,
 } from "../walk/read_field.ts";
-import { checkNames, UNITS_OF_A_PART } from "./check_names.ts";
+import { checkNames, UNITS_PER_PART } from "./check_names.ts";
 import type {
   ComputedEndian,
   LayoutEnum,
@@ -89,7 +89,7 @@ export function* readLayoutInSlices(
     if (root.kind !== "map") refuse(root, "this isn't a layout; expected meta: and seq:");
     if (counter.shouldYieldAfter(source.length >>> 2)) yield;
     collectMentionedNames(root, mentioned);
-    const type = yield* readType(root, fileId(name), null, { ...FREE, warn }, counter);
+    const type = yield* readType(root, fileId(name), null, { ...ROOT_DEFAULTS, warn }, counter);
     files.set(type.name, type);
     files.set(fileId(name), type);
     for (const item of importsIn(root)) {
@@ -130,7 +130,7 @@ export function typesIn(type: LayoutType): LayoutType[] {
   return [type, ...[...type.types.values()].flatMap(typesIn)];
 }
 
-const FREE = { endian: null, bitEndian: "be", encoding: null } as const;
+const ROOT_DEFAULTS = { endian: null, bitEndian: "be", encoding: null } as const;
 
 /** A layout may have a remark on every field; more warnings would bury the report. */
 const MAX_WARNINGS = 3;
@@ -147,7 +147,7 @@ function* readType(
   outside: FieldDefaults,
   counter: YieldCounter,
 ): Work<LayoutType> {
-  if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
+  if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
   const { warn } = outside;
   checkKeys(outer === null ? "the layout" : fallback, entries, KEYS.type, warn);
   const meta = membersOf(entries.get("meta"), "meta");
@@ -158,7 +158,7 @@ function* readType(
   const fields: LayoutField[] = [];
   for (const item of itemsOf(entries.get("seq"), "seq")) {
     fields.push(sequenceField(item, fields.length, defaults));
-    if (counter.shouldYieldAfter(UNITS_OF_A_PART)) yield;
+    if (counter.shouldYieldAfter(UNITS_PER_PART)) yield;
   }
   const instances = membersOf(entries.get("instances"), "instances");
   const withKey = (key: string) =>
@@ -318,7 +318,15 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
 }
 
 /** Keys whose text is never an expression. */
-const PLAIN = new Set(["id", "doc", "doc-ref", "title", "enum", "encoding", "contents"]);
+const NON_EXPRESSION_KEYS = new Set([
+  "id",
+  "doc",
+  "doc-ref",
+  "title",
+  "enum",
+  "encoding",
+  "contents",
+]);
 
 /** Collects the names that expressions may use. Values of other fields are dropped once read: a dump may have many millions. */
 function collectMentionedNames(node: YamlNode, into: Set<string>, inCases = false): void {
@@ -327,7 +335,7 @@ function collectMentionedNames(node: YamlNode, into: Set<string>, inCases = fals
   else {
     for (const [key, value] of node.entries) {
       if (inCases) namesIn(key, into);
-      if (PLAIN.has(key) && value.kind === "text") continue;
+      if (NON_EXPRESSION_KEYS.has(key) && value.kind === "text") continue;
       if (key === "-webide-representation" && value.kind === "text") {
         for (const [part] of value.text.matchAll(/\{[^{}]*\}/g)) namesIn(part, into);
       }

@@ -195,11 +195,11 @@ export function flagOf(node: YamlNode | undefined, what: string, fallback: boole
   return text === "false" ? false : refuse(node, `${what} is ${text}; expected true or false`);
 }
 
-const WHOLE = /^[-+]?(0x[0-9a-f_]+|0b[01_]+|0o[0-7_]+|\d[\d_]*)$/i;
+const INTEGER_PATTERN = /^[-+]?(0x[0-9a-f_]+|0b[01_]+|0o[0-7_]+|\d[\d_]*)$/i;
 
 /** A whole number as YAML and expressions write it, `0x1f` or `1_000`; null for anything else. */
 export function wholeNumberOf(text: string): bigint | null {
-  if (!WHOLE.test(text)) return null;
+  if (!INTEGER_PATTERN.test(text)) return null;
   const digits = text.replaceAll("_", "").replace(/^[-+]/, "");
   try {
     return text.startsWith("-") ? -BigInt(digits) : BigInt(digits);

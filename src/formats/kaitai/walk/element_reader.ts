@@ -4,7 +4,7 @@ import type { ElementPlans, FieldPlan, TypePlan } from "./element_plan.ts";
 import type { BatchRows } from "./field_rows.ts";
 
 /** Returned instead of a position if `DumpWalk` must read the element: it has something new or unusual, or it breaks a rule. */
-const UNKNOWN = -1;
+const NEEDS_WALK = -1;
 
 /** A batch has at most this many rows. */
 const MAX_ROWS = 8192;
@@ -83,16 +83,16 @@ export class ElementReader {
     const isThere = condition === null || condition.get();
     if (isThere !== true) {
       plan.key = null;
-      return isThere === false ? start : UNKNOWN;
+      return isThere === false ? start : NEEDS_WALK;
     }
     if (field.repeat === null) return this.readElement(plan, -1, start, end);
-    const size = count === null ? Infinity : (count.get() ?? UNKNOWN);
-    if (size < 0 || (count === null && !this.isSized)) return UNKNOWN;
+    const size = count === null ? Infinity : (count.get() ?? NEEDS_WALK);
+    if (size < 0 || (count === null && !this.isSized)) return NEEDS_WALK;
     let at = start;
     for (let index = 0; index < size; index++) {
-      if (count === null && at === end) return this.isInByte ? UNKNOWN : at;
+      if (count === null && at === end) return this.isInByte ? NEEDS_WALK : at;
       const next = this.readElement(plan, index, at, end);
-      if (next <= at) return UNKNOWN;
+      if (next <= at) return NEEDS_WALK;
       at = next;
     }
     return at;
@@ -101,9 +101,11 @@ export class ElementReader {
   private readElement(plan: FieldPlan, index: number, start: number, end: number): number {
     const chosen = plan.choice === null ? plan.field.type : plan.choice.get();
     const type = chosen === undefined ? null : this.plans.planForType(plan, chosen);
-    if (type === null) return UNKNOWN;
+    if (type === null) return NEEDS_WALK;
     const next = this.readType(plan, type, index, start, end);
-    return next === UNKNOWN || plan.valid === null || plan.valid.get() === true ? next : UNKNOWN;
+    return next === NEEDS_WALK || plan.valid === null || plan.valid.get() === true
+      ? next
+      : NEEDS_WALK;
   }
 
   private readType(
@@ -114,7 +116,7 @@ export class ElementReader {
     end: number,
   ): number {
     const row = this.rows;
-    if (!this.add(type.kind, index, start)) return UNKNOWN;
+    if (!this.add(type.kind, index, start)) return NEEDS_WALK;
     if (type.form === "struct") {
       const next =
         type.size === null ? this.readParts(type, start, end) : this.readSized(type, start, end);
@@ -124,7 +126,7 @@ export class ElementReader {
       return next;
     }
     const next = type.form === "fixed" ? start + 8 * type.number : this.endOf(type, start, end);
-    if (next < start || next > end) return UNKNOWN;
+    if (next < start || next > end) return NEEDS_WALK;
     this.isInByte = false;
     if (plan.isNeeded) this.storeInput(plan, type, start, next);
     return next;
@@ -132,54 +134,55 @@ export class ElementReader {
 
   private readParts({ kind, parts }: TypePlan, start: number, end: number): number {
     let at = start;
-    for (let i = 0; i < parts.length && at !== UNKNOWN; i++) {
+    for (let i = 0; i < parts.length && at !== NEEDS_WALK; i++) {
       const part = parts[i] as FieldPlan;
       if ((at & 7) !== 0 && !part.isBitField) at = this.addUnused(kind, at);
-      if (at === UNKNOWN) break;
+      if (at === NEEDS_WALK) break;
       const { simple } = part;
       at =
         simple === null ? this.readField(part, at, end) : this.readType(part, simple, -1, at, end);
     }
-    if (at === UNKNOWN || (at & 7) === 0) return at;
+    if (at === NEEDS_WALK || (at & 7) === 0) return at;
     this.isInByte = true;
     return this.addUnused(kind, at);
   }
 
   private readSized(type: TypePlan, start: number, end: number): number {
-    const next = start + 8 * (type.size?.get() ?? UNKNOWN);
-    if (next < start || next > end || this.isInByte) return UNKNOWN;
+    const next = start + 8 * (type.size?.get() ?? NEEDS_WALK);
+    if (next < start || next > end || this.isInByte) return NEEDS_WALK;
     const { isSized, rows } = this;
     this.isSized = true;
     const at = this.readParts(type, start, next);
     this.isSized = isSized;
     this.isInByte = false;
-    if (at === UNKNOWN || this.rows === rows) return UNKNOWN;
-    return at === next || this.add(this.unnamed, -1, at) ? next : UNKNOWN;
+    if (at === NEEDS_WALK || this.rows === rows) return NEEDS_WALK;
+    return at === next || this.add(this.unnamed, -1, at) ? next : NEEDS_WALK;
   }
 
   private endOf(type: TypePlan, start: number, end: number): number {
     const { dump } = this;
     switch (type.form) {
       case "sized":
-        return start + 8 * (type.size?.get() ?? UNKNOWN);
+        return start + 8 * (type.size?.get() ?? NEEDS_WALK);
       case "terminated":
         for (let at = start >>> 3; 8 * at < end; at++)
           if (dump[at] === type.number) return 8 * at + 8;
-        return UNKNOWN;
+        return NEEDS_WALK;
       case "bits": {
         const changesBitOrder =
           (start & 7) !== 0 && this.bits?.isLittleEndian !== type.isLittleEndian;
         this.bits = type;
-        return this.isInByte || changesBitOrder ? UNKNOWN : start + type.number;
+        return this.isInByte || changesBitOrder ? NEEDS_WALK : start + type.number;
       }
       case "constant": {
         const { expected } = type.kind.type as { readonly expected: Uint8Array };
         const at = start >>> 3;
-        for (let i = 0; i < expected.length; i++) if (dump[at + i] !== expected[i]) return UNKNOWN;
+        for (let i = 0; i < expected.length; i++)
+          if (dump[at + i] !== expected[i]) return NEEDS_WALK;
         return start + 8 * expected.length;
       }
       default:
-        return this.isSized ? end : UNKNOWN;
+        return this.isSized ? end : NEEDS_WALK;
     }
   }
 
@@ -213,7 +216,7 @@ export class ElementReader {
     const type = unusedBitsType(-at & 7, isLittleEndian);
     const kinds = kind.field && outer.inner.get(unusedBitsAfter(kind.field));
     const unused = kinds?.find((one) => one.type === type);
-    return unused !== undefined && this.add(unused, -1, at) ? at + (-at & 7) : UNKNOWN;
+    return unused !== undefined && this.add(unused, -1, at) ? at + (-at & 7) : NEEDS_WALK;
   }
 
   /** Returns false if the batch is full. */

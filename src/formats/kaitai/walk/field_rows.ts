@@ -2,7 +2,7 @@ import { enlarged, releaseLarge } from "../../../base/memory.ts";
 import { binarySearch } from "../../../base/search.ts";
 import type { FieldKind } from "../layout/field_kinds.ts";
 
-const FIRST_SIZE = 1024;
+const INITIAL_CAPACITY = 1024;
 /** Each block of 16 rows stores its positions relative to one base. */
 const BLOCK_BITS = 4;
 /** Marks a distance that overflows its column and is stored in `far`. */
@@ -35,14 +35,14 @@ export interface BatchRows {
 export class FieldRows {
   size = 0;
   private readonly kinds: readonly FieldKind[];
-  private ids: Uint8Array | Uint32Array = new Uint8Array(FIRST_SIZE);
+  private ids: Uint8Array | Uint32Array = new Uint8Array(INITIAL_CAPACITY);
   /** The low bits of the index plus 1, and STRUCT. */
-  private indexes = new Uint8Array(FIRST_SIZE);
+  private indexes = new Uint8Array(INITIAL_CAPACITY);
   /** Indexed by `FieldKind.id`. */
   private readonly uppers: (UpperBits | undefined)[] = [];
   /** A field stores how many bits after its block's base it begins. A structure stores its number of rows. */
-  private distances = new Uint16Array(FIRST_SIZE);
-  private bases = new Uint32Array(FIRST_SIZE >> BLOCK_BITS);
+  private distances = new Uint16Array(INITIAL_CAPACITY);
+  private bases = new Uint32Array(INITIAL_CAPACITY >> BLOCK_BITS);
   private readonly far = new Map<number, number>();
   /** Where the last field ends. */
   private endBit = 0;

@@ -35,7 +35,7 @@ export function measure(
 }
 
 /** Most texts end within this many bytes, for which a loop is faster than calling indexOf(). */
-const NEAR = 32;
+const INLINE_SEARCH_BYTES = 32;
 
 /**
  * A longer terminator is only looked for at multiples of its length. In UTF-16, two zeros may also be halves of two characters.
@@ -48,7 +48,7 @@ function findTerminator(
 ): number {
   const [first] = terminator as [number];
   if (terminator.length === 1) {
-    const near = Math.min(until, from + NEAR);
+    const near = Math.min(until, from + INLINE_SEARCH_BYTES);
     for (let at = from; at < near; at++) if (dump[at] === first) return at;
     const found = near < until ? dump.subarray(near, until).indexOf(first) : -1;
     return found < 0 ? -1 : near + found;

@@ -5,8 +5,8 @@ import {
   type FieldExtent,
   type FieldRepeat,
   type FieldType,
+  IGNORE_LEFTOVER_KEY,
   type LayoutField,
-  LEFTOVER_MARK,
   mayHaveLeftover,
   type ValidRule,
 } from "../layout/field_type.ts";
@@ -69,11 +69,11 @@ export function readField(
   };
   const type = new TypeReader(members, id, place, defaults).type();
   checkKeysOfType(id, members, type, defaults.warn);
-  const ignoredLeftover = text(LEFTOVER_MARK);
+  const ignoredLeftover = text(IGNORE_LEFTOVER_KEY);
   if (ignoredLeftover !== null && !mayHaveLeftover(type)) {
     refuse(
       place,
-      `${id} has ${LEFTOVER_MARK}; expected that only on a text or bytes with a size and a terminator`,
+      `${id} has ${IGNORE_LEFTOVER_KEY}; expected that only on a text or bytes with a size and a terminator`,
     );
   }
   const isEnum = members.has("enum");
@@ -166,7 +166,7 @@ function rulesOf(node: YamlNode | undefined): ValidRule[] {
 const NUMBER = /^([usf])([1248])(le|be)?$/;
 const BITS = /^b([1-9]\d?)(le|be)?$/;
 const MAX_BITS = 64;
-const OWN = /^([A-Za-z]\w*(?:::\w+)*)(?:\(([\s\S]*)\))?$/;
+const USER_TYPE = /^([A-Za-z]\w*(?:::\w+)*)(?:\(([\s\S]*)\))?$/;
 
 class TypeReader {
   private readonly members: Members;
@@ -230,7 +230,7 @@ class TypeReader {
     }
     const number = NUMBER.exec(name);
     if (number !== null && !/^f[12]/.test(name)) return this.number(name, number, node);
-    const own = OWN.exec(name);
+    const own = USER_TYPE.exec(name);
     if (own === null) refuse(node, `the type ${JSON.stringify(name)} can't be read`);
     const [, path = "", given] = own;
     const list = given === undefined ? null : parseExpression(`[${given}]`, node);

@@ -30,9 +30,9 @@ type Skip = (frame: WalkFrame, list: LayoutField) => number;
 
 const MAX_VIOLATIONS = 10;
 /** The cost of entering a field in units of work, even if its condition is false or its list empty. */
-const ENTERED_UNITS = 4;
+const UNITS_PER_ENTERED_FIELD = 4;
 /** The cost of a field that is read in a batch, in units of work. */
-const QUICK_UNITS = 4;
+const UNITS_PER_BATCHED_FIELD = 4;
 
 /** Reads a dump field by field. Bytes that the layout doesn't describe are skipped. */
 export class DumpWalk {
@@ -207,13 +207,13 @@ export class DumpWalk {
     if (this.skip === null || frame.element === 0 || frame.isStored || this.asides > 0)
       return false;
     const fields = field.repeat?.kind === "until" ? 0 : this.skip(frame, field);
-    this.budget.spend(fields * QUICK_UNITS);
+    this.budget.spend(fields * UNITS_PER_BATCHED_FIELD);
     return fields > 0;
   }
 
   /** Begins a field; false if its condition doesn't hold. */
   private enterField(frame: WalkFrame, field: LayoutField): boolean {
-    this.budget.spend(ENTERED_UNITS);
+    this.budget.spend(UNITS_PER_ENTERED_FIELD);
     const { expressions } = this;
     const { struct, io } = frame;
     const { repeat, id } = field;

@@ -15,7 +15,7 @@ import { type Browsing, Checkbox } from "./browsing.tsx";
 /** In pixels at the default font size, like all row heights. */
 const ROW_HEIGHT = 24;
 /** If the top level has more elements than this, all of them begin closed. */
-const OPEN_GROUPS = 8;
+const MAX_OPEN_GROUPS = 8;
 
 /** The fields of the expected dump as a tree. Selecting one selects its bytes. */
 export function FieldTree(browsing: Browsing) {
@@ -30,7 +30,7 @@ export function FieldTree(browsing: Browsing) {
   const [active, setActive] = useState(0);
 
   const { children } = root;
-  useEffect(() => setOpen(new Set(children.length <= OPEN_GROUPS ? children : [])), [root]);
+  useEffect(() => setOpen(new Set(children.length <= MAX_OPEN_GROUPS ? children : [])), [root]);
   // The tree opens the elements around the selection.
   useEffect(() => {
     const around = groupsAround(root, near).slice(0, added?.depth);

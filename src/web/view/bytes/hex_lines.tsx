@@ -17,7 +17,7 @@ import type { Browsing } from "./browsing.tsx";
 /** The number of tints in bytes.css. */
 const TINTS = 8;
 /** Prefixes for the expected and the actual row when they are stacked, as in a text report. */
-export const SIGNS = ["- ", "+ "] as const;
+export const DIFF_PREFIXES = ["- ", "+ "] as const;
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
 type Side = "expected" | "actual";
@@ -49,7 +49,7 @@ export function renderBlock(pane: Drawn, first: number, lines: readonly Line[]):
     >
       {all.map((side, i) => {
         const isInterleaved = is_stacked && all.length > 1;
-        const sign = isInterleaved ? (SIGNS[i] as string) : "";
+        const sign = isInterleaved ? (DIFF_PREFIXES[i] as string) : "";
         const column = (textOfRow: (cells: readonly Cell[]) => string): string =>
           rows
             .map((row) => (row === null ? "" : textOfRow(row.cells)))

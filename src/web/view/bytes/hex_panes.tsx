@@ -11,15 +11,15 @@ import {
   useViewport,
 } from "../parts/virtual.ts";
 import type { Browsing } from "./browsing.tsx";
-import { renderBlock, SIGNS } from "./hex_lines.tsx";
+import { DIFF_PREFIXES, renderBlock } from "./hex_lines.tsx";
 import { Minimap } from "./minimap.tsx";
 
 /** The height of the sticky headings in pixels, as in bytes.css. */
-const HEAD = 24;
+const HEADER_HEIGHT = 24;
 /** How many lines are drawn together. */
-const BLOCK = 4;
+const LINES_PER_BLOCK = 4;
 /** How many new blocks a frame may draw during a scroll. */
-const BLOCKS_A_FRAME = 2;
+const BLOCKS_PER_FRAME = 2;
 
 /**
  * Shows both dumps in rows of bytes, which scroll together. Only visible rows are drawn. They need absolute positions, which a `tr`
@@ -45,30 +45,30 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
   }, [isCollapsed, differences, isCollapsed && selected?.from, count, shape.bytes]);
   const row = selected === null ? null : Math.floor(selected.from / shape.bytes);
   const line = row === null || view.width === 0 ? null : lineOf(rows, row);
-  useRowInView(ref, line, shape.row_height, rows, HEAD);
+  useRowInView(ref, line, shape.row_height, rows, HEADER_HEIGHT);
   // Blocks that are already drawn are reused during a scroll.
   const drawn = useMemo(
     () => new Map<number, VNode>(),
     [sides, names[0], names[1], rows, shape, digits, selected?.from, selected?.until],
   );
   const inReach = rowsInView(view, shape.row_height, rows.lines);
-  const wanted = new Set(inReach.map((line) => Math.floor(line / BLOCK)));
+  const wanted = new Set(inReach.map((line) => Math.floor(line / LINES_PER_BLOCK)));
   const drawBlock = (block: number): VNode => {
-    const first = block * BLOCK;
-    const lines = Array.from({ length: Math.min(BLOCK, rows.lines - first) }, (_, i) =>
+    const first = block * LINES_PER_BLOCK;
+    const lines = Array.from({ length: Math.min(LINES_PER_BLOCK, rows.lines - first) }, (_, i) =>
       lineAt(rows, first + i),
     );
     return renderBlock({ ...browsing, shape, digits }, first, lines);
   };
   for (const block of drawn.keys()) if (!wanted.has(block)) drawn.delete(block);
-  const blocks = useIncrementalRows([...wanted], BLOCKS_A_FRAME, drawn).map((block) => {
+  const blocks = useIncrementalRows([...wanted], BLOCKS_PER_FRAME, drawn).map((block) => {
     if (!drawn.has(block)) drawn.set(block, drawBlock(block));
     return drawn.get(block);
   });
   const jump = (cell: number) => {
     const panes = ref.current as HTMLElement;
     const line = lineOf(rows, Math.floor(cell / shape.bytes));
-    panes.scrollTop = (line * shape.row_height - (view.height - HEAD) / 2) * view.scale;
+    panes.scrollTop = (line * shape.row_height - (view.height - HEADER_HEIGHT) / 2) * view.scale;
   };
   const cellOfLine = (at: number): number => {
     const found = rows.ranges.findLast((one) => one.line <= at);
@@ -78,7 +78,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
   };
   const inView = {
     from: cellOfLine(Math.floor(view.top / shape.row_height)),
-    until: cellOfLine(Math.ceil((view.top + view.height - HEAD) / shape.row_height)),
+    until: cellOfLine(Math.ceil((view.top + view.height - HEADER_HEIGHT) / shape.row_height)),
   };
 
   const select = (event: MouseEvent) => {
@@ -91,7 +91,7 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     if (field >= 0 && field < fieldCount(sides.fields)) browsing.selectField(field);
     event.preventDefault();
   };
-  const signed = isPair ? names.map((name, i) => SIGNS[i] + name).join("   ") : names[0];
+  const signed = isPair ? names.map((name, i) => DIFF_PREFIXES[i] + name).join("   ") : names[0];
   const heads = names.slice(0, isPair ? 2 : 1).map((name, i) => (
     <span key={i} class={i === 0 ? "expected" : "actual"}>
       <span class="offset" />
@@ -100,13 +100,16 @@ export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed:
     </span>
   ));
   return (
-    <div class="map-beside" style={{ height: toRem(HEAD + rows.lines * shape.row_height + 2) }}>
+    <div
+      class="map-beside"
+      style={{ height: toRem(HEADER_HEIGHT + rows.lines * shape.row_height + 2) }}
+    >
       <div
         class={`panes ${shape.is_stacked ? "stacked" : "abreast"}`}
         ref={ref}
         style={{
           "--side": widthOf(shape, digits),
-          "--digits": digits + (shape.is_stacked && isPair ? SIGNS[0].length : 0),
+          "--digits": digits + (shape.is_stacked && isPair ? DIFF_PREFIXES[0].length : 0),
           "--bytes": shape.bytes,
         }}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard can only scroll it if it has the focus

@@ -4,7 +4,7 @@ import type { Browsing } from "./browsing.tsx";
 
 const WIDTH = 16;
 /** The minimum height of a mark in pixels. */
-const MARK = 2;
+const MIN_MARK_HEIGHT = 2;
 
 /** Maps all differences, and frames the part in view. A click or a drag scrolls the bytes. */
 export function Minimap({
@@ -58,7 +58,7 @@ function marksOf(differences: readonly MarkedDifference[], size: number, height:
   let drawn = -1;
   for (const { from, until } of differences) {
     const top = Math.max(Math.floor((from * height) / size), drawn);
-    const bottom = Math.max(Math.ceil((until * height) / size), top + MARK);
+    const bottom = Math.max(Math.ceil((until * height) / size), top + MIN_MARK_HEIGHT);
     if (bottom <= drawn) continue;
     marks.push(`M2 ${top}h${WIDTH - 4}v${bottom - top}h${4 - WIDTH}z`);
     drawn = bottom;

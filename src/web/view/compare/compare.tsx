@@ -21,8 +21,8 @@ import { readInputFile, readNamedText, useFiles } from "./linked_files.ts";
 import { OptionControls } from "./option_controls.tsx";
 import { RecordedDumps } from "./recorded_dumps.tsx";
 
-const LAYOUT = /\.ksy$/i;
-const PROTO = /\.proto$/i;
+const LAYOUT_FILE = /\.ksy$/i;
+const PROTO_FILE = /\.proto$/i;
 
 /** Compares two or more files of any program, or all files of two folders. */
 export function CompareView(view: ViewProps) {
@@ -35,13 +35,13 @@ export function CompareView(view: ViewProps) {
   const [a, b] = set.files;
   const take = useCallback(async (dropped: readonly File[], side: 0 | 1 | null = null) => {
     try {
-      const isLayout = ({ name }: File) => side === null && LAYOUT.test(name);
+      const isLayout = ({ name }: File) => side === null && LAYOUT_FILE.test(name);
       const others = dropped.filter((file) => !isLayout(file));
       const folderPair = pairFolders(others);
       // A .proto file is a schema only among three or more files. Otherwise it is a file to compare.
       const protos =
         folderPair === null && others.length > 2
-          ? others.filter(({ name }) => PROTO.test(name))
+          ? others.filter(({ name }) => PROTO_FILE.test(name))
           : [];
       const files = others.filter((file) => !protos.includes(file));
       if (folderPair === null) checkPeers(files);
@@ -253,16 +253,17 @@ interface Compared {
 }
 
 /** Parsing with a layout takes a second for a few megabytes, so larger files are first compared without it. */
-const LARGE = 2 << 20;
+const LARGE_FILE_BYTES = 2 << 20;
 
 /** Compares the files in the engine, or parses a single file. */
 function useComparison(set: FileSet): Compared {
-  const [found, setFound] = useState({ ...NOTHING, of: NO_FILES });
+  const [found, setFound] = useState({ ...NO_COMPARISON, of: NO_FILES });
   useEffect(() => {
     const [first = null, second = null] = set.files.filter((file) => file !== null);
     if (first === null) return;
     const files = [first, second] as const;
-    const isLarge = second !== null && first.bytes.length > LARGE && set.layouts.length > 0;
+    const isLarge =
+      second !== null && first.bytes.length > LARGE_FILE_BYTES && set.layouts.length > 0;
     let [isCurrent, isDone] = [true, false];
     const compare = async () => {
       const plain = isLarge ? await runJob("compare", { files, layouts: [], as: set.as }) : null;
@@ -278,11 +279,13 @@ function useComparison(set: FileSet): Compared {
         const { layout_error } = next;
         const isNamed = of.files === set.files && before?.read_as === "layout";
         const compared = isNamed && layout_error ? { ...before, layout_error } : next;
-        return { ...NOTHING, of: set, compared };
+        return { ...NO_COMPARISON, of: set, compared };
       });
     };
     compare()
-      .catch(({ message: error }: Error) => isCurrent && setFound({ of: set, ...NOTHING, error }))
+      .catch(
+        ({ message: error }: Error) => isCurrent && setFound({ of: set, ...NO_COMPARISON, error }),
+      )
       .finally(() => {
         isDone = true;
       });
@@ -293,10 +296,10 @@ function useComparison(set: FileSet): Compared {
     };
   }, [set]);
   // While the user edits a layout, the old field names stay until the new result arrives.
-  return found.of.files === set.files ? found : NOTHING;
+  return found.of.files === set.files ? found : NO_COMPARISON;
 }
 
-const NOTHING: Compared = { compared: null, percent: null, error: null };
+const NO_COMPARISON: Compared = { compared: null, percent: null, error: null };
 
 /** Adds layouts to the set, replacing any with the same name. */
 function withLayouts(before: FileSet, given: readonly GivenLayout[]): FileSet {

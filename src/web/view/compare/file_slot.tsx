@@ -46,7 +46,7 @@ export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: Slot
 }
 
 /** The wait after the last key press, so that a half-typed byte isn't reported as an error. */
-const PAUSE = 300;
+const DEBOUNCE_MS = 300;
 
 function PasteField({
   letter,
@@ -63,7 +63,7 @@ function PasteField({
       setDraft(null);
       const pasted = { name: letter, bytes: utf8Bytes(draft), isPasted: true };
       onPaste(draft.trim() === "" ? null : pasted);
-    }, PAUSE);
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [draft]);
   return (

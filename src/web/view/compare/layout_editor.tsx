@@ -3,7 +3,7 @@ import type { GivenLayout } from "../../engine/protocol.ts";
 import { DownloadButton } from "../parts/copy.tsx";
 
 /** How long the user must pause before the layout is read, in milliseconds. */
-const PAUSE = 200;
+const DEBOUNCE_MS = 200;
 
 /** The beginning of a struct in source code. */
 const STRUCT = /^[^#\n]*\bstruct\s*(\w+\s*)?\{/m;
@@ -27,8 +27,8 @@ export function LayoutButtons({
   onChange,
 }: Editing & { size: number }) {
   const begin = () => {
-    onChange([{ name: FIRST, text: starterLayout(size) }]);
-    onEdit(FIRST);
+    onChange([{ name: STARTER_NAME, text: starterLayout(size) }]);
+    onEdit(STARTER_NAME);
   };
   return layouts.length === 0 ? (
     <button type="button" onClick={begin}>
@@ -90,7 +90,7 @@ function Editor({
   useEffect(() => area.current?.focus(), []);
   useEffect(() => {
     if (draft === text) return;
-    const timer = setTimeout(() => replace([{ name, text: draft }]), PAUSE);
+    const timer = setTimeout(() => replace([{ name, text: draft }]), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [draft]);
   return (
@@ -121,7 +121,7 @@ function Editor({
   );
 }
 
-const FIRST = "layout.ksy";
+const STARTER_NAME = "layout.ksy";
 
 /** A layout that reads any file: its first bytes, and the rest. */
 function starterLayout(size: number): string {

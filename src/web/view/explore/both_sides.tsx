@@ -3,7 +3,7 @@ import { keyWithoutSeq } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { capitalise } from "../../../labs/parts/narration.ts";
 import type { ComparedStep, Departure } from "../../engine/protocol.ts";
-import { cutLinks, FLIGHT } from "../../model/story.ts";
+import { cutLinks, FLIGHT_MS } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
 import { MessageLine, RuleLine } from "./event_words.tsx";
@@ -11,7 +11,7 @@ import { ClusterLegend, Logs } from "./explore_logs.tsx";
 import { Stage } from "./explore_stage.tsx";
 
 /** How many differing values are shown, at most one per node. The rest are collapsed. */
-const VALUES = 3;
+const MAX_VALUES = 3;
 
 /** The heading of the run beside the correct run. */
 function otherRunTitle({ kind }: Departure): string {
@@ -61,7 +61,7 @@ function Side({
   const { sentence, nodes, messages, values, logs } = side;
   const cut = cutLinks(planned, step);
   const about = [...nodes, ...values.map(({ node }) => node)];
-  const firsts = values.filter(({ node }, i) => node !== values[i - 1]?.node).slice(0, VALUES);
+  const firsts = values.filter(({ node }, i) => node !== values[i - 1]?.node).slice(0, MAX_VALUES);
   const more = values.filter((one) => !firsts.includes(one));
   const [message, other] = [side, twin].map((one) => one.messages[0] ?? handled ?? undefined);
   const drawn = handled === null ? messages : [handled, ...messages];
@@ -92,7 +92,7 @@ function Side({
           timeline={side}
           event={{ ...side, messages: drawn }}
           marks={{ values, shared }}
-          duration={FLIGHT}
+          duration={FLIGHT_MS}
         />
         {logs.length === 0 && <p class="hint logs">Assay can't draw the logs of this run.</p>}
         {logs.length > 0 && (

@@ -4,7 +4,7 @@ import { capitalise, nounWithIds } from "../../../labs/parts/narration.ts";
 import {
   cutLinks,
   cutStep,
-  FLIGHT,
+  FLIGHT_MS,
   momentAfterEvent,
   nodeAppearance,
   pressedState,
@@ -109,7 +109,7 @@ export function Cluster(props: ClusterProps) {
     <div class="cluster" ref={stage}>
       <Stage
         {...{ timeline, lab, cut, ...drawn }}
-        duration={FLIGHT}
+        duration={FLIGHT_MS}
         event={event ?? null}
         controls={canCut ? { chosen, pressed, onNode, onLink } : null}
       />

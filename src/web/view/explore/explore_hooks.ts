@@ -8,7 +8,7 @@ import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 
 /** How long a step must stay selected before it is loaded and written to the URL. Dragging a slider passes many steps. */
-export const SETTLED = 150;
+export const DEBOUNCE_MS = 150;
 
 export interface RunOf {
   readonly subject: Subject;
@@ -83,7 +83,7 @@ export function useAsyncResult<T>(
 /** Runs a job once its input has stayed the same for a moment. */
 export function useDebouncedJob<N extends JobName>(name: N, given: Given<N> | null) {
   const key = given === null ? null : JSON.stringify([name, given]);
-  const answer = useAsyncResult(key, () => runJob(name, given as Given<N>), SETTLED);
+  const answer = useAsyncResult(key, () => runJob(name, given as Given<N>), DEBOUNCE_MS);
   return { ...answer, isFresh: answer.key === key };
 }
 
@@ -117,7 +117,7 @@ export function useMoment(
       const next = { tick: wanted.tick, event: wanted.event || null };
       known.current = { address: Object.values(next).join(), timeline };
       change(next);
-    }, SETTLED);
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [wanted, isStale]);
   const goTo = (step: number, event = 0) => {

@@ -11,7 +11,7 @@ import "../../style/logs.css";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
 
 /** How many logs are drawn. In a larger cluster, the event decides which ones. */
-const ROWS = 7;
+const MAX_LOGS = 7;
 
 /** The lab's word for an entry that a node knows to be final. */
 const committedWord = ({ tracked_by }: LabSummary) =>
@@ -38,7 +38,7 @@ export function Logs({
 }) {
   const { row_name, reign } = lab.scope;
   const idName = lab.tracked_by ?? "index";
-  const logs = all.length > ROWS ? pickLogs(all, about) : all;
+  const logs = all.length > MAX_LOGS ? pickLogs(all, about) : all;
   const { places = [1], focus = [] } = logs[0] ?? {};
   const colours = coloursOf([...all, ...twins]);
   /** ZAB's logs may have different ids at the same position. */
@@ -52,7 +52,7 @@ export function Logs({
     <div
       class={`logs${reign === undefined ? "" : " of-reigns"}${places.length < 3 ? " roomy" : ""}${idName === "slot" ? " slots" : ""}`}
       style={{
-        "--rows": Math.min(nodes, ROWS),
+        "--rows": Math.min(nodes, MAX_LOGS),
         "--entries": places.length,
         "--letters": row_name.length,
       }}
@@ -198,6 +198,6 @@ function pickLogs(logs: readonly DrawnLog[], about: readonly number[]): DrawnLog
   };
   return logs
     .toSorted((a, b) => rank(a) - rank(b) || a.node - b.node)
-    .slice(0, ROWS)
+    .slice(0, MAX_LOGS)
     .sort((a, b) => a.node - b.node);
 }

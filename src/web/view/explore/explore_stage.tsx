@@ -5,13 +5,13 @@ import { type DrawnMoment, nodeAppearance, type StagedRun } from "../../model/st
 import type { DrawnEvent } from "../../model/story_event.ts";
 
 /** The fraction of its path that a lost message travels. */
-const LOST = 0.55;
+const LOST_AT_FRACTION = 0.55;
 /** A message's sideways offset from its link, so that a cut and a message in the opposite direction stay visible. */
-const LANE = 7;
+const LANE_OFFSET = 7;
 /** The colour of a leader in palette.ts. */
-const LEADER = 2;
+const LEADER_COLOUR = 2;
 /** The height of a line of text. */
-const LINE = 16;
+const LINE_HEIGHT = 16;
 
 interface Point {
   readonly x: number;
@@ -29,14 +29,14 @@ export interface StageControls {
   readonly onLink: ((node: number, other: number) => void) | null;
 }
 
-const NOTHING: ReadonlySet<never> = new Set();
+const NO_CUTS: ReadonlySet<never> = new Set();
 
 /** Draws the cluster after a step, with the timers around its nodes and the messages of an event. */
 export function Stage({
   timeline,
   lab,
   event,
-  cut = NOTHING,
+  cut = NO_CUTS,
   duration,
   controls = null,
   marks = null,
@@ -61,13 +61,14 @@ export function Stage({
     node,
     ...nodeAppearance(timeline, lab, node, moment),
   }));
-  const isCrowded = nodes.length > ROOMY;
+  const isCrowded = nodes.length > MAX_LARGE_NODES;
   const leaders = nodes.filter(({ isLeading }) => isLeading);
   const parts = nodes.map(({ state, isLeading, reign, node }) => {
     const own = scope.leader === node ? `leader, ${state}` : state;
     // Without space for all terms, only rival leaders show their term.
     const hasTerm =
-      ((controls ?? marks) !== null && nodes.length <= TERMS) || (isLeading && leaders.length > 1);
+      ((controls ?? marks) !== null && nodes.length <= MAX_NODES_WITH_TERMS) ||
+      (isLeading && leaders.length > 1);
     const term = hasTerm && reign !== null ? `, ${reign}` : "";
     return [own, term];
   });
@@ -79,7 +80,8 @@ export function Stage({
   const description = labels.map((label, node) => `${scope.row_name} ${node}: ${label}`).join(", ");
   const isNamed = controls !== null && scope.message_types.length > 0;
   // Beside another run, the picture is smaller and its letters are larger.
-  const [spacing, margin] = marks === null ? [LINE, 0] : [LINE + (isCrowded ? 3 : 7), 12];
+  const [spacing, margin] =
+    marks === null ? [LINE_HEIGHT, 0] : [LINE_HEIGHT + (isCrowded ? 3 : 7), 12];
   return (
     <svg
       class={isCrowded ? "stage crowded" : "stage"}
@@ -111,10 +113,11 @@ export function Stage({
         const outwards = isCrowded ? Math.sign(x - width / 2) * 14 : 0;
         const middle = clampTextCentre(x + outwards, isStacked ? own : (titles[node] ?? ""), width);
         // A long value beside the top or the bottom node shrinks, so that it stays clear of that node and its arrows.
-        const maxWidth = Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE : width;
-        const size = Math.min(1.5, maxWidth / ((value?.length ?? 1) * CHARACTER));
+        const maxWidth =
+          Math.abs(x - width / 2) > width * 0.25 && y < height * 0.7 ? SIDE_LABEL_WIDTH : width;
+        const size = Math.min(1.5, maxWidth / ((value?.length ?? 1) * CHARACTER_WIDTH));
         // A leader has the same colour in all labs, even those without elections.
-        const colour = scope.leader === node ? LEADER : colourOfState(scope, state);
+        const colour = scope.leader === node ? LEADER_COLOUR : colourOfState(scope, state);
         return (
           <g
             key={node}
@@ -202,13 +205,13 @@ function differingValueLabel(
 }
 
 /** A generous estimate of a character's width, in pixels. */
-const CHARACTER = 6.5;
+const CHARACTER_WIDTH = 6.5;
 /** The width that is free above a node at the side of the ring. */
-const SIDE = 130;
+const SIDE_LABEL_WIDTH = 130;
 
 /** Clamps the centre `x` of a text so that the text stays inside the picture. */
 function clampTextCentre(x: number, text: string, width: number, scale = 1): number {
-  const half = (text.length * CHARACTER * scale) / 2;
+  const half = (text.length * CHARACTER_WIDTH * scale) / 2;
   return Math.max(half, Math.min(x, width - half));
 }
 
@@ -284,8 +287,8 @@ type FlightProps = Record<"from" | "to", Point> &
 function MessageArrow({ from, to, isLost, isShared, duration, radius }: FlightProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const lane = pointToward({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE);
-  const { x, y } = pointToward(from, to, isLost ? length * LOST : length - radius - 20);
+  const lane = pointToward({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE_OFFSET);
+  const { x, y } = pointToward(from, to, isLost ? length * LOST_AT_FRACTION : length - radius - 20);
   const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
   useLayoutEffect(() => {
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
@@ -320,18 +323,18 @@ type StagePlaces = ReturnType<typeof layOutNodes>;
 
 const WIDTH = 360;
 /** The largest clusters that have space for links and states, for terms, and for large circles. */
-const [FEW, TERMS, ROOMY] = [9, 7, 5];
+const [MAX_NODES_WITH_LINKS, MAX_NODES_WITH_TERMS, MAX_LARGE_NODES] = [9, 7, 5];
 
 /** Places the nodes in a ring, the first one at the top. The ring fills the height, even if there are only three. */
 export function layOutNodes(nodes: number) {
-  const isFew = nodes <= FEW;
+  const isFew = nodes <= MAX_NODES_WITH_LINKS;
   const radius =
-    nodes <= ROOMY ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));
-  const height = nodes > ROOMY && nodes <= TERMS ? 360 : 280;
+    nodes <= MAX_LARGE_NODES ? 24 : isFew ? 17 : Math.max(5, Math.min(14, Math.floor(260 / nodes)));
+  const height = nodes > MAX_LARGE_NODES && nodes <= MAX_NODES_WITH_TERMS ? 360 : 280;
   const margin = isFew ? radius + 38 : radius + 10;
   const beside = height > 280 ? margin - 14 : margin;
   // Labels of several lines need room above and below the ring.
-  const above = height > 280 ? margin + LINE : margin;
+  const above = height > 280 ? margin + LINE_HEIGHT : margin;
   const ring = Array.from({ length: nodes }, (_, node) => {
     const angle = (2 * Math.PI * node) / nodes - Math.PI / 2;
     return nodes === 1 ? { x: 0, y: 0 } : { x: Math.cos(angle), y: Math.sin(angle) };

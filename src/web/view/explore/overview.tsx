@@ -6,16 +6,16 @@ import { type Span, type Timeline, thinOut } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
 import { toRem, useViewport } from "../parts/virtual.ts";
 
-const LABEL = 84;
-const RIGHT = 10;
-const TOP = 22;
+const LABEL_WIDTH = 84;
+const RIGHT_MARGIN = 10;
+const TOP_MARGIN = 22;
 
 /** In pixels: the space above the bar, the bar with the node's state, and the whole lane. */
-const [ABOVE, BAR, LANE] = [10, 12, 30];
+const [BAR_OFFSET, BAR_HEIGHT, LANE_HEIGHT] = [10, 12, 30];
 const AXIS_STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500] as const;
 /** The minimum distance between marks, in pixels. */
-const MARK = 10;
-const AXIS_LABEL = 64;
+const MIN_MARK_GAP = 10;
+const AXIS_LABEL_WIDTH = 64;
 
 /** The whole run, with a lane for each node. Colours show the node's state in each step. A click selects a step. */
 export function Overview({
@@ -30,15 +30,15 @@ export function Overview({
 }) {
   const ref = useRef<HTMLDivElement>(null);
   const { width, scale } = useViewport(ref);
-  const plot = Math.max(120, width - LABEL - RIGHT);
-  const totalWidth = Math.max(width, LABEL + plot);
+  const plot = Math.max(120, width - LABEL_WIDTH - RIGHT_MARGIN);
+  const totalWidth = Math.max(width, LABEL_WIDTH + plot);
   const { scope, step_name } = lab;
   const { steps, tracks } = timeline;
-  const height = TOP + tracks.length * LANE;
-  const x = (step: number): number => LABEL + (step * plot) / Math.max(1, steps);
+  const height = TOP_MARGIN + tracks.length * LANE_HEIGHT;
+  const x = (step: number): number => LABEL_WIDTH + (step * plot) / Math.max(1, steps);
   const stepOf = (event: PointerEvent): number => {
     const box = (ref.current as HTMLElement).getBoundingClientRect();
-    const at = Math.floor((((event.clientX - box.left) / scale - LABEL) * steps) / plot);
+    const at = Math.floor((((event.clientX - box.left) / scale - LABEL_WIDTH) * steps) / plot);
     return Math.max(0, Math.min(steps - 1, at));
   };
   const lanes = useMemo(
@@ -60,7 +60,7 @@ export function Overview({
           {planned.map((cut, i) => (
             <CutOnLanes key={i} {...{ cut, x }} />
           ))}
-          <line class="now" x1={x(tick + 1)} x2={x(tick + 1)} y1={TOP - 6} y2={height} />
+          <line class="now" x1={x(tick + 1)} x2={x(tick + 1)} y1={TOP_MARGIN - 6} y2={height} />
         </svg>
       </div>
       <Legend {...{ lab, timeline }} hasCuts={planned.length > 0} />
@@ -91,8 +91,8 @@ function CutOnLanes({ cut, x }: Pick<Scale, "x"> & { cut: PlannedCut }) {
       key={node}
       class="planned"
       {...horizontalExtent(cut, x, 2)}
-      y={TOP + node * LANE + ABOVE + (isLink ? BAR + 5 : -3)}
-      height={isLink ? 1 : BAR + 6}
+      y={TOP_MARGIN + node * LANE_HEIGHT + BAR_OFFSET + (isLink ? BAR_HEIGHT + 5 : -3)}
+      height={isLink ? 1 : BAR_HEIGHT + 6}
     >
       <title>{`${cut.words}, ${cut.from} to ${cut.until - 1}`}</title>
     </rect>
@@ -100,18 +100,18 @@ function CutOnLanes({ cut, x }: Pick<Scale, "x"> & { cut: PlannedCut }) {
 }
 
 function Axis({ steps, plot, height, x }: Scale & { steps: number; height: number }) {
-  const min = (steps * AXIS_LABEL) / plot;
+  const min = (steps * AXIS_LABEL_WIDTH) / plot;
   let scale = 1;
   while ((AXIS_STEPS.at(-1) as number) * scale < min) scale *= 1000;
   const stride = (AXIS_STEPS.find((one) => one * scale >= min) ?? 1) * scale;
   const numbers = Array.from({ length: Math.ceil(steps / stride) }, (_, i) => i * stride)
     // A number needs room on both sides.
-    .filter((step) => x(step) + String(step).length * 4 <= x(steps) + RIGHT);
+    .filter((step) => x(step) + String(step).length * 4 <= x(steps) + RIGHT_MARGIN);
   return (
     <g class="axis">
       {numbers.map((step) => (
         <g key={step}>
-          <line x1={x(step)} x2={x(step)} y1={TOP - 6} y2={height} />
+          <line x1={x(step)} x2={x(step)} y1={TOP_MARGIN - 6} y2={height} />
           <text x={x(step)} y={11} text-anchor={step > 0 ? "middle" : "start"}>
             {step}
           </text>
@@ -128,13 +128,13 @@ function Lane({ timeline, lab, node, plot, x }: Scale & Run & { node: number }) 
   const row = tracks[node] ?? [];
   const state = scope.columns.findIndex(({ name }) => name === scope.state);
   const track = row[state];
-  const bar = TOP + node * LANE + ABOVE;
+  const bar = TOP_MARGIN + node * LANE_HEIGHT + BAR_OFFSET;
   const proposals = proposalsIn(timeline, lab).flatMap((mark) =>
     mark.node === node ? mark.step : [],
   );
   return (
     <g>
-      <text class="name" x={LABEL - 8} y={bar + BAR - 3}>
+      <text class="name" x={LABEL_WIDTH - 8} y={bar + BAR_HEIGHT - 3}>
         {scope.row_name} {node}
       </text>
       {track?.steps.map((step, i) => {
@@ -146,13 +146,13 @@ function Lane({ timeline, lab, node, plot, x }: Scale & Run & { node: number }) 
             class={`state${colourOfState(scope, value)}`}
             {...horizontalExtent({ from, until }, x, 1)}
             y={bar}
-            height={BAR}
+            height={BAR_HEIGHT}
           >
             <title>{`${scope.row_name} ${node}: ${value}, from ${from} until ${until}`}</title>
           </rect>
         );
       })}
-      {thinOut(proposals, (MARK * steps) / plot).map((step) => (
+      {thinOut(proposals, (MIN_MARK_GAP * steps) / plot).map((step) => (
         <path key={step} class="filled" d={`M${x(step)} ${bar + 2}l3.5 4l-3.5 4l-3.5 -4z`} />
       ))}
     </g>

@@ -14,7 +14,7 @@ export function CopyLine(line: { text: string; label: string; isPrimary?: boolea
 }
 
 /** How long the button says "copied", in milliseconds. */
-const SAID = 2000;
+const FEEDBACK_MS = 2000;
 
 /** Counts clicks on all buttons, so that a text that is ready late never replaces a newer copy. */
 let clicks = 0;
@@ -34,7 +34,7 @@ export function CopyButton({
   const [state, setState] = useState<"" | "copied" | "cannot be copied here">("");
   useEffect(() => {
     if (state === "") return;
-    const timer = setTimeout(() => setState(""), SAID);
+    const timer = setTimeout(() => setState(""), FEEDBACK_MS);
     return () => clearTimeout(timer);
   }, [state]);
   const copy = async () => {

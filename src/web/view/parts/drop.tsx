@@ -13,7 +13,7 @@ export type Taken =
   | { readonly error: string };
 
 /** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
-const HASH_FILE_BYTES = 4_096;
+const MAX_HASH_FILE_BYTES = 4_096;
 
 /** The name under which dumps.sh saves a run's events. */
 export const EVENTS_FILE = /\.events$/;
@@ -39,7 +39,7 @@ export async function readSubmittedFile(file: File): Promise<Taken> {
     const dump = new Uint8Array(await file.arrayBuffer());
     const of = detectRunLog(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));
     if (of !== null) return { name: file.name, of, runLog: dump };
-    const isSmall = dump.length <= HASH_FILE_BYTES;
+    const isSmall = dump.length <= MAX_HASH_FILE_BYTES;
     const hash = isSmall ? hashInText(new GivenText(dump).text) : null;
     if (hash !== null) return { hash };
     // Fall back on the file name: stray output may come first, or the run may have no events.

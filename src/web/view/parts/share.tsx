@@ -4,7 +4,7 @@ import { Rows } from "../verify/report.tsx";
 import { CopyButton, CopyLine, DownloadButton, IS_LOCAL } from "./copy.tsx";
 
 /** A link holds the whole state, so any Assay instance can show it. */
-const LOCAL =
+const LOCAL_LINK_NOTE =
   "A click opens it only on this computer. Others can paste it into their own Assay page.";
 
 /** The buttons below every verdict that save or copy its report, and copy its link. */
@@ -44,7 +44,7 @@ export function Share({
       <span class="hint">
         {link === null
           ? holds
-          : `The link holds ${holds}. ${IS_LOCAL ? LOCAL : "No server gets it."}`}
+          : `The link holds ${holds}. ${IS_LOCAL ? LOCAL_LINK_NOTE : "No server gets it."}`}
       </span>
     </section>
   );

@@ -2,7 +2,7 @@ import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
 /** How many rows are drawn above and below the view, so that a quick scroll shows no gaps. */
-const MARGIN = 8;
+const OVERSCAN_ROWS = 8;
 
 /**
  * The visible part of a scroll container, in pixels at the default font size; all 0 until it has been drawn. If the user doubles
@@ -54,8 +54,8 @@ export function useViewport(ref: RefObject<HTMLElement>): View {
 
 /** The numbers of the rows to draw: those in view and a few around them. */
 export function rowsInView({ top, height }: View, rowHeight: number, count: number): number[] {
-  const first = Math.max(0, Math.floor(top / rowHeight) - MARGIN);
-  const last = Math.min(count, Math.ceil((top + height) / rowHeight) + MARGIN);
+  const first = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS);
+  const last = Math.min(count, Math.ceil((top + height) / rowHeight) + OVERSCAN_ROWS);
   return Array.from({ length: Math.max(0, last - first) }, (_, i) => first + i);
 }
 

@@ -94,7 +94,7 @@ function Blocks({ blocks }: { blocks: readonly Block[] }) {
 }
 
 /** How many mutations of the simulation a cause lists. */
-const EDITS = 5;
+const MAX_MUTATIONS = 5;
 
 /** Lists each finding's first mutation before the rest, because the mutations of one finding are much alike. */
 function describeMutations({ findings, explanation }: Cause): string[] {
@@ -102,6 +102,6 @@ function describeMutations({ findings, explanation }: Cause): string[] {
     .flatMap(({ changes }) => [...changes.entries()])
     .sort(([a], [b]) => a - b)
     .filter(([, { of, sentence }]) => of === "simulation" && sentence !== explanation)
-    .slice(0, EDITS)
+    .slice(0, MAX_MUTATIONS)
     .map(([, { sentence }]) => sentence);
 }

@@ -14,7 +14,7 @@ export function useLinkedFile(
   onFile: (file: File | null) => void,
 ): { readonly isUnpacking: boolean; readonly isTooLarge: boolean } {
   /** The bytes that were last packed or unpacked, and their text in the URL. */
-  const lastPacked = useRef<{ bytes: Uint8Array | null; text: string | null }>(NOTHING);
+  const lastPacked = useRef<{ bytes: Uint8Array | null; text: string | null }>(NO_FILE);
   const [tooLarge, setTooLarge] = useState<Uint8Array | null>(null);
   const isUnpacking = tab === "verify" && files !== null && files !== lastPacked.current.text;
   useEffect(() => {
@@ -54,4 +54,4 @@ export function useLinkedFile(
   return { isUnpacking, isTooLarge: bytes !== null && bytes === tooLarge };
 }
 
-const NOTHING = { bytes: null, text: null };
+const NO_FILE = { bytes: null, text: null };

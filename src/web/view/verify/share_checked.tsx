@@ -20,7 +20,7 @@ import type { HeldDump } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
 
 /** How many characters of the parameters a file name may have. */
-const NAME_LENGTH = 60;
+const MAX_NAME_LENGTH = 60;
 
 /** The run and the URL state of a checked submission. */
 interface Checked {
@@ -105,7 +105,7 @@ export function ShareDump({
     <Share
       link={holds === null ? null : link}
       holds={holds ?? ""}
-      name={`${lab}-${run.slice(0, NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
+      name={`${lab}-${run.slice(0, MAX_NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
       // Without a known run, the report may be for the wrong scenario.
       report={checked.subject === null ? null : html}
       text={text}

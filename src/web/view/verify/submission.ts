@@ -358,11 +358,11 @@ export async function compareExample(change: ChangeState): Promise<void> {
 }
 
 /** Larger files aren't searched for a command. */
-const COMMAND_BYTES = 4_096;
+const MAX_COMMAND_BYTES = 4_096;
 
 /** The text of a short file; empty for a longer one, and for a folder, which can't be read. */
 async function shortText(file: File): Promise<string> {
-  const bytes = file.size > COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
+  const bytes = file.size > MAX_COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
   if (bytes === null) return "";
   const { GivenText } = await import("../../../base/text/given_text.ts");
   return new GivenText(new Uint8Array(bytes)).text;

@@ -20,7 +20,7 @@ interface Verification extends Omit<Explained, "report"> {
   readonly complete: Promise<Explained>;
 }
 
-const NOTHING: Verification = {
+const NO_VERIFICATION: Verification = {
   verified: null,
   otherMatches: [],
   dumpSetNote: null,
@@ -50,7 +50,12 @@ export function useVerification(
   beside: string | null = null,
 ): Verification {
   const dump = held?.dump ?? null;
-  const [progress, setProgress] = useResettingState(NOTHING, [subject, dump, sha256, beside]);
+  const [progress, setProgress] = useResettingState(NO_VERIFICATION, [
+    subject,
+    dump,
+    sha256,
+    beside,
+  ]);
   useEffect(() => {
     if (dump === null && sha256 === null) return;
     let isCurrent = true;
@@ -61,7 +66,7 @@ export function useVerification(
     // Usually nobody waits for the promise, and an unhandled rejection would be logged as an error.
     complete.catch(() => undefined);
     const show = (next: Partial<Verification>) => {
-      if (isCurrent) setProgress({ ...NOTHING, complete, ...next });
+      if (isCurrent) setProgress({ ...NO_VERIFICATION, complete, ...next });
     };
     const verify = async () => {
       const input = {
