@@ -33,22 +33,22 @@ const SMALL_QUERY = "scenario=A";
 const RUNS = fullOrShort(7, 1);
 const REQUESTS = fullOrShort(400, 3);
 
-interface Figure {
+interface Timing {
   readonly median: number;
   readonly minimum: number;
 }
 
 /** Measures `runs` calls in milliseconds, after one warm-up call. */
-async function measure(runs: number, call: () => Promise<unknown>): Promise<Figure> {
+async function measure(runs: number, call: () => Promise<unknown>): Promise<Timing> {
   const [figure] = await measureInTurn(runs, [call]);
-  return figure as Figure;
+  return figure as Timing;
 }
 
 /** Measures several calls in turn, so that changes in the machine's speed affect all of them alike. */
 async function measureInTurn(
   runs: number,
   calls: readonly (() => Promise<unknown>)[],
-): Promise<Figure[]> {
+): Promise<Timing[]> {
   const times = calls.map((): number[] => []);
   for (let i = 0; i <= runs; i++) {
     for (const [index, call] of calls.entries()) {
@@ -63,7 +63,7 @@ async function measureInTurn(
   });
 }
 
-function printRow(what: string, { median, minimum }: Figure, rate: string): void {
+function printRow(what: string, { median, minimum }: Timing, rate: string): void {
   const figures = [median, minimum].map((ms) => `${ms.toFixed(ms < 10 ? 2 : 0)} ms`.padStart(10));
   console.log(`${what.padEnd(44)}${figures.join("")}  ${rate}`);
 }
@@ -140,7 +140,7 @@ async function benchSimulation(client: Client): Promise<void> {
       () => client.get("/encode"),
       () => client.get(`/fill?bytes=${bytes}`),
       ...ports.map(({ run }) => run),
-    ])) as [Figure, Figure, Figure, ...Figure[]];
+    ])) as [Timing, Timing, Timing, ...Timing[]];
 
     const speed = (messages / simulation.median / 1000).toFixed(1);
     printRow(`simulate ${lab.id} ${messages} messages`, simulation, `${speed} million messages/s`);
@@ -153,7 +153,7 @@ async function benchSimulation(client: Client): Promise<void> {
       `the encoder takes ${times} times as long`,
     );
     for (const [index, { name }] of ports.entries()) {
-      const figure = portTimings[index] as Figure;
+      const figure = portTimings[index] as Timing;
       const ratio = ((simulation.median + encoding.median) / figure.median).toFixed(2);
       printRow(
         `${name}: all of it, with start and hash`,
@@ -179,7 +179,7 @@ async function benchRequests(client: Client): Promise<void> {
   const plain = await measure(REQUESTS, () => client.get("/plain"));
   printRow("a plain fetch handler (the ceiling)", plain, "1.0");
   const small = await client.dumpOf(SMALL_QUERY);
-  const ratio = (figure: Figure): string =>
+  const ratio = (figure: Timing): string =>
     `${(figure.median / plain.median).toFixed(1)} times the ceiling`;
   const verify = await measure(REQUESTS, () => client.verify(SMALL_QUERY, small));
   printRow(`verify ${small.length} bytes (scenario A)`, verify, ratio(verify));

@@ -13,7 +13,7 @@ import { examineExampleLab } from "./exam/example_lab.ts";
 import { examineDamage, oracleMismatches, programMismatches, reportOn } from "./exam/judged.ts";
 import { build, missingTool, PORTS, type Port, programOf, runOwnTests } from "./exam/ports.ts";
 import { findByRandomFlags } from "./exam/random_flags.ts";
-import { type Recorded, recordedGroups } from "./exam/recorded.ts";
+import { type RecordedRun, recordedGroups } from "./exam/recorded.ts";
 import { formatScore, printRow, secondsSince } from "./exam/table.ts";
 import { Tally } from "./exam/tally.ts";
 
@@ -23,7 +23,7 @@ const tally = new Tally();
 /** Ports that can't be built here, with the reasons. */
 const skipped: string[] = [];
 /** The first wrong run of each program and of the oracle. */
-const firstWrong = new Map<string, Recorded>();
+const firstWrong = new Map<string, RecordedRun>();
 
 /** Awaits `work`, then prints how long it took. */
 async function timed<T>(name: string, work: Promise<T>): Promise<T> {

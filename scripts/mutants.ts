@@ -21,7 +21,7 @@ import { runOf } from "../src/labs/expected.ts";
 import { LABS } from "../src/labs/index.ts";
 import type { Lab } from "../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../src/labs/mutations/index.ts";
-import { MutantEnded } from "../src/labs/mutations/run.ts";
+import { MutantAborted } from "../src/labs/mutations/run.ts";
 import type { MutationTable } from "../src/labs/parts/mutation_table.ts";
 import { classify, scoresOf } from "./support/classify.ts";
 import { writeTable } from "./support/mutation_file.ts";
@@ -85,7 +85,7 @@ async function measure(lab: Lab): Promise<void> {
           while (mutant.step_index < mutant.steps) mutant.step();
           mutant.dump();
         } catch (error) {
-          if (!(error instanceof MutantEnded)) throw error;
+          if (!(error instanceof MutantAborted)) throw error;
         }
       }
     };

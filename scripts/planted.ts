@@ -11,11 +11,16 @@ import { randomCases } from "../src/cli/exam/cases.ts";
 import { inParallel } from "../src/cli/exam/examine.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
-import { type Built, buildSequentially } from "./support/planted_builds.ts";
-import { Engine } from "./support/planted_claims.ts";
-import { type Examined, examine, planScenarios, type Trial } from "./support/planted_exam.ts";
-import { filesOf, type Plant, readPlantedBugs } from "./support/planted_patches.ts";
-import { outputHashes, Right } from "./support/planted_runs.ts";
+import { type BuiltProgram, buildSequentially } from "./support/planted_builds.ts";
+import { CachedEngine } from "./support/planted_claims.ts";
+import {
+  examine,
+  type PlantedResult,
+  planScenarios,
+  type ScenarioPlan,
+} from "./support/planted_exam.ts";
+import { filesOf, type PlantedBug, readPlantedBugs } from "./support/planted_patches.ts";
+import { ExpectedHashes, outputHashes } from "./support/planted_runs.ts";
 import { plantedText } from "./support/planted_text.ts";
 
 const RANDOM_SCENARIOS = 100;
@@ -30,13 +35,14 @@ const wanted = plants.filter(
   ({ id }) => patterns.length === 0 || patterns.some((pattern) => id.includes(pattern)),
 );
 await buildMutants();
-const expectedHashes = new Right();
-const engine = new Engine();
+const expectedHashes = new ExpectedHashes();
+const engine = new CachedEngine();
 /** A sort key that puts bugs in the same file next to each other, so that only this file is recompiled. */
-const sortKey = (plant: Plant): string => [plant.port, ...filesOf(plant)].join(" ");
+const sortKey = (plant: PlantedBug): string => [plant.port, ...filesOf(plant)].join(" ");
 const buildOrder = wanted.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en"));
 const builds = buildSequentially(buildOrder, ({ lab }) => findLab(lab));
-const programOf = (plant: Plant): Promise<Built> => builds.get(plant) as Promise<Built>;
+const programOf = (plant: PlantedBug): Promise<BuiltProgram> =>
+  builds.get(plant) as Promise<BuiltProgram>;
 const trials = new Map(
   LABS.map((lab) => {
     const random = randomCases(lab, new Draws({ hi: 0, lo: SEED }), RANDOM_SCENARIOS);
@@ -49,10 +55,10 @@ const trials = new Map(
     ] as const;
   }),
 );
-const examined = new Map<Plant, Examined>();
+const examined = new Map<PlantedBug, PlantedResult>();
 // The engine explains one program while another one runs.
 await inParallel(buildOrder, availableParallelism(), async (plant) => {
-  const trial = trials.get(plant.lab) as Trial;
+  const trial = trials.get(plant.lab) as ScenarioPlan;
   // One patch that doesn't compile any more shouldn't cost the whole run.
   const built = await programOf(plant).catch((error: Error) => {
     console.error(`\n${plant.id} can't be built: ${error.message}`);

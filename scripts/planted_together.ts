@@ -15,15 +15,15 @@ import {
   namesOnlyPlantedBugs,
   runExplain,
 } from "./support/planted_explained.ts";
-import { PLANTED, type Plant, readPlantedBugs } from "./support/planted_patches.ts";
+import { PLANTED, type PlantedBug, readPlantedBugs } from "./support/planted_patches.ts";
 
 const BUDGET_SECONDS = 120;
 
 /** What `explain` found: all planted bugs, only some of them, something else, or nothing. */
-type Said = "all" | "some" | "other" | "nothing";
+type Outcome = "all" | "some" | "other" | "nothing";
 
 interface Result {
-  readonly outcome: Said;
+  readonly outcome: Outcome;
   readonly isProven: boolean;
   readonly names: string;
 }
@@ -36,7 +36,7 @@ const programs = readFileSync(join(PLANTED, "together.txt"), "utf8")
   .filter((line) => line !== "" && !line.startsWith("#"))
   .filter((line) => patterns.length === 0 || patterns.some((pattern) => line.includes(pattern)));
 
-const counts: Record<Said, number> = { all: 0, some: 0, other: 0, nothing: 0 };
+const counts: Record<Outcome, number> = { all: 0, some: 0, other: 0, nothing: 0 };
 let wronglyProven = 0;
 for (const line of programs) {
   const planted = plantsOf(line);
@@ -53,7 +53,7 @@ const figures = Object.entries(counts).map(([outcome, count]) => `${outcome} ${c
 console.log(`${programs.length} programs: ${figures.join(", ")}; wrongly proven ${wronglyProven}`);
 process.exitCode = wronglyProven > 0 ? 1 : 0;
 
-function plantsOf(line: string): Plant[] {
+function plantsOf(line: string): PlantedBug[] {
   const [place = "", ...names] = line.split(" ");
   return names.map((name) => {
     const plant = plants.find(({ id }) => id === `${place}/${name}`);
@@ -62,8 +62,8 @@ function plantsOf(line: string): Plant[] {
   });
 }
 
-async function resultOf(planted: readonly Plant[]): Promise<Result> {
-  const [first] = planted as [Plant];
+async function resultOf(planted: readonly PlantedBug[]): Promise<Result> {
+  const [first] = planted as [PlantedBug];
   const lab = findLab(first.lab);
   const diff = planted.map((one) => one.diff).join("");
   const { program } = await buildPlanted({ ...first, diff }, lab);

@@ -10,8 +10,8 @@ import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
 import { isWrongDumpLetter, keyOf } from "../src/labs/parts/mutation_table.ts";
-import { GroupedSights } from "./support/grouped_sights.ts";
-import { Examined, protocolVariants } from "./support/mutant_runs.ts";
+import { MutationGroups } from "./support/grouped_sights.ts";
+import { MutationRunner, protocolVariants } from "./support/mutant_runs.ts";
 import { rareScenarios } from "./support/rare_scenarios.ts";
 
 const [id = "", seconds = "200", seed = "1"] = process.argv.slice(2);
@@ -28,7 +28,7 @@ const changes = (await mutations.describe()).filter((one) => keys.has(keyOf(one.
 const hidden = new Set(lab.bugs.flatMap((bug) => (bug.is_observable ? [] : [bug.id])));
 const bugs = protocolVariants(lab).filter(({ bug }) => hidden.has(bug));
 
-const groups = new GroupedSights(
+const groups = new MutationGroups(
   changes.map(({ number }) => number),
   mutations,
 );
@@ -39,7 +39,7 @@ for (const scenario of rareScenarios(lab, new Draws({ hi: 0, lo: Number(seed) })
   const { user, system } = process.cpuUsage();
   if (user + system > 1e6 * Number(seconds)) break;
   tried++;
-  const runner = new Examined(scenario, mutations);
+  const runner = new MutationRunner(scenario, mutations);
   const numbers = groups.shownBy(runner);
   const ids = bugsShownBy(runner).filter((bug) => hidden.delete(bug));
   for (const number of numbers) shown.add(number);
@@ -60,13 +60,13 @@ while (open.size > 0) {
   console.log(`${best.scenario.flags}\t${best.shows.join(" | ")}`);
 }
 
-function bugsShownBy(runner: Examined): string[] {
+function bugsShownBy(runner: MutationRunner): string[] {
   return bugs.filter((one) => runner.runBug(one).outcome !== "same").map(({ bug }) => bug);
 }
 
 /** The mutations and bugs that a scenario detects. Omits mutations that only crash or hang: nobody needs a suite to notice them. */
 function namesShownBy(scenario: Scenario): string[] {
-  const runner = new Examined(scenario, mutations as NonNullable<typeof mutations>);
+  const runner = new MutationRunner(scenario, mutations as NonNullable<typeof mutations>);
   const seen = changes.filter(
     ({ number }) => shown.has(number) && ["dump", "listing"].includes(runner.outcomeOf(number)),
   );

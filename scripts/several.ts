@@ -10,13 +10,13 @@ import { ChangedRuns } from "../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../src/diagnose/evidence.ts";
 import type { Hypothesis } from "../src/diagnose/hypotheses.ts";
 import { combinableHypotheses } from "../src/diagnose/hypotheses.ts";
-import { type Several, searchChangeSets } from "../src/diagnose/several.ts";
+import { type SetSearchResult, searchChangeSets } from "../src/diagnose/several.ts";
 import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 import type { Lab, Run } from "../src/labs/lab.ts";
-import { MutantEnded } from "../src/labs/mutations/run.ts";
+import { MutantAborted } from "../src/labs/mutations/run.ts";
 
 const WORK_BUDGET = 60_000_000;
 
@@ -38,7 +38,7 @@ const KINDS: readonly Kind[] = [
 ];
 
 /** `part`: some of the changes explain everything that was seen, because the others don't show or hide each other. */
-type Said = "all" | "part" | "other" | "nothing";
+type Outcome = "all" | "part" | "other" | "nothing";
 
 const [countText = "10", ...labIds] = process.argv.slice(2);
 const count = Number(countText);
@@ -59,11 +59,11 @@ process.exitCode = wronglyProven > 0 ? 1 : 0;
 async function measure(lab: Lab, kind: Kind): Promise<string> {
   const runs = await ChangedRuns.of(lab);
   const pool = (await combinableHypotheses(lab)).filter(kind.accepts);
-  const expectedHashes = new Map<string, Seen>();
+  const expectedHashes = new Map<string, RunHashes>();
   for (const one of listedScenarios(lab)) {
     expectedHashes.set(one.id, await hashRun(scenarioOfSuite(lab, one).start()));
   }
-  const counts: Record<Said, number> = { all: 0, part: 0, other: 0, nothing: 0 };
+  const counts: Record<Outcome, number> = { all: 0, part: 0, other: 0, nothing: 0 };
   let proven = 0;
   const draws = new Draws({ hi: 0, lo: 1 });
   for (let made = 0; made < count; ) {
@@ -97,12 +97,12 @@ function drawHypotheses(pool: readonly Hypothesis[], size: number, draws: Draws)
   return members;
 }
 
-interface Seen {
+interface RunHashes {
   readonly digests: readonly string[];
   readonly final: string;
 }
 
-async function hashRun(run: Run): Promise<Seen> {
+async function hashRun(run: Run): Promise<RunHashes> {
   const digests: string[] = [];
   while (run.step_index < run.steps) {
     run.step();
@@ -116,14 +116,14 @@ async function evidenceOf(
   lab: Lab,
   runs: ChangedRuns,
   members: readonly Hypothesis[],
-  expectedHashes: ReadonlyMap<string, Seen>,
+  expectedHashes: ReadonlyMap<string, RunHashes>,
 ): Promise<Evidence | null> {
   const parts = members.map(({ part }) => part);
   const cases: Evidence["cases"][number][] = [];
   try {
     for (const one of listedScenarios(lab)) {
       const scenario = scenarioOfSuite(lab, one);
-      const expected = expectedHashes.get(one.id) as Seen;
+      const expected = expectedHashes.get(one.id) as RunHashes;
       const seen = await hashRun(runs.start(parts, scenario));
       const states = seen.digests.map((sha256, step) => {
         const agrees = sha256 === expected.digests[step];
@@ -133,14 +133,14 @@ async function evidenceOf(
       cases.push({ scenario, final, digestsHash: null, states });
     }
   } catch (error) {
-    if (error instanceof MutantEnded || error instanceof WorkLimitError) return null;
+    if (error instanceof MutantAborted || error instanceof WorkLimitError) return null;
     throw error;
   }
   const isSeen = cases.some(({ states }) => states.some(({ agrees }) => !agrees));
   return isSeen ? { lab, cases } : null;
 }
 
-function outcomeOf(members: readonly Hypothesis[], { sets }: Several): Said {
+function outcomeOf(members: readonly Hypothesis[], { sets }: SetSearchResult): Outcome {
   if (sets.length === 0) return "nothing";
   const truth = namesOf(members);
   const all = sets.map((set) => namesOf(set.members));

@@ -15,7 +15,7 @@ import { measureCost, measurePeakMemory } from "./worst/costs.ts";
 import { CONCURRENT_LOADS } from "./worst/crowds.ts";
 import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
 import { LAB_ROWS } from "./worst/lab_rows.ts";
-import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type Row, times } from "./worst/row.ts";
+import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type RequestRow, times } from "./worst/row.ts";
 import { stopCachedOracles } from "./worst/started_oracle.ts";
 
 const ROWS = [...LAB_ROWS, ...DIFF_ROWS, ...BINARY_ROWS];
@@ -28,7 +28,7 @@ console.log(
 
 async function measureAndPrint(
   name: string,
-  requests: readonly Row[],
+  requests: readonly RequestRow[],
   memory: number,
   clientsDisconnect = false,
 ): Promise<void> {

@@ -85,14 +85,14 @@ function firstDivergentStep(scenario: Scenario, bug: string): number {
   throw new Error(`${bug} does not show in ${scenario.command}`);
 }
 
-interface Ended {
+interface ProcessResult {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
 /** Runs a program to its end. Any exit code is accepted. */
-export function run(file: string, words: readonly string[], cwd: string): Promise<Ended> {
+export function run(file: string, words: readonly string[], cwd: string): Promise<ProcessResult> {
   const options = { cwd, maxBuffer: 64 * 1024 * 1024 };
   return new Promise((resolve) => {
     const child = execFile(file, words, options, (_, stdout, stderr) => {

@@ -23,7 +23,7 @@ const STALE_COMMIT: Edit = {
 };
 const FIRST_DIVERGENCE = "nodes[1].last_committed.counter is 97, expected 98";
 
-interface Job {
+interface JobResult {
   readonly code: number | null;
   readonly log: string;
 }
@@ -35,7 +35,7 @@ export function runJob(
   cwd: string,
   program: string,
   suite = SUITE,
-): Promise<Job> {
+): Promise<JobResult> {
   const env = { ...process.env, ORACLE: origin, LAB: lab.id, SUITE: suite, PROGRAM: program };
   const options = { cwd, env, timeout: TIMEOUT_MILLISECONDS };
   return new Promise((resolve) => {

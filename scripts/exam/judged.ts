@@ -7,7 +7,7 @@ import type { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { renderText } from "../../src/report/text.ts";
 import { runBatch } from "./answers.ts";
-import type { Recorded } from "./recorded.ts";
+import type { RecordedRun } from "./recorded.ts";
 import type { Tally } from "./tally.ts";
 
 const JOBS = 4;
@@ -16,8 +16,8 @@ const TIMEOUT_MILLISECONDS = 60_000;
 /** The runs whose recorded hash doesn't match the oracle. */
 export async function oracleMismatches(
   origin: string,
-  runs: readonly Recorded[],
-): Promise<Recorded[]> {
+  runs: readonly RecordedRun[],
+): Promise<RecordedRun[]> {
   const checker = new RemoteChecker(origin);
   const verdicts = await inParallel(runs, JOBS, async ({ scenario, sha256 }) => {
     return (await checker.onHash(scenario, sha256, "place")).verdict;
@@ -28,8 +28,8 @@ export async function oracleMismatches(
 /** The runs for which a program doesn't print the recorded hash. */
 export async function programMismatches(
   program: string,
-  runs: readonly Recorded[],
-): Promise<Recorded[]> {
+  runs: readonly RecordedRun[],
+): Promise<RecordedRun[]> {
   const answers = await runBatch(
     program,
     runs.map(({ scenario }) => scenario.flags),

@@ -53,14 +53,14 @@ export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void
   }
 }
 
-interface Shown {
+interface BugCase {
   readonly variant: BugVariant;
   readonly scenario: Scenario;
   readonly dump: Uint8Array;
 }
 
 /** Every variant of every bug that can be seen in the suites, with the first scenario that reveals it. */
-function bugCases(lab: Lab): Shown[] {
+function bugCases(lab: Lab): BugCase[] {
   const scenarios = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
   const expectedDumps = scenarios.map(simulate);
   return lab.bugs.flatMap(variantsOf).flatMap((variant) => {

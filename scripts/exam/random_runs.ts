@@ -19,17 +19,17 @@ const RANDOM_RUNS = 100;
 const LOGGED_RUNS = 10;
 
 /** A command line and the hash of its expected output. */
-interface Expected {
+interface ExpectedOutput {
   readonly flags: string;
   readonly sha256: string;
 }
 
-async function hashOf(scenario: Scenario): Promise<Expected> {
+async function hashOf(scenario: Scenario): Promise<ExpectedOutput> {
   return { flags: scenario.flags, sha256: await sha256Hex(simulate(scenario)) };
 }
 
 /** Calculated without the oracle's limits, because random runs may have more bytes to hash. */
-async function digestsOf(scenario: Scenario): Promise<Expected> {
+async function digestsOf(scenario: Scenario): Promise<ExpectedOutput> {
   const run = scenario.start();
   let text = "";
   for (let step = 0; step < run.steps; step++) {
@@ -39,7 +39,7 @@ async function digestsOf(scenario: Scenario): Promise<Expected> {
   return { flags: `${scenario.flags} --digests`, sha256: await textSha256(text) };
 }
 
-async function eventsOf(scenario: Scenario): Promise<Expected> {
+async function eventsOf(scenario: Scenario): Promise<ExpectedOutput> {
   const third = Math.floor(scenario.steps / 3);
   const range = { from: third, until: 2 * third };
   const text = [...streamEventLog(scenario, range)].join("");
@@ -50,7 +50,7 @@ async function eventsOf(scenario: Scenario): Promise<Expected> {
 }
 
 /** The digests of all scenarios in the suites, whose hashes are recorded. */
-function recordedDigests(lab: Lab): Expected[] {
+function recordedDigests(lab: Lab): ExpectedOutput[] {
   return listedScenarios(lab).map((one) => ({
     flags: `${scenarioOfSuite(lab, one).flags} --digests`,
     sha256: one.digests_sha256,

@@ -6,20 +6,20 @@ import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { type SuiteScenario, suiteById } from "../../src/labs/parts/suite.ts";
 
 /** A scenario and its recorded hash. */
-export interface Recorded {
+export interface RecordedRun {
   readonly scenario: Scenario;
   readonly sha256: string;
 }
 
 /** Scenarios that share a row of the table. */
-export interface Group {
+export interface RunGroup {
   readonly name: string;
-  readonly runs: readonly Recorded[];
+  readonly runs: readonly RecordedRun[];
 }
 
 /** The scenarios for a lab's programs: the published ones, the suite `catalogue`, and the vectors of fixtures/. */
-export function recordedGroups(lab: Lab): Group[] {
-  const recorded = (one: SuiteScenario): Recorded => ({
+export function recordedGroups(lab: Lab): RunGroup[] {
+  const recorded = (one: SuiteScenario): RecordedRun => ({
     scenario: scenarioOfSuite(lab, one),
     sha256: one.sha256,
   });
@@ -39,7 +39,7 @@ export function recordedGroups(lab: Lab): Group[] {
 }
 
 /** The lines of a fixture: flags, and what independent programs print for them. */
-function readVectors(lab: Lab, file: string): Recorded[] {
+function readVectors(lab: Lab, file: string): RecordedRun[] {
   const text = readFileSync(file, "utf8");
   const lines = text.trimEnd().split("\n");
   return lines.map((line) => {

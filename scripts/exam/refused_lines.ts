@@ -1,5 +1,5 @@
 /** Describes command lines that a lab's program must reject: a valid one with a wrong value or an addition. */
-interface Refused {
+interface InvalidLines {
   readonly good: string;
   /** Invalid values for the flags of the valid line. */
   readonly values: readonly (readonly [flag: string, ...values: string[]])[];
@@ -40,7 +40,7 @@ const INVALID_SUFFIXES = [
   "--events --events-from 5 --events-until 4",
 ];
 
-const CLUSTER: Refused = {
+const CLUSTER: InvalidLines = {
   good: "--seed 1 --nodes 3 --rounds 10 --proposals 1",
   values: [
     ["--seed", ...INVALID_NUMBERS, ABOVE_U64],
@@ -69,7 +69,7 @@ const CLUSTER: Refused = {
   ],
 };
 
-const KV: Refused = {
+const KV: InvalidLines = {
   good: "--seed 1 --ops 10 --keys 3 --scenario partition",
   values: [
     ["--seed", ...INVALID_NUMBERS, ABOVE_U64],
@@ -94,7 +94,7 @@ const KV: Refused = {
   ],
 };
 
-const REFUSED: Readonly<Record<string, Refused>> = {
+const REFUSED: Readonly<Record<string, InvalidLines>> = {
   zabctl: CLUSTER,
   raftctl: CLUSTER,
   paxosctl: CLUSTER,

@@ -9,7 +9,7 @@ import { randomFiles } from "../worst/random_files.ts";
 import { formOf } from "../worst/two_files.ts";
 
 /** One hostile request. */
-interface Attempt {
+interface FuzzRequest {
   readonly path: string;
   readonly body: Uint8Array<ArrayBuffer>;
   readonly headers: Readonly<Record<string, string>>;
@@ -18,14 +18,14 @@ interface Attempt {
 }
 
 /** An expected dump to damage. */
-interface Subject {
+interface PublishedDump {
   readonly lab: string;
   readonly scenario: string;
   readonly dump: Uint8Array;
 }
 
 /** The dumps of the published scenarios. */
-function publishedDumps(): Subject[] {
+function publishedDumps(): PublishedDump[] {
   return LABS.flatMap((lab) =>
     lab.scenarios.map((published) => ({
       lab: lab.id,
@@ -100,7 +100,7 @@ function nextDiagnosis(draws: Draws): string {
 }
 
 /** Two random files for POST /v1/diff. One form in four is damaged. */
-async function nextDiff(draws: Draws): Promise<Attempt> {
+async function nextDiff(draws: Draws): Promise<FuzzRequest> {
   const files = randomFiles(draws, draws.below(2_000));
   const request = new Response(formOf(files));
   const type = request.headers.get("Content-Type") ?? "";
@@ -117,7 +117,7 @@ async function nextDiff(draws: Draws): Promise<Attempt> {
 }
 
 /** Two files of a binary format. Most are damaged, and half name their format. Parsing must not change the bytewise verdict. */
-async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
+async function nextBinaryDiff(draws: Draws): Promise<FuzzRequest> {
   const { format, ...valid } = await binaryFiles(draws);
   const corrupt = (bytes: Uint8Array<ArrayBuffer>) => {
     const at = draws.below(bytes.length + 1);
@@ -147,7 +147,7 @@ async function nextBinaryDiff(draws: Draws): Promise<Attempt> {
 }
 
 /** The next dump to verify: mostly a plain damaged one, but one in four has unusual headers and a body like JSON. */
-function nextVerify(draws: Draws, publishedDumps: readonly Subject[]): Attempt {
+function nextVerify(draws: Draws, publishedDumps: readonly PublishedDump[]): FuzzRequest {
   const { lab, scenario, dump } = draws.pick(publishedDumps);
   const path = `/v1/labs/${lab}/verify?scenario=${scenario}&diagnosis=${nextDiagnosis(draws)}`;
   const body = damage(draws, dump);

@@ -77,14 +77,14 @@ export function drawTables(draws: Draws, options: ModelOptions): TwoTables {
 }
 
 /** A row, and the columns that are still compared after `--ignore` and `--only`. */
-interface Selected {
+interface SelectedRow {
   readonly row: Row;
   readonly isChosen: boolean;
   readonly isLeftOut: boolean;
   readonly columns: readonly Column[];
 }
 
-function select(rows: readonly Row[], { ignore, only }: ModelOptions): Selected[] {
+function select(rows: readonly Row[], { ignore, only }: ModelOptions): SelectedRow[] {
   return rows.map((row, i) => {
     const fits = ({ index = i, key }: ModelRule) => index === i && (!key || row[key[0]] === key[1]);
     const [ignored, chosen] = [ignore.filter(fits), only.length > 0 ? only.filter(fits) : [{}]];
@@ -99,7 +99,7 @@ function select(rows: readonly Row[], { ignore, only }: ModelOptions): Selected[
   });
 }
 
-function agree(one: Selected, other: Selected, { hasTolerance }: ModelOptions): boolean {
+function agree(one: SelectedRow, other: SelectedRow, { hasTolerance }: ModelOptions): boolean {
   return [...one.columns, ...other.columns].every(
     (name) => Math.abs(one.row[name] - other.row[name]) <= (hasTolerance ? TOLERANCE : 0),
   );
@@ -110,13 +110,13 @@ export function mustMatch(tables: TwoTables, options: ModelOptions, keepsRows: b
   const [expected = [], actual = []] = tables.map((rows) =>
     select(rows, options).filter(({ isLeftOut }) => keepsRows || !isLeftOut),
   );
-  const isSame = (one: Selected, other: Selected) =>
+  const isSame = (one: SelectedRow, other: SelectedRow) =>
     one.isChosen === other.isChosen &&
     one.isLeftOut === other.isLeftOut &&
     agree(one, other, options);
   return (
     expected.length === actual.length &&
-    expected.every((one, i) => isSame(one, actual[i] as Selected))
+    expected.every((one, i) => isSame(one, actual[i] as SelectedRow))
   );
 }
 
@@ -138,6 +138,6 @@ export function mayMatch(tables: TwoTables, options: ModelOptions): boolean {
 /** Whether `--only`, if it is given, leaves anything to compare. */
 export function selectsAnything(tables: TwoTables, options: ModelOptions): boolean {
   // Protobuf doesn't write a zero.
-  const isCompared = ({ row, columns }: Selected) => columns.some((name) => row[name] !== 0);
+  const isCompared = ({ row, columns }: SelectedRow) => columns.some((name) => row[name] !== 0);
   return options.only.length === 0 || tables.some((rows) => select(rows, options).some(isCompared));
 }

@@ -9,9 +9,14 @@ import {
   type MutationTable,
 } from "../../src/labs/parts/mutation_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
-import { GroupedSights } from "./grouped_sights.ts";
-import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_runs.ts";
-import { Records } from "./records.ts";
+import { MutationGroups } from "./grouped_sights.ts";
+import {
+  type MutationResult,
+  MutationRunner,
+  type Outcome,
+  protocolVariants,
+} from "./mutant_runs.ts";
+import { ResultCache } from "./records.ts";
 
 export interface ClassifyOptions {
   /** `random` random scenarios run after the first `listed` scenarios of the suites. */
@@ -57,7 +62,7 @@ export function scoresOf(
 }
 
 /** The results collected for one mutation. */
-interface Known {
+interface MutationRecord {
   readonly outcomes: Set<Outcome>;
   /** Its outcomes in the listed scenarios, as {@link LETTERS}, and its signatures there. */
   readonly letters: string[];
@@ -88,7 +93,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   const end = performance.now() + options.seconds * 1000;
   const records = Array.from(
     { length: mutations.count + 1 },
-    (): Known => ({
+    (): MutationRecord => ({
       outcomes: new Set(),
       letters: [],
       signatures: [],
@@ -99,8 +104,8 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     .slice(0, options.listed)
     .map((scenario) => scenarioOfSuite(lab, scenario));
 
-  const cache = new Records<{
-    readonly mutants: readonly Made[];
+  const cache = new ResultCache<{
+    readonly mutants: readonly MutationResult[];
     readonly bugs: readonly string[];
   }>(
     lab,
@@ -110,7 +115,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   scenarios.forEach((scenario, i) => {
     progress(`${lab.id}: listed scenario ${i + 1} of ${scenarios.length}`);
     const results = cache.getOrCompute(scenario.flags, () => {
-      const runner = new Examined(scenario, mutations);
+      const runner = new MutationRunner(scenario, mutations);
       const numbers = Array.from({ length: mutations.count }, (_, index) => index + 1);
       return {
         mutants: numbers.map((number) => runner.mutant(number)),
@@ -129,7 +134,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
 
   const randoms = randomScenarios(lab, seed);
   const listedFlags = scenarios.map(({ flags }) => flags);
-  const randomCache = new Records<{ readonly outcomes: readonly Outcome[] }>(lab, "random", {
+  const randomCache = new ResultCache<{ readonly outcomes: readonly Outcome[] }>(lab, "random", {
     seed,
     listedFlags,
   });
@@ -142,7 +147,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
     if (i % 20 === 0)
       progress(`${lab.id}: random scenario ${i} of ${random}, ${open.length} mutants open`);
     const { outcomes } = randomCache.getOrCompute(scenario.flags, () => {
-      const runner = new Examined(scenario, mutations);
+      const runner = new MutationRunner(scenario, mutations);
       return { outcomes: open.map((number) => runner.outcomeOf(number)) };
     });
     for (const [index, number] of open.entries()) {
@@ -153,22 +158,23 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   const unseen = records.flatMap(({ outcomes }, number) =>
     number > 0 && isUnseen(outcomes) ? [number] : [],
   );
-  const groups = new GroupedSights(unseen, mutations);
+  const groups = new MutationGroups(unseen, mutations);
   for (; randomRuns < random && performance.now() < end; randomRuns++) {
     if (randomRuns % 200 === 0)
       progress(
         `${lab.id}: random scenario ${randomRuns} of ${random}, ${groups.size} mutants unseen`,
       );
-    const runner = new Examined(randoms.next().value, mutations);
+    const runner = new MutationRunner(randoms.next().value, mutations);
     for (const number of groups.shownBy(runner)) {
       records[number]?.outcomes.add(runner.outcomeOf(number));
     }
   }
 
-  const numbersBy = (is: (record: Known) => boolean): number[] =>
+  const numbersBy = (is: (record: MutationRecord) => boolean): number[] =>
     records.flatMap((record, number) => (number > 0 && is(record) ? [number] : []));
-  const isSeen = ({ outcomes }: Known): boolean => outcomes.has("dump") || outcomes.has("listing");
-  const isBroken = (record: Known): boolean =>
+  const isSeen = ({ outcomes }: MutationRecord): boolean =>
+    outcomes.has("dump") || outcomes.has("listing");
+  const isBroken = (record: MutationRecord): boolean =>
     !isSeen(record) && (record.outcomes.has("endless") || record.outcomes.has("crash"));
   return {
     scenarios: listedScenarios(lab)
@@ -199,7 +205,7 @@ function addDumpLetters(
   const numbers = new Map(ids.map((id, index) => [keyOf(id), index + 1]));
   const rows = classes.map(({ outcomes }) => [...outcomes]);
   for (const [column, scenario] of scenarios.entries()) {
-    const runner = new Examined(scenario, mutations);
+    const runner = new MutationRunner(scenario, mutations);
     for (const [i, { members }] of classes.entries()) {
       const row = rows[i] as string[];
       if (row[column] !== OUTCOME_LETTERS.dump) continue;
@@ -246,7 +252,7 @@ export function* randomScenarios(lab: Lab, seed: number): Generator<Scenario, ne
 
 function classesOf(
   numbers: readonly number[],
-  records: readonly Known[],
+  records: readonly MutationRecord[],
   bugs: readonly {
     readonly bug: MutationClassRow["bugs"][number];
     readonly signatures: string[];
@@ -255,7 +261,7 @@ function classesOf(
 ): MutationClassRow[] {
   const groups = new Map<string, number[]>();
   for (const number of numbers) {
-    const { signatures } = records[number] as Known;
+    const { signatures } = records[number] as MutationRecord;
     // Outcomes in random scenarios alone don't show which mutations are equivalent.
     const isDetected = signatures.some((signature) => signature !== "");
     const key = isDetected ? signatures.join(" ") : mutations.idOf(number);

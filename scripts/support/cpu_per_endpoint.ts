@@ -4,7 +4,12 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
 import { fullOrShort, sample } from "./bench_size.ts";
 import { freePlanBindings } from "./free_plan.ts";
-import { CAN_MEASURE_CPU, type Counted, type Cpu, startMeteredOracle } from "./workerd_cpu.ts";
+import {
+  CAN_MEASURE_CPU,
+  type Cpu,
+  type MeteredWorker,
+  startMeteredOracle,
+} from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /**
@@ -19,12 +24,12 @@ const LONG_REQUESTS = 3;
 /** How many isolates to start for each lab to measure the first request. The lowest value counts. */
 const STARTS = fullOrShort(3, 1);
 
-interface Ask {
+interface BenchRequest {
   readonly path: string;
   readonly body?: Uint8Array;
 }
 
-type Endpoint = readonly [name: string, ask: (scenario: Scenario, seed: number) => Ask];
+type Endpoint = readonly [name: string, ask: (scenario: Scenario, seed: number) => BenchRequest];
 
 /** The same scenario with another seed. */
 function reseeded({ lab, query }: Scenario, seed: number): Scenario {
@@ -92,11 +97,11 @@ function verifyRequest(
   scenario: Scenario,
   more: string,
   bodyOf: (scenario: Scenario) => Uint8Array,
-): Ask {
+): BenchRequest {
   return { path: at(scenario, `verify?${queryOf(scenario)}${more}`), body: bodyOf(scenario) };
 }
 
-async function send(origin: string, { path, body }: Ask): Promise<void> {
+async function send(origin: string, { path, body }: BenchRequest): Promise<void> {
   const init = body === undefined ? {} : { method: "POST", body: body as Uint8Array<ArrayBuffer> };
   const response = await fetch(origin + path, init);
   await response.arrayBuffer();
@@ -117,7 +122,7 @@ async function lookUpEndpoints(): Promise<Endpoint[]> {
     const dumps = new Map<Scenario, Uint8Array[]>();
     for (const { scenario } of SCENARIOS)
       dumps.set(scenario, await wrongDumps(scenario, kind, 3 * REQUESTS));
-    const makeRequest = (scenario: Scenario, serial: number): Ask => {
+    const makeRequest = (scenario: Scenario, serial: number): BenchRequest => {
       const all = dumps.get(scenario) ?? [];
       // Empty parameters make each URL unique, so that no response comes from the cache.
       return verifyRequest(
@@ -170,12 +175,12 @@ export async function benchEndpoints(): Promise<void> {
 }
 
 async function benchEndpoint(
-  { url, cpu }: Counted,
+  { url, cpu }: MeteredWorker,
   [name, makeRequest]: Endpoint,
   requests: number,
 ): Promise<number> {
   const warmUps = requests / 3;
-  const means: Figure[] = [];
+  const means: ScenarioCpu[] = [];
   for (const { name: scenario, scenario: one } of SCENARIOS) {
     const batch = Array.from({ length: requests }, (_, i) => makeRequest(one, 1_000 + i));
     for (const warmUp of batch.slice(0, warmUps)) await send(url, warmUp);
@@ -192,7 +197,7 @@ async function benchColdStart(
   bindings: Readonly<Record<string, number>>,
   [name, makeRequest]: Endpoint,
 ): Promise<void> {
-  const all: Figure[] = [];
+  const all: ScenarioCpu[] = [];
   for (const lab of LABS) {
     const one = SCENARIOS.findLast(({ scenario }) => scenario.lab === lab);
     if (one === undefined) continue;
@@ -216,7 +221,7 @@ async function benchColdStart(
   print(`  the first of an isolate: ${name}`, all);
 }
 
-interface Figure extends Cpu {
+interface ScenarioCpu extends Cpu {
   readonly name: string;
 }
 
@@ -224,12 +229,12 @@ function cpuPerRequest(before: Cpu, now: Cpu, requests: number): Cpu {
   return { own: (now.own - before.own) / requests, all: (now.all - before.all) / requests };
 }
 
-function meanOf(figures: readonly Figure[], of: keyof Cpu): number {
+function meanOf(figures: readonly ScenarioCpu[], of: keyof Cpu): number {
   return figures.reduce((sum, figure) => sum + figure[of], 0) / figures.length;
 }
 
 /** Prints the mean values, with and without the other threads, and the highest one. */
-function print(what: string, figures: readonly Figure[]): void {
+function print(what: string, figures: readonly ScenarioCpu[]): void {
   const [slowest] = figures.toSorted((a, b) => b.own - a.own);
   const shown = [meanOf(figures, "all"), meanOf(figures, "own"), slowest?.own ?? 0];
   const columns = shown.map((cpu) => cpu.toFixed(2).padStart(8)).join("");

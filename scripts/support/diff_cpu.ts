@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fullOrShort, sample } from "./bench_size.ts";
 import { benchDiffOptions } from "./diff_options_cpu.ts";
-import { measureUsage, ROOT, secondsOfTool, type Used } from "./used_cpu.ts";
+import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./used_cpu.ts";
 
 /** The sizes of the compared files. */
 const MEGABYTES = fullOrShort([5, 50], [0.01, 0.1]);
@@ -215,7 +215,7 @@ export function benchDiff(word = ""): void {
       ...tools,
     ]);
   }
-  const fastest = (use: () => Used) =>
+  const fastest = (use: () => ResourceUsage) =>
     Math.min(...Array.from({ length: fullOrShort(5, 1) }, () => use().seconds));
   const tiny = withFiles(JSON_RECORDS, 10 * JSON_RECORDS.bytes, (paths) =>
     fastest(() => measureAssay(paths, [])),
@@ -260,7 +260,7 @@ function withFiles<T>(
   }
 }
 
-function measureAssay(paths: readonly string[], options: readonly string[]): Used {
+function measureAssay(paths: readonly string[], options: readonly string[]): ResourceUsage {
   return measureUsage(join(ROOT, "bin/assay"), ["diff", ...paths, ...options], 1);
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { encode } from "@msgpack/msgpack";
 import { fullOrShort } from "./bench_size.ts";
-import { measureUsage, ROOT, secondsOfTool, type Used } from "./used_cpu.ts";
+import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./used_cpu.ts";
 
 const RECORDS = fullOrShort(300_000, 100);
 const ROUNDS = fullOrShort(3, 1);
@@ -18,7 +18,9 @@ interface Task {
   write(side: number): string | Uint8Array;
   readonly rival: string;
   /** null if the rival can't run here. */
-  runRival(paths: readonly string[]): (Pick<Used, "seconds"> & Partial<Used>) | null;
+  runRival(
+    paths: readonly string[],
+  ): (Pick<ResourceUsage, "seconds"> & Partial<ResourceUsage>) | null;
   /** The maximum CPU time, as a multiple of the rival's. */
   readonly goal: number;
 }

@@ -1,15 +1,15 @@
 import type { Mutations } from "../../src/labs/mutations/index.ts";
-import type { Examined } from "./mutant_runs.ts";
+import type { MutationRunner } from "./mutant_runs.ts";
 
 type Group = readonly number[];
-type Scene = Pick<Examined, "isSeen">;
+type Detector = Pick<MutationRunner, "isSeen">;
 
 /**
  * Tests many undetected mutations in one run. If a run with a whole group has the expected states, the scenario detects none of
  * them, unless two cancel out. Otherwise the group is bisected to find the visible mutation. Mutations that are only visible
  * together end up in separate groups.
  */
-export class GroupedSights {
+export class MutationGroups {
   private groups: readonly Group[];
   private readonly mutations: Pick<Mutations, "areCompatible">;
   /** How many groups there were after they were last merged. */
@@ -28,7 +28,7 @@ export class GroupedSights {
   }
 
   /** The mutations that this scenario reveals. They aren't tried again. */
-  shownBy(detector: Scene): number[] {
+  shownBy(detector: Detector): number[] {
     const before = this.groups.flat();
     this.groups = this.groups.flatMap((group) => undetectedGroups(group, detector));
     const left = new Set(this.groups.flat());
@@ -40,7 +40,7 @@ export class GroupedSights {
   }
 
   /** Merges groups, trying each pair once. */
-  private merge(groups: readonly Group[], isSeen: Scene["isSeen"]): Group[] {
+  private merge(groups: readonly Group[], isSeen: Detector["isSeen"]): Group[] {
     const merged: Group[] = [];
     for (const group of groups.toSorted((a, b) => b.length - a.length)) {
       const at = merged.findIndex((other) => {
@@ -55,7 +55,7 @@ export class GroupedSights {
 }
 
 /** Drops the members that the scenario detects. Returns the rest, in groups that it doesn't detect. */
-function undetectedGroups(group: Group, detector: Scene): Group[] {
+function undetectedGroups(group: Group, detector: Detector): Group[] {
   if (!detector.isSeen(group)) return [group];
   if (group.length === 1) return [];
   const middle = group.length >> 1;

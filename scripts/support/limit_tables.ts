@@ -1,10 +1,10 @@
 import { LIMITS } from "../../src/base/limits.ts";
 import { code, table } from "./reference.ts";
 
-type Bounded = Partial<Record<keyof typeof LIMITS, string>>;
+type LimitDescriptions = Partial<Record<keyof typeof LIMITS, string>>;
 
 /** The limits that a user can meet, by section of docs/limits.md, and what each bounds. */
-const SECTIONS: Readonly<Record<string, Bounded>> = {
+const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   Scenarios: {
     nodes: "nodes",
     rounds: "ticks",

@@ -2,7 +2,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { formOf } from "../worst/two_files.ts";
 import { fullOrShort } from "./bench_size.ts";
-import { CAN_MEASURE_CPU, type Counted, startMeteredOracle } from "./workerd_cpu.ts";
+import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
 /** Simulates the load of many CI jobs on one oracle. Each concurrency level gets the same requests, so the rates are comparable. */
@@ -13,7 +13,7 @@ const REQUESTS = fullOrShort(1_360, 34);
 /** The number of unmeasured requests that compile the code and fill the caches. */
 const WARM_UP = fullOrShort(136, 1);
 
-interface Kind {
+interface RequestKind {
   readonly name: string;
   /** How many of the requests are of this kind, relative to the others. */
   readonly share: number;
@@ -23,7 +23,7 @@ interface Kind {
   request(serial: number): readonly [path: string, body?: BodyInit];
 }
 
-async function kindsOf(url: string): Promise<Kind[]> {
+async function kindsOf(url: string): Promise<RequestKind[]> {
   const lab = "/v1/labs/zab";
   const dump = await (await fetch(`${url}${lab}/expected?scenario=F&format=dump`)).bytes();
   const digests = await (await fetch(`${url}${lab}/digests?scenario=A&format=text`)).text();
@@ -79,28 +79,28 @@ async function kindsOf(url: string): Promise<Kind[]> {
 }
 
 /** Times are in milliseconds. */
-interface Measured {
+interface LoadResult {
   readonly elapsed: number;
   /** The time in which the Worker neither ran nor waited for a core. */
   readonly idle: number;
-  readonly responses: readonly { kind: Kind; latency: number }[];
+  readonly responses: readonly { kind: RequestKind; latency: number }[];
 }
 
 let serial = 0;
 
 async function measure(
-  oracle: Counted,
-  kinds: readonly Kind[],
+  oracle: MeteredWorker,
+  kinds: readonly RequestKind[],
   clients: number,
   requests: number,
-): Promise<Measured> {
-  const deck = kinds.flatMap((kind) => Array<Kind>(kind.share).fill(kind));
-  const responses: { kind: Kind; latency: number }[] = [];
+): Promise<LoadResult> {
+  const deck = kinds.flatMap((kind) => Array<RequestKind>(kind.share).fill(kind));
+  const responses: { kind: RequestKind; latency: number }[] = [];
   let sent = 0;
   const client = async (): Promise<void> => {
     while (sent < requests) {
       // A step that shares no factor with the deck's length mixes the kinds.
-      const kind = deck[(7 * sent++) % deck.length] as Kind;
+      const kind = deck[(7 * sent++) % deck.length] as RequestKind;
       const [path, body] = kind.request(serial++);
       const start = performance.now();
       const response = await fetch(
@@ -119,7 +119,7 @@ async function measure(
   return { elapsed, idle: Math.max(0, elapsed - (busy() - busyBefore)), responses };
 }
 
-function medianOf(kind: Kind, { responses }: Measured): number {
+function medianOf(kind: RequestKind, { responses }: LoadResult): number {
   const latencies = responses.filter((one) => one.kind === kind).map(({ latency }) => latency);
   return latencies.sort((a, b) => a - b)[latencies.length >> 1] ?? 0;
 }

@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto";
 import { WorkLimitError } from "../../src/base/errors.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
-import type { Mutations, Reach } from "../../src/labs/mutations/index.ts";
-import { type Ending, MutantEnded } from "../../src/labs/mutations/run.ts";
+import type { MutationCoverage, Mutations } from "../../src/labs/mutations/index.ts";
+import { type AbortReason, MutantAborted } from "../../src/labs/mutations/run.ts";
 import { type BugVariant, bugsOf, variantsOf } from "../../src/labs/parts/bug.ts";
 import { letterOf } from "../../src/labs/parts/mutation_table.ts";
 
 /** The effect of a mutation on a scenario: none, a wrong final dump, only wrong digests ("listing"), a crash, or an endless run. */
-export type Outcome = "same" | "dump" | "listing" | Ending;
+export type Outcome = "same" | "dump" | "listing" | AbortReason;
 
-export interface Made {
+export interface MutationResult {
   readonly outcome: Outcome;
   /** Equal for two mutations that give the same dump and digests. */
   readonly signature: string;
@@ -19,11 +19,11 @@ export interface Made {
 const LIMIT_FACTOR = 50;
 const LIMIT_MARGIN = 200_000;
 
-const SAME: Made = { outcome: "same", signature: "" };
+const SAME: MutationResult = { outcome: "same", signature: "" };
 
 /** Runs mutations and known bugs in one scenario, and compares them with its correct run. */
-export class Examined {
-  readonly reach: Reach;
+export class MutationRunner {
+  readonly reach: MutationCoverage;
   private readonly scenario: Scenario;
   private readonly mutations: Mutations;
   private readonly states: Uint8Array[] = [];
@@ -41,7 +41,7 @@ export class Examined {
     this.dump = run.dump();
   }
 
-  mutant(number: number): Made {
+  mutant(number: number): MutationResult {
     if (!this.reach.mutations.has(number)) return SAME;
     return this.compareRun(() => this.start(number));
   }
@@ -65,7 +65,7 @@ export class Examined {
       }
       return !areEqual(run.dump(), this.dump);
     } catch (error) {
-      if (error instanceof MutantEnded) return true;
+      if (error instanceof MutantAborted) return true;
       throw error;
     }
   }
@@ -84,7 +84,7 @@ export class Examined {
       if (!areEqual(run.dump(), this.dump)) return "dump";
       return digestsMatch ? "same" : "listing";
     } catch (error) {
-      if (error instanceof MutantEnded) return error.ending;
+      if (error instanceof MutantAborted) return error.ending;
       throw error;
     }
   }
@@ -99,12 +99,12 @@ export class Examined {
     return letterOf(createHash("sha256").update(run.dump()).digest("hex"));
   }
 
-  runBug(bug: BugVariant): Made {
+  runBug(bug: BugVariant): MutationResult {
     const message_limit = LIMIT_FACTOR * this.reach.messages + LIMIT_MARGIN;
     return this.compareRun(() => this.scenario.start({ bugs: [bug], message_limit }));
   }
 
-  private compareRun(start: () => Run): Made {
+  private compareRun(start: () => Run): MutationResult {
     let hash = 0x811c9dc5;
     let digestsMatch = true;
     try {
@@ -123,7 +123,7 @@ export class Examined {
       const outcome = isSame ? "listing" : "dump";
       return { outcome, signature: `${hashBytes(hash, dump).toString(36)}.${dump.length}` };
     } catch (error) {
-      if (error instanceof MutantEnded) return { outcome: error.ending, signature: error.ending };
+      if (error instanceof MutantAborted) return { outcome: error.ending, signature: error.ending };
       // A run with a known bug may exceed the limits.
       if (error instanceof WorkLimitError) return { outcome: "endless", signature: "endless" };
       throw error;

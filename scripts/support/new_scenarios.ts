@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { MutationClassRow, MutationTable } from "../../src/labs/parts/mutation_table.ts";
 import { OUTCOME_LETTERS } from "./classify.ts";
-import { Examined, type Made, protocolVariants } from "./mutant_runs.ts";
+import { type MutationResult, MutationRunner, protocolVariants } from "./mutant_runs.ts";
 
 /**
  * Adds a column to the table for each new listed scenario. All mutations in the table must still exist; `numberOf` returns their
@@ -18,10 +18,11 @@ export function withNewScenarios(
   const scenarios = listedScenarios(lab).map(({ id }) => id);
   const added = scenarios.filter((id) => !table.scenarios.includes(id));
   if (added.length === 0) return table;
-  const runners = added.map((id) => new Examined(scenarioById(lab, id), mutations));
-  const signatureOf = (results: readonly Made[]): string =>
+  const runners = added.map((id) => new MutationRunner(scenarioById(lab, id), mutations));
+  const signatureOf = (results: readonly MutationResult[]): string =>
     results.map(({ signature }) => signature).join(" ");
-  const resultsOf = (key: string): Made[] => runners.map((one) => one.mutant(numberOf(key)));
+  const resultsOf = (key: string): MutationResult[] =>
+    runners.map((one) => one.mutant(numberOf(key)));
   const isStillSame = (key: string): boolean =>
     resultsOf(key).every(({ outcome }) => outcome === "same");
   // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its
@@ -35,7 +36,7 @@ export function withNewScenarios(
 
   /** Splits a class if the new scenarios tell its members apart. */
   const split = ({ members, outcomes, bugs }: MutationClassRow): MutationClassRow[] => {
-    const groups = new Map<string, { results: readonly Made[]; members: string[] }>();
+    const groups = new Map<string, { results: readonly MutationResult[]; members: string[] }>();
     for (const key of members) {
       const results = resultsOf(key);
       const signature = signatureOf(results);
@@ -47,7 +48,7 @@ export function withNewScenarios(
       const first = numberOf(group.members[0] as string);
       const letters = group.results.map(({ outcome }, i) =>
         outcome === "dump"
-          ? (runners[i] as Examined).letterOfDump(first)
+          ? (runners[i] as MutationRunner).letterOfDump(first)
           : OUTCOME_LETTERS[outcome],
       );
       const letterIn = (id: string): string =>

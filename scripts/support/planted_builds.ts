@@ -14,20 +14,20 @@ import { dirname, join, posix, relative } from "node:path";
 import { promisify } from "node:util";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { Lab } from "../../src/labs/lab.ts";
-import type { Plant } from "./planted_patches.ts";
+import type { PlantedBug } from "./planted_patches.ts";
 
 /** Caches builds and results, keyed by a hash of their sources. It may be deleted at any time. */
 export const CACHE_FOLDER = join(ROOT, "build/planted");
 
 /** How to build one program in a copy of a port as quickly as possible, and where to find it. */
-interface Build {
+interface BuildRecipe {
   readonly command: (program: string, sources: ReadonlyMap<string, string>) => string;
   readonly programs: string;
   /** The files of the port that are needed. */
   readonly sources: RegExp;
 }
 
-const BUILDS: Readonly<Record<string, Build>> = {
+const BUILDS: Readonly<Record<string, BuildRecipe>> = {
   rust: {
     command: (program) =>
       `cargo build --release --quiet --bin ${program} --config profile.release.opt-level=1 --config profile.release.incremental=true`,
@@ -91,7 +91,7 @@ function textsOf(file: string, sources: ReadonlyMap<string, string>): string[] {
 export const PORT_NAMES: readonly string[] = Object.keys(BUILDS);
 
 /** A program with a planted bug. */
-export interface Built {
+export interface BuiltProgram {
   readonly program: string;
   /** Identifies the sources that it was built from. */
   readonly key: string;
@@ -100,8 +100,11 @@ export interface Built {
 const run = promisify(execFile);
 
 /** Builds programs one after the other, while the caller does other work. Returns a promise for each planted bug. */
-export function buildSequentially(plants: readonly Plant[], labOf: (plant: Plant) => Lab) {
-  const builds = new Map<Plant, Promise<Built>>();
+export function buildSequentially(
+  plants: readonly PlantedBug[],
+  labOf: (plant: PlantedBug) => Lab,
+) {
+  const builds = new Map<PlantedBug, Promise<BuiltProgram>>();
   let last: Promise<unknown> = Promise.resolve();
   for (const plant of plants) {
     const build = last.then(() => buildPlanted(plant, labOf(plant)));
@@ -113,8 +116,11 @@ export function buildSequentially(plants: readonly Plant[], labOf: (plant: Plant
 }
 
 /** Builds a port's program for the lab with the planted bug. Rejects with the compiler's output. */
-export async function buildPlanted(plant: Pick<Plant, "port" | "diff">, lab: Lab): Promise<Built> {
-  const build = BUILDS[plant.port] as Build;
+export async function buildPlanted(
+  plant: Pick<PlantedBug, "port" | "diff">,
+  lab: Lab,
+): Promise<BuiltProgram> {
+  const build = BUILDS[plant.port] as BuildRecipe;
   const origin = join(ROOT, "conformance/ports", plant.port);
   const sources = sourcesIn(origin, build.sources);
   const key = cacheKey([lab.program, plant.diff, ...[...sources].flat()]);

@@ -9,9 +9,9 @@ import type { Diagnosis } from "../../src/diagnose/findings.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
-import { type Built, cacheKey, keyOfFolders } from "./planted_builds.ts";
-import type { Plant } from "./planted_patches.ts";
-import { FileCache, outputHashes, type Printed, RUN_FAILED, sha256 } from "./planted_runs.ts";
+import { type BuiltProgram, cacheKey, keyOfFolders } from "./planted_builds.ts";
+import type { PlantedBug } from "./planted_patches.ts";
+import { FileCache, type OutputHashes, outputHashes, RUN_FAILED, sha256 } from "./planted_runs.ts";
 
 /** An explanation by the engine, reduced to what can be compared with the planted bug. */
 export interface Claim {
@@ -23,28 +23,28 @@ export interface Claim {
 }
 
 /** A program's wrong output for a scenario. A member is null if that output is correct or missing. */
-export interface WrongAnswer {
+export interface WrongOutput {
   readonly scenario: Scenario;
   readonly dump: Uint8Array | null;
   readonly digests: Uint8Array | null;
 }
 
 /** A scenario, a program's output for it, and the expected output. */
-export interface SeenCase {
+export interface CaseOutput {
   readonly scenario: Scenario;
-  readonly printed: Printed;
-  readonly expected: Printed;
+  readonly printed: OutputHashes;
+  readonly expected: OutputHashes;
 }
 
 /** The folders of src/ that decide what is reported. */
 const ENGINE = ["base", "formats", "diff", "labs", "diagnose"].map((folder) => `src/${folder}`);
 
 /** Runs the engine in this process. Results are cached until its sources change. */
-export class Engine {
+export class CachedEngine {
   private readonly cache = new FileCache<readonly Claim[]>(`claims/${keyOfFolders(ENGINE)}.json`);
 
   /** The explanations for the wrong output of one scenario, best first. */
-  explainOutput(output: WrongAnswer): Promise<readonly Claim[]> {
+  explainOutput(output: WrongOutput): Promise<readonly Claim[]> {
     const { scenario, dump, digests } = output;
     const hashes = [dump, digests].map((bytes) => (bytes === null ? "-" : sha256(bytes)));
     return this.cache.getOrCompute(cacheKey([scenario.command, ...hashes]), () =>
@@ -53,7 +53,11 @@ export class Engine {
   }
 
   /** The explanations for a program, by its output for the lab's suites and then for new scenarios. */
-  explainProgram(lab: Lab, built: Built, cases: readonly SeenCase[]): Promise<readonly Claim[]> {
+  explainProgram(
+    lab: Lab,
+    built: BuiltProgram,
+    cases: readonly CaseOutput[],
+  ): Promise<readonly Claim[]> {
     const key = cacheKey([lab.id, built.key, ...cases.map(({ scenario }) => scenario.command)]);
     return this.cache.getOrCompute(key, () => claimsOfProgram(lab, built, cases));
   }
@@ -74,7 +78,7 @@ function expectedOf(scenario: Scenario): Promise<Expected> {
 }
 
 /** Explains the digests first, which are most informative, and then the dump, which most people send. */
-async function claimsOfOutput({ scenario, dump, digests }: WrongAnswer): Promise<readonly Claim[]> {
+async function claimsOfOutput({ scenario, dump, digests }: WrongOutput): Promise<readonly Claim[]> {
   const claims: Claim[] = [];
   if (digests !== null) {
     const { diagnosis } = await checkDigests(
@@ -105,8 +109,8 @@ const MAX_ROUNDS = 8;
 /** Explains everything that a program printed for the suites. An explanation must also be right in new scenarios. */
 async function claimsOfProgram(
   lab: Lab,
-  built: Built,
-  cases: readonly SeenCase[],
+  built: BuiltProgram,
+  cases: readonly CaseOutput[],
 ): Promise<readonly Claim[]> {
   // As in an exam, a failed run doesn't count.
   const seen = (actual: string | null, expected: string | null) =>
@@ -140,7 +144,7 @@ async function claimsOfProgram(
 
 /** The program's output for the scenarios, omitting failed runs. */
 async function observeProgram(
-  built: Built,
+  built: BuiltProgram,
   scenarios: readonly Scenario[],
 ): Promise<Observation[]> {
   const hashes = await outputHashes(built, scenarios, "hash");
@@ -171,7 +175,7 @@ export function sectionOf(section: string | null): string[] {
 }
 
 /** Whether an explanation names the planted bug: either the same known bug, or a mutation of the same rule. */
-export function namesPlantedBug(plant: Plant, { bugs, places }: Claim): boolean {
+export function namesPlantedBug(plant: PlantedBug, { bugs, places }: Claim): boolean {
   if (bugs.length > 0) return bugs.length === 1 && plant.is.includes(bugs[0] as string);
   // The specification's `NewEpoch` is the function `onNewEpoch` in our sources.
   return plant.rules.some((rule) => places.includes(rule) || places.includes(`on${rule}`));

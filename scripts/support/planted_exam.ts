@@ -1,18 +1,23 @@
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import type { Built } from "./planted_builds.ts";
+import type { BuiltProgram } from "./planted_builds.ts";
 import {
+  type CachedEngine,
+  type CaseOutput,
   type Claim,
-  type Engine,
   namesPlantedBug,
-  type SeenCase,
-  type WrongAnswer,
+  type WrongOutput,
 } from "./planted_claims.ts";
-import type { Plant } from "./planted_patches.ts";
-import { captureOutput, outputHashes, type Printed, type Right } from "./planted_runs.ts";
+import type { PlantedBug } from "./planted_patches.ts";
+import {
+  captureOutput,
+  type ExpectedHashes,
+  type OutputHashes,
+  outputHashes,
+} from "./planted_runs.ts";
 
 /** The scenarios to run, in order, grouped by suite. */
-export interface Trial {
+export interface ScenarioPlan {
   readonly lab: Lab;
   readonly groups: readonly { readonly name: string; readonly scenarios: readonly Scenario[] }[];
 }
@@ -25,13 +30,13 @@ const OWN_GROUP = "own";
 const BATCH_SIZE = 100;
 
 /** How a planted bug is detected: by the final hash, only by the digests ("listing"), or not at all. */
-export type Sight = "dump" | "listing" | "nothing";
+export type Detection = "dump" | "listing" | "nothing";
 
 /** The results for a planted bug. */
-export interface Examined {
-  readonly plant: Plant;
+export interface PlantedResult {
+  readonly plant: PlantedBug;
   /** How each group of scenarios detects the bug, keyed by group name. */
-  readonly detections: ReadonlyMap<string, Sight>;
+  readonly detections: ReadonlyMap<string, Detection>;
   /** Whether any scenario detected the bug. */
   readonly isDetected: boolean;
   /** The engine's first explanation for the first wrong scenario, if there is one. */
@@ -43,7 +48,7 @@ export interface Examined {
 }
 
 /** All suites of the lab, followed by the random scenarios. */
-export function planScenarios(lab: Lab, random: readonly Scenario[]): Trial {
+export function planScenarios(lab: Lab, random: readonly Scenario[]): ScenarioPlan {
   const suites = lab.suites.map(({ id, scenarios }) => ({
     name: id,
     scenarios: scenarios.map((one) => scenarioOfSuite(lab, one)),
@@ -53,16 +58,16 @@ export function planScenarios(lab: Lab, random: readonly Scenario[]): Trial {
 
 /** Runs a program with a planted bug, and lets the engine explain its wrong output. */
 export async function examine(
-  plant: Plant,
-  built: Built,
-  { lab, groups }: Trial,
-  expectedHashes: Right,
-  engine: Engine,
-): Promise<Examined> {
+  plant: PlantedBug,
+  built: BuiltProgram,
+  { lab, groups }: ScenarioPlan,
+  expectedHashes: ExpectedHashes,
+  engine: CachedEngine,
+): Promise<PlantedResult> {
   const own = plant.shown_by === null ? [] : [scenarioOfFlags(lab, plant.shown_by)];
-  const detections = new Map<string, Sight>();
-  const suites: SeenCase[] = [];
-  let wrong: SeenCase | null = null;
+  const detections = new Map<string, Detection>();
+  const suites: CaseOutput[] = [];
+  let wrong: CaseOutput | null = null;
   for (const { name, scenarios } of [...groups, { name: OWN_GROUP, scenarios: own }]) {
     const isSuite = name !== RANDOM_GROUP && name !== OWN_GROUP;
     const cases = await (isSuite ? casesOfSuite : firstWrong)(built, scenarios, expectedHashes);
@@ -95,11 +100,11 @@ export async function examine(
 
 /** Runs every scenario of a suite, for its final hash and its digests. */
 async function casesOfSuite(
-  built: Built,
+  built: BuiltProgram,
   scenarios: readonly Scenario[],
-  expectedHashes: Right,
-): Promise<SeenCase[]> {
-  const cases: SeenCase[] = [];
+  expectedHashes: ExpectedHashes,
+): Promise<CaseOutput[]> {
+  const cases: CaseOutput[] = [];
   const hashes = await outputHashes(built, scenarios, "hash");
   const digestHashes = await outputHashes(built, scenarios, "listing");
   for (const [i, scenario] of scenarios.entries()) {
@@ -115,10 +120,10 @@ async function casesOfSuite(
 
 /** The first failing scenario. Digests are slow, so they are only compared if all final hashes match. */
 async function firstWrong(
-  built: Built,
+  built: BuiltProgram,
   scenarios: readonly Scenario[],
-  expectedHashes: Right,
-): Promise<SeenCase[]> {
+  expectedHashes: ExpectedHashes,
+): Promise<CaseOutput[]> {
   for (const what of ["hash", "listing"] as const) {
     for (let from = 0; from < scenarios.length; from += BATCH_SIZE) {
       const some = scenarios.slice(from, from + BATCH_SIZE);
@@ -127,7 +132,7 @@ async function firstWrong(
         const expected = await expectedHashes.get(scenario, what);
         const actual = printed[i] as string;
         if (actual === expected) continue;
-        const only = (value: string): Printed =>
+        const only = (value: string): OutputHashes =>
           what === "hash" ? { hash: value, listing: null } : { hash: "", listing: value };
         return [{ scenario, printed: only(actual), expected: only(expected) }];
       }
@@ -136,22 +141,22 @@ async function firstWrong(
   return [];
 }
 
-function detectionOf({ printed, expected }: SeenCase): Sight {
+function detectionOf({ printed, expected }: CaseOutput): Detection {
   if (printed.hash !== expected.hash) return "dump";
   return printed.listing === expected.listing ? "nothing" : "listing";
 }
 
-function strongest(detections: readonly Sight[]): Sight {
+function strongest(detections: readonly Detection[]): Detection {
   const order = ["dump", "listing"] as const;
   return order.find((one) => detections.includes(one)) ?? "nothing";
 }
 
 /** The complete wrong output in a scenario. */
 async function wrongOutputOf(
-  built: Built,
-  { scenario, printed, expected }: SeenCase,
-): Promise<WrongAnswer> {
-  const wrong = (what: keyof Printed, mode: "--dump" | "--digests") =>
+  built: BuiltProgram,
+  { scenario, printed, expected }: CaseOutput,
+): Promise<WrongOutput> {
+  const wrong = (what: keyof OutputHashes, mode: "--dump" | "--digests") =>
     printed[what] === expected[what] ? null : captureOutput(built.program, scenario.flags, mode);
   const [dump, digests] = [await wrong("hash", "--dump"), await wrong("listing", "--digests")];
   return { scenario, dump, digests };

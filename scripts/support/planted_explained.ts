@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
 import type { ExplainedChange, ExplainReport } from "../../src/report/explain/explain_schema.ts";
 import { namesPlantedBug, sectionOf } from "./planted_claims.ts";
-import type { Plant } from "./planted_patches.ts";
+import type { PlantedBug } from "./planted_patches.ts";
 
 /** The report of `assay explain` on a program. If there is none, throws an Error with the output. */
 export function runExplain(lab: string, program: string, seconds: number): ExplainReport {
@@ -23,7 +23,7 @@ export function nameOf({ bug, changes }: ExplainedChange): string {
 
 /** Whether the changes name every planted bug, and nothing else. */
 export function namesAllBugs(
-  planted: readonly Plant[],
+  planted: readonly PlantedBug[],
   changes: readonly ExplainedChange[],
 ): boolean {
   return planted.length === changes.length && namesOnlyPlantedBugs(planted, changes);
@@ -31,7 +31,7 @@ export function namesAllBugs(
 
 /** Whether each change names a different planted bug. */
 export function namesOnlyPlantedBugs(
-  planted: readonly Plant[],
+  planted: readonly PlantedBug[],
   [change, ...others]: readonly ExplainedChange[],
 ): boolean {
   if (change === undefined) return true;

@@ -10,7 +10,7 @@ export const PLANTED = join(ROOT, "conformance/planted");
  * A model-written patch of a port that imitates a programmer's mistake, to measure how well Assay explains it. The headers `Title`,
  * `Rule`, `Is` and `Shown by` stand before the diff, and become the members below.
  */
-export interface Plant {
+export interface PlantedBug {
   /** The file's path without its ending: `zab/go/timer-modulo-151`. */
   readonly id: string;
   readonly lab: string;
@@ -34,7 +34,7 @@ const HEADERS = ["Title", "Rule", "Is", "Shown by"] as const;
 type Header = (typeof HEADERS)[number];
 
 /** All planted bugs by id. Throws an Error that names an invalid file and its mistake. */
-export function readPlantedBugs(folder: string = PLANTED): Plant[] {
+export function readPlantedBugs(folder: string = PLANTED): PlantedBug[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
   return files
     .filter((file) => file.endsWith(".patch"))
@@ -44,7 +44,7 @@ export function readPlantedBugs(folder: string = PLANTED): Plant[] {
 }
 
 /** Reads a planted bug. `path` is relative to {@link PLANTED}. */
-export function parsePlantedBug(path: string, text: string): Plant {
+export function parsePlantedBug(path: string, text: string): PlantedBug {
   const parseError = (what: string): Error => new Error(`${path}: ${what}`);
   const [, lab, port, name] = /^([a-z]+)\/([a-z]+)\/([a-z0-9-]+)\.patch$/.exec(path) ?? [];
   if (lab === undefined || port === undefined || name === undefined) {
@@ -88,11 +88,11 @@ function listOf(value: string | undefined): string[] {
 }
 
 /** The files that a patch changes, relative to the port's folder. */
-export function filesOf({ diff }: Plant): string[] {
+export function filesOf({ diff }: PlantedBug): string[] {
   return [...diff.matchAll(/^\+\+\+ b\/(.+)$/gm)].map(([, file]) => file as string);
 }
 
 /** The planted bugs of a lab. */
-export function plantsIn({ id }: Lab, plants: readonly Plant[]): readonly Plant[] {
+export function plantsIn({ id }: Lab, plants: readonly PlantedBug[]): readonly PlantedBug[] {
   return plants.filter(({ lab }) => lab === id);
 }

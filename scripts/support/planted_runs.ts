@@ -6,10 +6,10 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { LIMITS } from "../../src/base/limits.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
-import { type Built, CACHE_FOLDER, keyOfFolders } from "./planted_builds.ts";
+import { type BuiltProgram, CACHE_FOLDER, keyOfFolders } from "./planted_builds.ts";
 
 /** The hashes of a program's output for a scenario, or RUN_FAILED. */
-export interface Printed {
+export interface OutputHashes {
   /** The hash that it prints without other flags. */
   readonly hash: string;
   /** The hash of the output of --digests; null if that wasn't needed. */
@@ -60,7 +60,7 @@ export class FileCache<T> {
 
 /** The hashes of the program's dumps, digests or event logs, in the order of the scenarios. */
 export async function outputHashes(
-  built: Built,
+  built: BuiltProgram,
   scenarios: readonly Scenario[],
   what: keyof typeof MODES,
 ): Promise<readonly string[]> {
@@ -143,12 +143,12 @@ export function captureOutput(
 }
 
 /** The hashes of the expected output, computed by Assay's simulation and cached. */
-export class Right {
+export class ExpectedHashes {
   private readonly cache = new FileCache<string>(
     `right/${keyOfFolders(["src/base", "src/formats/dump", "src/labs"])}.json`,
   );
 
-  get(scenario: Scenario, what: keyof Printed): Promise<string> {
+  get(scenario: Scenario, what: keyof OutputHashes): Promise<string> {
     return this.cache.getOrCompute(`${scenario.command} ${what}`, () => {
       const digestsHash = createHash("sha256");
       const run = scenario.start();

@@ -1,10 +1,10 @@
 import type { Lab } from "../../src/labs/lab.ts";
 import { type Claim, namesPlantedBug } from "./planted_claims.ts";
-import { type Examined, RANDOM_GROUP, type Sight } from "./planted_exam.ts";
-import type { Plant } from "./planted_patches.ts";
+import { type Detection, type PlantedResult, RANDOM_GROUP } from "./planted_exam.ts";
+import type { PlantedBug } from "./planted_patches.ts";
 
 /** A line for each planted bug, with the scenarios that reveal it and the explanation. Then totals by lab, and false proofs. */
-export function plantedText(labs: readonly Lab[], all: readonly Examined[]): string {
+export function plantedText(labs: readonly Lab[], all: readonly PlantedResult[]): string {
   const lines = all.map((one) => [one.plant.id, ...cells(groupsOf([one]), one)]);
   const widths = (lines[0] ?? []).map((_, column) =>
     Math.max(...lines.map((line) => line[column]?.length ?? 0)),
@@ -39,19 +39,23 @@ export function plantedText(labs: readonly Lab[], all: readonly Examined[]): str
   ].join("\n");
 }
 
-function resultsOfLab({ id }: Lab, all: readonly Examined[]): readonly Examined[] {
+function resultsOfLab({ id }: Lab, all: readonly PlantedResult[]): readonly PlantedResult[] {
   return all.filter(({ plant }) => plant.lab === id);
 }
 
 /** The groups of scenarios that every planted bug of a lab ran in. */
-function groupsOf([first]: readonly Examined[]): string[] {
+function groupsOf([first]: readonly PlantedResult[]): string[] {
   const names = [...(first?.detections.keys() ?? [])];
   return names.slice(0, names.indexOf(RANDOM_GROUP) + 1);
 }
 
-const CELLS: Readonly<Record<Sight, string>> = { dump: "dump", listing: "listing", nothing: "·" };
+const CELLS: Readonly<Record<Detection, string>> = {
+  dump: "dump",
+  listing: "listing",
+  nothing: "·",
+};
 
-function cells(groups: readonly string[], one: Examined): string[] {
+function cells(groups: readonly string[], one: PlantedResult): string[] {
   const { plant, isDetected, first, concluded } = one;
   const claims = [first, concluded].map((claim) => describeClaim(plant, claim));
   return [
@@ -60,7 +64,7 @@ function cells(groups: readonly string[], one: Examined): string[] {
   ];
 }
 
-function describeClaim(plant: Plant, claim: Claim | null): string {
+function describeClaim(plant: PlantedBug, claim: Claim | null): string {
   if (claim === null) return "nothing";
   const isNaming = claim.bugs.length > 0 || claim.places.length > 0;
   return isNaming
@@ -73,8 +77,9 @@ function nameOf({ certainty, bugs, places }: Claim): string {
   return named.length === 0 ? certainty : `${certainty}: ${named.join(" and ")}`;
 }
 
-function totalsOf(all: readonly Examined[]): (readonly [what: string, count: number])[] {
-  const count = (isCounted: (one: Examined) => boolean): number => all.filter(isCounted).length;
+function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count: number])[] {
+  const count = (isCounted: (one: PlantedResult) => boolean): number =>
+    all.filter(isCounted).length;
   const detected = groupsOf(all).flatMap((group): (readonly [string, number])[] => [
     [
       `detected by ${group}, by final hash`,
@@ -85,7 +90,7 @@ function totalsOf(all: readonly Examined[]): (readonly [what: string, count: num
       count(({ detections }) => detections.get(group) !== "nothing"),
     ],
   ]);
-  const claimTotals = (when: string, claimOf: (one: Examined) => Claim | null) => {
+  const claimTotals = (when: string, claimOf: (one: PlantedResult) => Claim | null) => {
     const countClaims = (certainties: readonly string[], isWanted: boolean | null): number =>
       count((one) => {
         const claim = claimOf(one);

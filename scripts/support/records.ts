@@ -15,7 +15,7 @@ import type { Lab } from "../../src/labs/lab.ts";
  * Caches the results of a long computation by scenario flags, in a file in `build/suites`, so that an interrupted run can resume.
  * The cache is discarded if the sources or inputs have changed.
  */
-export class Records<T extends object> {
+export class ResultCache<T extends object> {
   private readonly file: string;
   private readonly known = new Map<string, T>();
 

@@ -14,8 +14,8 @@ import {
 } from "../../src/labs/parts/suite.ts";
 import {
   EMPTY_SUITE_DATA,
-  type FoundData,
-  type MutationData,
+  type GeneratedSuiteData,
+  type MutationScoreData,
   type SuiteData,
   UNGENERATED_SUITE,
 } from "../../src/labs/parts/suite_data.ts";
@@ -70,7 +70,7 @@ export function writeSuites(
   kills: Kills,
   ambiguous: readonly string[],
 ): void {
-  const serialize = ({ version, scenarios }: FoundSuite): FoundData => ({
+  const serialize = ({ version, scenarios }: FoundSuite): GeneratedSuiteData => ({
     version,
     scenarios: scenarios.map(({ id, title, parameters, sha256, digests_sha256, size_bytes }) =>
       [id, size_bytes, sha256, digests_sha256, queryOf(parameters), title].join(" "),
@@ -91,7 +91,10 @@ export function writeSuites(
 }
 
 /** The scenario count of each earlier version that is a prefix of the new version. */
-function earlierVersionSizes(before: FoundData, now: FoundData): NonNullable<FoundData["earlier"]> {
+function earlierVersionSizes(
+  before: GeneratedSuiteData,
+  now: GeneratedSuiteData,
+): NonNullable<GeneratedSuiteData["earlier"]> {
   const sizes = { ...before.earlier, [before.version]: before.scenarios.length };
   const isUnchanged = (size: number) =>
     before.scenarios.slice(0, size).every((line, i) => line === now.scenarios[i]);
@@ -110,7 +113,7 @@ export function writeScores(file: string, scores: Readonly<Record<string, Mutati
   const { tried, seen, random } = any;
   const shown = all.map(([id, { by_dump, by_listing }]) => [id, `${by_dump} ${by_listing}`]);
   const by_scenario = Object.assign({}, ...all.map(([, score]) => score.by_scenario));
-  const mutation: MutationData = {
+  const mutation: MutationScoreData = {
     tried,
     seen,
     random,

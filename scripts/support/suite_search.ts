@@ -38,7 +38,7 @@ interface Candidate {
   readonly mask: bigint;
 }
 
-export interface Found {
+export interface SearchResult {
   readonly scenarios: readonly Scenario[];
   readonly candidates: number;
   /** Pairs of variants of different bugs with the same dumps in all scenarios of the suite. */
@@ -51,7 +51,7 @@ export function searchSuite(
   variants: readonly VariantOfBug[],
   given: readonly Scenario[],
   seed: number,
-): Found {
+): SearchResult {
   const search = new Search(variants.filter(({ bug }) => bug.is_observable));
   const draws = new Draws({ hi: 0, lo: seed });
   for (const scenario of given) search.add(scenario);

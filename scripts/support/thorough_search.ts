@@ -1,8 +1,8 @@
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
-import { Examined } from "./mutant_runs.ts";
-import { Records } from "./records.ts";
+import { MutationRunner } from "./mutant_runs.ts";
+import { ResultCache } from "./records.ts";
 
 /**
  * Searches for a lab's suite `thorough`. Together with the other suites, it reveals every mutation of the simulation that any
@@ -22,7 +22,7 @@ export interface ThoroughOptions {
   readonly progress: (text: string) => void;
 }
 
-export interface FoundThorough {
+export interface ThoroughResult {
   readonly scenarios: readonly Scenario[];
   /** How many candidates were tried. */
   readonly candidates: number;
@@ -43,7 +43,7 @@ const MAX_FLAGS_LENGTH = 1500;
 const ENOUGH_DETECTIONS = 6;
 
 /** The mutations that a scenario reveals, by the final dump or only by the digests. */
-interface Shown {
+interface Detections {
   readonly dump: readonly number[];
   readonly digests: readonly number[];
 }
@@ -57,9 +57,9 @@ export function searchThorough(
   lab: Lab,
   mutations: Mutations,
   options: ThoroughOptions,
-): FoundThorough {
+): ThoroughResult {
   const flagsOfBase = options.base.map(({ flags }) => flags);
-  const cache = new Records<Shown>(lab, "thorough", { seed: options.seed, flagsOfBase });
+  const cache = new ResultCache<Detections>(lab, "thorough", { seed: options.seed, flagsOfBase });
   const end = performance.now() + options.seconds * 1000;
   const all = Array.from({ length: mutations.count }, (_, i) => i + 1);
 
@@ -82,7 +82,7 @@ export function searchThorough(
 
   const open = all.filter((number) => !baseByDump.has(number));
   const times = new Map<number, number>();
-  const found: (Shown & { readonly scenario: Scenario })[] = [];
+  const found: (Detections & { readonly scenario: Scenario })[] = [];
   const draws = new Draws({ hi: 0, lo: options.seed });
   for (let i = 0; i < options.candidates && performance.now() < end; i++) {
     const scenario = candidateOf(lab, draws, i, options.base);
@@ -184,8 +184,12 @@ function withoutSuperfluous(chosen: readonly Candidate[]): Candidate[] {
   return retained.toSorted((a, b) => costOf(a.scenario) - costOf(b.scenario));
 }
 
-function detectionsIn(scenario: Scenario, mutations: Mutations, numbers: readonly number[]): Shown {
-  const runner = new Examined(scenario, mutations);
+function detectionsIn(
+  scenario: Scenario,
+  mutations: Mutations,
+  numbers: readonly number[],
+): Detections {
+  const runner = new MutationRunner(scenario, mutations);
   const outcomes = numbers.map((number) => [number, runner.outcomeOf(number)] as const);
   const withOutcome = (what: string): number[] =>
     outcomes.flatMap(([number, outcome]) => (outcome === what ? [number] : []));

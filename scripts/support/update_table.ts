@@ -14,13 +14,18 @@ import {
   randomScenarios,
   UNGROUPED_SCENARIOS,
 } from "./classify.ts";
-import { Examined, type Made, type Outcome, protocolVariants } from "./mutant_runs.ts";
+import {
+  type MutationResult,
+  MutationRunner,
+  type Outcome,
+  protocolVariants,
+} from "./mutant_runs.ts";
 import { withNewScenarios } from "./new_scenarios.ts";
 
 /** A mutation that isn't in the table yet, and its results in the listed scenarios. */
-interface New {
+interface NewMutation {
   readonly number: number;
-  readonly results: Made[];
+  readonly results: MutationResult[];
   /** The same results in the table's form. */
   outcomes: string;
   /** Its outcomes in random scenarios. */
@@ -61,11 +66,11 @@ export function updateTable(
   for (const key of known) numbers.delete(key);
 
   const fresh = [...numbers.values()].map(
-    (number): New => ({ number, results: [], outcomes: "", randomOutcomes: new Set() }),
+    (number): NewMutation => ({ number, results: [], outcomes: "", randomOutcomes: new Set() }),
   );
   progress(`${lab.id}: ${fresh.length} changes are new`);
   for (const id of table.scenarios) {
-    const runner = new Examined(scenarioById(lab, id), mutations);
+    const runner = new MutationRunner(scenarioById(lab, id), mutations);
     for (const one of fresh) {
       const result = runner.mutant(one.number);
       one.results.push(result);
@@ -82,11 +87,11 @@ export function updateTable(
     const open = fresh.filter(i < UNGROUPED_SCENARIOS ? (one) => !isSeen(one) : isUnseen);
     if (open.length === 0) break;
     if (i % 200 === 0) progress(`${lab.id}: random scenario ${i}, ${open.length} changes unseen`);
-    const runner = new Examined(scenario, mutations);
+    const runner = new MutationRunner(scenario, mutations);
     for (const { number, randomOutcomes } of open) randomOutcomes.add(runner.outcomeOf(number));
   }
 
-  const keysOf = (list: readonly New[]): string[] =>
+  const keysOf = (list: readonly NewMutation[]): string[] =>
     list.map(({ number }) => keyOf(mutations.idOf(number)));
   const byId = (a: string, b: string): number =>
     (ids.get(a) as string) < (ids.get(b) as string) ? -1 : 1;
@@ -129,19 +134,19 @@ export function updateTable(
   };
 }
 
-function outcomesOf({ results, randomOutcomes }: New): Outcome[] {
+function outcomesOf({ results, randomOutcomes }: NewMutation): Outcome[] {
   return [...results.map(({ outcome }) => outcome), ...randomOutcomes];
 }
 
-function isUnseen(one: New): boolean {
+function isUnseen(one: NewMutation): boolean {
   return outcomesOf(one).every((outcome) => outcome === "same");
 }
 
-function isSeen(one: New): boolean {
+function isSeen(one: NewMutation): boolean {
   return outcomesOf(one).some((outcome) => outcome === "dump" || outcome === "listing");
 }
 
-function signatureOf(results: readonly Made[]): string {
+function signatureOf(results: readonly MutationResult[]): string {
   return results.map(({ signature }) => signature).join(" ");
 }
 
@@ -158,9 +163,9 @@ function bugsIn(
   mutations: Mutations,
   { scenarios }: MutationTable,
 ): { bug: BugVariant; outcomes: string; signature: string }[] {
-  const bugs = protocolVariants(lab).map((bug) => ({ bug, results: [] as Made[] }));
+  const bugs = protocolVariants(lab).map((bug) => ({ bug, results: [] as MutationResult[] }));
   for (const id of scenarios) {
-    const runner = new Examined(scenarioById(lab, id), mutations);
+    const runner = new MutationRunner(scenarioById(lab, id), mutations);
     for (const { bug, results } of bugs) results.push(runner.runBug(bug));
   }
   return bugs
@@ -179,9 +184,9 @@ function signaturesIn(
   { scenarios }: MutationTable,
   numbers: readonly number[],
 ): Map<number, string> {
-  const found = new Map(numbers.map((number) => [number, [] as Made[]]));
+  const found = new Map(numbers.map((number) => [number, [] as MutationResult[]]));
   for (const id of scenarios) {
-    const runner = new Examined(scenarioById(lab, id), mutations);
+    const runner = new MutationRunner(scenarioById(lab, id), mutations);
     for (const [number, results] of found) results.push(runner.mutant(number));
   }
   return new Map([...found].map(([number, results]) => [number, signatureOf(results)]));

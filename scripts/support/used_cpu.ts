@@ -12,7 +12,7 @@ const USAGE_HOOK = `
   });
 `;
 
-export interface Used {
+export interface ResourceUsage {
   readonly seconds: number;
   /** Peak resident memory in MB. */
   readonly memory: number;
@@ -22,7 +22,11 @@ export interface Used {
 const TOOL_SECONDS = 10;
 
 /** Measures a program that starts Node. Throws unless it exits with `code`. */
-export function measureUsage(program: string, words: readonly string[], code: number): Used {
+export function measureUsage(
+  program: string,
+  words: readonly string[],
+  code: number,
+): ResourceUsage {
   const hookUrl = `data:text/javascript,${encodeURIComponent(USAGE_HOOK)}`;
   // Linux counts a parent's memory towards its forked child, so start the program from a small shell.
   const { output, status } = spawnSync("bash", ["-c", '"$@"; exit', "bash", program, ...words], {

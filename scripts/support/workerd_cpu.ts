@@ -45,7 +45,7 @@ export interface Cpu {
 }
 
 /** A workerd process whose CPU time is measured. */
-export interface Counted {
+export interface MeteredWorker {
   readonly url: string;
   /** The CPU time since the process began. */
   cpu(): Cpu;
@@ -54,7 +54,7 @@ export interface Counted {
   stop(): Promise<void>;
 }
 
-async function startMetered(start: () => Promise<Oracle>): Promise<Counted> {
+async function startMetered(start: () => Promise<Oracle>): Promise<MeteredWorker> {
   const before = new Set(workerdPids());
   const { url, stop } = await start();
   const [pid] = workerdPids().filter((one) => !before.has(one));
@@ -70,12 +70,14 @@ async function startMetered(start: () => Promise<Oracle>): Promise<Counted> {
 }
 
 /** Starts the built Worker in a new isolate, with the static assets: they have the cause index. */
-export function startMeteredOracle(bindings: Readonly<Record<string, number>>): Promise<Counted> {
+export function startMeteredOracle(
+  bindings: Readonly<Record<string, number>>,
+): Promise<MeteredWorker> {
   return startMetered(() => startOracle({ bindings }));
 }
 
 /** Starts a Worker that does nothing. */
-function startEmpty(): Promise<Counted> {
+function startEmpty(): Promise<MeteredWorker> {
   const folder = join(ROOT, "build/empty_worker");
   mkdirSync(folder, { recursive: true });
   const scriptPath = join(folder, "worker.js");
@@ -100,7 +102,7 @@ const STARTS = 5;
  * this time.
  */
 export async function measureStartupCpu(): Promise<number> {
-  const fastest = async (start: () => Promise<Counted>): Promise<number> => {
+  const fastest = async (start: () => Promise<MeteredWorker>): Promise<number> => {
     const times: number[] = [];
     for (let i = 0; i < STARTS; i++) {
       const { cpu, stop } = await start();

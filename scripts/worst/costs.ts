@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { Inspector } from "./inspector.ts";
 import { type PreparedRequest, prepareRequests } from "./prepared.ts";
-import type { Row } from "./row.ts";
+import type { RequestRow } from "./row.ts";
 import { type Latency, startSender } from "./small_requests.ts";
 import { withOracle } from "./started_oracle.ts";
 import { cpuOf, megabytesOf } from "./workerd_process.ts";
@@ -50,7 +50,7 @@ function poll(sample: () => void | Promise<void>, milliseconds: number): () => P
 }
 
 /** Sends requests at once, and measures their cost and how long small requests waited. */
-export async function measureCost(rows: readonly Row[]): Promise<Cost> {
+export async function measureCost(rows: readonly RequestRow[]): Promise<Cost> {
   return withOracle(false, rows, async ({ origin, pid }) => {
     const requests = await prepareRequests(origin, rows);
     const small = requests.filter((_, i) => rows[i]?.isSmall === true);
@@ -80,7 +80,7 @@ export async function measureCost(rows: readonly Row[]): Promise<Cost> {
 }
 
 /** The isolate's peak memory above idle while it serves the requests concurrently, in megabytes. */
-export async function measurePeakMemory(rows: readonly Row[]): Promise<number> {
+export async function measurePeakMemory(rows: readonly RequestRow[]): Promise<number> {
   return withOracle(true, rows, async ({ origin, inspector: address }) => {
     const requests = await prepareRequests(origin, rows);
     const inspector = await Inspector.open(address as URL);

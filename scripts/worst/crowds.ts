@@ -1,28 +1,29 @@
 import { DIFF_ROWS } from "./diff_rows.ts";
 import { LAB_ROWS } from "./lab_rows.ts";
-import { CONCURRENT_MEMORY_MB, DUMP_HEADERS, type Row, times } from "./row.ts";
+import { CONCURRENT_MEMORY_MB, DUMP_HEADERS, type RequestRow, times } from "./row.ts";
 import { formOf } from "./two_files.ts";
 
 /** The memory limit for concurrent requests to /v1/diff. */
 const DIFFS_MB = 100;
 
 /** Several requests at once, and the memory that they may use together. */
-export interface Crowd {
+export interface ConcurrentLoad {
   readonly name: string;
-  readonly requests: readonly Row[];
+  readonly requests: readonly RequestRow[];
   readonly memory_mb: number;
   /** Whether the clients disconnect, so that no response is expected. */
   readonly clientsDisconnect?: boolean;
 }
 
-const findRow = (text: string): Row => LAB_ROWS.find(({ name }) => name.startsWith(text)) as Row;
+const findRow = (text: string): RequestRow =>
+  LAB_ROWS.find(({ name }) => name.startsWith(text)) as RequestRow;
 /** Uses another seed, so that no two requests need the same dump. */
-const seeded = (row: Row, i: number): Row => ({
+const seeded = (row: RequestRow, i: number): RequestRow => ({
   ...row,
   path: row.path.replace(/seed=\d+/, `seed=${100 + i}`),
 });
 
-const SMALL: readonly Row[] = [
+const SMALL: readonly RequestRow[] = [
   { name: "", path: "/v1/labs/zab/expected?scenario=B" },
   { name: "", path: "/v1/labs/kv/digests?scenario=A&until=100" },
   { name: "", path: "/v1/labs/zab/trace?scenario=C&until=100&events=1" },
@@ -47,27 +48,27 @@ const SMALL: readonly Row[] = [
 /** Above the size limit for dumps that are compared while an expensive request is running. */
 const EQUAL = new Uint8Array(100_000);
 
-export const CONCURRENT_LOADS: readonly Crowd[] = [
+export const CONCURRENT_LOADS: readonly ConcurrentLoad[] = [
   {
     name: "128 requests, every fourth one costly",
     requests: times(128, (i) => {
       const costly = [...DIFF_ROWS, ...LAB_ROWS];
       return i % 4 === 0
-        ? seeded(costly[(37 * i) % costly.length] as Row, i)
-        : { ...(SMALL[i % SMALL.length] as Row), isSmall: true };
+        ? seeded(costly[(37 * i) % costly.length] as RequestRow, i)
+        : { ...(SMALL[i % SMALL.length] as RequestRow), isSmall: true };
     }),
     memory_mb: CONCURRENT_MEMORY_MB,
   },
   {
     name: "32 diffs",
-    requests: times(32, (i) => DIFF_ROWS[(7 * i) % DIFF_ROWS.length] as Row),
+    requests: times(32, (i) => DIFF_ROWS[(7 * i) % DIFF_ROWS.length] as RequestRow),
     memory_mb: DIFFS_MB,
   },
   {
     name: "64 mixed requests",
     requests: times(64, (i) => {
       const all = [...SMALL, ...LAB_ROWS.filter(({ body }) => body === undefined)];
-      const row = all[i % all.length] as Row;
+      const row = all[i % all.length] as RequestRow;
       return row.path.includes("seed=") ? seeded(row, i) : row;
     }),
     memory_mb: CONCURRENT_MEMORY_MB,

@@ -2,7 +2,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import { BINARY_FILES } from "./binary_files.ts";
 import { randomFiles } from "./random_files.ts";
-import type { Row } from "./row.ts";
+import type { RequestRow } from "./row.ts";
 import { formOf, type TwoFiles } from "./two_files.ts";
 
 /** The memory limit for a single comparison. */
@@ -11,7 +11,7 @@ const MEMORY_MB = 70;
 const MAX_FILE_BYTES = LIMITS.diffed_dump_bytes;
 
 /** A request to compare two files. They are made when they are needed. */
-function rowOfDiff(name: string, make: () => TwoFiles): Row {
+function rowOfDiff(name: string, make: () => TwoFiles): RequestRow {
   return {
     name: `diff, ${name}`,
     path: "/v1/diff",
@@ -284,13 +284,13 @@ const OTHER_FILES: Readonly<Record<string, () => TwoFiles>> = {
 const RANDOM_PAIRS = 12;
 
 /** The most expensive comparisons of two files that we know, and random ones. */
-export const DIFF_ROWS: readonly Row[] = [
+export const DIFF_ROWS: readonly RequestRow[] = [
   ...Object.entries({ ...LAYOUTS, ...OTHER_FILES }).map(([name, make]) => rowOfDiff(name, make)),
   ...Array.from({ length: RANDOM_PAIRS }, (_, i) =>
     rowOfDiff(`random files ${i}`, () => randomFiles(new Draws({ hi: 0, lo: i }), 1_200_000)),
   ),
 ];
 
-export const BINARY_ROWS: readonly Row[] = Object.entries(BINARY_FILES).map(([name, make]) =>
+export const BINARY_ROWS: readonly RequestRow[] = Object.entries(BINARY_FILES).map(([name, make]) =>
   rowOfDiff(name, make),
 );

@@ -3,7 +3,7 @@ import { LIMITS } from "../../src/base/limits.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { lastExplainRequest } from "../support/conversation.ts";
-import { DUMP_HEADERS, GOALS, type Row, TEXT_HEADERS } from "./row.ts";
+import { DUMP_HEADERS, GOALS, type RequestRow, TEXT_HEADERS } from "./row.ts";
 
 const MILLION_KEYS = "seed=1&ops=1000000&keys=4294967295";
 const NOTHING_COMMITS = `${MILLION_KEYS}&workload=partition&cut=0&cut_from=0&cut_until=1000000`;
@@ -47,7 +47,7 @@ function explainBody(id: string, change: string): Promise<string> {
 }
 
 /** Requests to explain a program: with whole suites and new scenarios, or with one scenario of large states. */
-const EXPLAIN_ROWS: readonly Row[] = [
+const EXPLAIN_ROWS: readonly RequestRow[] = [
   ...Object.entries({
     zab: "parameters:partition.src:both-ways-with-dst",
     kv: "bug:keys-numeric/0",
@@ -101,7 +101,7 @@ const others = (count: number, node: number): number[] =>
     .slice(0, count);
 
 /** Rows for a lab in which a leader replicates a log. Several need an election, or cut the leader off. */
-function replicatedLogRows(id: string): Row[] {
+function replicatedLogRows(id: string): RequestRow[] {
   const lab = LABS.find((one) => one.id === id) as Lab;
   const base = `/v1/labs/${id}`;
   const crowded = "seed=1&nodes=64&rounds=100000&proposals=78000";
@@ -199,7 +199,7 @@ function replicatedLogRows(id: string): Row[] {
 }
 
 /** The most expensive requests about built-in labs. */
-export const LAB_ROWS: readonly Row[] = [
+export const LAB_ROWS: readonly RequestRow[] = [
   {
     name: "kv digests, a million keys that are not live",
     path: `/v1/labs/kv/digests?${NOTHING_COMMITS}&from=980000`,

@@ -1,4 +1,4 @@
-import type { Row } from "./row.ts";
+import type { RequestRow } from "./row.ts";
 
 /** A request whose body is ready, so that making it isn't measured. */
 export interface PreparedRequest {
@@ -11,9 +11,9 @@ export interface PreparedRequest {
 /** Prepares requests. Equal rows share their bodies. */
 export async function prepareRequests(
   origin: string,
-  rows: readonly Row[],
+  rows: readonly RequestRow[],
 ): Promise<readonly PreparedRequest[]> {
-  const bodies = new Map<Row["body"], Promise<Pick<PreparedRequest, "headers" | "body">>>();
+  const bodies = new Map<RequestRow["body"], Promise<Pick<PreparedRequest, "headers" | "body">>>();
   return Promise.all(
     rows.map(async ({ path, body, headers }) => {
       const url = origin + path;
@@ -26,7 +26,7 @@ export async function prepareRequests(
   );
 }
 
-async function encodeBody(make: NonNullable<Row["body"]>) {
+async function encodeBody(make: NonNullable<RequestRow["body"]>) {
   const message = new Response(await make());
   const type = message.headers.get("Content-Type");
   return {

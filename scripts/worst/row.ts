@@ -1,5 +1,5 @@
 /** An expensive request. */
-export interface Row {
+export interface RequestRow {
   readonly name: string;
   readonly path: string;
   readonly body?: () => BodyInit | Promise<BodyInit>;
@@ -15,7 +15,7 @@ export interface Row {
 }
 
 /** Makes `count` requests from their indexes. */
-export const times = (count: number, make: (i: number) => Row): Row[] =>
+export const times = (count: number, make: (i: number) => RequestRow): RequestRow[] =>
   Array.from({ length: count }, (_, i) => make(i));
 
 /** The limits for each request. A Worker has 128 MB; about 13 are used when idle, and 8 by cached responses. */

@@ -11,7 +11,7 @@ export interface Latency {
   readonly busy: number;
 }
 
-interface Given {
+interface SenderOptions {
   readonly pid: number;
   /** Sent concurrently. A single request is repeated until the parent thread stops it. */
   readonly requests: readonly PreparedRequest[];
@@ -26,7 +26,7 @@ interface Sender {
 const WARM_UP_REQUESTS = 30;
 
 /** Sends small requests from a thread of their own, so that large requests don't delay them. Resolves when the thread is ready. */
-export async function startSender(options: Given): Promise<Sender> {
+export async function startSender(options: SenderOptions): Promise<Sender> {
   const thread = new Worker(new URL(import.meta.url), { workerData: options });
   await once(thread, "message");
   const latency = once(thread, "message");
@@ -68,7 +68,7 @@ function quantile(latencies: readonly Latency[], fraction: number): Latency {
   };
 }
 
-async function send({ pid, requests }: Given, parent: MessagePort): Promise<Latency> {
+async function send({ pid, requests }: SenderOptions, parent: MessagePort): Promise<Latency> {
   const [only, ...others] = requests;
   if (only === undefined) throw new Error("there is nothing to send");
   // Warm up: in real use, both the oracle and the client have already compiled this code.
@@ -93,6 +93,6 @@ async function send({ pid, requests }: Given, parent: MessagePort): Promise<Late
 }
 
 if (parentPort !== null) {
-  parentPort.postMessage(await send(workerData as Given, parentPort));
+  parentPort.postMessage(await send(workerData as SenderOptions, parentPort));
   parentPort.close();
 }

@@ -1,5 +1,5 @@
 import { startOracle } from "../../src/cli/oracles/local_oracle.ts";
-import type { Row } from "./row.ts";
+import type { RequestRow } from "./row.ts";
 import { workerdPids } from "./workerd_process.ts";
 
 const HEALTH_TIMEOUT_MS = 2_000;
@@ -27,7 +27,7 @@ async function startWarmOracle(isInspected: boolean): Promise<StartedOracle> {
 /** Calls `use` with an oracle. Reuses a running oracle if these rows and the earlier ones leave nothing in its memory. */
 export async function withOracle<T>(
   isInspected: boolean,
-  rows: readonly Row[],
+  rows: readonly RequestRow[],
   use: (oracle: StartedOracle) => Promise<T>,
 ): Promise<T> {
   const isStateless = rows.every((row) => row.isStateless);

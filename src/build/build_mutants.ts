@@ -8,7 +8,7 @@ import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import {
-  type Found,
+  type InstrumentationState,
   type InstrumentedMutation,
   Instrumenter,
   rulesOf,
@@ -107,7 +107,7 @@ function replace(file: string, text: string): void {
 /** Generates the instrumented modules of a lab. Throws an Error if one of its files is missing. */
 export async function instrumentLab(lab: string, read = readSource): Promise<InstrumentedSources> {
   const { simulation, sources } = await publishedSources(lab, read);
-  const state: Found = {
+  const state: InstrumentationState = {
     specification: new Specification(
       [`${lab}.md`, "kernel.md"].map((name) => ({
         name,
@@ -280,7 +280,7 @@ function numbersOf(
   return `sumsOf(${JSON.stringify(differencesOf(numbers))})`;
 }
 
-function switchModule({ mutations, regions, bodies }: Found): string {
+function switchModule({ mutations, regions, bodies }: InstrumentationState): string {
   return `import { sumsOf } from "../../mutation_columns.ts";
 import { Switch } from "../../switch.ts";
 export const $ = new Switch({

@@ -56,7 +56,7 @@ export interface SimulationFile {
 }
 
 /** State shared while instrumenting a lab's sources, including the mutations found so far. */
-export interface Found {
+export interface InstrumentationState {
   readonly specification: Specification;
   readonly except: ReadonlySet<string>;
   readonly beside: ReadonlySet<string>;
@@ -76,7 +76,7 @@ export interface Found {
 }
 
 /** Code that declares and calls the mutated copy of a function. */
-interface Changed {
+interface MutatedCopy {
   readonly head: string;
   readonly call: string;
 }
@@ -161,7 +161,7 @@ function typeOf(node: Node, text: string): string | null {
 export class Instrumenter {
   private readonly file: SimulationFile;
   private readonly source: Source;
-  private readonly state: Found;
+  private readonly state: InstrumentationState;
   private readonly ancestors: Node[] = [];
   /** Additional alternatives that depend on an expression's position, such as being a condition. */
   private readonly extra = new Map<Node, (place: MutationSite) => Alternative[]>();
@@ -173,7 +173,7 @@ export class Instrumenter {
   private disabledDepth = 0;
   private inConstant = false;
 
-  constructor(file: SimulationFile, source: Source, state: Found) {
+  constructor(file: SimulationFile, source: Source, state: InstrumentationState) {
     this.file = file;
     this.source = source;
     this.state = state;
@@ -425,7 +425,7 @@ export class Instrumenter {
   }
 
   /** The signature and call of a function's mutated copy; null for generators and for parameters that can't be forwarded by name. */
-  private mutatedCopyOf(around: Node, owner: Node | undefined): Changed | null {
+  private mutatedCopyOf(around: Node, owner: Node | undefined): MutatedCopy | null {
     const names = (around["params"] as Node[]).map(
       (one): string | undefined => one["name"] ?? one["left"]?.name,
     );
@@ -448,7 +448,7 @@ export class Instrumenter {
   private emitBothVersions(
     statements: readonly Node[],
     write: () => string,
-    copy: Changed | null,
+    copy: MutatedCopy | null,
   ): string {
     const { mutations } = this.state;
     const first = mutations.length;

@@ -3,7 +3,7 @@ import { FORMATS } from "../report/formats/formats.ts";
 import { HTML } from "../report/formats/html.ts";
 import { PROGRAMS_FORMATS } from "../report/formats/programs_formats.ts";
 import type { CommandLine } from "./options.ts";
-import { type Painted, writeRendered } from "./output.ts";
+import { type TextRenderer, writeRendered } from "./output.ts";
 
 const EXAM_FORMATS = { ...FORMATS, html: HTML };
 
@@ -11,7 +11,12 @@ const EXAM_FORMATS = { ...FORMATS, html: HTML };
  * Writes an exam in every requested format. `text` renders the text format. `beginning` is the part of that text that
  * `printBeginning` has already printed.
  */
-export function writeOutputs(line: CommandLine, exam: Exam, text: Painted, beginning = ""): void {
+export function writeOutputs(
+  line: CommandLine,
+  exam: Exam,
+  text: TextRenderer,
+  beginning = "",
+): void {
   writeRendered(line, (format) => EXAM_FORMATS[format].render(exam), text, beginning);
 }
 
@@ -19,7 +24,7 @@ export function writeOutputs(line: CommandLine, exam: Exam, text: Painted, begin
 export function writeExams(
   line: CommandLine,
   programs: ProgramsExam["programs"],
-  text: Painted,
+  text: TextRenderer,
 ): void {
   const [only, ...others] = programs;
   if (only !== undefined && others.length === 0) writeOutputs(line, only.exam, text);

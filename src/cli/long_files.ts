@@ -10,11 +10,11 @@ const CHUNK_BYTES = 1024 * 1024;
 const MAX_LINE_BYTES = 16 * CHUNK_BYTES;
 
 export function longText(name: string): LongText {
-  return { name, open: () => new LinesOfFile(name) };
+  return { name, open: () => new FileLineReader(name) };
 }
 
 /** The lines of a file, which is read in chunks. */
-class LinesOfFile implements TextLines {
+class FileLineReader implements TextLines {
   readonly name: string;
   private readonly descriptor: number;
   private readonly hash: Hash = createHash("sha256");

@@ -11,7 +11,7 @@ import { UsageError } from "./usage.ts";
 /** Distinguishes bytes pasted on the command line from a mistyped file name. */
 
 /** Whether an argument is clearly bytes, ambiguous, or more likely a file name. */
-type Look = "bytes" | "either" | "name";
+type ArgumentKind = "bytes" | "either" | "name";
 
 const MAX_NAME_LENGTH = 20;
 
@@ -23,7 +23,8 @@ export function pastedArguments(
   const kinds = words.map((word) => (word === null ? null : classifyArgument(word, as)));
   // If another argument is a file, an ambiguous word is treated as a file name too.
   const expectsBytes = kinds.includes("bytes") || (isDecoding(as) && !kinds.includes(null));
-  const isRefused = (kind: Look | null) => kind === "name" || (kind === "either" && !expectsBytes);
+  const isRefused = (kind: ArgumentKind | null) =>
+    kind === "name" || (kind === "either" && !expectsBytes);
   const refused = words[kinds.findIndex(isRefused)];
   if (refused != null)
     throw new UsageError(`${shorten(refused, 200)}: no such file${prefixHint(refused)}`);
@@ -37,7 +38,7 @@ export function pastedArguments(
   });
 }
 
-function classifyArgument(word: string, as: string | undefined): Look {
+function classifyArgument(word: string, as: string | undefined): ArgumentKind {
   const { encoding } = splitAs(as);
   const form = detectNotation(word, encoding);
   if (form === null) return "name";

@@ -1,15 +1,15 @@
 import type { Lab } from "../labs/lab.ts";
 import { quoteOfCause, quoteOfSection } from "../report/diagnosis/rule_quote.ts";
 import type {
-  ExplainAnswer,
   ExplainReport,
+  ExplainResponse,
   RunDivergence,
 } from "../report/explain/explain_schema.ts";
 
 /** Quotes the sections of the specification that a report names, if they are short. */
 export function quotedSections(
   divergences: readonly RunDivergence[],
-  { explanations, closest }: ExplainAnswer,
+  { explanations, closest }: ExplainResponse,
 ): ExplainReport["rules"] {
   const changes = [...explanations, ...(closest === null ? [] : [closest])].flatMap(
     (one) => one.changes,
@@ -23,7 +23,7 @@ export function quotedSections(
 export function brokenRuleOf(
   lab: Lab,
   [divergence]: readonly RunDivergence[],
-  answer: ExplainAnswer,
+  answer: ExplainResponse,
 ): ExplainReport["rule"] {
   const cause = answer.explanations[0]?.changes[0];
   const [broken, shown] = [cause ? quoteOfCause(lab.id, cause) : null, divergence?.rule ?? null];

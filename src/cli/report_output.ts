@@ -3,7 +3,7 @@ import type { Report } from "../report/schema.ts";
 import { renderText } from "../report/text.ts";
 import { artifactOf } from "./artifact.ts";
 import type { CommandLine } from "./options.ts";
-import { type Painted, writeRendered } from "./output.ts";
+import { type TextRenderer, writeRendered } from "./output.ts";
 import { EXIT } from "./usage.ts";
 
 /**
@@ -15,7 +15,7 @@ export async function writeReport(
   report: Report,
   { name, command, files, beginning }: ReportedCase,
 ): Promise<number> {
-  const text: Painted = (paint, isDetailed) => renderText(report, paint, isDetailed);
+  const text: TextRenderer = (paint, isDetailed) => renderText(report, paint, isDetailed);
   if (line.outputs.every(({ format }) => format === "text")) {
     writeRendered(line, () => "", text, beginning);
   } else {

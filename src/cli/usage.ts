@@ -22,13 +22,13 @@ export class OracleError extends Error {
 }
 
 /** The oracle didn't respond: it is down or busy, or a proxy or login page responded instead. */
-export class NoAnswerError extends OracleError {}
+export class NoResponseError extends OracleError {}
 
 /** The oracle rejected the request, possibly because its version is too old for some part of it. */
 export class RefusedError extends OracleError {}
 
 /** Standard output was closed early, as in `assay … | head`. */
-export class ReaderGone extends Error {}
+export class BrokenPipeError extends Error {}
 
 /** One message for each issue in an error. Options are written as flags. */
 export function messagesOf(error: Error): string[] {

@@ -1,7 +1,7 @@
 import { LIMITS } from "../base/limits.ts";
 
 /** A part of a diagnosis that was left out or not completed. */
-export type Part =
+export type SearchPart =
   | "every-bug"
   | "pairs"
   | "states"
@@ -26,7 +26,7 @@ export type Part =
   /** A related scenario, as the lab describes it. */
   | { readonly scenario: string };
 
-export type Reason =
+export type SkipReason =
   | "work-spent"
   | "bytes-spent"
   | "beyond-limit"
@@ -43,16 +43,16 @@ export type Reason =
   | "ended";
 
 /** Something that a diagnosis didn't try, and the reason. */
-export interface LeftOut {
-  readonly what: Part;
-  readonly why: Reason;
+export interface SkippedSearch {
+  readonly what: SearchPart;
+  readonly why: SkipReason;
 }
 
 /** The causes of one kind that reproduce a submission, the likeliest first, with what the search tried and skipped. */
 export interface Matches<T> {
   readonly found: readonly T[];
   readonly tried: number;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedSearch[];
 }
 
 /**
@@ -63,7 +63,7 @@ export class Budget {
   work: number;
   bytes: number;
   private readonly isSmall: boolean;
-  readonly leftOut: LeftOut[] = [];
+  readonly leftOut: SkippedSearch[] = [];
   private readonly cutShort = new Set<string>();
 
   /** `work` is the number of messages and steps. The number of bytes is proportional to it. */
@@ -79,7 +79,7 @@ export class Budget {
   }
 
   /** Returns false if the bytes are used up, and records once that `what` was left out. */
-  spendBytes(amount: number, what: Part): boolean {
+  spendBytes(amount: number, what: SearchPart): boolean {
     this.bytes -= amount;
     if (this.bytes >= 0) return true;
     const key = JSON.stringify(what);
@@ -90,7 +90,7 @@ export class Budget {
     return false;
   }
 
-  skip(what: Part, why: Reason): void {
+  skip(what: SearchPart, why: SkipReason): void {
     const isSpent = why === "work-spent" || why === "bytes-spent";
     this.leftOut.push({ what, why: isSpent && this.isSmall ? "small-budget" : why });
   }

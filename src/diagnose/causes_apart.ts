@@ -10,7 +10,7 @@ import { isKnownToPass, SURVIVES, type SuiteScenario } from "../labs/parts/suite
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** The variants of one candidate cause. Empty for a cause outside the program, which doesn't affect other scenarios. */
-export type Rival = readonly Hypothesis[];
+export type CauseVariants = readonly Hypothesis[];
 
 /** The share of the diagnosis budget for simulating dumps that the precomputed tables lack. */
 const BUDGET_SHARE = 1 / 100;
@@ -21,7 +21,7 @@ const BUDGET_SHARE = 1 / 100;
  */
 export async function bestDistinguishingScenario(
   lab: Lab,
-  all: readonly Rival[],
+  all: readonly CauseVariants[],
   seen: ReadonlySet<string>,
   runContext?: RunContext,
 ): Promise<string | null> {
@@ -61,12 +61,16 @@ export async function bestDistinguishingScenario(
   return best.id;
 }
 
-const isKnownBug = ([first]: Rival): boolean => first === undefined || first.bugs.length > 0;
+const isKnownBug = ([first]: CauseVariants): boolean =>
+  first === undefined || first.bugs.length > 0;
 
 /** Placeholder for an unknown dump, which may equal any other. */
 const UNKNOWN = "?";
 
-function lettersOf(rivals: readonly Rival[], letter: (one: Hypothesis) => string): string[][] {
+function lettersOf(
+  rivals: readonly CauseVariants[],
+  letter: (one: Hypothesis) => string,
+): string[][] {
   return rivals.map((rival) => (rival.length === 0 ? [SURVIVES] : rival.map(letter)));
 }
 

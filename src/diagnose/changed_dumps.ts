@@ -5,13 +5,13 @@ import { sha256Hex } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
 import { type Expected, workOf } from "../labs/expected.ts";
 import type { Run } from "../labs/lab.ts";
-import type { LeftOut, Matches } from "./budget.ts";
+import type { Matches, SkippedSearch } from "./budget.ts";
 import { MIN_RUNS } from "./changed_runs.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { dumpOfHypothesis } from "./hypothesis_dump.ts";
 
 /** The dump that a change gives, and the work that it took. */
-interface Made {
+interface MutationResult {
   /** Null if the mutation gives no dump, or the expected dump. */
   readonly sha256: string | null;
   readonly work: number;
@@ -21,7 +21,7 @@ interface Made {
 /** Finds mutations that reproduce a wrong dump. Results are cached with the expected dump, for later submissions. */
 export class ChangedDumps {
   private readonly expected: Expected;
-  private readonly results = new Map<Hypothesis, Made>();
+  private readonly results = new Map<Hypothesis, MutationResult>();
 
   constructor(expected: Expected) {
     this.expected = expected;
@@ -35,7 +35,7 @@ export class ChangedDumps {
   ): Promise<Matches<Hypothesis>> {
     const found: Hypothesis[] = [];
     let tried = 0;
-    const stopEarly = (what: "every-change" | "more-changes", why: LeftOut["why"]) => {
+    const stopEarly = (what: "every-change" | "more-changes", why: SkippedSearch["why"]) => {
       return { found, tried, leftOut: [{ what, why }] };
     };
     // This takes some hundred runs, so it needs the full budget.
@@ -85,7 +85,7 @@ export class ChangedDumps {
     change: Hypothesis,
     correctRun: Run,
     runContext: RunContext | undefined,
-  ): Promise<Made> {
+  ): Promise<MutationResult> {
     // Many mutations keep a cluster from settling, so it sends dozens of times as many messages. Only the few that are known to end
     // in a wrong dump get a higher limit.
     const isKnown = this.tableId !== null && change.precomputedOutcome(this.tableId) === "d";

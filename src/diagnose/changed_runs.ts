@@ -12,15 +12,15 @@ import type {
   Scenario,
   ScopeValue,
 } from "../labs/lab.ts";
-import { type Mutations, mutationsOf, type Reach } from "../labs/mutations/index.ts";
+import { type MutationCoverage, type Mutations, mutationsOf } from "../labs/mutations/index.ts";
 import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
 import type { ParameterChange } from "../labs/parts/parameter_changes.ts";
-import { NamedChanges } from "./named_changes.ts";
+import { EncodingBugMatcher } from "./named_changes.ts";
 import type { TransportBug } from "./transports.ts";
 
 /** A change that makes a program wrong. One run can have several. */
-export type ChangedPart =
+export type ProgramChange =
   | { readonly of: "rules"; readonly bugVariant: BugVariant }
   | { readonly of: "simulation"; readonly number: number }
   | { readonly of: "encoding"; readonly bugVariant: BugVariant }
@@ -60,17 +60,17 @@ const runsByLab = new WeakMap<Lab, ChangedRuns>();
 export class ChangedRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
-  private readonly bugMatcher: NamedChanges;
+  private readonly bugMatcher: EncodingBugMatcher;
   /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
   private changesByBug: ReadonlyMap<string, ByteChange> | null = null;
   private readonly layouts = new Map<string, Encoding | null>();
   /** The mutation sites that each scenario's correct run executes, and its fuel; null if the run is too large. */
-  private readonly reaches = new WeakMap<Scenario, Reach | null>();
+  private readonly reaches = new WeakMap<Scenario, MutationCoverage | null>();
 
   private constructor(lab: Lab, mutations: Mutations | null) {
     this.lab = lab;
     this.mutations = mutations;
-    this.bugMatcher = new NamedChanges(lab);
+    this.bugMatcher = new EncodingBugMatcher(lab);
   }
 
   static async of(lab: Lab): Promise<ChangedRuns> {
@@ -81,7 +81,7 @@ export class ChangedRuns {
   }
 
   /** Whether the changes can be combined: no two affect the same place, and their layouts are compatible. */
-  canCombine(parts: readonly ChangedPart[]): boolean {
+  canCombine(parts: readonly ProgramChange[]): boolean {
     const numbers = mutationNumbers(parts);
     if (numbers.length > 1 && this.mutations?.areCompatible(numbers) === false) return false;
     const names = parts.flatMap(conflictKeys);
@@ -89,8 +89,8 @@ export class ChangedRuns {
     return !parts.some(isEncodingChange) || this.encodingOf(parts) !== null;
   }
 
-  /** Starts a run with all the changes applied. The run throws a MutantEnded if it can't continue. */
-  start(parts: readonly ChangedPart[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
+  /** Starts a run with all the changes applied. The run throws a MutantAborted if it can't continue. */
+  start(parts: readonly ProgramChange[], scenario: Scenario, options: ChangedRunOptions = {}): Run {
     const { patience = HIGH_PATIENCE, fuel, ...others } = options;
     const effective = this.scenarioOf(parts, scenario);
     const numbers = mutationNumbers(parts);
@@ -105,13 +105,13 @@ export class ChangedRuns {
           })
         : effective.start(changed);
     const encoding = this.encodingOf(parts);
-    const written = encoding === null ? run : new WrittenRun(run, encoding);
+    const written = encoding === null ? run : new ReencodedRun(run, encoding);
     const transportBug = parts.find((part) => part.of === "carrying")?.transportBug;
     return transportBug === undefined ? written : new CarriedRun(written, transportBug);
   }
 
   /** Whether a change can have an effect in a scenario. */
-  isReached(part: ChangedPart, scenario: Scenario): boolean {
+  isReached(part: ProgramChange, scenario: Scenario): boolean {
     if (part.of === "parameters") return part.change.of(scenario) !== null;
     return part.of !== "simulation" || this.reachOf(scenario)?.mutations.has(part.number) !== false;
   }
@@ -130,7 +130,7 @@ export class ChangedRuns {
    * Null if the lab has no mutations.
    */
   reachedMutations(
-    parts: readonly ChangedPart[],
+    parts: readonly ProgramChange[],
     scenario: Scenario,
     until: number,
     options: RunOptions = {},
@@ -143,7 +143,7 @@ export class ChangedRuns {
     return this.mutations.coveredInSteps(effective, mutationNumbers(parts), range, changed);
   }
 
-  private scenarioOf(parts: readonly ChangedPart[], scenario: Scenario): Scenario {
+  private scenarioOf(parts: readonly ProgramChange[], scenario: Scenario): Scenario {
     let effective = scenario;
     for (const part of parts) {
       if (part.of === "parameters") effective = part.change.of(effective) ?? effective;
@@ -155,7 +155,7 @@ export class ChangedRuns {
     return patience * (FUEL_LIMIT.factor * (this.reachOf(scenario)?.fuel ?? 0) + FUEL_LIMIT.extra);
   }
 
-  private reachOf(scenario: Scenario): Reach | null {
+  private reachOf(scenario: Scenario): MutationCoverage | null {
     const cached = this.reaches.get(scenario);
     if (cached !== undefined) return cached;
     const reach = this.computeReach(scenario);
@@ -163,7 +163,7 @@ export class ChangedRuns {
     return reach;
   }
 
-  private computeReach(scenario: Scenario): Reach | null {
+  private computeReach(scenario: Scenario): MutationCoverage | null {
     try {
       return this.mutations?.reach(scenario) ?? null;
     } catch (error) {
@@ -178,7 +178,7 @@ export class ChangedRuns {
   }
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
-  encodingOf(parts: readonly ChangedPart[]): Encoding | null {
+  encodingOf(parts: readonly ProgramChange[]): Encoding | null {
     const encodingChanges = parts.filter(isEncodingChange);
     const [only, second] = encodingChanges;
     if (only === undefined) return null;
@@ -191,16 +191,16 @@ export class ChangedRuns {
     return made;
   }
 
-  private makeEncoding(parts: readonly ChangedPart[]): Encoding | null {
+  private makeEncoding(parts: readonly ProgramChange[]): Encoding | null {
     this.changesByBug ??= this.mapBugsToChanges();
     const { changesByBug, lab } = this;
     // A part with its own layout comes first. The mutations are then applied to it.
-    const rankOf = (part: ChangedPart): number => {
+    const rankOf = (part: ProgramChange): number => {
       if (part.of === "encoding") return changesByBug.has(part.bugVariant.bug) ? 1 : 0;
       return part.of === "layout" && lab.layout_changes?.includes(part.change) ? 0 : 2;
     };
     const [first, ...others] = parts.toSorted((a, b) => rankOf(a) - rankOf(b));
-    let encoding: Encoding | null = ownEncoding(first as ChangedPart);
+    let encoding: Encoding | null = ownEncoding(first as ProgramChange);
     for (const part of others)
       encoding = encoding && this.applyToLayout(this.layoutOf(encoding), part);
     return encoding;
@@ -219,7 +219,7 @@ export class ChangedRuns {
     return "layout" in encoding ? encoding.layout : this.lab.encodedLayout(encoding);
   }
 
-  private applyToLayout(layout: Layout<never>, part: ChangedPart): ByteChange | null {
+  private applyToLayout(layout: Layout<never>, part: ProgramChange): ByteChange | null {
     const change =
       part.of === "layout"
         ? part.change
@@ -236,12 +236,12 @@ export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly 
   return [...byteChangesOf(layout), ...layout_changes];
 }
 
-function mutationNumbers(parts: readonly ChangedPart[]): number[] {
+function mutationNumbers(parts: readonly ProgramChange[]): number[] {
   return parts.flatMap((part) => (part.of === "simulation" ? [part.number] : []));
 }
 
 /** The run options for known bugs and for the misreading, of which there is at most one. */
-function changedRules(parts: readonly ChangedPart[]): Pick<RunOptions, "bugs" | "misreading"> {
+function changedRules(parts: readonly ProgramChange[]): Pick<RunOptions, "bugs" | "misreading"> {
   const bugs = parts.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
   const misread = parts.find((part) => part.of === "misreading");
   return {
@@ -251,17 +251,17 @@ function changedRules(parts: readonly ChangedPart[]): Pick<RunOptions, "bugs" | 
 }
 
 /** Whether a change only affects how a state is encoded. */
-export function isEncodingChange(part: ChangedPart): boolean {
+export function isEncodingChange(part: ProgramChange): boolean {
   return part.of === "encoding" || part.of === "layout";
 }
 
-function ownEncoding(part: ChangedPart): Encoding | null {
+function ownEncoding(part: ProgramChange): Encoding | null {
   if (part.of === "layout") return part.change;
   return part.of === "encoding" ? part.bugVariant : null;
 }
 
 /** Names what a part changes. Parts with a name in common can't be combined. */
-function conflictKeys(part: ChangedPart): string[] {
+function conflictKeys(part: ProgramChange): string[] {
   switch (part.of) {
     case "rules":
     case "encoding":
@@ -276,7 +276,7 @@ function conflictKeys(part: ChangedPart): string[] {
   }
 }
 
-function nameOfPart(part: ChangedPart): string {
+function nameOfPart(part: ProgramChange): string {
   switch (part.of) {
     case "rules":
     case "encoding":
@@ -293,7 +293,7 @@ function nameOfPart(part: ChangedPart): string {
 }
 
 /** A run whose states are written in another encoding. */
-class WrittenRun implements Run {
+class ReencodedRun implements Run {
   protected readonly run: Run;
   private readonly encoding: Encoding | undefined;
 
@@ -352,7 +352,7 @@ class WrittenRun implements Run {
 }
 
 /** A run whose final dump or whose every state is changed before it is hashed. */
-class CarriedRun extends WrittenRun {
+class CarriedRun extends ReencodedRun {
   private readonly transportBug: TransportBug;
   private readonly carried = new WeakMap<Uint8Array, Uint8Array>();
 

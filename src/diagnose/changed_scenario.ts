@@ -4,10 +4,10 @@ import { type Bug, type BugVariant, variantsOf } from "../labs/parts/bug.ts";
 import { withoutFullStop } from "../labs/parts/narration.ts";
 import { parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import {
-  type ChangedPart,
   ChangedRuns,
   isEncodingChange,
   layoutChangesOf,
+  type ProgramChange,
 } from "./changed_runs.ts";
 import { scenarioOfName } from "./other_scenario.ts";
 import { displayableRun } from "./shown_run.ts";
@@ -29,7 +29,7 @@ export interface ChangedScenario {
 
 /** A change with its name and description. */
 interface NamedChange extends Pick<ChangedScenario, "name" | "title" | "explanation"> {
-  readonly parts: readonly ChangedPart[];
+  readonly parts: readonly ProgramChange[];
 }
 
 /**
@@ -66,7 +66,7 @@ function applyChange(
   scenario: Scenario,
   { parts, ...words }: NamedChange,
 ): ChangedScenario {
-  const of = (some: readonly ChangedPart[]): Scenario => {
+  const of = (some: readonly ProgramChange[]): Scenario => {
     const bugs = some.flatMap((part) => (part.of === "rules" ? [part.bugVariant] : []));
     // A program that misreads a parameter runs another scenario, unless the mistake has no effect on this one.
     const [misreadScenario] = some.flatMap((part) =>

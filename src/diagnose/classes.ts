@@ -2,11 +2,11 @@ import { LIMITS } from "../base/limits.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { failingScenariosOf, idsPreferringSmallSuites } from "../labs/parts/suite.ts";
-import type { Certainty, Finding, Shared, Support } from "./findings.ts";
+import type { CauseCounts, Certainty, Finding, FindingEvidence } from "./findings.ts";
 import type { Hypothesis, MutationDescription } from "./hypotheses.ts";
 
 /** Hypotheses that are equivalent in all scenarios of the suites: a known bug with its changes, or unnamed changes. */
-export interface ChangeClass {
+export interface EquivalenceClass {
   readonly bugs: readonly Bug[];
   readonly hypotheses: readonly Hypothesis[];
 }
@@ -18,7 +18,7 @@ export interface ChangeClass {
 export function groupIntoClasses(
   bugs: readonly Bug[],
   hypotheses: readonly Hypothesis[],
-): readonly ChangeClass[] {
+): readonly EquivalenceClass[] {
   const classes: { bugs: Bug[]; hypotheses: Hypothesis[] }[] = bugs.map((bug) => ({
     bugs: [bug],
     hypotheses: [],
@@ -41,13 +41,13 @@ export function groupIntoClasses(
 }
 
 /** Like {@link groupIntoClasses}, for a list that mixes bug variants and mutations. */
-export function groupHypotheses(found: readonly Hypothesis[]): readonly ChangeClass[] {
+export function groupHypotheses(found: readonly Hypothesis[]): readonly EquivalenceClass[] {
   const bugs = new Set(found.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
   const changes = found.filter((one) => one.changes > 0);
   return groupIntoClasses([...bugs], changes);
 }
 
-export function countCauses(classes: readonly ChangeClass[]): Shared {
+export function countCauses(classes: readonly EquivalenceClass[]): CauseCounts {
   const hypotheses = classes.flatMap((one) => one.hypotheses);
   return {
     bugs: new Set(classes.flatMap(({ bugs }) => bugs)).size,
@@ -59,9 +59,9 @@ export function countCauses(classes: readonly ChangeClass[]): Shared {
 /** A finding for each known bug, and for the first classes that have no known bug. `confirm` omits the scenarios in `seen`. */
 export async function findingsOfClasses(
   lab: Lab,
-  classes: readonly ChangeClass[],
+  classes: readonly EquivalenceClass[],
   certainty: Certainty,
-  support: Support,
+  support: FindingEvidence,
   seen: ReadonlySet<string> = new Set(),
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
@@ -82,7 +82,7 @@ export async function findingsOfClasses(
 /** Describes up to LIMITS.listed_members mutations of a class, and counts them all. */
 export async function describeClass({
   hypotheses,
-}: ChangeClass): Promise<Pick<Finding, "changes" | "changes_total">> {
+}: EquivalenceClass): Promise<Pick<Finding, "changes" | "changes_total">> {
   const changes: MutationDescription[] = [];
   for (const hypothesis of hypotheses) {
     if (changes.length < LIMITS.listed_members) changes.push(...(await hypothesis.describe()));

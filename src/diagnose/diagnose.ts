@@ -10,24 +10,30 @@ import type { Lab, RunbookRow } from "../labs/lab.ts";
 import { findLabByMagic, loadLabs, type Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { distinguishingScenarios, idsPreferringSmallSuites } from "../labs/parts/suite.ts";
-import { Budget, type LeftOut, type Matches } from "./budget.ts";
+import { Budget, type Matches, type SkippedSearch } from "./budget.ts";
 import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
 import { bestDistinguishingScenario } from "./causes_apart.ts";
 import {
-  type ChangeClass,
   countCauses,
   describeClass,
   detectingScenarios,
+  type EquivalenceClass,
   groupIntoClasses,
 } from "./classes.ts";
 import { LOSSLESS_BUGS, POWERSHELL } from "./corruption_bugs.ts";
 import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
-import type { Diagnosis, Finding, NextObservation, Support } from "./findings.ts";
+import type { Diagnosis, Finding, FindingEvidence, NextObservation } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
 import { type SingleCauses, searchCauses } from "./single_causes.ts";
-import { cacheSuspects, type Lineup, type Suspect, Suspects, takeSuspects } from "./suspects.ts";
+import {
+  cacheSuspects,
+  type SuspectDump,
+  type SuspectGroup,
+  Suspects,
+  takeSuspects,
+} from "./suspects.ts";
 import {
   possibleCorruptions,
   printedByPowerShell,
@@ -42,8 +48,8 @@ import {
   WRONG_SCENARIO,
   WRONG_STEP,
 } from "./transports.ts";
-import { DumpTrial, HashTrial, type Trial } from "./trial.ts";
-import { DumpScorer, type Explanation } from "./weigh.ts";
+import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./trial.ts";
+import { DumpScorer, type PartialMatch } from "./weigh.ts";
 
 /** A submission that differs from the expected dump. */
 export interface Mismatch {
@@ -85,7 +91,14 @@ export async function diagnose(
     indexed: SingleCauses | null,
     runContext: RunContext | undefined,
   ) {
-    const diagnoser = new Diagnosing(expected, mismatch, registry, suspects, runContext, changes);
+    const diagnoser = new DumpDiagnoser(
+      expected,
+      mismatch,
+      registry,
+      suspects,
+      runContext,
+      changes,
+    );
     const found = await diagnoser.run(indexed);
     return effects ? withEffects(found, scenario, { sha256, runContext }) : found;
   }
@@ -106,7 +119,7 @@ export async function diagnose(
 /** Comparing a dump field by field takes as long as writing and hashing it this many times. */
 const SCORING_COST_FACTOR = 20;
 
-class Diagnosing {
+class DumpDiagnoser {
   private readonly expected: Expected;
   private readonly mismatch: Mismatch;
   /** The submitted bytes, of any size. A large submission is only checked for transport corruption. */
@@ -116,11 +129,11 @@ class Diagnosing {
   private readonly triesChanges: boolean;
   /** The budget for hashing and comparing. The suspects have their own. */
   private readonly budget: Budget;
-  private readonly leftOut = new Set<LeftOut>();
+  private readonly leftOut = new Set<SkippedSearch>();
   private readonly suspects: Suspects;
   /** The kinds of transport corruption that could have produced the submission. */
   private corruptions: readonly TransportCorruption[] = [];
-  private readonly bugMatches: Named[] = [];
+  private readonly bugMatches: BugMatch[] = [];
   private readonly changes: Hypothesis[] = [];
   private hasTriedAllSteps = false;
   private readonly tried = { bugs: 0, changes: 0, pairs: 0, scenarios: 0, steps: 0 };
@@ -184,7 +197,7 @@ class Diagnosing {
 
   private async buildDiagnosis(
     findings: readonly Finding[],
-    classes: readonly ChangeClass[],
+    classes: readonly EquivalenceClass[],
   ): Promise<Diagnosis> {
     const best = await this.findDecidingScenario(classes);
     return {
@@ -200,7 +213,7 @@ class Diagnosing {
   }
 
   /** A scenario that distinguishes the candidate causes. For known bugs alone, it can usually be looked up. */
-  private async findDecidingScenario(classes: readonly ChangeClass[]): Promise<string | null> {
+  private async findDecidingScenario(classes: readonly EquivalenceClass[]): Promise<string | null> {
     const [known = null] = this.distinguishingScenarios();
     if (classes.length < 2 || (this.tried.changes === 0 && known !== null)) return known;
     const { listed } = this.expected.scenario;
@@ -254,8 +267,8 @@ class Diagnosing {
 
   /** Findings for the bugs that give the submission, and then for unnamed changes, the likeliest first. */
   private async exactFindings(
-    classes: readonly ChangeClass[],
-    matcher: Trial | null,
+    classes: readonly EquivalenceClass[],
+    matcher: SubmissionMatcher | null,
   ): Promise<Finding[]> {
     const findings: Finding[] = [];
     for (const { bugs, support } of this.bugMatches) {
@@ -267,7 +280,7 @@ class Diagnosing {
     }
     const unnamed = classes.filter(({ bugs }) => bugs.length === 0);
     for (const one of unnamed.slice(0, LIMITS.listed_classes)) {
-      const support = (matcher as Trial).support;
+      const support = (matcher as SubmissionMatcher).support;
       findings.push({
         certainty: "reproduces",
         bugs: [],
@@ -285,20 +298,20 @@ class Diagnosing {
   }
 
   /** Prepares the comparison with suspects. Returns null if the submission is too large, and records that. */
-  private createMatcher(): Trial | null {
+  private createMatcher(): SubmissionMatcher | null {
     const { bytes, isHash, sha256 } = this.mismatch;
     if (this.expected.dump.length > LIMITS.diagnosed_dump_bytes) {
       this.budget.skip("every-bug", "untriable-dump");
       return null;
     }
-    if (isHash) return new HashTrial(sha256, this.budget);
-    if (bytes !== null) return new DumpTrial(bytes, this.corruptions, this.budget);
+    if (isHash) return new HashMatcher(sha256, this.budget);
+    if (bytes !== null) return new DumpMatcher(bytes, this.corruptions, this.budget);
     this.budget.skip("every-bug", "unkept-submission");
     return null;
   }
 
   /** Checks whether the submission is the expected dump, corrupted in transport. */
-  private async tryTransportBugs(matcher: Trial): Promise<void> {
+  private async tryTransportBugs(matcher: SubmissionMatcher): Promise<void> {
     this.detectEmptyOrTruncated();
     const { dump } = this.expected;
     this.tried.bugs += TRANSPORT_BUGS.length;
@@ -310,7 +323,7 @@ class Diagnosing {
     }
   }
 
-  private async trySingleCauses(matcher: Trial, causes: SingleCauses): Promise<void> {
+  private async trySingleCauses(matcher: SubmissionMatcher, causes: SingleCauses): Promise<void> {
     for (const bug of this.recordSearch("bugs", await causes.bugs()))
       this.addMatch([bug], matcher.support);
     await this.recogniseByHash();
@@ -330,28 +343,28 @@ class Diagnosing {
     return matches.found;
   }
 
-  private async matchesSubmission(matcher: Trial, bytes: Uint8Array): Promise<boolean> {
+  private async matchesSubmission(matcher: SubmissionMatcher, bytes: Uint8Array): Promise<boolean> {
     if (this.runContext?.counter.shouldYieldAfter(unitsOfDump(bytes.length)))
       await this.runContext.pause();
     return matcher.matches(bytes);
   }
 
-  private async transportBugs(matcher: Trial, bytes: Uint8Array): Promise<Bug[]> {
+  private async transportBugs(matcher: SubmissionMatcher, bytes: Uint8Array): Promise<Bug[]> {
     const units = TRANSPORT_BUGS.length * unitsOfDump(bytes.length);
     if (this.runContext?.counter.shouldYieldAfter(units)) await this.runContext.pause();
     return matcher.transportBugs(bytes);
   }
 
-  private encodings(): Promise<readonly Suspect[]> {
+  private encodings(): Promise<readonly SuspectDump[]> {
     return this.loadSuspects(this.suspects.encodings());
   }
 
-  private protocols(): Promise<readonly Suspect[]> {
+  private protocols(): Promise<readonly SuspectDump[]> {
     return this.loadSuspects(this.suspects.protocols());
   }
 
   /** Gets suspects, and records which ones are left out. */
-  private async loadSuspects<T>(work: Work<Lineup<T>>): Promise<readonly T[]> {
+  private async loadSuspects<T>(work: Work<SuspectGroup<T>>): Promise<readonly T[]> {
     const { suspects, leftOut } = await runInSlices(work, this.runContext);
     for (const one of leftOut) this.leftOut.add(one);
     return suspects;
@@ -421,7 +434,7 @@ class Diagnosing {
     this.addMatch([WRONG_STEP], { kind: "other-steps", found, total });
   }
 
-  private async pairs(matcher: Trial): Promise<void> {
+  private async pairs(matcher: SubmissionMatcher): Promise<void> {
     for (const { bugs, bytes } of [...(await this.encodings()), ...(await this.protocols())]) {
       this.tried.pairs++;
       for (const transportBug of await this.transportBugs(matcher, bytes)) {
@@ -447,7 +460,7 @@ class Diagnosing {
     if (bytes === null || bytes.length > LIMITS.weighed_dump_bytes) return [];
     const { field_map } = this.lab;
     const scorer = new DumpScorer(field_map, this.expected.dump, bytes);
-    const scored: { suspect: Suspect; found: Explanation }[] = [];
+    const scored: { suspect: SuspectDump; found: PartialMatch }[] = [];
     for (const suspect of [...(await this.encodings()), ...(await this.protocols())]) {
       const { encoding } = suspect;
       const units = SCORING_COST_FACTOR * unitsOfDump(suspect.bytes.length);
@@ -504,12 +517,12 @@ class Diagnosing {
   }
 
   /** Records a transport bug that turns the expected dump into the submission. */
-  private addTransportMatch(bug: Bug, support: Support): void {
+  private addTransportMatch(bug: Bug, support: FindingEvidence): void {
     const isIntact = support.kind === "same-bytes" && LOSSLESS_BUGS.includes(bug);
     this.addMatch([bug], isIntact ? { ...support, isIntact } : support);
   }
 
-  private addMatch(bugs: readonly Bug[], support: Support): void {
+  private addMatch(bugs: readonly Bug[], support: FindingEvidence): void {
     const isKnown = this.bugMatches.some(
       (known) => known.bugs[0] === bugs[0] && known.bugs[1] === bugs[1],
     );
@@ -529,12 +542,12 @@ class Diagnosing {
 }
 
 /** A bug or a pair that gives the submission. */
-interface Named {
+interface BugMatch {
   readonly bugs: readonly Bug[];
-  readonly support: Support;
+  readonly support: FindingEvidence;
 }
 
-function partialFinding(bugs: readonly Bug[], explanation: Explanation): Finding {
+function partialFinding(bugs: readonly Bug[], explanation: PartialMatch): Finding {
   const support = { kind: "partial", explanation } as const;
   return { certainty: "consistent", bugs, changes: [], changes_total: 0, support, confirm: [] };
 }

@@ -5,7 +5,11 @@ import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { HIGH_PATIENCE, isEncodingChange, scaledLimits } from "./changed_runs.ts";
 import { countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
-import { findDivergentStep, type SeenEvents, tryChangedRun } from "./events/first_other_step.ts";
+import {
+  findDivergentStep,
+  type ObservedEvents,
+  tryChangedRun,
+} from "./events/first_other_step.ts";
 import type { FittedTimers } from "./events/fit_timers.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
@@ -17,7 +21,7 @@ import { UNITS_PER_RUN, workOfCorrectRun } from "./reproduction.ts";
  */
 export async function diagnoseEvents(
   scenario: Scenario,
-  seen: SeenEvents,
+  seen: ObservedEvents,
   timers: FittedTimers | null,
   runContext?: RunContext,
 ): Promise<Diagnosis> {

@@ -1,7 +1,12 @@
 import type { Bug } from "../labs/parts/bug.ts";
 import { distinguishingScenarios } from "../labs/parts/suite.ts";
 import { bestDistinguishingScenario } from "./causes_apart.ts";
-import { type ChangeClass, countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
+import {
+  countCauses,
+  type EquivalenceClass,
+  findingsOfClasses,
+  groupHypotheses,
+} from "./classes.ts";
 import {
   coversAllSuites,
   type Evidence,
@@ -15,14 +20,14 @@ import { countPredictions } from "./fresh.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 import type { Candidate } from "./outcome.ts";
 import { type Reproduction, type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
-import type { Messages } from "./surety.ts";
+import type { EventsMatch } from "./surety.ts";
 import { certaintyOf } from "./surety.ts";
 
 /** A diagnosis with the remaining candidates, one for each class. Their predictions are tested in fresh scenarios. */
 export interface EvidenceDiagnosis extends Diagnosis {
   readonly candidates: readonly Candidate[];
   /** Whether the findings also give the program's events. */
-  readonly messages: Messages;
+  readonly messages: EventsMatch;
 }
 
 /**
@@ -71,7 +76,7 @@ export async function diagnoseEvidence(
 /** The diagnosis when causes reproduce every state of the program, but not its messages. Only known bugs are reported then. */
 async function stateOnlyDiagnosis(
   evidence: Evidence,
-  classes: readonly ChangeClass[],
+  classes: readonly EquivalenceClass[],
   { tried, left_out, seen }: Pick<Reproduction, "tried" | "left_out"> & { readonly seen: number },
 ): Promise<EvidenceDiagnosis> {
   const named = classes.filter(({ bugs }) => bugs.length > 0);
@@ -90,7 +95,7 @@ async function stateOnlyDiagnosis(
 
 function findingsOf(
   evidence: Evidence,
-  classes: readonly ChangeClass[],
+  classes: readonly EquivalenceClass[],
   certainty: Certainty,
   seen: number,
 ): Promise<Finding[]> {
@@ -102,7 +107,7 @@ function seenScenarios({ cases }: Evidence): Set<string> {
   return new Set(cases.flatMap(({ scenario: { listed } }) => (listed === null ? [] : [listed.id])));
 }
 
-function distinguishedBy(evidence: Evidence, classes: readonly ChangeClass[]): string[] {
+function distinguishedBy(evidence: Evidence, classes: readonly EquivalenceClass[]): string[] {
   const bugs: readonly Bug[] = classes.flatMap((one) => one.bugs);
   if (classes.length < 2 || classes.some((one) => one.bugs.length !== 1)) return [];
   const seen = seenScenarios(evidence);
@@ -115,7 +120,7 @@ function distinguishedBy(evidence: Evidence, classes: readonly ChangeClass[]): s
 /** Chooses what to ask for next: a wrong run's digests, a distinguishing scenario, fresh scenarios, events or the whole suite. */
 function chooseNextObservation(
   evidence: Evidence,
-  classes: readonly ChangeClass[],
+  classes: readonly EquivalenceClass[],
   best: string | null,
   predicted: Predictions | null,
 ): NextObservation | null {

@@ -160,15 +160,15 @@ function damagedByte({ first }: Comparison, fieldCount: number): DifferenceShape
   return { kind: "damaged-byte", offset, bits };
 }
 
-type First = NonNullable<Comparison["first"]>;
+type FirstDifference = NonNullable<Comparison["first"]>;
 
 /**
  * Whether a wrong rule is unlikely to give a value: it is far off, isn't a member of the enumeration, isn't text, or is the only one of
  * several texts with a wrong letter. A wrong digit may come from another number.
  */
 function isFarOff(
-  leaf: NonNullable<First["leaf"]>,
-  { expected, actual }: First,
+  leaf: NonNullable<FirstDifference["leaf"]>,
+  { expected, actual }: FirstDifference,
   fieldCount: number,
 ): boolean {
   const { type, names } = leaf;

@@ -18,28 +18,28 @@ export interface Evidence {
 export interface CaseEvidence {
   readonly scenario: Scenario;
   /** The hash of the scenario's dump; null if unknown. */
-  readonly final: SeenHash | null;
+  readonly final: ObservedHash | null;
   /** The hash of the whole output of --digests; null if unknown, or if `states` has its lines. */
-  readonly digestsHash: SeenHash | null;
+  readonly digestsHash: ObservedHash | null;
   /** Single states, sorted by step. */
-  readonly states: readonly SeenState[];
+  readonly states: readonly ObservedState[];
   /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
   readonly events?: string | null;
 }
 
 /** A program's SHA-256 in lower case, and whether it is correct. */
-export interface SeenHash {
+export interface ObservedHash {
   readonly sha256: string;
   readonly agrees: boolean;
 }
 
-export interface SeenState extends SeenHash {
+export interface ObservedState extends ObservedHash {
   readonly step: number;
   readonly of: StateKind;
 }
 
 /** All hashes of one scenario. */
-function hashesOf({ final, digestsHash, states }: CaseEvidence): readonly SeenHash[] {
+function hashesOf({ final, digestsHash, states }: CaseEvidence): readonly ObservedHash[] {
   return [...states, ...[final, digestsHash].filter((one) => one !== null)];
 }
 

@@ -1,19 +1,19 @@
 import type { Lab, RunbookRow } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
-import type { LeftOut } from "./budget.ts";
+import type { SkippedSearch } from "./budget.ts";
 import type { DifferenceShape } from "./difference_shape.ts";
-import type { Departure } from "./events/departure.ts";
+import type { RunDivergence } from "./events/departure.ts";
 import type { EvidenceExtent } from "./evidence.ts";
 import type { Harm } from "./harm.ts";
 import type { MutationDescription } from "./hypotheses.ts";
-import type { Mistaken } from "./suspects.ts";
-import type { Explanation } from "./weigh.ts";
+import type { RelatedDump } from "./suspects.ts";
+import type { PartialMatch } from "./weigh.ts";
 
 /** The findings of a diagnosis. The sentences are written in report/diagnosis/. */
 
 /** The evidence for a finding. Sizes are in bytes, and steps count from 0. */
-export type Support =
+export type FindingEvidence =
   /** The bug gives exactly the submitted bytes or hash. */
   | {
       readonly kind: "same-bytes";
@@ -30,14 +30,14 @@ export type Support =
   | { readonly kind: "listed-hash"; readonly lab: Lab; readonly scenario: SuiteScenario }
   /** The submission begins like the dumps of another lab. `scenario` is the most similar one; null if none was compared. */
   | { readonly kind: "other-magic"; readonly lab: Lab; readonly scenario: SuiteScenario | null }
-  | { readonly kind: "other-scenarios"; readonly found: readonly Omit<Mistaken, "bytes">[] }
+  | { readonly kind: "other-scenarios"; readonly found: readonly Omit<RelatedDump, "bytes">[] }
   /** The submission is the state after each of these steps. -1 means before the first step, and `total` after one step too many. */
   | { readonly kind: "other-steps"; readonly found: readonly number[]; readonly total: number }
   /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if the budget ran out. */
   | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
   /** The bug reproduces the digests or event log before step `until`; null means every line. `isCutShort`: the rest wasn't compared. */
   | { readonly kind: "listing"; readonly until: number | null; readonly isCutShort?: true }
-  | { readonly kind: "partial"; readonly explanation: Explanation }
+  | { readonly kind: "partial"; readonly explanation: PartialMatch }
   /** The differences have a pattern. */
   | { readonly kind: "shape"; readonly shape: DifferenceShape }
   /** After undoing the bug's damage, the submission begins like a dump of the lab. */
@@ -69,19 +69,19 @@ export interface Finding {
    */
   readonly changes: readonly MutationDescription[];
   readonly changes_total: number;
-  readonly support: Support;
+  readonly support: FindingEvidence;
   /** The ids of other scenarios that detect the bug. */
   readonly confirm: readonly string[];
   /** How the bug affects a scenario's run. `scenario` is null outside the suites. Only set on the first finding. */
   readonly effects?: {
     readonly scenario: string | null;
-    readonly departure: Departure;
+    readonly departure: RunDivergence;
     readonly harm: Harm | null;
   };
 }
 
 /** How many hypotheses explain all evidence. */
-export interface Shared {
+export interface CauseCounts {
   /** Known bugs; several variants count once. */
   readonly bugs: number;
   readonly changes: number;
@@ -105,7 +105,7 @@ export type NextObservation =
 export interface Diagnosis {
   /** The most certain findings first. Contains all single bugs that give the same bytes. */
   readonly findings: readonly Finding[];
-  readonly shared: Shared;
+  readonly shared: CauseCounts;
   /** The ids of scenarios in which all bugs that reproduce the submission give different bytes. */
   readonly told_apart_by: readonly string[];
   /** The scenario that tells most causes apart; absent if none does. */
@@ -123,7 +123,7 @@ export interface Diagnosis {
     readonly scenarios: number;
     readonly steps: number;
   };
-  readonly left_out: readonly LeftOut[];
+  readonly left_out: readonly SkippedSearch[];
   /** The parse error of an unexplained dump; absent if the dump parses. */
   readonly unreadable?: string;
 }

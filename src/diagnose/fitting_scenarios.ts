@@ -33,7 +33,7 @@ export async function fittingScenarios(
       ),
     () => changes.filter((one) => one.mayGive === undefined),
   ];
-  const search = new Search(dump, runContext);
+  const search = new DumpSearch(dump, runContext);
   const found: SuiteScenario[] = [];
   for (const hypothesesIn of kinds) {
     for (const listed of scenarios.filter((one) => !found.includes(one))) {
@@ -46,7 +46,7 @@ export async function fittingScenarios(
 }
 
 /** Runs hypotheses and compares their dumps with a given one, until the budget is spent. */
-class Search {
+class DumpSearch {
   private readonly dump: Uint8Array;
   private readonly runContext: RunContext | undefined;
   private remainingWork: number = LIMITS.recognition_work;

@@ -148,7 +148,7 @@ export async function freshScenarios(
   if (missing("runs") + missing("wrong") === 0) return [];
   const rivals = [...others, ...(await rivalsOf(evidence.lab, first))].slice(0, MAX_RIVALS);
   const seen = new Set(evidence.cases.map(({ scenario }) => scenario.flags));
-  const drawn: Drawn[] = [];
+  const drawn: DrawnScenario[] = [];
   let remainingWork = work;
   let wrongs = 0;
   for (const scenario of drawScenarios(evidence, first)) {
@@ -189,7 +189,7 @@ export async function freshScenarios(
     .map(({ scenario }) => scenario);
 }
 
-interface Drawn {
+interface DrawnScenario {
   readonly scenario: Scenario;
   /** Whether the candidate predicts a wrong run. */
   readonly isWrong: boolean;

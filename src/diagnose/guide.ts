@@ -8,10 +8,10 @@ import { advance, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
 import {
-  type ChangedPart,
   type ChangedRuns,
   HIGH_PATIENCE,
   isEncodingChange,
+  type ProgramChange,
   scaledLimits,
 } from "./changed_runs.ts";
 import { type CaseEvidence, isWrong } from "./evidence.ts";
@@ -36,13 +36,13 @@ export interface Agreement {
 }
 
 /** An agreement with fingerprints of the run's states, so that another run can be abandoned as soon as it differs. */
-export interface Profile extends Agreement {
+export interface AgreementProfile extends Agreement {
   /** The {@link fingerprint} of the run's state at each checkpoint. */
   readonly fingerprints: readonly number[];
 }
 
 /** The remaining work, in messages and steps. Written and hashed bytes are converted to that unit. */
-export class WorkLeft {
+export class WorkBudget {
   left: number;
   constructor(left: number) {
     this.left = left;
@@ -55,7 +55,7 @@ const STATE_COST_DIVISOR = 10;
 const UNITS_PER_RUN = 50;
 
 /** Compares changed runs with the observations of a program in one scenario. */
-export class Guide {
+export class CaseMatcher {
   readonly scenario: Scenario;
   readonly isWrong: boolean;
   /** The work of the correct run. */
@@ -63,7 +63,7 @@ export class Guide {
   private readonly checkpoints: readonly Checkpoint[];
   private readonly digestsHash: string | null;
   private readonly runs: ChangedRuns;
-  private readonly budget: WorkLeft;
+  private readonly budget: WorkBudget;
   private readonly runContext: RunContext | undefined;
 
   constructor(
@@ -71,7 +71,7 @@ export class Guide {
     work: number,
     context: {
       readonly runs: ChangedRuns;
-      readonly budget: WorkLeft;
+      readonly budget: WorkBudget;
       readonly runContext: RunContext | undefined;
     },
   ) {
@@ -95,26 +95,29 @@ export class Guide {
   }
 
   /** Uses high limits, because a wrong program may send many more messages. Runs that differ are abandoned long before the limit. */
-  private start(parts: readonly ChangedPart[]): Run {
+  private start(parts: readonly ProgramChange[]): Run {
     return this.runs.start(parts, this.scenario, scaledLimits(this.work, HIGH_PATIENCE));
   }
 
   /** Compares a run with these changes up to the first state that differs. */
-  async profile(parts: readonly ChangedPart[]): Promise<Profile> {
+  async profile(parts: readonly ProgramChange[]): Promise<AgreementProfile> {
     const fingerprints: number[] = [];
     const { agreeing, total, step } = await this.compareRun(parts, null, fingerprints);
     return { agreeing, total, step, fingerprints };
   }
 
   /** Like `profile`, but returns null unless the run matches more states than `base`. Stops at the first mismatch. */
-  improvementOver(parts: readonly ChangedPart[], base: Profile): Promise<Agreement | null> {
+  improvementOver(
+    parts: readonly ProgramChange[],
+    base: AgreementProfile,
+  ): Promise<Agreement | null> {
     return this.compareRun(parts, base, null).then((found) =>
       found.agreeing > base.agreeing ? found : null,
     );
   }
 
   /** Whether a run with these changes reproduces all observations. */
-  async reproduces(parts: readonly ChangedPart[]): Promise<boolean> {
+  async reproduces(parts: readonly ProgramChange[]): Promise<boolean> {
     return (await this.compareRun(parts, null, null)).step === null;
   }
 
@@ -123,19 +126,19 @@ export class Guide {
    * leave that state as in `base`, because they then contribute nothing.
    */
   async matchingEncodings(
-    parts: readonly ChangedPart[],
-    encodings: readonly ChangedPart[],
-    base: Profile,
-  ): Promise<ChangedPart[]> {
+    parts: readonly ProgramChange[],
+    encodings: readonly ProgramChange[],
+    base: AgreementProfile,
+  ): Promise<ProgramChange[]> {
     const checkpoint = this.checkpoints[base.agreeing];
     if (checkpoint === undefined) return [];
-    const found: ChangedPart[] = [];
+    const found: ProgramChange[] = [];
     let [run, units]: [Run | null, number] = [null, 0];
     try {
       const behaviourChanges = parts.filter((part) => !isEncodingChange(part));
       run = this.start(behaviourChanges);
       if (!(await this.advanceTo(run, checkpoint))) return [];
-      const encode = (encodingChange: ChangedPart | null): Uint8Array => {
+      const encode = (encodingChange: ProgramChange | null): Uint8Array => {
         const encoding =
           this.runs.encodingOf(encodingChange === null ? parts : [...parts, encodingChange]) ??
           undefined;
@@ -158,8 +161,8 @@ export class Guide {
   }
 
   private async compareRun(
-    parts: readonly ChangedPart[],
-    base: Profile | null,
+    parts: readonly ProgramChange[],
+    base: AgreementProfile | null,
     fingerprints: number[] | null,
   ): Promise<Agreement> {
     const total = this.checkpoints.length + (this.digestsHash === null ? 0 : 1);
@@ -178,7 +181,7 @@ export class Guide {
         if (known !== undefined || fingerprints !== null) {
           const own = fingerprint(state);
           fingerprints?.push(own);
-          if (known !== undefined && agreeing < (base as Profile).agreeing) {
+          if (known !== undefined && agreeing < (base as AgreementProfile).agreeing) {
             if (own !== known) return divergedAt(step);
             agreeing++;
             continue;
@@ -235,7 +238,7 @@ export class Guide {
     return true;
   }
 
-  private async hashDigests(parts: readonly ChangedPart[]): Promise<string> {
+  private async hashDigests(parts: readonly ProgramChange[]): Promise<string> {
     const run = this.start(parts);
     const hashes = new StateHashes(run, {
       runContext: this.runContext,

@@ -8,10 +8,10 @@ import { isWrongDumpLetter, letterOf } from "../labs/parts/mutation_table.ts";
 import { type ParameterChange, parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
 import {
-  type ChangedPart,
   type ChangedRunOptions,
   ChangedRuns,
   layoutChangesOf,
+  type ProgramChange,
 } from "./changed_runs.ts";
 import { PROGRAM_TRANSPORT_BUGS } from "./transports.ts";
 
@@ -42,7 +42,7 @@ export interface Hypothesis {
   readonly bugs: readonly Bug[];
   /** The number of equivalent mutations that this hypothesis represents; 0 for a known bug. */
   readonly changes: number;
-  readonly part: ChangedPart;
+  readonly part: ProgramChange;
   /**
    * The precomputed outcome in a listed scenario: `d` wrong dump, `l` only wrong digests, `e` never ends, `c` crashes, `.` no
    * difference; null if unknown. Only used to skip runs.
@@ -54,18 +54,18 @@ export interface Hypothesis {
   mayGive?(scenario: string, sha256: string): boolean;
   /** Prepares a run in time slices. Otherwise `start` prepares it without pausing. */
   prepare?(scenario: Scenario, runContext: RunContext | undefined): Promise<void>;
-  /** Starts a run with only this change; null if it has no effect here. The run throws a MutantEnded if it can't continue. */
+  /** Starts a run with only this change; null if it has no effect here. The run throws a MutantAborted if it can't continue. */
   start(scenario: Scenario, options?: ChangedRunOptions): Run | null;
   /** Whether the mutation only affects the memory management of Assay's simulation. Other programs can't have such a bug. */
   readonly isMemoryOnly?: boolean;
   /** Describes the mutations that this hypothesis represents. */
   describe(): Promise<readonly MutationDescription[]>;
   /** The individual mutations of a class. Scenarios outside the suites may distinguish them. */
-  readonly members?: Members;
+  readonly members?: ClassMembers;
 }
 
 /** Mutations that are equivalent in all suites. In other scenarios they run separately. */
-export interface Members {
+export interface ClassMembers {
   readonly each: readonly Hypothesis[];
   /** Narrows the class to a non-empty subset. Its first mutation runs on behalf of the rest. */
   only(remaining: readonly Hypothesis[]): Hypothesis;
@@ -139,7 +139,7 @@ function buildHypotheses(runs: ChangedRuns, classes: readonly MutationClass[]): 
 function createHypothesis(
   runs: ChangedRuns,
   id: string,
-  part: ChangedPart,
+  part: ProgramChange,
   { bugs = [], change }: { readonly bugs?: readonly Bug[]; readonly change?: MutationDescription },
 ): Hypothesis {
   return {
@@ -155,7 +155,7 @@ function createHypothesis(
 
 function startAlone(
   runs: ChangedRuns,
-  part: ChangedPart,
+  part: ProgramChange,
   scenario: Scenario,
   options: ChangedRunOptions = {},
 ): Run | null {
@@ -240,7 +240,7 @@ class SimulationChange implements Hypothesis {
   readonly id: string;
   readonly bugs: readonly Bug[];
   readonly changes: number;
-  readonly part: ChangedPart;
+  readonly part: ProgramChange;
   readonly rank: number;
   private readonly runs: ChangedRuns;
   private readonly mutations: Mutations;
@@ -264,7 +264,7 @@ class SimulationChange implements Hypothesis {
     );
   }
 
-  get members(): Members {
+  get members(): ClassMembers {
     const of = (numbers: readonly number[]): SimulationChange => {
       const [number = this.of.number] = numbers;
       const own = { ...this.of, number, members: numbers };

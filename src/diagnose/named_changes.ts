@@ -7,7 +7,7 @@ import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 
 /** The final state of the correct run, with its dumps by encoding bug. */
-interface State {
+interface FinalState {
   readonly run: Run;
   readonly expected: Uint8Array;
   readonly dumps: Map<BugVariant, Uint8Array>;
@@ -23,10 +23,10 @@ interface EncodingVariant {
  * final dumps in the lab's first short scenarios, and at least one dump must be wrong. So these scenarios should have varied states:
  * uncommitted history, deleted keys, ten items of a kind.
  */
-export class NamedChanges {
+export class EncodingBugMatcher {
   private readonly variants: readonly EncodingVariant[];
   private readonly scenarios: readonly Scenario[];
-  private readonly states: State[] = [];
+  private readonly states: FinalState[] = [];
   private readonly bugsByChange = new Map<ByteChange, Bug | null>();
 
   constructor(lab: Lab) {
@@ -64,12 +64,12 @@ export class NamedChanges {
   }
 }
 
-function finalState(scenario: Scenario): State {
+function finalState(scenario: Scenario): FinalState {
   const run = runOf(scenario);
   return { run, expected: run.dump(), dumps: new Map() };
 }
 
-function dumpOf({ run, dumps }: State, encoding: BugVariant): Uint8Array {
+function dumpOf({ run, dumps }: FinalState, encoding: BugVariant): Uint8Array {
   const dump = dumps.get(encoding) ?? run.dump(encoding);
   dumps.set(encoding, dump);
   return dump;

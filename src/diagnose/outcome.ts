@@ -2,7 +2,7 @@ import { mixHash } from "../base/bytes.ts";
 import { WorkLimitError } from "../base/errors.ts";
 import { unitsOfDump, type Work, YieldCounter } from "../base/work.ts";
 import type { Run } from "../labs/lab.ts";
-import { INSTRUMENTED_SLOWDOWN, MutantEnded } from "../labs/mutations/run.ts";
+import { INSTRUMENTED_SLOWDOWN, MutantAborted } from "../labs/mutations/run.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 
 /** The changes that a program may have: one, or several that only together explain the observations. Empty for the correct program. */
@@ -16,7 +16,7 @@ export function candidateKey(candidate: Candidate): string {
     .join(" ");
 }
 
-interface Looking {
+interface StateSampling {
   /** The number of steps between hashed states. */
   readonly every: number;
   /** Limit for the bytes of all states together, estimated from the hashed ones. */
@@ -28,7 +28,7 @@ interface Looking {
  */
 export function* hashRun(
   start: () => Run,
-  { every, max_bytes = Number.POSITIVE_INFINITY }: Looking,
+  { every, max_bytes = Number.POSITIVE_INFINITY }: StateSampling,
 ): Work<number | null> {
   const counter = new YieldCounter();
   let run: Run | null = null;
@@ -50,7 +50,7 @@ export function* hashRun(
     return mixHash(hash, run.dump());
   } catch (error) {
     if (error instanceof WorkLimitError) return null;
-    if (error instanceof MutantEnded) return error.ending === "crash" ? -1 : null;
+    if (error instanceof MutantAborted) return error.ending === "crash" ? -1 : null;
     throw error;
   } finally {
     run?.release?.();

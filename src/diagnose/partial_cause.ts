@@ -5,13 +5,13 @@ import { StateHashes } from "../labs/digests/state_hashes.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import type { Bug } from "../labs/parts/bug.ts";
-import { Budget, type LeftOut } from "./budget.ts";
+import { Budget, type SkippedSearch } from "./budget.ts";
 import { changedScenarios } from "./changed_scenario.ts";
-import type { SeenState } from "./evidence.ts";
+import type { ObservedState } from "./evidence.ts";
 import type { Diagnosis, Finding } from "./findings.ts";
 
 /** A run reproduces the states before step `until`, which is infinite if it reproduces all of them. */
-interface Agreement {
+interface MatchedPrefix {
   readonly until: number;
   /** Whether the budget ended the comparison, and no difference was seen. */
   readonly isCutShort: boolean;
@@ -24,14 +24,14 @@ interface Agreement {
 export async function withPartialCause(
   diagnosis: Diagnosis,
   scenario: Scenario,
-  states: readonly SeenState[],
+  states: readonly ObservedState[],
   runContext?: RunContext,
 ): Promise<Diagnosis> {
   const wrong = states.find(({ agrees }) => !agrees);
   if (wrong === undefined) return diagnosis;
   const budget = new Budget(runContext?.diagnosis_work);
   const tried = new Set<Bug>();
-  let best: (Agreement & { readonly bug: Bug }) | null = null;
+  let best: (MatchedPrefix & { readonly bug: Bug }) | null = null;
   for (const bug of scenario.lab.bugs) {
     if (bug.kind === "transport") continue;
     for (const { scenario: changed } of await changedScenarios(scenario, bug.id)) {
@@ -57,7 +57,8 @@ export async function withPartialCause(
   };
   if (isCutShort) budget.skip("more-lines", "work-spent");
   const untried = diagnosis.left_out.map(
-    (one): LeftOut => (one.what === "every-hypothesis" ? { ...one, what: "more-hypotheses" } : one),
+    (one): SkippedSearch =>
+      one.what === "every-hypothesis" ? { ...one, what: "more-hypotheses" } : one,
   );
   return {
     ...diagnosis,
@@ -70,10 +71,10 @@ export async function withPartialCause(
 
 async function matchPrefix(
   scenario: Scenario,
-  states: readonly SeenState[],
+  states: readonly ObservedState[],
   budget: Budget,
   runContext: RunContext | undefined,
-): Promise<Agreement> {
+): Promise<MatchedPrefix> {
   if (budget.work < 0) return { until: 0, isCutShort: true };
   const run = scenario.start({ message_limit: Math.min(LIMITS.messages, budget.work) });
   const bytesOf = () => {

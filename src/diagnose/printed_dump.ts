@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
-import type { Form } from "../formats/pasted/form.ts";
+import type { ByteNotation } from "../formats/pasted/form.ts";
 import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../formats/pasted/string_literal.ts";
 import type { Bug } from "../labs/parts/bug.ts";
@@ -28,7 +28,7 @@ export function* decodePrintedDump(printed: string): Generator<Carried> {
   }
 }
 
-function bugOfForm(form: Form, text: string): Bug {
+function bugOfForm(form: ByteNotation, text: string): Bug {
   if (form === STRING_LITERAL) return BYTES_LITERAL;
   if (form.encodings.includes("numbers")) return NUMBER_LIST;
   if (form.encodings.includes("base64")) return BASE64;

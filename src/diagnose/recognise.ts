@@ -13,9 +13,9 @@ import { type BugVariant, bugsOf, variantsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass, type SuiteScenario } from "../labs/parts/suite.ts";
 import {
   fitsParameters,
+  type InferredParameter,
   inferParameters,
   lacksOverHalf,
-  type ShownValue,
 } from "./shown_parameters.ts";
 import { scenarioBeforeText } from "./stray_text.ts";
 import { possibleCorruptions } from "./transport_corruption.ts";
@@ -63,7 +63,7 @@ function inThousandths(common: number, a: number, b: number): number {
 }
 
 /** A dump's lab and likely scenario, recognised from the dump alone. */
-export interface Recognised {
+export interface Recognition {
   readonly lab: Lab;
   /** Whether the dump begins with the lab's exact magic. If not, the magic is damaged. */
   readonly is_certain: boolean;
@@ -83,7 +83,7 @@ export interface Recognised {
   /** Set if it is the expected dump of this scenario, but also a wrong dump of a published one. Then `scenario` is null. */
   readonly ambiguous_with?: string;
   /** The run's parameters that can be inferred from the dump. */
-  readonly shown: readonly ShownValue[];
+  readonly shown: readonly InferredParameter[];
 }
 
 /** A magic is still recognised with one wrong byte per this many bytes. */
@@ -137,7 +137,7 @@ export async function recognise(
   dump: Uint8Array,
   registry: Registry,
   runContext?: RunContext,
-): Promise<Recognised | null> {
+): Promise<Recognition | null> {
   const exact = findLabByMagic(registry, dump);
   if (exact !== null) return recogniseInLab(await exact.load(), dump, true, runContext);
   for (const sent of await possibleOriginals(dump, registry)) {
@@ -153,7 +153,7 @@ export async function recognise(
 export async function recogniseHash(
   sha256: string,
   registry: Registry,
-): Promise<Recognised | null> {
+): Promise<Recognition | null> {
   for (const lab of await loadLabs(registry)) {
     const found = recogniseByExpectedHash(lab, sha256);
     if (found !== null) return found;
@@ -162,7 +162,7 @@ export async function recogniseHash(
 }
 
 /** Null if no listed scenario of the lab expects this hash. */
-function recogniseByExpectedHash(lab: Lab, sha256: string): Recognised | null {
+function recogniseByExpectedHash(lab: Lab, sha256: string): Recognition | null {
   const scenario = listedScenarios(lab).find((one) => one.sha256 === sha256);
   if (scenario === undefined) return null;
   const found = { lab, is_certain: true, is_guess: false, shown: [] };
@@ -184,7 +184,7 @@ async function recogniseInLab(
   dump: Uint8Array,
   is_certain: boolean,
   runContext: RunContext | undefined,
-): Promise<Recognised> {
+): Promise<Recognition> {
   const sha256 = await sha256Hex(dump);
   const listed = listedScenarios(lab);
   const shown = inferParameters(lab, dump);
@@ -243,7 +243,7 @@ async function recogniseByIndex(
   possible: readonly SuiteScenario[],
   sha256: string,
   runContext: RunContext,
-): Promise<Pick<Recognised, "scenario" | "others" | "is_guess" | "is_fitting"> | null> {
+): Promise<Pick<Recognition, "scenario" | "others" | "is_guess" | "is_fitting"> | null> {
   const { lookUpScenarios } = await import("./cause_index/look_up.ts");
   const { byBug, byMutation } = await lookUpScenarios(lab, possible, sha256, runContext);
   const [scenario, ...others] = byBug.length > 0 ? byBug : byMutation;
@@ -314,7 +314,7 @@ async function mostSimilar(
   lab: Lab,
   scenarios: readonly SuiteScenario[],
   dump: Uint8Array,
-  shown: readonly ShownValue[] | null,
+  shown: readonly InferredParameter[] | null,
   runContext: RunContext | undefined,
 ): Promise<SuiteScenario[]> {
   const given = chunksOf(dump);

@@ -6,11 +6,11 @@ import { StateHashes } from "../labs/digests/state_hashes.ts";
 import { runScenario, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
-import type { LeftOut } from "./budget.ts";
+import type { SkippedSearch } from "./budget.ts";
 import { type ChangedRunOptions, HIGH_PATIENCE, MIN_RUNS, scaledLimits } from "./changed_runs.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
-import { type Messages, reproducesEvents, type StartChanged } from "./surety.ts";
+import { type EventsMatch, type RunStarter, reproducesEvents } from "./surety.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {
@@ -19,9 +19,9 @@ export interface Reproduction {
   readonly on: Evidence;
   /** The numbers of known bugs and mutations that were tried. */
   readonly tried: { readonly bugs: number; readonly changes: number };
-  readonly left_out: readonly LeftOut[];
+  readonly left_out: readonly SkippedSearch[];
   /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `found`. */
-  readonly messages: Messages;
+  readonly messages: EventsMatch;
 }
 
 /** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
@@ -58,14 +58,14 @@ export interface ReproductionOptions {
   /** Bytes that may be written and hashed; LIMITS.changed_bytes by default. */
   readonly bytes?: number;
   /** The results of earlier calls. Evidence only grows, so most cases needn't run again. */
-  readonly memory?: Memory | undefined;
+  readonly memory?: ReproductionCache | undefined;
 }
 
 /** Caches whether a hypothesis reproduces a case, by case and hypothesis. */
-export type Memory = WeakMap<CaseEvidence, Map<string, boolean>>;
+export type ReproductionCache = WeakMap<CaseEvidence, Map<string, boolean>>;
 
 /** A case of the evidence, and the work of its correct run. */
-interface Weighed {
+interface CostedCase {
   readonly seen: CaseEvidence;
   readonly work: number;
 }
@@ -87,7 +87,7 @@ const NOT_TRIED: Omit<Reproduction, "on"> = {
 };
 
 /** A hypothesis and the number of cases that it reproduced before the work was spent. */
-interface Giving {
+interface HypothesisMatch {
   readonly hypothesis: Hypothesis;
   readonly cases: number;
 }
@@ -97,8 +97,8 @@ class Reproducer {
   private readonly runContext: RunContext | undefined;
   private work: number;
   private bytes: number;
-  private readonly leftOut: LeftOut[] = [];
-  private readonly memory: Memory;
+  private readonly leftOut: SkippedSearch[] = [];
+  private readonly memory: ReproductionCache;
 
   constructor(evidence: Evidence, { runContext, work, bytes, memory }: ReproductionOptions) {
     this.memory = memory ?? new WeakMap();
@@ -158,7 +158,7 @@ class Reproducer {
    */
   private async filterByEvents(
     found: readonly Hypothesis[],
-    cases: readonly Weighed[],
+    cases: readonly CostedCase[],
   ): Promise<Pick<Reproduction, "found" | "messages">> {
     const listed = cases.filter(({ seen }) => (seen.events ?? null) !== null);
     if (listed.length === 0 || found.length === 0) return { found, messages: "unseen" };
@@ -185,10 +185,10 @@ class Reproducer {
   /** Null if the budget is spent before all cases have been compared. */
   private async matchesEvents(
     hypothesis: Hypothesis,
-    cases: readonly Weighed[],
+    cases: readonly CostedCase[],
   ): Promise<boolean | null> {
     for (const { seen, work } of cases) {
-      const start: StartChanged = (scenario) =>
+      const start: RunStarter = (scenario) =>
         hypothesis.start(scenario, scaledLimits(work, HIGH_PATIENCE));
       const key = `${hypothesis.id} events`;
       const isKnown = this.memory.get(seen)?.has(key) === true;
@@ -218,16 +218,16 @@ class Reproducer {
    * Sorts the cases. Listed scenarios come first, because there one run covers a whole class of mutations. Failed cases precede
    * passed ones, and cheap cases precede expensive ones, because the first case rules out most hypotheses.
    */
-  private async sortCases(): Promise<Weighed[]> {
-    const cases: Weighed[] = [];
+  private async sortCases(): Promise<CostedCase[]> {
+    const cases: CostedCase[] = [];
     for (const seen of this.evidence.cases) {
       cases.push({ seen, work: await workOfCorrectRun(seen.scenario, this.runContext) });
     }
-    const cost = ({ seen, work }: Weighed): number =>
+    const cost = ({ seen, work }: CostedCase): number =>
       (firstWrong(seen) === null ? HASHING_COST_FACTOR : 1) * work;
     // Cases that are too expensive to run for every hypothesis come last.
-    const isExpensive = (one: Weighed): boolean => one.work * MIN_RUNS > this.work;
-    const rank = (one: Weighed): number => {
+    const isExpensive = (one: CostedCase): boolean => one.work * MIN_RUNS > this.work;
+    const rank = (one: CostedCase): number => {
       if (isExpensive(one)) return 4;
       return (one.seen.scenario.listed === null ? 2 : 0) + (isWrong(one.seen) ? 0 : 1);
     };
@@ -237,8 +237,8 @@ class Reproducer {
   /** Narrows a hypothesis to the mutations that reproduce every case that the budget allows; null if none does. */
   private async matchAllCases(
     hypothesis: Hypothesis,
-    cases: readonly Weighed[],
-  ): Promise<Giving | null> {
+    cases: readonly CostedCase[],
+  ): Promise<HypothesisMatch | null> {
     if (cases.some(({ seen }) => isContradicted(hypothesis, seen))) return null;
     let remaining = hypothesis;
     for (const [index, one] of cases.entries()) {
@@ -265,7 +265,7 @@ class Reproducer {
   /** Compares the first wrong state alone, and then, in a second run, everything. Few hypotheses need the second run. */
   private async matchesCase(
     hypothesis: Hypothesis,
-    { seen, work }: Weighed,
+    { seen, work }: CostedCase,
     patience: number,
   ): Promise<boolean> {
     const first = firstWrong(seen);

@@ -1,16 +1,16 @@
 import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import type { Scenario } from "../labs/lab.ts";
-import type { LeftOut } from "./budget.ts";
-import { type ChangedPart, ChangedRuns, isEncodingChange } from "./changed_runs.ts";
+import type { SkippedSearch } from "./budget.ts";
+import { ChangedRuns, isEncodingChange, type ProgramChange } from "./changed_runs.ts";
 import type { CaseEvidence, Evidence } from "./evidence.ts";
 import type { Certainty, Predictions } from "./findings.ts";
 import { countPredictions } from "./fresh.ts";
-import { type Agreement, Guide, type Profile, WorkLeft } from "./guide.ts";
+import { type Agreement, type AgreementProfile, CaseMatcher, WorkBudget } from "./guide.ts";
 import { combinableHypotheses, type Hypothesis } from "./hypotheses.ts";
 import { type Candidate, candidateKey } from "./outcome.ts";
 import { workOfCorrectRun } from "./reproduction.ts";
-import { certaintyOf, type Messages, reproducesEvents } from "./surety.ts";
+import { certaintyOf, type EventsMatch, reproducesEvents } from "./surety.ts";
 
 /** Changes that together reproduce every state that was seen. Each of them is needed. */
 export interface FoundSet {
@@ -22,7 +22,7 @@ export interface FoundSet {
 }
 
 /** The set that reproduces the most evidence, if no set reproduces all of it. */
-export interface Closest {
+export interface ClosestSet {
   readonly members: Candidate;
   /** A scenario that the set doesn't reproduce. */
   readonly scenario: Scenario;
@@ -34,21 +34,21 @@ export interface Closest {
   readonly of: number;
 }
 
-export interface Several {
+export interface SetSearchResult {
   /** The smallest sets, all of one size, the likeliest first. */
   readonly sets: readonly FoundSet[];
   /** Null if a set was found, or if the best one reproduces no failing scenario. */
-  readonly closest: Closest | null;
+  readonly closest: ClosestSet | null;
   readonly tried: {
     /** The number of sets that were run, including sets of one. */
     readonly sets: number;
     /** The number of sets that matched more states than without their last change. */
     readonly accepted: number;
   };
-  readonly left_out: readonly LeftOut[];
+  readonly left_out: readonly SkippedSearch[];
 }
 
-export interface SeveralOptions {
+export interface SetSearchOptions {
   readonly runContext?: RunContext | undefined;
   /** Messages, steps and states that may be simulated; LIMITS.several_work by default. */
   readonly work?: number | undefined;
@@ -57,7 +57,7 @@ export interface SeveralOptions {
   /** Polled during the search. If it returns true, the search stops with its results so far. */
   readonly isOver?: (() => boolean) | undefined;
   /** Mutations that weren't tried alone. One of them might explain everything. */
-  readonly untried?: readonly LeftOut[];
+  readonly untried?: readonly SkippedSearch[];
 }
 
 /** The number of failing scenarios in which every set is run and scored. */
@@ -81,26 +81,26 @@ export function isInformative({ steps }: Scenario): boolean {
  */
 export async function searchChangeSets(
   evidence: Evidence,
-  options: SeveralOptions = {},
-): Promise<Several> {
+  options: SetSearchOptions = {},
+): Promise<SetSearchResult> {
   const singles = await combinableHypotheses(evidence.lab, evidence.timer_fits);
   const runs = await ChangedRuns.of(evidence.lab);
   return new SetSearch(evidence, singles, runs, options).run();
 }
 
 /** A set of changes and how far it agrees with the observations. */
-interface Node {
+interface SearchNode {
   readonly members: Candidate;
-  readonly parts: readonly ChangedPart[];
+  readonly parts: readonly ProgramChange[];
   /** How far the set matches in each case that was run. */
-  readonly agreements: Map<Guide, Agreement>;
+  readonly agreements: Map<CaseMatcher, Agreement>;
   /** The share of matching states in thousandths, summed over the sampled cases. */
   score: number;
   /** A case that the set doesn't reproduce, if one is known. */
-  unexplainedCase: Guide | null;
+  unexplainedCase: CaseMatcher | null;
 }
 
-function nodeOf(members: Candidate): Node {
+function nodeOf(members: Candidate): SearchNode {
   const parts = members.map(({ part }) => part);
   return { members, parts, agreements: new Map(), score: 0, unexplainedCase: null };
 }
@@ -112,17 +112,17 @@ class SetSearch {
   private readonly max: number;
   private readonly runContext: RunContext | undefined;
   private readonly isOver: () => boolean;
-  private readonly untried: readonly LeftOut[];
-  private readonly budget: WorkLeft;
-  private readonly leftOut: LeftOut[] = [];
+  private readonly untried: readonly SkippedSearch[];
+  private readonly budget: WorkBudget;
+  private readonly leftOut: SkippedSearch[] = [];
   private readonly seen = new Set<string>();
-  private readonly queue: Node[] = [];
-  private readonly found = new Map<string, Node>();
+  private readonly queue: SearchNode[] = [];
+  private readonly found = new Map<string, SearchNode>();
   private readonly expanded = new Set<string>();
   /** One matcher per case: failing cases first, then by cost. */
-  private matchers: readonly Guide[] = [];
-  private sample: Guide[] = [];
-  private best: Node | null = null;
+  private matchers: readonly CaseMatcher[] = [];
+  private sample: CaseMatcher[] = [];
+  private best: SearchNode | null = null;
   private size: number;
   private sets = 0;
   private accepted = 0;
@@ -137,7 +137,7 @@ class SetSearch {
       max = 3,
       isOver = () => false,
       untried = [],
-    }: SeveralOptions,
+    }: SetSearchOptions,
   ) {
     this.evidence = evidence;
     this.singles = singles;
@@ -147,10 +147,10 @@ class SetSearch {
     this.runContext = runContext;
     this.isOver = isOver;
     this.untried = untried;
-    this.budget = new WorkLeft(work);
+    this.budget = new WorkBudget(work);
   }
 
-  async run(): Promise<Several> {
+  async run(): Promise<SetSearchResult> {
     const root = nodeOf([]);
     await this.prepare(root);
     this.queue.push(root);
@@ -184,7 +184,7 @@ class SetSearch {
     return { certainty, foretold, members };
   }
 
-  private async compareEvents(members: Candidate): Promise<Messages> {
+  private async compareEvents(members: Candidate): Promise<EventsMatch> {
     const parts = members.map(({ part }) => part);
     const listed = this.evidence.cases.filter(({ events = null }) => events !== null);
     for (const seen of listed) {
@@ -194,12 +194,12 @@ class SetSearch {
     return listed.length === 0 ? "unseen" : "same";
   }
 
-  private async prepare(root: Node): Promise<void> {
+  private async prepare(root: SearchNode): Promise<void> {
     const { runs, budget, runContext } = this;
-    const made: { matcher: Guide; cost: number }[] = [];
+    const made: { matcher: CaseMatcher; cost: number }[] = [];
     for (const seen of this.evidence.cases) {
       const work = await this.workOf(seen);
-      const matcher = new Guide(seen, work, { runs, budget, runContext });
+      const matcher = new CaseMatcher(seen, work, { runs, budget, runContext });
       if (!matcher.isWrong) {
         made.push({ matcher, cost: Number.MAX_SAFE_INTEGER / 2 + work });
         continue;
@@ -215,8 +215,8 @@ class SetSearch {
    * Extends the sample with the cheapest failing cases that the set doesn't reproduce. This is needed when the sample shows only one
    * of the bugs, such as a wrongly encoded field.
    */
-  private async extendSample(node: Node): Promise<void> {
-    const unexplained: { matcher: Guide; cost: number }[] = [];
+  private async extendSample(node: SearchNode): Promise<void> {
+    const unexplained: { matcher: CaseMatcher; cost: number }[] = [];
     for (const matcher of this.matchers) {
       if (!matcher.isWrong || this.sample.includes(matcher)) continue;
       const agreement = await this.agreementOf(node, matcher);
@@ -233,8 +233,8 @@ class SetSearch {
   }
 
   /** Takes the set that agrees longest out of the queue. Sets as large as one that was found are ignored. */
-  private next(): Node | null {
-    let best: Node | null = null;
+  private next(): SearchNode | null {
+    let best: SearchNode | null = null;
     for (const node of this.queue) {
       if (node.members.length >= this.size) continue;
       if (best === null || this.isBefore(node, best)) best = node;
@@ -243,7 +243,7 @@ class SetSearch {
     return best;
   }
 
-  private isBefore(a: Node, b: Node): boolean {
+  private isBefore(a: SearchNode, b: SearchNode): boolean {
     return a.score > b.score || (a.score === b.score && a.members.length < b.members.length);
   }
 
@@ -255,7 +255,7 @@ class SetSearch {
   }
 
   /** Adds every mutation to a set in turn, and accepts the new sets that agree longer. */
-  private async expand(node: Node): Promise<void> {
+  private async expand(node: SearchNode): Promise<void> {
     this.expanded.add(candidateKey(node.members));
     const accepted = new Set<Hypothesis>();
     for (const matcher of await this.unexplainedCases(node)) {
@@ -278,7 +278,7 @@ class SetSearch {
    * If no mutation improves a set, adds every change together with every change of the encoding. A wrong encoding shows
    * from the first state on, and so hides other changes.
    */
-  private async expandByTwo(node: Node): Promise<void> {
+  private async expandByTwo(node: SearchNode): Promise<void> {
     const [matcher] = await this.unexplainedCases(node);
     if (matcher === undefined) return;
     const base = await matcher.profile(node.parts);
@@ -300,16 +300,20 @@ class SetSearch {
     }
   }
 
-  private reachedMutations(node: Node, matcher: Guide, base: Profile): ReadonlySet<number> | null {
+  private reachedMutations(
+    node: SearchNode,
+    matcher: CaseMatcher,
+    base: AgreementProfile,
+  ): ReadonlySet<number> | null {
     const until = (base.step ?? matcher.scenario.steps - 1) + 1;
     this.budget.left -= Math.ceil((matcher.work * until) / Math.max(1, matcher.scenario.steps));
     return this.runs.reachedMutations(node.parts, matcher.scenario, until);
   }
 
   private isWorthTrying(
-    { members, parts }: Node,
+    { members, parts }: SearchNode,
     one: Hypothesis,
-    { scenario: { listed } }: Guide,
+    { scenario: { listed } }: CaseMatcher,
     reached: ReadonlySet<number> | null,
   ): boolean {
     if (members.some((member) => isSameBug(member, one))) return false;
@@ -324,8 +328,8 @@ class SetSearch {
   }
 
   /** Picks a few cases that the set doesn't reproduce yet, for testing its extensions. */
-  private async unexplainedCases(node: Node): Promise<readonly Guide[]> {
-    const unexplained: Guide[] = [];
+  private async unexplainedCases(node: SearchNode): Promise<readonly CaseMatcher[]> {
+    const unexplained: CaseMatcher[] = [];
     for (const matcher of this.sample) {
       if ((await this.agreementOf(node, matcher)).step !== null) unexplained.push(matcher);
       if (unexplained.length === CASES_PER_EXPANSION) break;
@@ -336,7 +340,7 @@ class SetSearch {
   }
 
   /** Cached without the fingerprints to save memory, because many sets are accepted. */
-  private async agreementOf(node: Node, matcher: Guide): Promise<Agreement> {
+  private async agreementOf(node: SearchNode, matcher: CaseMatcher): Promise<Agreement> {
     const cached = node.agreements.get(matcher);
     if (cached !== undefined) return cached;
     const { agreeing, total, step } = await matcher.profile(node.parts);
@@ -369,7 +373,7 @@ class SetSearch {
   }
 
   /** Scores a set by the sample. Returns whether it reproduces all of it. */
-  private async rate(node: Node): Promise<boolean> {
+  private async rate(node: SearchNode): Promise<boolean> {
     let isReproduced = true;
     node.score = 0;
     for (const matcher of this.sample) {
@@ -381,13 +385,13 @@ class SetSearch {
   }
 
   /** The first case that a set doesn't reproduce; null if there is none. */
-  private async firstUnexplainedCase(parts: readonly ChangedPart[]): Promise<Guide | null> {
+  private async firstUnexplainedCase(parts: readonly ProgramChange[]): Promise<CaseMatcher | null> {
     for (const matcher of this.matchers) if (!(await matcher.reproduces(parts))) return matcher;
     return null;
   }
 
   /** Forgets the sets that are too large or have a change that isn't needed, and returns the others. */
-  private async keepMinimalSets(): Promise<readonly Node[]> {
+  private async keepMinimalSets(): Promise<readonly SearchNode[]> {
     for (const [name, node] of this.found) {
       if (node.members.length > this.size) this.found.delete(name);
       else if (!(await this.isMinimal(node))) this.found.delete(name);
@@ -395,7 +399,7 @@ class SetSearch {
     return [...this.found.values()];
   }
 
-  private async isMinimal({ parts }: Node): Promise<boolean> {
+  private async isMinimal({ parts }: SearchNode): Promise<boolean> {
     if (parts.length < 2) return true;
     for (const part of parts) {
       const rest = parts.filter((one) => one !== part);
@@ -405,7 +409,7 @@ class SetSearch {
   }
 
   /** Replaces each change of a set by every other, if the search hasn't done so. This finds other sets that explain everything. */
-  private async findAlternatives({ members }: Node): Promise<void> {
+  private async findAlternatives({ members }: SearchNode): Promise<void> {
     for (const member of members) {
       const rest = members.filter((one) => one !== member);
       if (this.expanded.has(candidateKey(rest))) continue;
@@ -416,7 +420,7 @@ class SetSearch {
     }
   }
 
-  private closest(): Closest | null {
+  private closest(): ClosestSet | null {
     const { best } = this;
     if (best === null) return null;
     const seen = this.sample.flatMap((matcher) => {
@@ -441,7 +445,7 @@ class SetSearch {
 }
 
 /** The cost of adding a change to a set in a case: the run up to where the set differs. */
-function costOf(matcher: Guide, { step }: Agreement): number {
+function costOf(matcher: CaseMatcher, { step }: Agreement): number {
   const { work, scenario, hasIntermediateStates } = matcher;
   const until = Math.ceil((work * ((step ?? 0) + 1)) / Math.max(1, scenario.steps));
   // Prefer cases with intermediate states, because they show where a run diverges.

@@ -4,7 +4,7 @@ import type { Lab } from "../labs/lab.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 
 /** A parameter of a run, inferred from its dump. */
-export interface ShownValue {
+export interface InferredParameter {
   readonly name: string;
   readonly value: number;
   /** Whether `value` is only a lower bound. */
@@ -17,7 +17,7 @@ export interface ShownValue {
 export function inferParameters(
   { shown_parameters = [], parameters, field_map }: Lab,
   dump: Uint8Array,
-): ShownValue[] {
+): InferredParameter[] {
   const isReadable = dumpParseError(field_map, dump) === null;
   const view = new DataView(dump.buffer, dump.byteOffset, dump.byteLength);
   return shown_parameters.flatMap((one) => {
@@ -58,7 +58,7 @@ function countNumberedStrings(view: DataView, prefix: string): number | null {
 /** Whether a scenario fits the inferred parameters. A lower bound may be one too high, because a program may count from 1. */
 export function fitsParameters(
   { parameters }: SuiteScenario,
-  shown: readonly ShownValue[],
+  shown: readonly InferredParameter[],
 ): boolean {
   return shown.every(({ name, value, is_lower_bound }) => {
     const own = Number(parameters[name]);
@@ -68,8 +68,8 @@ export function fitsParameters(
 
 /** Whether a dump has less than half of the expected commands or keys. Programs seldom lose that many. */
 export function lacksOverHalf(
-  shown: readonly ShownValue[],
-  expected: readonly ShownValue[],
+  shown: readonly InferredParameter[],
+  expected: readonly InferredParameter[],
 ): boolean {
   return expected.some(({ name, value, is_counted }) => {
     const own = shown.find((one) => one.name === name);
@@ -82,7 +82,7 @@ export function inferParametersFromDigests(
   lab: Lab,
   scenario: SuiteScenario,
   steps: number,
-): ShownValue[] {
+): InferredParameter[] {
   const isStepCount = (name: string): boolean =>
     lab.scenarios.every((one) => Number(one.parameters[name]) === scenarioOfSuite(lab, one).steps);
   const same = (lab.shown_parameters ?? []).filter(({ is_lower_bound }) => !is_lower_bound);

@@ -1,5 +1,5 @@
 import type { Run } from "../labs/lab.ts";
-import { MutantEnded } from "../labs/mutations/run.ts";
+import { MutantAborted } from "../labs/mutations/run.ts";
 import { OutOfFuel } from "../labs/mutations/switch.ts";
 
 /** Matches JavaScript's results for an out-of-bounds read and for a division with a remainder. */
@@ -24,7 +24,7 @@ function sanitise(value: unknown): unknown {
 /** A mutant may give a dump, and still crash or never end when its messages or logs are read. */
 function wrapMutantError(error: unknown): unknown {
   const message = "with this change, Assay's simulation crashes or takes too long";
-  return error instanceof MutantEnded ? new Error(message, { cause: error }) : error;
+  return error instanceof MutantAborted ? new Error(message, { cause: error }) : error;
 }
 
 /** Wraps a mutant's run so that its events and state are safe to display. Dumps are unchanged. */
@@ -57,7 +57,7 @@ export function displayableRun(run: Run): Run {
       try {
         for (const entry of run.log?.(node, last) ?? []) {
           if (!(entry.place < place) && ++repeats > MAX_REPEATS)
-            throw new MutantEnded(new OutOfFuel());
+            throw new MutantAborted(new OutOfFuel());
           place = entry.place;
           yield sanitise(entry);
         }

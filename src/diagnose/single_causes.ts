@@ -4,13 +4,13 @@ import type { Work } from "../base/work.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { Matches } from "./budget.ts";
 import type { Hypothesis } from "./hypotheses.ts";
-import type { Lineup, Mistaken, State, Suspects } from "./suspects.ts";
+import type { RelatedDump, StepDump, SuspectGroup, Suspects } from "./suspects.ts";
 
 /** Single causes that reproduce a submission. They come from simulations or from the cause index. */
 export interface SingleCauses {
   bugs(): Promise<Matches<Bug>>;
   /** Related scenarios whose expected dump equals the submission. */
-  scenarios(): Promise<Matches<Omit<Mistaken, "bytes">>>;
+  scenarios(): Promise<Matches<Omit<RelatedDump, "bytes">>>;
   /** The steps next to the requested one whose state equals the submission. */
   nearSteps(): Promise<Matches<number>>;
   allSteps(): Promise<Matches<number>>;
@@ -25,7 +25,7 @@ export function searchCauses(
   runContext: RunContext | undefined,
 ): SingleCauses {
   async function matches<T extends { readonly bytes: Uint8Array }>(
-    work: Work<Lineup<T>>,
+    work: Work<SuspectGroup<T>>,
   ): Promise<Matches<T>> {
     const { suspects: all, leftOut } = await runInSlices(work, runContext);
     const found: T[] = [];
@@ -39,7 +39,7 @@ export function searchCauses(
     }
     return { found, tried: all.length, leftOut };
   }
-  async function steps(work: Work<Lineup<State>>): Promise<Matches<number>> {
+  async function steps(work: Work<SuspectGroup<StepDump>>): Promise<Matches<number>> {
     const states = await matches(work);
     return { ...states, found: states.found.map(({ step }) => step) };
   }

@@ -1,7 +1,7 @@
 import type { RunContext } from "../base/run_context.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
-import type { LeftOut } from "./budget.ts";
+import type { SkippedSearch } from "./budget.ts";
 import { eventsSha256 } from "./events/events_of_run.ts";
 import type { CaseEvidence } from "./evidence.ts";
 import { type Evidence, isDecisive } from "./evidence.ts";
@@ -9,14 +9,14 @@ import type { Certainty } from "./findings.ts";
 import { type Predictions, REQUIRED_PREDICTIONS } from "./findings.ts";
 
 /** Whether a cause that reproduces every state also reproduces the program's events. `unseen` means that they weren't compared. */
-export type Messages = "same" | "other" | "unseen";
+export type EventsMatch = "same" | "other" | "unseen";
 
 /** Starts a run with the cause applied; null if the cause has no effect in the scenario. */
-export type StartChanged = (scenario: Scenario) => Run | null;
+export type RunStarter = (scenario: Scenario) => Run | null;
 
 /** Whether a run with the cause gives the events of a case. True if none are known. */
 export async function reproducesEvents(
-  start: StartChanged,
+  start: RunStarter,
   { scenario, events = null }: CaseEvidence,
   runContext: RunContext | undefined,
 ): Promise<boolean> {
@@ -37,10 +37,10 @@ export async function reproducesEvents(
 /** The facts that decide the certainty of a cause that reproduces every state. */
 export interface CertaintyInput {
   readonly evidence: Evidence;
-  readonly messages: Messages;
+  readonly messages: EventsMatch;
   /** Whether this is the only cause found. */
   readonly is_alone: boolean;
-  readonly left_out: readonly LeftOut[];
+  readonly left_out: readonly SkippedSearch[];
   readonly foretold: Predictions | null;
 }
 

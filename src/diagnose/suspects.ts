@@ -6,11 +6,11 @@ import { advance, type Expected, runScenario, workOf } from "../labs/expected.ts
 import type { Run, RunOptions, Scenario } from "../labs/lab.ts";
 import { type Bug, type BugVariant, bugsOf } from "../labs/parts/bug.ts";
 import { isKnownToPass } from "../labs/parts/suite.ts";
-import { Budget, type LeftOut, type Part } from "./budget.ts";
+import { Budget, type SearchPart, type SkippedSearch } from "./budget.ts";
 import { ChangedDumps } from "./changed_dumps.ts";
 
 /** A dump that a program with a known bug would have written. */
-export interface Suspect {
+export interface SuspectDump {
   /** One bug, or a protocol bug followed by an encoding bug. */
   readonly bugs: readonly Bug[];
   /** The variant of the last bug in `bugs`. */
@@ -21,7 +21,7 @@ export interface Suspect {
 }
 
 /** The expected dump of a related scenario, which a user may submit by mistake. */
-export interface Mistaken {
+export interface RelatedDump {
   /** The lab's description of the scenario: "replica 3, of the same run". */
   readonly what: string;
   /** The command line that prints the dump. */
@@ -31,18 +31,18 @@ export interface Mistaken {
 }
 
 /** A state of the correct run: after a step, or before the first (-1). */
-export interface State {
+export interface StepDump {
   readonly step: number;
   readonly bytes: Uint8Array;
 }
 
 /** All suspects of one kind, without the expected dump, and what was left out for lack of budget. */
-export interface Lineup<T> {
+export interface SuspectGroup<T> {
   readonly suspects: readonly T[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedSearch[];
 }
 
-interface BuggyRun extends Suspect {
+interface BuggyRun extends SuspectDump {
   /** Null for large runs and dumps, because retaining every run would exhaust the memory. */
   readonly run: Run | null;
 }
@@ -68,7 +68,7 @@ export function cacheSuspects(expected: Expected, suspects: Suspects): void {
 export class Suspects {
   private readonly expected: Expected;
   private readonly budget: Budget;
-  private readonly groups = new Map<string, Lineup<unknown>>();
+  private readonly groups = new Map<string, SuspectGroup<unknown>>();
   /** The dumps that the lab's mutations give. */
   readonly changed: ChangedDumps;
   /** The known bugs of which at least one variant was tried. */
@@ -86,45 +86,45 @@ export class Suspects {
   }
 
   /** The correct final state, written with each encoding bug. */
-  encodings(): Work<Lineup<Suspect>> {
+  encodings(): Work<SuspectGroup<SuspectDump>> {
     return this.cacheGroup("encodings", () => this.encodeCorrectRun());
   }
 
   /** The final dumps of runs with each protocol bug. */
-  protocols(): Work<Lineup<Suspect>> {
+  protocols(): Work<SuspectGroup<SuspectDump>> {
     return this.buggyRuns();
   }
 
   /** The final state of each protocol bug, written with each encoding bug. */
-  *pairs(): Work<Lineup<Suspect>> {
+  *pairs(): Work<SuspectGroup<SuspectDump>> {
     const { suspects } = yield* this.buggyRuns();
     return yield* this.cacheGroup("pairs", () => this.encodeBuggyRuns(suspects));
   }
 
   /** The expected dumps of scenarios that are easily confused with this one. */
-  relatedDumps(): Work<Lineup<Mistaken>> {
+  relatedDumps(): Work<SuspectGroup<RelatedDump>> {
     return this.cacheGroup("mistaken", () => this.dumpsOfRelatives());
   }
 
   /** The correct states one step before and one step after the expected one. */
-  neighbours(): Work<Lineup<State>> {
+  neighbours(): Work<SuspectGroup<StepDump>> {
     const { after, steps } = this.expected.scenario;
     const step = after ?? steps - 1;
     return this.cacheGroup("neighbours", () => this.statesAfter(step - 1, step + 1));
   }
 
   /** The correct states before the first step, after each one, and after one too many. */
-  states(): Work<Lineup<State>> {
+  states(): Work<SuspectGroup<StepDump>> {
     return this.cacheGroup("states", () => this.allStates());
   }
 
-  private *encodeCorrectRun(): Work<Suspect[]> {
+  private *encodeCorrectRun(): Work<SuspectDump[]> {
     const run = yield* this.getCorrectRun();
     return run === null ? [] : yield* this.applyEncodingBugs(run, [], this.expected.dump);
   }
 
-  private *encodeBuggyRuns(suspects: readonly BuggyRun[]): Work<Suspect[]> {
-    const found: Suspect[] = [];
+  private *encodeBuggyRuns(suspects: readonly BuggyRun[]): Work<SuspectDump[]> {
+    const found: SuspectDump[] = [];
     if (yield* this.isLarge()) this.budget.skip("pairs", "large-dump");
     for (const { bugs, run, bytes } of suspects) {
       if (run === null) continue;
@@ -134,10 +134,10 @@ export class Suspects {
     return found;
   }
 
-  private *dumpsOfRelatives(): Work<Mistaken[]> {
+  private *dumpsOfRelatives(): Work<RelatedDump[]> {
     const { scenario, dump } = this.expected;
     const { after } = scenario;
-    const found: Mistaken[] = [];
+    const found: RelatedDump[] = [];
     for (const { what, scenario: whole } of scenario.relatives()) {
       const part = { scenario: what };
       const other = { ...whole, after };
@@ -152,7 +152,7 @@ export class Suspects {
     return found;
   }
 
-  private *allStates(): Work<State[]> {
+  private *allStates(): Work<StepDump[]> {
     const { steps } = this.expected.scenario;
     if (steps > LIMITS.diagnosed_states) {
       this.budget.skip("states", "many-steps");
@@ -161,8 +161,8 @@ export class Suspects {
     return yield* this.statesAfter(-1, steps);
   }
 
-  private *statesAfter(first: number, last: number): Work<State[]> {
-    const found: State[] = [];
+  private *statesAfter(first: number, last: number): Work<StepDump[]> {
+    const found: StepDump[] = [];
     if ((yield* this.getCorrectRun()) === null || !this.hasWorkFor("near-states")) return found;
     const run = this.expected.scenario.start();
     yield* advance(run, Math.max(0, first));
@@ -181,7 +181,7 @@ export class Suspects {
     return found;
   }
 
-  private buggyRuns(): Work<Lineup<BuggyRun>> {
+  private buggyRuns(): Work<SuspectGroup<BuggyRun>> {
     return this.cacheGroup("protocols", () => this.runsWithBugs());
   }
 
@@ -233,8 +233,12 @@ export class Suspects {
     return false;
   }
 
-  private *applyEncodingBugs(run: Run, bugs: readonly Bug[], plain: Uint8Array): Work<Suspect[]> {
-    const found: Suspect[] = [];
+  private *applyEncodingBugs(
+    run: Run,
+    bugs: readonly Bug[],
+    plain: Uint8Array,
+  ): Work<SuspectDump[]> {
+    const found: SuspectDump[] = [];
     for (const bug of bugsOf(this.expected.scenario.lab.bugs, "encoding")) {
       const both = [...bugs, bug];
       for (let variant = 0; variant < bug.variants; variant++) {
@@ -264,7 +268,7 @@ export class Suspects {
   }
 
   /** A finished run; null, and noted as left out, if the budget doesn't allow it. */
-  private *run(what: Part, scenario: Scenario, options: RunOptions): Work<Run | null> {
+  private *run(what: SearchPart, scenario: Scenario, options: RunOptions): Work<Run | null> {
     if (!this.hasWorkFor(what)) return null;
     const message_limit = Math.min(this.budget.work, LIMITS.messages);
     let run: Run | null = null;
@@ -281,7 +285,7 @@ export class Suspects {
     return run;
   }
 
-  private hasWorkFor(what: Part): boolean {
+  private hasWorkFor(what: SearchPart): boolean {
     // A run costs about as much as the correct one.
     const needed = this.correctRun === null ? 1 : workOf(this.correctRun);
     if (this.budget.work >= needed) return true;
@@ -290,7 +294,7 @@ export class Suspects {
   }
 
   /** The result of some work; null, and noted as left out, if it exceeds a limit. */
-  private attempt<T>(what: Part, work: () => T): T | null {
+  private attempt<T>(what: SearchPart, work: () => T): T | null {
     try {
       return work();
     } catch (error) {
@@ -299,13 +303,13 @@ export class Suspects {
     }
   }
 
-  private leaveOut(what: Part, error: unknown): void {
+  private leaveOut(what: SearchPart, error: unknown): void {
     if (!(error instanceof WorkLimitError)) throw error;
     this.budget.skip(what, "beyond-limit");
   }
 
-  private *cacheGroup<T>(name: string, make: () => Work<T[]>): Work<Lineup<T>> {
-    const cached = this.groups.get(name) as Lineup<T> | undefined;
+  private *cacheGroup<T>(name: string, make: () => Work<T[]>): Work<SuspectGroup<T>> {
+    const cached = this.groups.get(name) as SuspectGroup<T> | undefined;
     if (cached !== undefined) return cached;
     const before = this.budget.leftOut.length;
     const suspects = yield* make();

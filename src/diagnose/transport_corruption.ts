@@ -1,6 +1,6 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
-import { encodingOf, GivenText } from "../base/text/given_text.ts";
+import { encodingOf, InputText } from "../base/text/given_text.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import {
@@ -57,7 +57,7 @@ export async function possibleCorruptions(
   addRestored(GZIP, await gunzip(arrived));
   const isWide = encodingOf(arrived) !== "utf-8";
   if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return corruptions;
-  const { text, isUnicode } = new GivenText(arrived);
+  const { text, isUnicode } = new InputText(arrived);
   if (!isUnicode) return corruptions;
   for (const { bug, bytes } of decodePrintedDump(text)) addRestored(bug, bytes);
   const given = { text, isWide };

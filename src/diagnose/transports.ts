@@ -2,7 +2,7 @@ import { areEqual, concatenated } from "../base/bytes.ts";
 import { releaseLarge } from "../base/memory.ts";
 import { replaceInvalidBytes, replaceInvalidSequences, utf8Bytes } from "../base/utf8_bytes.ts";
 import type { Lab } from "../labs/lab.ts";
-import { type Bug, type BugWith, toCatalogueEntry } from "../labs/parts/bug.ts";
+import { type Bug, type BugDefinition, toCatalogueEntry } from "../labs/parts/bug.ts";
 import { CORRUPTION_BUGS, defineDetectedBug, POWERSHELL } from "./corruption_bugs.ts";
 
 /** Changes a correct dump as a transport bug does. Every lab has these bugs. */
@@ -50,7 +50,7 @@ const CARRIAGE_RETURN = 0x0d;
 const HEX_DIGITS = utf8Bytes("0123456789abcdef");
 
 /** Bugs that corrupt a dump in transport. Each variant is a function that applies the corruption. */
-const CARRIED: readonly BugWith<Carry>[] = [
+const CARRIED: readonly BugDefinition<Carry>[] = [
   {
     id: "trailing-newline",
     title: "A newline after the dump",
@@ -112,7 +112,7 @@ const CARRIED: readonly BugWith<Carry>[] = [
 /** Returns what a program with the bug hashes instead of the dump. Only a submitted hash can show it. */
 type HashInput = (dump: Uint8Array, sha256: Uint8Array) => Uint8Array;
 
-const HASHING_BUGS: readonly BugWith<HashInput>[] = [
+const HASHING_BUGS: readonly BugDefinition<HashInput>[] = [
   {
     id: "hash-of-hex",
     title: "The hash of the hex text",

@@ -3,26 +3,26 @@ import { hex } from "../base/hex.ts";
 import { sha256 } from "../base/sha256.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import type { Budget } from "./budget.ts";
-import type { Support } from "./findings.ts";
+import type { FindingEvidence } from "./findings.ts";
 import type { TransportCorruption } from "./transport_corruption.ts";
 import { applyHashingBugs, carriedDumps } from "./transports.ts";
 
 /** Compares candidate dumps with a submitted dump or hash. */
-export interface Trial {
+export interface SubmissionMatcher {
   /** Whether these bytes or their hash were submitted. */
   matches(dump: Uint8Array): Promise<boolean>;
   /** The transport bugs that turn this dump into the submission. */
   transportBugs(dump: Uint8Array): Promise<Bug[]>;
   /** The evidence to report for a match. */
-  readonly support: Support;
+  readonly support: FindingEvidence;
 }
 
 function distinct(bugs: readonly Bug[]): Bug[] {
   return [...new Set(bugs)];
 }
 
-export class DumpTrial implements Trial {
-  readonly support: Support;
+export class DumpMatcher implements SubmissionMatcher {
+  readonly support: FindingEvidence;
   private readonly submitted: Uint8Array;
   private readonly budget: Budget;
   private readonly corruptions: readonly TransportCorruption[];
@@ -56,8 +56,8 @@ export class DumpTrial implements Trial {
   }
 }
 
-export class HashTrial implements Trial {
-  readonly support: Support = { kind: "same-hash" };
+export class HashMatcher implements SubmissionMatcher {
+  readonly support: FindingEvidence = { kind: "same-hash" };
   private readonly submitted: string;
   private readonly budget: Budget;
 

@@ -1,9 +1,9 @@
 import { firstDifference } from "../base/bytes.ts";
 import type { FieldMap } from "../formats/dump/field_map.ts";
-import { fieldsOf, type ReadField } from "../formats/dump/fields.ts";
+import { type FieldBytes, fieldsOf } from "../formats/dump/fields.ts";
 
 /** How well a suspected dump explains a submission that differs from it. */
-export interface Explanation {
+export interface PartialMatch {
   /** Fields that agree and that differ. If the submission is a beginning of the dump, `agreeing` counts bytes. */
   readonly agreeing: number;
   readonly differing: number;
@@ -11,12 +11,12 @@ export interface Explanation {
   readonly first: string | null;
 }
 
-function byPath(fields: readonly ReadField[]): Map<string, Uint8Array> {
+function byPath(fields: readonly FieldBytes[]): Map<string, Uint8Array> {
   return new Map(fields.map(({ path, bytes }) => [path, bytes]));
 }
 
 /** Compares two dumps field by field; null if one of them can't be read by `map`. */
-function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): Explanation | null {
+function compareFields(map: FieldMap, a: Uint8Array, b: Uint8Array): PartialMatch | null {
   const [fieldsA, fieldsB] = [fieldsOf(map, a), fieldsOf(map, b)];
   if (fieldsA === null || fieldsB === null) return null;
   const expected = byPath(fieldsA);
@@ -51,7 +51,7 @@ export class DumpScorer {
   }
 
   /** `map` is the field map of the suspected dump's encoding. Returns null if the dump explains too little. */
-  score(map: FieldMap, suspected: Uint8Array): Explanation | null {
+  score(map: FieldMap, suspected: Uint8Array): PartialMatch | null {
     const agreeing = firstDifference(suspected, this.submission);
     if (agreeing <= this.divergence) return null;
     if (agreeing === this.submission.length) return { agreeing, differing: 0, first: null };

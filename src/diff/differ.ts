@@ -13,25 +13,25 @@ import {
 } from "../formats/selection.ts";
 import { isWithinTolerance } from "../formats/tolerance.ts";
 import { NONE, type Region, type Span, type Tree } from "../formats/tree.ts";
-import type { Diff, DiffOptions, Order } from "./difference.ts";
+import type { Diff, DiffOptions, OrderDifference } from "./difference.ts";
 import {
-  type Elements,
   elementAt,
+  type ListSlice,
   scopeAt,
   type TwoLists,
   withoutEqualEnds,
 } from "./walk/elements.ts";
 import { EqualBytes } from "./walk/equal_bytes.ts";
-import { type Finding, Findings } from "./walk/findings.ts";
+import { type Finding, FindingCollector } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
 import { isIncreasing } from "./walk/pairing.ts";
-import { Kind, memberPosition, pathOf, type TreePosition } from "./walk/place.ts";
+import { memberPosition, PathPattern, pathOf, type TreePosition } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
-import { Values } from "./walk/values.ts";
+import { ValueComparer } from "./walk/values.ts";
 
 /** Deeper nodes are reported as one changed value, to avoid a stack overflow. */
 export const MAX_DEPTH = 256;
@@ -51,7 +51,7 @@ export function diff(
 }
 
 /** An expected node (`one`) and an actual node (`other`) at the same position. Either may be NONE. */
-interface Pair {
+interface NodePair {
   readonly one: number;
   readonly other: number;
   readonly place: TreePosition;
@@ -59,16 +59,16 @@ interface Pair {
 }
 
 /** The parts of two records or lists that may differ, and how they are paired. Indexes count from `from`. */
-interface Paired {
-  readonly expected: Pick<Elements, "parts" | "from" | "size">;
-  readonly actual: Pick<Elements, "parts" | "from" | "size">;
+interface PairedParts {
+  readonly expected: Pick<ListSlice, "parts" | "from" | "size">;
+  readonly actual: Pick<ListSlice, "parts" | "from" | "size">;
   readonly partners: Int32Array;
   readonly isMoved: boolean;
   /** The offset at which each file would have its missing last parts. Cached, because a tree may have to scan its last part to find it. */
   expectedEnd?: number | null;
   actualEnd?: number | null;
   /** The position and scope of expected part `i` and actual part `j`. One index may be -1. */
-  locate(i: number, j: number): Pick<Pair, "place" | "scope">;
+  locate(i: number, j: number): Pick<NodePair, "place" | "scope">;
 }
 
 class Differ {
@@ -80,9 +80,9 @@ class Differ {
   private options: DiffOptions;
   private readonly counter: YieldCounter;
   private readonly bytes: EqualBytes;
-  private readonly values: Values;
+  private readonly values: ValueComparer;
   private readonly hashes: readonly [NodeHashes, NodeHashes];
-  private findings: Findings;
+  private findings: FindingCollector;
   private trialBytesLeft: number;
 
   constructor(expected: Tree, actual: Tree, selection: Selection, options: DiffOptions) {
@@ -94,11 +94,11 @@ class Differ {
     this.options = options;
     this.counter = options.counter ?? new YieldCounter();
     this.bytes = new EqualBytes(expected.bytes, actual.bytes);
-    this.values = new Values(expected, actual);
+    this.values = new ValueComparer(expected, actual);
     const hashesOf = (tree: Tree) =>
       new NodeHashes(tree, selection.tolerance !== null, this.counter);
     this.hashes = [hashesOf(expected), hashesOf(actual)];
-    this.findings = new Findings(expected, actual, this.bytes, options);
+    this.findings = new FindingCollector(expected, actual, this.bytes, options);
     this.trialBytesLeft =
       TRIAL_PASSES * Math.max(MIN_TRIAL_BYTES, expected.bytes.length + actual.bytes.length);
   }
@@ -106,7 +106,7 @@ class Differ {
   *run(): Work<Diff> {
     const { expected, actual } = this;
     const place = {
-      kind: new Kind(),
+      kind: new PathPattern(),
       above: null,
       depth: 0,
       isElement: false,
@@ -126,7 +126,7 @@ class Differ {
   }
 
   /** Compares two nodes whose bytes differ. Returns the work that is left, if any: a generator for each value would be slow. */
-  private compare(given: Pair): Work<void> | null {
+  private compare(given: NodePair): Work<void> | null {
     const { expected, actual } = this;
     const { one, other, place, scope } = given;
     const reason = ignoreReason(actual, other, scope);
@@ -156,7 +156,7 @@ class Differ {
   }
 
   /** Whether two values are nested too deep to inspect, although the options might allow their difference. */
-  private isTooDeep({ one, other, scope }: Pair): boolean {
+  private isTooDeep({ one, other, scope }: NodePair): boolean {
     if (!this.expected.isDeep?.(one) || !this.actual.isDeep?.(other)) return false;
     const { selection } = this;
     const ignoresForm = [VALUE_SPELLING, MEMBER_ORDER].some((form) => selection.ignoresForm(form));
@@ -164,7 +164,7 @@ class Differ {
   }
 
   /** Compares two nodes on trial, without reporting or unpacking anything. Returns null if the budget is spent. */
-  private *agree(pair: Pair): Work<boolean | null> {
+  private *agree(pair: NodePair): Work<boolean | null> {
     const { expected, actual, findings, options } = this;
     const { one, other } = pair;
     this.trialBytesLeft -=
@@ -172,7 +172,7 @@ class Differ {
     if (this.trialBytesLeft < 0) return null;
     if (this.haveSameBytes(one, other)) return true;
     this.options = { listed: 0 };
-    this.findings = new Findings(expected, actual, this.bytes, this.options);
+    this.findings = new FindingCollector(expected, actual, this.bytes, this.options);
     yield* this.compare(pair) ?? [];
     const { isSame } = this.findings;
     [this.findings, this.options] = [findings, options];
@@ -180,7 +180,7 @@ class Differ {
   }
 
   /** Reports differences in how two nodes are written. `isRespelled` reports a different spelling even if the styles are equal. */
-  private compareStyles(pair: Pair, isRespelled = false): void {
+  private compareStyles(pair: NodePair, isRespelled = false): void {
     const { expected, actual } = this;
     const { one, other, place, scope } = pair;
     if (expected.about?.(one).interleaving !== actual.about?.(other).interleaving) {
@@ -193,7 +193,7 @@ class Differ {
     else this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other));
   }
 
-  private *comparePacked(pair: Pair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
+  private *comparePacked(pair: NodePair, packed: NonNullable<DiffOptions["packed"]>): Work<void> {
     const { one, other, place, scope } = pair;
     // null if both unpack to the same bytes.
     const inner = yield* packed({ nodes: [one, other], path: pathOf(place), scope });
@@ -209,7 +209,7 @@ class Differ {
     this.compareStyles(pair, isRepacked);
   }
 
-  private compareValues(pair: Pair): void {
+  private compareValues(pair: NodePair): void {
     const { expected, actual, values, findings } = this;
     const { one, other, place } = pair;
     const marked = expected.about?.(one).tolerance;
@@ -236,7 +236,7 @@ class Differ {
     this.compareSpelling("value", pair, spanOf(expected, one), spanOf(actual, other), excused);
   }
 
-  private compareRecords(pair: Pair): Work<void> | null {
+  private compareRecords(pair: NodePair): Work<void> | null {
     const changed = this.expected.changedParts?.(pair.one, this.actual, pair.other) ?? null;
     if (changed !== null) return this.compareChanged(pair, changed, 0);
     const expected = new Members(this.expected, pair.one);
@@ -247,7 +247,11 @@ class Differ {
   }
 
   /** Compares the pairs of parts in `changed` from index `from` on. */
-  private compareChanged(whole: Pair, changed: readonly number[], from: number): Work<void> | null {
+  private compareChanged(
+    whole: NodePair,
+    changed: readonly number[],
+    from: number,
+  ): Work<void> | null {
     for (let i = from; i < changed.length; i += 2) {
       if (this.counter.shouldYieldAfter(UNITS_PER_DIFFERENCE)) {
         return chainWork(pause(), () => this.compareChanged(whole, changed, i));
@@ -262,7 +266,7 @@ class Differ {
     return null;
   }
 
-  private *compareOtherMembers(pair: Pair, expected: Members, actual: Members): Work<void> {
+  private *compareOtherMembers(pair: NodePair, expected: Members, actual: Members): Work<void> {
     const { scope } = pair;
     const partners = yield* expected.partnersIn(actual, this.counter);
     const paired = pairedMembers(pair, expected, actual, partners, !isIncreasing(partners));
@@ -277,9 +281,9 @@ class Differ {
     yield* this.compareParts(pair, paired, order);
   }
 
-  private *compareLists(pair: Pair): Work<void> {
+  private *compareLists(pair: NodePair): Work<void> {
     const { place: above, scope } = pair;
-    const whole = (tree: Tree, list: number, hashes: NodeHashes): Elements => {
+    const whole = (tree: Tree, list: number, hashes: NodeHashes): ListSlice => {
       const parts = tree.parts(list);
       return { tree, hashes, list, parts, from: 0, size: parts.length, spare: 0 };
     };
@@ -334,7 +338,7 @@ class Differ {
     releaseLarge(partners);
   }
 
-  private pairLists(lists: TwoLists, whole: Pair): Work<ListPairing> {
+  private pairLists(lists: TwoLists, whole: NodePair): Work<ListPairing> {
     const { scope, place: above } = whole;
     const pair = (some: TwoLists) => this.pairElements(some, whole);
     if (!scope.namesElements) return pair(lists);
@@ -343,19 +347,19 @@ class Differ {
         one: elementAt(lists[0], i),
         other: elementAt(lists[1], j),
         // A kind holds the groups of its findings, so each trial needs its own.
-        place: { ...above, kind: new Kind(), depth: above.depth + 1 },
+        place: { ...above, kind: new PathPattern(), depth: above.depth + 1 },
         scope: scopeOfPair(lists, i, j, scope),
       });
     return pairSelected(lists, scope, { pair, agree, counter: this.counter });
   }
 
-  private *pairElements(lists: TwoLists, whole: Pair): Work<ListPairing> {
+  private *pairElements(lists: TwoLists, whole: NodePair): Work<ListPairing> {
     const { scope } = whole;
     // The search would mistake the point where a limit cut a list for its real end.
     if (this.isCutShort(whole) && !this.expected.about?.(whole.one).key) return pairByIndex(lists);
     const { partnersOf, isInOrder } = this.options;
     if (partnersOf !== undefined) {
-      const nodesOf = (list: Elements) =>
+      const nodesOf = (list: ListSlice) =>
         Array.from({ length: list.size }, (_, i) => elementAt(list, i));
       const partners = partnersOf(nodesOf(lists[0]), nodesOf(lists[1]));
       return { partners, isMoved: false, isGivenUp: false, key: null };
@@ -367,8 +371,8 @@ class Differ {
 
   /** Compares the parts in file order. Sets `order.isWhole` if no value is wrong, missing or added. */
   private *compareParts(
-    whole: Pair,
-    paired: Paired,
+    whole: NodePair,
+    paired: PairedParts,
     order: { isWhole: boolean } | null,
   ): Work<void> {
     const { findings, counter } = this;
@@ -423,7 +427,13 @@ class Differ {
   }
 
   /** Reports expected part `i` as missing, or actual part `j` as added. In the other file it would precede part `next`. */
-  private addUnmatched(whole: Pair, paired: Paired, i: number, j: number, next: number): void {
+  private addUnmatched(
+    whole: NodePair,
+    paired: PairedParts,
+    i: number,
+    j: number,
+    next: number,
+  ): void {
     const isMissing = j < 0;
     const [tree, lacking] = isMissing ? [this.expected, this.actual] : [this.actual, this.expected];
     const [has, lacks] = isMissing
@@ -479,13 +489,13 @@ class Differ {
 
   /** Reports a reordering. Returns it if it is listed, so that `compareParts` can set `isWhole` later. */
   private addOrder(
-    { one, other, place }: Pair,
-    { expected, actual, partners }: Paired,
-    of: Order["of"],
+    { one, other, place }: NodePair,
+    { expected, actual, partners }: PairedParts,
+    of: OrderDifference["of"],
     key: string | null,
   ): { isWhole: boolean } | null {
-    let listed: (Order & { isWhole: boolean }) | null = null;
-    const order = (): Order => {
+    let listed: (OrderDifference & { isWhole: boolean }) | null = null;
+    const order = (): OrderDifference => {
       const sideOf = (tree: Tree, node: number) => {
         const side = this.findings.sideOf(tree, node);
         return of === "members" ? { ...side, text: JSON.stringify(tree.name(node)) } : side;
@@ -518,7 +528,12 @@ class Differ {
   }
 
   /** Compares the gap before expected part `i` and actual part `j`. The gap after the last part extends to the end of the parent. */
-  private compareGap(whole: Pair, { expected, actual }: Paired, i: number, j: number): void {
+  private compareGap(
+    whole: NodePair,
+    { expected, actual }: PairedParts,
+    i: number,
+    j: number,
+  ): void {
     if (whole.scope.isOnly || this.expected.hasFreeGaps) return;
     const expectedSpan = gapBefore(this.expected, whole.one, expected.parts, i);
     const actualSpan = gapBefore(this.actual, whole.other, actual.parts, j);
@@ -530,7 +545,7 @@ class Differ {
     this.compareSpelling("gap", whole, expectedSpan, actualSpan);
   }
 
-  private compareLead(pair: Pair): void {
+  private compareLead(pair: NodePair): void {
     const { expected, actual } = this;
     if (ignoreReason(actual, pair.other, pair.scope) !== null) return;
     const spanBefore = (tree: Tree, node: number) => ({
@@ -547,7 +562,7 @@ class Differ {
 
   private compareSpelling(
     region: Region,
-    { one, other, place }: Pair,
+    { one, other, place }: NodePair,
     expectedSpan: Span,
     actualSpan: Span,
     excused: string | null = null,
@@ -604,7 +619,7 @@ class Differ {
     );
   }
 
-  private isCutShort({ one, other }: Pair): boolean {
+  private isCutShort({ one, other }: NodePair): boolean {
     return isCutShort(this.expected, one) || isCutShort(this.actual, other);
   }
 
@@ -621,7 +636,7 @@ class Differ {
     );
   }
 
-  private areWholeBytes({ one, other }: Pair): boolean {
+  private areWholeBytes({ one, other }: NodePair): boolean {
     const { expected, actual } = this;
     return isByteAligned(expected, one) && isByteAligned(actual, other);
   }
@@ -639,12 +654,12 @@ function* pause(): Work<void> {
 const noRepeat = () => 0;
 
 function pairedMembers(
-  { place: above, scope }: Pair,
+  { place: above, scope }: NodePair,
   expected: Members,
   actual: Members,
   partners: Int32Array,
   isMoved: boolean,
-): Paired {
+): PairedParts {
   const locate = (i: number, j: number) => {
     const members = j < 0 ? expected : actual;
     const at = j < 0 ? i : j;
@@ -664,7 +679,7 @@ function scopeOfPair([expected, actual]: TwoLists, i: number, j: number, around:
   return i < 0 || !around.namesElements ? scope : scopeAt(expected, i, around).pairedWith(scope);
 }
 
-function stepTo({ tree, list, parts, from }: Elements, i: number, key: string | null): Step {
+function stepTo({ tree, list, parts, from }: ListSlice, i: number, key: string | null): Step {
   // An ignored element need not have the key.
   const part = key === null ? NONE : memberOf(tree, parts[from + i] as number, key);
   if (key === null || part === NONE || tree.about?.(list).isNumbered)

@@ -3,25 +3,25 @@ import type { Path } from "../formats/path.ts";
 import type { Scope } from "../formats/selection.ts";
 import type { Distance } from "../formats/tolerance.ts";
 import type { Span } from "../formats/tree.ts";
-import type { Among, TreePosition } from "./walk/place.ts";
+import type { ListSize, TreePosition } from "./walk/place.ts";
 
 /** "moved": a list or record has its parts in another order. "respelled": different bytes have the same meaning. */
-export type What = "changed" | "missing" | "added" | "moved" | "respelled";
+export type DifferenceKind = "changed" | "missing" | "added" | "moved" | "respelled";
 
 /** A node of one file. For "respelled", the span and text cover only the region that differs. */
-export interface Side extends Span {
+export interface DifferenceSide extends Span {
   readonly node: number;
   readonly text: string;
 }
 
 /** A group of similar differences: its first occurrence, and a count. */
 export interface Difference {
-  readonly what: What;
+  readonly what: DifferenceKind;
   /** The path in the actual file, or in the expected file for a missing node. */
   readonly path: Path;
   /** null if that file lacks the node. */
-  readonly expected: Side | null;
-  readonly actual: Side | null;
+  readonly expected: DifferenceSide | null;
+  readonly actual: DifferenceSide | null;
   /** The node's offset in each file. If a file lacks the node, the offset where it belongs. */
   readonly offsets: readonly [expected: number, actual: number];
   /** The start of the actual record that lacks this member; null unless a member is missing. */
@@ -41,9 +41,9 @@ export interface Difference {
   /** For missing or added elements: the paths of further occurrences, up to the `listed` limit. */
   readonly others: readonly Path[];
   /** If the path leads through exactly one list, its size; otherwise null. */
-  readonly listSize: Among | null;
+  readonly listSize: ListSize | null;
   /** null unless "moved". */
-  readonly order: Order | null;
+  readonly order: OrderDifference | null;
   /**
    * Set if the texts show something other than the value. For "respelled": the region that differs, or the "style" in which the
    * value is written. For "changed": the "bytes" of a packed file without a format, from the first mismatch on.
@@ -53,7 +53,7 @@ export interface Difference {
   readonly innerOffsets?: Difference["offsets"];
 }
 
-export interface Order {
+export interface OrderDifference {
   readonly of: "members" | "elements" | "entries";
   /** The number of parts in the actual list or record. */
   readonly count: number;
@@ -68,11 +68,11 @@ export interface Order {
   /** Whether numeric names are protobuf field numbers. */
   readonly hasFieldNumbers?: boolean;
   /** The element or member name that each file has where the two orders first diverge. */
-  readonly divergence: readonly [expected: Side, actual: Side];
+  readonly divergence: readonly [expected: DifferenceSide, actual: DifferenceSide];
 }
 
 /** A difference that the options or the format allow. */
-export interface Ignored {
+export interface IgnoredDifference {
   /** The text of the rule, or the form. If the tree gave the reason, the path of the node, without indexes if there are several. */
   readonly name: string;
   /** "--ignore", "--only", "--tolerance", or a reason from the tree. */
@@ -103,7 +103,7 @@ export interface Diff {
   readonly wrong: number;
   /** How many of `total` concern only an order or a form, which `wrong` doesn't count. */
   readonly orderOrFormCount: number;
-  readonly ignored: readonly Ignored[];
+  readonly ignored: readonly IgnoredDifference[];
   /** The floats that count as different; null if there are none. */
   readonly floats: FloatSummary | null;
   /** The floats that differ within the tolerance; null if there are none. */
@@ -149,8 +149,8 @@ export interface PackedPair {
 }
 
 /** One occurrence of a difference, as passed to `DiffOptions.each`. It is only valid during that call. */
-export interface Found {
-  readonly what: What;
+export interface DiffEvent {
+  readonly what: DifferenceKind;
   /** Nodes; NONE if the file lacks it. */
   readonly expected: number;
   readonly actual: number;
@@ -182,7 +182,7 @@ export interface DiffOptions {
    */
   readonly group?: "kinds" | "places";
   /** Called for every occurrence, even unlisted and ignored ones. Hints and byte edits need them all. */
-  readonly each?: (found: Found) => void;
+  readonly each?: (found: DiffEvent) => void;
   /** Lists with more elements between their equal ends are paired by index, to save memory. Then the diff `isGivenUp`. */
   readonly maxPaired?: number;
   /** Pairs all elements by their indexes, so that the first difference is the first in the files. */

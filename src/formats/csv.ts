@@ -1,5 +1,5 @@
 import { areEqualSpans } from "../base/bytes.ts";
-import { GrowingRow } from "../base/growing_row.ts";
+import { IntList } from "../base/growing_row.ts";
 import { excerpt } from "../base/text/excerpt.ts";
 import { countLines } from "../base/text/given_text.ts";
 import type { Work } from "../base/work.ts";
@@ -11,11 +11,11 @@ import { LINE_ENDS, LINE_FEED, RETURN, TextValues, textEnd } from "./lines/text_
 import { ALL_LINES, ANY, type Path, type Step } from "./path.ts";
 import { type Rule, VALUE_SPELLING } from "./selection.ts";
 import {
-  type About,
   NONE,
+  type NodeInfo,
+  type NodeSpan,
   type Region,
   type Shape,
-  type Spelled,
   type Tree,
   type ValueSink,
 } from "./tree.ts";
@@ -26,10 +26,10 @@ const MAX_NUMBER_LENGTH = 400;
 /** Separates the cells in the value of a ragged row: a row with the wrong number of cells. */
 const END_OF_CELL = -3;
 /** An ignored row may differ, but must exist in both files. */
-const ROW: About = { mustBeThere: true };
+const ROW: NodeInfo = { mustBeThere: true };
 /** `--only` can't exclude a ragged row, because its cells can't be assigned to columns. */
-const RAGGED_ROW: About = { mustBeThere: true, isAlwaysCompared: true };
-const CELL: About = {};
+const RAGGED_ROW: NodeInfo = { mustBeThere: true, isAlwaysCompared: true };
+const CELL: NodeInfo = {};
 
 /**
  * CSV and TSV, as a list of rows indexed by line number. The header is a row too. A line with the wrong number of cells, such as a
@@ -121,7 +121,7 @@ function* treeOf(
   dialect: Dialect,
   { masks, counter }: ParseOptions,
 ): Work<Tree> {
-  const [starts, lines, widths] = [new GrowingRow(), new GrowingRow(), new GrowingRow()];
+  const [starts, lines, widths] = [new IntList(), new IntList(), new IntList()];
   const edges: number[] = [];
   for (let at = 0, line = 1; at < bytes.length; ) {
     const end = readRow(bytes, at, dialect, edges);
@@ -234,7 +234,7 @@ class CsvTree implements Tree {
     return this.rows.lines[i] as number;
   }
 
-  about(node: number): About {
+  about(node: number): NodeInfo {
     if (node >= LIST) return CELL;
     return this.shape(node) === "record" ? ROW : RAGGED_ROW;
   }
@@ -264,7 +264,7 @@ class CsvTree implements Tree {
     return /^-?\d[\d.]*(e[-+]?\d+)?$/i.test(plain) ? plain : this.values.show(text, from);
   }
 
-  spelling(region: Region, expected: Spelled, actual: Spelled): string[] {
+  spelling(region: Region, expected: NodeSpan, actual: NodeSpan): string[] {
     if (expected.node === LIST) return [];
     const { values } = this;
     const actualTree = actual.tree as CsvTree;

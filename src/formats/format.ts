@@ -7,7 +7,7 @@ import type { Tree } from "./tree.ts";
 /** Parses bytes into trees; pairing and reporting happen elsewhere. The format's row in formats/index.ts says when it is tried. */
 export interface Format {
   /** Parses both files, because one may decide how the other is read. All slow work belongs here, where it can pause. Never throws. */
-  open(files: readonly [Uint8Array, Uint8Array], options: ParseOptions): Work<Opened>;
+  open(files: readonly [Uint8Array, Uint8Array], options: ParseOptions): Work<OpenResult>;
 }
 
 export interface ParseOptions {
@@ -22,11 +22,11 @@ export interface ParseOptions {
   readonly counter: YieldCounter;
 }
 
-export type TwoTrees = readonly [expected: Tree, actual: Tree];
+export type TreePair = readonly [expected: Tree, actual: Tree];
 
-export interface Opened {
+export interface OpenResult {
   /** null unless both files have the format. */
-  readonly trees: TwoTrees | null;
+  readonly trees: TreePair | null;
   /** The given selection, with its paths translated for these trees. */
   readonly selection: Selection;
   /** Converts a path in these trees to the form that users write; absent if both forms are the same. */

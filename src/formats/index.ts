@@ -129,27 +129,27 @@ export const BINARY_FORMATS: readonly BinaryRow[] = [
 export const FORMAT_NAMES = [...[...FORMATS, ...BINARY_FORMATS].map(({ name }) => name), "bytes"];
 
 /** Why a binary format was chosen: the `--as` option, magic bytes, the file name or a trial parse. */
-export type Sign = "option" | "magic" | "name" | "parsing";
+export type DetectedBy = "option" | "magic" | "name" | "parsing";
 
-export interface Candidate {
+export interface FormatCandidate {
   readonly row: BinaryRow;
-  readonly sign: Sign;
+  readonly sign: DetectedBy;
 }
 
 /** The decoded contents of two files, and their possible formats. */
-export interface Kind {
+export interface DetectedFormats {
   readonly contents: Contents;
   /** The possible text formats, in the order to try them. Each is checked lazily. */
   rows(): Generator<FormatRow>;
   /** The possible binary formats, in the order to try them. These can apply to text too, as PEM does. */
-  readonly binary: readonly Candidate[];
+  readonly binary: readonly FormatCandidate[];
 }
 
 /** Detects formats by `as` first, then by magic bytes, then by file names, and finally by content. */
 export function detectFormats(
   files: readonly [Uint8Array, Uint8Array],
   { as, fileNames }: { readonly as?: string | undefined; readonly fileNames?: readonly string[] },
-): Kind {
+): DetectedFormats {
   const named = FORMATS.find(({ name }) => name === as);
   const contents = contentsOf(files, as === undefined ? undefined : named !== undefined);
   const fits = (row: FormatRow) =>
@@ -184,7 +184,7 @@ function candidatesFor(
   as: string | undefined,
   fileNames: readonly string[],
   areTexts: boolean,
-): Candidate[] {
+): FormatCandidate[] {
   const heads = files.map((bytes) => hex(bytes.subarray(0, MAGIC_BYTES)));
   const allFit = (pattern?: RegExp) => heads.every((head) => pattern?.test(head));
   const named = BINARY_FORMATS.find(({ name }) => name === as);
@@ -195,7 +195,7 @@ function candidatesFor(
     : !wrapper?.isText && FORMATS.some(({ name }) => name === as);
   if (wrapper && appliesToContent) return [{ row: wrapper, sign: "magic" }];
   if (as !== undefined) return named === undefined ? [] : [{ row: named, sign: "option" }];
-  const by = (sign: Sign, fits: (row: BinaryRow) => boolean) =>
+  const by = (sign: DetectedBy, fits: (row: BinaryRow) => boolean) =>
     BINARY_FORMATS.filter(fits).map((row) => ({ row, sign }));
   return [
     ...by("magic", ({ magic, hasWeakMagic }) => !(hasWeakMagic && areTexts) && allFit(magic)),

@@ -32,7 +32,7 @@ export const KEY_TYPES = "key types";
 export const THE_REST: Rule = { text: "the rest", path: null };
 
 /** Whether a rule matches anything in an embedded file, whose content the outer tree can't see. */
-export type IsInPacked = (rule: Rule, tree: Tree, node: number, scope: Scope) => boolean;
+export type PackedFileMatcher = (rule: Rule, tree: Tree, node: number, scope: Scope) => boolean;
 
 /** Which parts of two files to compare, and with what tolerance. */
 export class Selection {
@@ -86,7 +86,7 @@ export class Selection {
   *uncompared(
     trees: readonly Tree[],
     counter = new YieldCounter(),
-    isInPacked?: IsInPacked,
+    isInPacked?: PackedFileMatcher,
   ): Work<Rule[]> {
     const unmatched: Rule[] = [];
     for (const rule of this.only) {
@@ -115,7 +115,7 @@ export function covers(outer: Path, inner: Path): boolean {
 }
 
 /** A rule whose path matches up to the current node, with its remaining steps. */
-export interface Reached {
+export interface ActiveRule {
   readonly rule: Rule;
   readonly rest: Path;
 }
@@ -135,15 +135,15 @@ export class Scope {
   /** Whether a rule names an element by index or key, here or deeper. */
   readonly namesElements: boolean;
   /** The rules whose paths continue below this node. */
-  readonly ignored: readonly Reached[];
-  readonly only: readonly Reached[];
+  readonly ignored: readonly ActiveRule[];
+  readonly only: readonly ActiveRule[];
   private readonly steps: readonly Step[];
   /** Caches child scopes by the set of steps that match. */
   private readonly childScopes = new Map<string, Scope>();
 
   constructor(
-    ignored: readonly Reached[],
-    only: readonly Reached[],
+    ignored: readonly ActiveRule[],
+    only: readonly ActiveRule[],
     leftOutBy: Rule | null,
     isChosen = true,
   ) {
@@ -183,7 +183,7 @@ export class Scope {
     if (other.leftOutBy !== null) return this;
     const coveredBy =
       ({ ignored }: Scope) =>
-      (inner: Reached) =>
+      (inner: ActiveRule) =>
         ignored.some(({ rest }) => covers(rest, inner.rest));
     const ignored = [
       ...other.ignored.filter(coveredBy(this)),
@@ -198,7 +198,7 @@ export class Scope {
     for (let i = 0; i < this.steps.length; i++) if (fits(this.steps[i] as Step)) key += `${i} `;
     const known = this.childScopes.get(key);
     if (known !== undefined) return known;
-    const next = (all: readonly Reached[]) =>
+    const next = (all: readonly ActiveRule[]) =>
       all
         .filter(({ rest }) => fits(rest[0] as Step))
         .map(({ rule, rest }) => ({ rule, rest: rest.slice(1) }));
@@ -211,8 +211,12 @@ export class Scope {
 /** The scope that compares the entire node. */
 export const FULL_SCOPE = new Scope([], [], null);
 
-function scopeOf(ignored: readonly Reached[], only: readonly Reached[], isOnly: boolean): Scope {
-  const isEnd = ({ rest }: Reached) => rest.length === 0;
+function scopeOf(
+  ignored: readonly ActiveRule[],
+  only: readonly ActiveRule[],
+  isOnly: boolean,
+): Scope {
+  const isEnd = ({ rest }: ActiveRule) => rest.length === 0;
   const isChosen = !isOnly || only.length > 0;
   const rules = ignored.filter(isEnd).map(({ rule }) => rule);
   // `units[3]` allows more than `units[]`: the element may be absent.
@@ -255,7 +259,7 @@ function* matchesAnyTree(
   rule: Rule,
   scope: Scope | null,
   counter: YieldCounter,
-  isInPacked: IsInPacked = () => true,
+  isInPacked: PackedFileMatcher = () => true,
 ): Work<boolean> {
   const { path } = rule;
   function* has(tree: Tree, node: number, rest: Path, at: Scope | null): Work<boolean> {

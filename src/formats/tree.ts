@@ -47,7 +47,7 @@ export interface Tree {
   /** Formats a node on one line for a report. Long text is truncated with `…`; the differ may then ask again, starting at byte `from`. */
   show(node: number, from?: number): string;
   /** Called for every node that is hashed, so return a shared object for all nodes of a kind. */
-  about?(node: number): About;
+  about?(node: number): NodeInfo;
   /** The index that paths show for element `i` of `list`, such as its line number. It must increase with `i`. The default is `i`. */
   index?(list: number, i: number): number;
   /** Whether two nodes with equal bytes also have the same parts and types. The default is true; in a layout, earlier fields decide. */
@@ -64,12 +64,12 @@ export interface Tree {
    * Names the kinds of formatting difference between two spans that mean the same, such as "line ends". `--ignore` takes these
    * names. An empty list means that the difference doesn't count. The default is ["value spelling"].
    */
-  spelling?(region: Region, expected: Spelled, actual: Spelled): readonly string[];
+  spelling?(region: Region, expected: NodeSpan, actual: NodeSpan): readonly string[];
   /** Describes how each of two equivalent spans is encoded, such as "float64" and "uint32". The default is their text. */
   styles?(
     region: Region,
-    expected: Spelled,
-    actual: Spelled,
+    expected: NodeSpan,
+    actual: NodeSpan,
     form?: string,
   ): readonly [string, string];
   /** Whether a value is an embedded file. The differ leaves it to its caller, and paths may continue inside it. */
@@ -82,7 +82,7 @@ export interface Tree {
 export type Region = "value" | "lead" | "gap";
 
 /** A range of bytes that belongs to a node. */
-export interface Spelled extends Span {
+export interface NodeSpan extends Span {
   readonly tree: Tree;
   readonly node: number;
 }
@@ -102,7 +102,7 @@ export interface ValueSink {
 export type { NumberType };
 
 /** What a format or layout knows about a node. */
-export interface About {
+export interface NodeInfo {
   /** Such as "u4le". */
   readonly type?: string;
   readonly doc?: string;

@@ -3,7 +3,7 @@ import { checkBisection } from "../diagnose/check/check_bisection.ts";
 import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
-import { type BisectAnswer, bisectResponse } from "../report/runs/bisect_answer.ts";
+import { type BisectResponse, bisectResponse } from "../report/runs/bisect_answer.ts";
 
 interface BisectContext {
   /** Maximum number of bytes to hash. */
@@ -19,7 +19,7 @@ export async function bisect(
   known: readonly KnownState[],
   of: StateKind,
   { byteLimit, runContext, origin = null }: BisectContext,
-): Promise<BisectAnswer> {
+): Promise<BisectResponse> {
   const findings = await checkBisection(scenario, known, of, byteLimit, runContext);
   return bisectResponse(findings, await versionsOf(scenario.lab), origin);
 }

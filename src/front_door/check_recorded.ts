@@ -6,7 +6,7 @@ import { compareFiles } from "../diff/files/compare_files.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import type { RightDump } from "../labs/any_lab.ts";
+import type { ExpectedDump } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
@@ -20,7 +20,7 @@ export function recordedVersions({ sha256 }: RecordedLab): Versions {
 export async function checkRecorded(
   lab: RecordedLab,
   testCase: RecordedCase,
-  expected: RightDump & { readonly name?: string },
+  expected: ExpectedDump & { readonly name?: string },
   dump: Uint8Array,
   name: string,
   reproduce: Report["reproduce"],
@@ -74,7 +74,7 @@ export function compareLabDumps(
 export function checkRecordedHash(
   lab: RecordedLab,
   testCase: RecordedCase,
-  expected: RightDump,
+  expected: ExpectedDump,
   sha256: string,
   reproduce: Report["reproduce"],
 ): Report {
@@ -114,7 +114,7 @@ export function checkRecordedHash(
   };
 }
 
-function expectedDumpName({ name, expected }: RecordedCase, { provenance }: RightDump): string {
+function expectedDumpName({ name, expected }: RecordedCase, { provenance }: ExpectedDump): string {
   return provenance === "recorded" ? (expected?.path ?? goldenFile(name)) : "the reference's dump";
 }
 

@@ -1,7 +1,7 @@
 import type { RunContext } from "../base/run_context.ts";
 import { findAbsentNames } from "../diff/files/compare_formats.ts";
 import type { ByteSpan, CompareSettings, TwoFiles } from "../diff/files/files_findings.ts";
-import { type FormatNote, type NamedParts, selectionOf } from "../diff/files/format_diff.ts";
+import { type FormatNote, type FormatSettings, selectionOf } from "../diff/files/format_diff.ts";
 import { detectFormats, FORMAT_NAMES } from "../formats/index.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { describeUnknownField } from "../formats/kaitai/naming/named_field.ts";
@@ -12,9 +12,9 @@ import type { Lab } from "../labs/lab.ts";
 import { type CompareOptions, givenValues } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
-type Choice = "ignore" | "only";
+type FilterOption = "ignore" | "only";
 
-function refuse(option: Choice, text: string, issue: string): never {
+function refuse(option: FilterOption, text: string, issue: string): never {
   throw new OptionError(option, text, issue);
 }
 
@@ -23,7 +23,12 @@ function refuse(option: Choice, text: string, issue: string): never {
  * layout or, without a layout, a path in the files' format. Dumps of built-in labs only accept ranges. Throws an OptionError.
  */
 export function parseCompareSettings(
-  { ignore = [], only = [], tolerance = [], as }: Pick<CompareOptions, Choice | "tolerance" | "as">,
+  {
+    ignore = [],
+    only = [],
+    tolerance = [],
+    as,
+  }: Pick<CompareOptions, FilterOption | "tolerance" | "as">,
   namedBy: LayoutFile | Lab | null,
   hasFormat = true,
 ): CompareSettings {
@@ -37,7 +42,7 @@ export function parseCompareSettings(
     else if (span.from <= span.until) spans.push(span);
     else refuse("ignore", text, "ends before it begins; expected FROM..TO");
   }
-  const check = (option: Choice, text: string): void => {
+  const check = (option: FilterOption, text: string): void => {
     const issue = nameError(option, text, namedBy, hasFormat);
     if (issue !== null) refuse(option, text, rangeError(option, text) ?? issue);
   };
@@ -69,7 +74,7 @@ export function needsFormat(options: CompareOptions): boolean {
 /** Whether two files have a known format. May parse them to confirm a binary format. */
 export async function haveFormat(
   files: TwoFiles,
-  parts: Pick<NamedParts, "as" | "fileNames" | "reader">,
+  parts: Pick<FormatSettings, "as" | "fileNames" | "reader">,
   runContext?: RunContext,
 ): Promise<boolean> {
   const { rows, binary } = detectFormats(files, parts);
@@ -99,7 +104,7 @@ function toleranceOf(
 
 /** Explains why `text` can't be a name in these files; null if it can. */
 function nameError(
-  option: Choice,
+  option: FilterOption,
   text: string,
   namedBy: LayoutFile | Lab | null,
   hasFormat: boolean,
@@ -115,7 +120,7 @@ function nameError(
 }
 
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
-function rangeError(option: Choice, text: string): string | null {
+function rangeError(option: FilterOption, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
   if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";
   const issue = text.endsWith("..")
@@ -155,7 +160,7 @@ export async function absentMembers(
 type Hashes = Readonly<Record<"expected" | "actual", { readonly sha256: string }>>;
 
 /** Detects a typo among several --only names. Without a layout, the valid names are only known from the files. */
-export class OnlyNames {
+export class OnlyNameChecker {
   private readonly given: readonly string[];
   /** The names not yet found in any file. */
   private absent: readonly string[];

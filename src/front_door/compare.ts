@@ -15,7 +15,7 @@ import {
   formatIn,
   haveFormat,
   needsFormat,
-  OnlyNames,
+  OnlyNameChecker,
   parseCompareSettings,
 } from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
@@ -71,7 +71,7 @@ export class Comparer {
   /** The format that the user has named. */
   private readonly format: string | undefined;
   private readonly context: CompareContext;
-  private readonly only: OnlyNames;
+  private readonly only: OnlyNameChecker;
 
   /** Parses the options. Throws a Problem for an option that is invalid regardless of the files. */
   static async of(given: CompareOptions, context: CompareContext): Promise<Comparer> {
@@ -104,7 +104,7 @@ export class Comparer {
     this.layout = layout;
     this.lab = lab;
     this.reader = reader;
-    this.only = new OnlyNames(options.only ?? [], layout !== null);
+    this.only = new OnlyNameChecker(options.only ?? [], layout !== null);
   }
 
   /** The lab that names the fields of these files; null if a layout does, or if they are from another program. */
@@ -148,12 +148,12 @@ export class Comparer {
   }
 
   private async compareDecoded(
-    a: Compared,
-    b: Compared,
+    a: FileToCompare,
+    b: FileToCompare,
     runContext?: RunContext,
   ): Promise<ComparedPair> {
     const { context, layout } = this;
-    const argumentOf = (file: Compared) => file.argument ?? file.name;
+    const argumentOf = (file: FileToCompare) => file.argument ?? file.name;
     const names = [a.name, b.name] as const;
     const dumps = [a.bytes, b.bytes] as const;
     const lab = await this.labOf(dumps);
@@ -256,7 +256,7 @@ export class Comparer {
   }
 }
 
-type Compared = Omit<DecodedFile, "form">;
+type FileToCompare = Omit<DecodedFile, "form">;
 
 /** Records in the report how each file was decoded. Uses `notes` if the report has no `files`, as for a lab's dumps. */
 function noteDecoding(report: Report, files: readonly DecodedFile[]): void {

@@ -10,7 +10,7 @@ import type { Bug } from "../labs/parts/bug.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import { describeDamage } from "../report/files/pasted_words.ts";
 
-interface ComparedBytes {
+interface BytesToCompare {
   readonly names: readonly [a: string, b: string];
   readonly dumps: TwoFiles;
   readonly layout: LayoutFile | null;
@@ -21,7 +21,7 @@ interface ComparedBytes {
 
 /** Compares two arbitrary files in memory. Throws like {@link compareFiles}. */
 export async function compareBytes(
-  { names, dumps, layout, settings, command }: ComparedBytes,
+  { names, dumps, layout, settings, command }: BytesToCompare,
   runContext?: RunContext,
 ) {
   const damage = await detectDamage(dumps);

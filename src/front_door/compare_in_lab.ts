@@ -1,6 +1,10 @@
 import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
-import { checkDumps, type GivenFindings, UnreadableDumps } from "../diagnose/check/check_dumps.ts";
+import {
+  checkDumps,
+  type DumpPairFindings,
+  UnreadableDumps,
+} from "../diagnose/check/check_dumps.ts";
 import { maskIgnoredSpans, withOriginalBytes } from "../diff/files/compare_files.ts";
 import type { ByteSpan, TwoFiles } from "../diff/files/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
@@ -24,7 +28,7 @@ export async function compareInLab(
   lab: Lab,
   { names, dumps, spans, isOrdered, commandFor }: LabDumps,
   runContext?: RunContext,
-): Promise<{ readonly findings: GivenFindings; readonly report: Report }> {
+): Promise<{ readonly findings: DumpPairFindings; readonly report: Report }> {
   const [a, b] = names;
   const whole = await checkDumps(lab, dumps, isOrdered, runContext).catch((error) => {
     if (!(error instanceof UnreadableDumps)) throw error;
@@ -63,7 +67,7 @@ export async function compareInLab(
 /** Removes the differences within `spans` from the findings. Also returns the spans that had differences. */
 async function excludeSpans(
   spans: readonly ByteSpan[],
-  whole: GivenFindings,
+  whole: DumpPairFindings,
   runContext: RunContext | undefined,
 ) {
   const { lab, expected, actual, swapped } = whole;

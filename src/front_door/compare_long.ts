@@ -2,7 +2,7 @@ import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
-import { CutShort, isUnappliedName, NothingCompared } from "../diff/files/format_diff.ts";
+import { isUnappliedName, LimitReached, NothingCompared } from "../diff/files/format_diff.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/visible.ts";
@@ -145,13 +145,13 @@ class BlockComparer {
     const limit = `text above ${LIMITS.file_bytes / 2 ** 20} MiB is compared line by line`;
     const isTable = as === "csv" || this.files.some(({ name }) => /\.[ct]sv$/i.test(name));
     if (isTable && text?.notes.some(isUnappliedName))
-      throw new CutShort(`${limit}, without columns`);
+      throw new LimitReached(`${limit}, without columns`);
     const dropsLines = [...fields, ...only].some((name) => /^line\[[^\]]+=/.test(name));
     const isOutOfStep = text?.diff.differences.every(
       ({ what, path }) => what !== "changed" && path.length === 2,
     );
     if (dropsLines && isOutOfStep && block[0].length === block[1].length) {
-      throw new CutShort(`${limit}, so a line that is left out must be in both files`);
+      throw new LimitReached(`${limit}, so a line that is left out must be in both files`);
     }
   }
 

@@ -17,7 +17,7 @@ function agree(layout: LayoutFile | null, expected: Uint8Array, actual: Uint8Arr
 }
 
 /** Describes the output that varies between runs of one command. */
-export interface ChangeOfRuns {
+export interface RunVariation {
   readonly what: string;
   /** Selects the advice. For example, a layout can't ignore JSON values. */
   readonly kind: "fields" | "json" | "order" | "leftover";
@@ -29,7 +29,7 @@ export async function changedBetween(
   dump: Uint8Array,
   again: Uint8Array,
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
-): Promise<ChangeOfRuns | null> {
+): Promise<RunVariation | null> {
   if (agree(layout, dump, again)) return null;
   const findings = await compareLabDumps([dump, again], layout, settings);
   if (findings.comparison.verdict === "match") return null;

@@ -1,4 +1,4 @@
-import type { GivenFindings } from "../diagnose/check/check_dumps.ts";
+import type { DumpPairFindings } from "../diagnose/check/check_dumps.ts";
 import type { FilesFindings } from "../diff/files/files_findings.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { LabEntry } from "../labs/lab_entry.ts";
@@ -19,7 +19,7 @@ export type ComparedPair = {
     }
   | {
       readonly lab: Lab;
-      readonly findings: GivenFindings;
+      readonly findings: DumpPairFindings;
       /** The labs of the files, if they aren't the same. */
       readonly apart: readonly LabEntry[] | null;
     }

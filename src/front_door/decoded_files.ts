@@ -3,7 +3,7 @@ import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { BINARY_FORMATS } from "../formats/index.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import type { PrintedFile } from "./own_bytes.ts";
+import type { EncodedFile } from "./own_bytes.ts";
 
 export interface NamedFile {
   readonly name: string;
@@ -70,7 +70,7 @@ async function decode(
   }
   const forms = reader.detectNotations(texts, encoding);
   const decoded: DecodedFile[] = [];
-  const printed: PrintedFile[] = [];
+  const printed: EncodedFile[] = [];
   const issues: { parameter: string; detail: string }[] = [];
   for (const [i, file] of files.entries()) {
     const [text, form] = [texts[i] ?? "", forms[i] ?? null];

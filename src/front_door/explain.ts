@@ -3,7 +3,7 @@ import type { Observation } from "../diagnose/explain/observations.ts";
 import type { Lab } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
 import { explainResponse } from "../report/explain/explain_document.ts";
-import type { ExplainAnswer } from "../report/explain/explain_schema.ts";
+import type { ExplainResponse } from "../report/explain/explain_schema.ts";
 
 /** Finds the bug that explains all observations of a program, or the scenarios to run next. `origin` is the server URL, if any. */
 export async function explain(
@@ -11,7 +11,7 @@ export async function explain(
   observations: readonly Observation[],
   options: ExplainOptions,
   origin: string | null = null,
-): Promise<ExplainAnswer> {
+): Promise<ExplainResponse> {
   return explainResponse(
     await findCauses(lab, observations, options),
     await versionsOf(lab),

@@ -1,6 +1,6 @@
 import { finished } from "../base/work.ts";
 import { stateBefore } from "../diagnose/check/check_events.ts";
-import { type Interval, intervalBefore } from "../diagnose/events/node_actions.ts";
+import { intervalBefore, type SendInterval } from "../diagnose/events/node_actions.ts";
 import { stateCauses } from "../diagnose/events/state_cause.ts";
 import { inferWrongTimer } from "../diagnose/events/state_timer.ts";
 import { actionsBefore } from "../diagnose/events/timer_cause.ts";
@@ -8,13 +8,13 @@ import { wrongEvent } from "../diagnose/events/wrong_event.ts";
 import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { tracedColumns } from "../labs/trace/lines.ts";
-import type { BehindState } from "../report/exam/fault_words.ts";
+import type { StateContext } from "../report/exam/fault_words.ts";
 import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
 import type { Report } from "../report/schema.ts";
 
 /** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
 
-export type FieldTest = (field: string) => boolean;
+export type FieldPredicate = (field: string) => boolean;
 
 /**
  * Returns a predicate for the sender's fields that could explain a wrong message: its role or, if the wrong value is copied from its
@@ -23,11 +23,11 @@ export type FieldTest = (field: string) => boolean;
 export function causeFieldFilter(
   { lab }: Scenario,
   first: EventDifferenceDocument,
-): FieldTest | null {
+): FieldPredicate | null {
   const [wrong, [member]] = [wrongEvent(first), first.members];
   if (wrong["kind"] !== "sent" || first.timer !== null) return null;
   const [node, name] = [`nodes[${wrong["from"]}].`, member?.member.split(".")[1]];
-  const isRole: FieldTest = (field) => field === node + lab.scope.state;
+  const isRole: FieldPredicate = (field) => field === node + lab.scope.state;
   if (name === undefined || typeof member?.expected === "boolean") return isRole;
   // A message calls `current_term` just `term`.
   const isCopy = lab.scope.columns.some((one) => `_${one.name}`.endsWith(`_${name}`));
@@ -36,7 +36,7 @@ export function causeFieldFilter(
 }
 
 /** Makes a wrong field that satisfies `isCause` the report's first divergence. Null if the first wrong node has no such field. */
-export function reportOnField(report: Report, isCause: FieldTest): Report | null {
+export function reportOnField(report: Report, isCause: FieldPredicate): Report | null {
   const { first_divergence: first, differences } = report;
   if (first === null) return null;
   if (isCause(first.field) || first.shift !== undefined) return report;
@@ -54,7 +54,7 @@ export function reportOnField(report: Report, isCause: FieldTest): Report | null
 export function intervalBeforeEvent(
   scenario: Scenario,
   first: EventDifferenceDocument,
-): Interval | null {
+): SendInterval | null {
   const wrong = wrongEvent(first);
   const column = contentRuleOf(scenario.lab, first)?.column;
   if (column !== undefined) return finished(intervalBefore(scenario, wrong, column));
@@ -71,7 +71,7 @@ export function findStateContext(
   scenario: Scenario,
   { first_divergence: first, after }: Report,
   mayBeTimer: boolean,
-): BehindState {
+): StateContext {
   const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
   if (after === null) return { causes: [], timer: null, silentProcedure: null, before: null };
   // If the field names no node, node 0 will do: a leader's operation changes every replica.

@@ -19,7 +19,7 @@ import { protobufFormat } from "../formats/binary/protobuf.ts";
 import type { OptionFile } from "./compare_options.ts";
 import { OptionError } from "./option_error.ts";
 
-export interface GivenProto {
+export interface ParsedProtoOption {
   readonly reader: BinaryFormat;
   /** The file that imports the others. */
   readonly main: OptionFile;
@@ -33,7 +33,7 @@ export function* parseProtoOption(
   files: readonly OptionFile[],
   name: string | undefined,
   maxFields: number = LIMITS.proto_fields,
-): Work<GivenProto> {
+): Work<ParsedProtoOption> {
   try {
     for (const file of files) checkSize(file, maxFields);
     const main = yield* findMainFile(files);

@@ -5,7 +5,7 @@ import { TOP } from "../formats/binary/node_table.ts";
 import { type BinaryRow, matchesExtension } from "../formats/index.ts";
 
 /** A file that looks like bytes encoded as text. `decoded` is null if decoding failed. */
-export interface PrintedFile {
+export interface EncodedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
   readonly decoded: Uint8Array | null;
@@ -13,7 +13,7 @@ export interface PrintedFile {
 
 /** Whether files that look like hex or base64 are already in the binary format. For example, `cabc` is CBOR for "abc". */
 export async function areAlreadyBinary(
-  files: readonly PrintedFile[],
+  files: readonly EncodedFile[],
   row: BinaryRow,
   runContext?: RunContext,
 ): Promise<boolean> {

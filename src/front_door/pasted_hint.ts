@@ -1,9 +1,9 @@
 import { LIMITS } from "../base/limits.ts";
 import { DIGEST_BYTES } from "../diff/raw/digests.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
-import type { Form } from "../formats/pasted/form.ts";
+import type { ByteNotation } from "../formats/pasted/form.ts";
 import { detectNotation, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
-import { type BytesShown, describePastedHint } from "../report/files/pasted_words.ts";
+import { type DecodedComparison, describePastedHint } from "../report/files/pasted_words.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import type { NamedFile } from "./decoded_files.ts";
 
@@ -44,7 +44,7 @@ function tryDecode(file: NamedFile) {
 const NUMBER_BYTES = 8;
 
 /** Whether a text is almost certainly encoded bytes. */
-function isEvident(text: string, form: Form, size: number): boolean {
+function isEvident(text: string, form: ByteNotation, size: number): boolean {
   if (!/\s/.test(text) && (size <= NUMBER_BYTES || DIGEST_BYTES.includes(size))) return false;
   if (form.name === "base64") return /[A-Z]/.test(text) && /\d.*\d|[+=]/s.test(text);
   // A column or a row of numbers.
@@ -53,7 +53,7 @@ function isEvident(text: string, form: Form, size: number): boolean {
   return form.name !== "hex" || /[a-fx]|\b0\d\b/i.test(text);
 }
 
-function summariseComparison(compared: ComparedPair): BytesShown {
+function summariseComparison(compared: ComparedPair): DecodedComparison {
   const { report } = compared;
   if (report.verdict === "match") return { kind: "same", size: report.expected.size_bytes };
   if (compared.lab !== null) return { kind: "format", format: `dumps of ${report.lab}`, report };

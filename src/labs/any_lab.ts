@@ -10,7 +10,7 @@ import type { Provenance } from "./expected.ts";
  */
 export interface AnyLab<Case> {
   /** The expected dump of a case: the final dump, or the dump after step `after`. */
-  dumpOf(one: Case, after?: number | null): Promise<RightDump>;
+  dumpOf(one: Case, after?: number | null): Promise<ExpectedDump>;
   /** The expected digest of each step; null if the lab has no digests for the case. */
   digestsOf(one: Case): Promise<DigestList | null>;
   /** Lists the fields of a dump with their values; null without a layout. */
@@ -20,7 +20,7 @@ export interface AnyLab<Case> {
 }
 
 /** An expected dump and its origin. */
-export interface RightDump {
+export interface ExpectedDump {
   readonly dump: Uint8Array;
   readonly sha256: string;
   /** `recorded`: it is stored in the lab's folder. `reference`: the reference program has just written it. */

@@ -1,7 +1,7 @@
 import type { Lab, Scope } from "./lab.ts";
 import type { Bug } from "./parts/bug.ts";
 import { type EventKind, SHARED_EVENT_KINDS } from "./parts/events.ts";
-import type { Declaration } from "./parts/parameter_types.ts";
+import type { ParameterDeclarations } from "./parts/parameter_types.ts";
 import { CONTRACT_FLAGS, RESERVED_PARAMETERS } from "./parts/reserved.ts";
 import type { Suite } from "./parts/suite.ts";
 import { UNGENERATED_SUITE } from "./parts/suite_data.ts";
@@ -40,7 +40,7 @@ function findDuplicateIds(what: string, all: readonly { readonly id: string }[])
   return findDuplicates(what, ids);
 }
 
-function findParameterIssues(declaration: Declaration): string[] {
+function findParameterIssues(declaration: ParameterDeclarations): string[] {
   const parameters = Object.entries(declaration);
   const issues = parameters.flatMap(([name, { flag, type, example }]) => {
     const found: string[] = [];

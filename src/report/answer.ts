@@ -24,7 +24,7 @@ export interface ReportSummary {
   readonly seen: string | null;
   /** The candidates that the search skipped because of a limit, if the real cause may be among them. */
   readonly untried?: string | undefined;
-  readonly next: Next | null;
+  readonly next: SuggestedStep | null;
 }
 
 /** A known bug, a broken rule, or a pattern in the differences. */
@@ -53,7 +53,7 @@ export interface Cause {
 }
 
 /** What the user should do next. */
-export interface Next {
+export interface SuggestedStep {
   readonly text: string;
   readonly command: string | null;
   /** The scenario to run, if that is the step. */

@@ -1,7 +1,7 @@
 import type { Report } from "./schema.ts";
 import { type Block, block } from "./words/block.ts";
 
-type First = NonNullable<Report["first_divergence"]>;
+type FirstDivergence = NonNullable<Report["first_divergence"]>;
 type Edit = NonNullable<Report["alignment"]>["edits"][number];
 
 /** One byte of each file in hex; empty past that file's end. `offset` is in the expected file. */
@@ -40,7 +40,7 @@ function shiftingEdits({ verdict, files, alignment }: Report): Edit[] {
 }
 
 /** Pairs the bytes around the first difference. Gaps make them line up again after each edit. */
-function alignColumns(report: Report, { context }: First): Column[] {
+function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
   const start = context[0]?.offset ?? 0;
   const expected = context.flatMap((row) => row.expected.match(/../g) ?? []);
   const actual = context.flatMap((row) => row.actual.match(/../g) ?? []);

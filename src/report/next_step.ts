@@ -6,8 +6,8 @@ import {
   EMPTY_SUMMARY,
   isEncodingOrTransport,
   isExplained,
-  type Next,
   type ReportSummary,
+  type SuggestedStep,
 } from "./answer.ts";
 import { isSure } from "./blocks.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
@@ -18,7 +18,7 @@ import { givenParameters, parameterOptions } from "./words/local_commands.ts";
 /** Suggests the user's next step. The causes decide the step, and the front end decides its command. */
 
 /** What would help most after a wrong dump or hash. */
-export type Need =
+export type NextStepKind =
   | "fix"
   /** The dump itself, since only its hash was submitted. */
   | "dump"
@@ -32,7 +32,7 @@ export type Need =
   | "command";
 
 /** Null if the report can't suggest anything, as for two files of the user's own. */
-export function nextStepKind(report: Report, summary: ReportSummary): Need | null {
+export function nextStepKind(report: Report, summary: ReportSummary): NextStepKind | null {
   const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
   const { causes } = summary;
   if (verdict === "match") return null;
@@ -56,7 +56,7 @@ export function decidingScenario(diagnosis: DiagnosisDocument | null): string | 
   return diagnosis?.decided_by ?? diagnosis?.told_apart_by[0] ?? null;
 }
 
-function textStep(text: string): Next {
+function textStep(text: string): SuggestedStep {
   return { text, command: null };
 }
 
@@ -72,7 +72,7 @@ export function nextStepAfterDump(
   report: Report,
   summary: ReportSummary,
   isWeb = false,
-): Next | null {
+): SuggestedStep | null {
   switch (nextStepKind(report, summary)) {
     case null:
       return nextStepAfterMatch(report);
@@ -97,20 +97,20 @@ export function nextStepAfterDump(
 export function nextStepAfterMatch({
   unseen,
   scenario,
-}: Pick<Report, "unseen" | "scenario">): Next | null {
+}: Pick<Report, "unseen" | "scenario">): SuggestedStep | null {
   if (unseen === null || unseen.next === null) return null;
   const { bugs, next } = unseen;
   const text = `Run scenario ${next.scenario} too: it catches ${next.sees} of the ${plural(bugs.length, "known bug")} that ${scenario} lets pass.`;
   return { ...textStep(text), scenario: next.scenario };
 }
 
-function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): Next | null {
+function suggestDecidingScenario(diagnosis: DiagnosisDocument | null): SuggestedStep | null {
   const scenario = decidingScenario(diagnosis);
   return scenario === null ? null : { ...textStep(describeDecidingScenario(scenario)), scenario };
 }
 
 /** Suggests how to examine the run. A dump of one tick often comes from a bisection, so don't suggest another. */
-function suggestInspectingRun(report: Report, isWeb: boolean): Next | null {
+function suggestInspectingRun(report: Report, isWeb: boolean): SuggestedStep | null {
   const { lab, scenario, after, reproduce } = report;
   const { command, curl, assay } = reproduce;
   if (command === undefined) return null;
@@ -134,13 +134,13 @@ function findStep(stepName: string): string {
 }
 
 /** The web UI can't run a program, so it asks for the digests of a run. */
-export function suggestDigestsUpload(command: string, stepName: string): Next {
+export function suggestDigestsUpload(command: string, stepName: string): SuggestedStep {
   const text = `${findStep(stepName)}. Run this, and drop the file here:`;
   return { text, command: `${command} --digests > digests.txt` };
 }
 
 /** The program under test, its lab, and the command that starts Assay. */
-interface Examined {
+interface ProgramUnderTest {
   readonly assay?: string | undefined;
   readonly lab: string;
   readonly program: string;
@@ -152,29 +152,37 @@ function programIn(command: string): string {
   return command.split(" --")[0] ?? command;
 }
 
-function commandOf(name: string, { assay = "assay", lab, program }: Examined, options: Options) {
+function commandOf(
+  name: string,
+  { assay = "assay", lab, program }: ProgramUnderTest,
+  options: Options,
+) {
   return `${assay} ${name} ${parameterOptions([["lab", lab], ...options])} --program ${shellWord(program)}`;
 }
 
-export function suggestBisect(examined: Examined, run: Options, stepName: string): Next {
+export function suggestBisect(
+  examined: ProgramUnderTest,
+  run: Options,
+  stepName: string,
+): SuggestedStep {
   return { text: `${findStep(stepName)}:`, command: commandOf("bisect", examined, run) };
 }
 
-export function suggestExplain(examined: Examined, run: Options = []): Next {
+export function suggestExplain(examined: ProgramUnderTest, run: Options = []): SuggestedStep {
   const text = "Look for the cause, in a minute or two:";
   return { text, command: commandOf("explain", examined, run) };
 }
 
 export function suggestThoroughExam(
   text: string,
-  examined: Examined,
+  examined: ProgramUnderTest,
   morePrograms: readonly string[] = [],
-): Next {
+): SuggestedStep {
   const more = morePrograms.map((program) => ` --program ${shellWord(program)}`).join("");
   return { text, command: `${commandOf("exam", examined, [])}${more} --suite thorough` };
 }
 
-export function suggestRandomRuns(examined: Examined): Next {
+export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {
   const command = `${commandOf("random", examined, [])} --count 1000`;
   return { text: "Look for rare bugs in random scenarios:", command };
 }
@@ -198,7 +206,7 @@ export function summarizeDiagnosis(
 }
 
 /** The members shared by reports on digests and on event logs. */
-interface Listed {
+interface RunLogReport {
   readonly lab: string;
   readonly diagnosis: DiagnosisDocument | null;
   readonly reproduce: { readonly program: string; readonly curl: string | null };
@@ -206,7 +214,7 @@ interface Listed {
 
 /** Summarizes a report on digests or an event log. May suggest a next step even if no cause was found. */
 export function summarizeRunLog(
-  { lab, diagnosis, reproduce }: Listed,
+  { lab, diagnosis, reproduce }: RunLogReport,
   of: "digests" | "events",
   hasAssay = reproduce.curl === null,
 ): ReportSummary {

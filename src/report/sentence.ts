@@ -6,7 +6,7 @@ import { shownExpected, shownValue } from "./words/shown_value.ts";
 import { visible } from "./words/visible.ts";
 
 /** Names for the dump in the sentence. */
-export interface Naming {
+export interface DumpNames {
   readonly actual: string;
   readonly right: string;
 }
@@ -15,7 +15,7 @@ export interface Naming {
 export const RECOGNISED_SCENARIO = "The scenario was recognised, so check that you ran it.";
 
 /** The report in one plain sentence: the first thing that a person reads. */
-export function sentenceOf(report: Report, { actual: name, right }: Naming): string {
+export function sentenceOf(report: Report, { actual: name, right }: DumpNames): string {
   const { verdict, first_divergence: first, expected, actual, differences } = report;
   const size = plural(expected.size_bytes, "byte");
   if (verdict === "match") {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Row } from "../../src/cli/exam/examine.ts";
+import type { ResultRow } from "../../src/cli/exam/examine.ts";
 import { KnownFailing } from "../../src/cli/exam/known_failing.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Case } from "../../src/report/exam/exam.ts";
@@ -272,7 +272,7 @@ describe("a known-failing list", () => {
 const PROGRAMS_TABLE: readonly (readonly [
   title: string,
   list: string,
-  rows: readonly Row[],
+  rows: readonly ResultRow[],
   outcomes: readonly string[],
   stale: readonly string[],
   corrected: string | null,
@@ -354,7 +354,7 @@ const PROGRAMS_TABLE: readonly (readonly [
 ];
 
 describe("a known-failing list of two programs", () => {
-  const checkRows = (text: string, rows: readonly Row[]) => {
+  const checkRows = (text: string, rows: readonly ResultRow[]) => {
     const list = new KnownFailing(text, "list.txt", [], ["rust", "go"]);
     const checked = list.apply(rows);
     return {

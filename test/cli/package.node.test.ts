@@ -17,7 +17,7 @@ import { install, pack } from "../../scripts/support/packed.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { ENGINE_VERSION } from "../../src/labs/version.ts";
 import { testRows } from "../support/deep.ts";
-import { type Ended, ROOT, run, temporaryFolder, write } from "./support.ts";
+import { type CommandResult, ROOT, run, temporaryFolder, write } from "./support.ts";
 
 /** Tests the tarball as a user installs it, without this repository. */
 
@@ -34,7 +34,7 @@ beforeAll(() => {
 }, 120_000);
 
 /** Runs the installed command by its path. `assay` is on the PATH for the programs under exam. */
-function assay(args: readonly string[], stdin: string | Uint8Array = ""): Promise<Ended> {
+function assay(args: readonly string[], stdin: string | Uint8Array = ""): Promise<CommandResult> {
   const bin = join(folder, "node_modules/.bin");
   const env = { PATH: [bin, dirname(process.execPath), "/usr/bin", "/bin"].join(delimiter) };
   return run(join(bin, "assay"), args, { cwd: elsewhere, env, stdin });

@@ -8,7 +8,7 @@ import { summarizeWithNextStep } from "../../src/report/text.ts";
 import { linesOf } from "../../src/report/words/block.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { PUBLISHED_BUGS, type PublishedBug } from "./published_bugs.ts";
-import { type Ended, ROOT, run, runCli, temporaryFolder, write } from "./support.ts";
+import { type CommandResult, ROOT, run, runCli, temporaryFolder, write } from "./support.ts";
 
 /** Checks that every way of using Assay names every published bug. */
 
@@ -34,7 +34,7 @@ function suiteOf({ lab, scenario }: PublishedBug): string {
   return suites.find(({ scenarios }) => scenarios.some(({ id }) => id === scenario))?.id ?? "";
 }
 
-async function outputOfFailure(command: Promise<Ended>): Promise<string> {
+async function outputOfFailure(command: Promise<CommandResult>): Promise<string> {
   const { code, stdout } = await command;
   expect(code).not.toBe(0);
   return stdout;

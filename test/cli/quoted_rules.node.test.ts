@@ -9,7 +9,7 @@ import {
   anyOf,
   likeliestRules,
   pathsToEffect,
-  type Suspect,
+  type SuspectedRules,
   withInputs,
 } from "../../src/diagnose/rules/suspect.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
@@ -18,8 +18,8 @@ import type { RuleId } from "../../src/labs/parts/rule_id.ts";
 import { ruleBlocks } from "../../src/report/blocks.ts";
 import { quoteOf, quoteOfCause } from "../../src/report/diagnosis/rule_quote.ts";
 import type {
-  ExplainAnswer,
   ExplainedChange,
+  ExplainResponse,
   RunDivergence,
 } from "../../src/report/explain/explain_schema.ts";
 import { linesOf } from "../../src/report/words/block.ts";
@@ -35,23 +35,23 @@ const cause = (more: Partial<ExplainedChange>): ExplainedChange => ({
   ...more,
 });
 
-const ruleWith = ({ paths }: Suspect) => quoteOf(paths[0]);
+const ruleWith = ({ paths }: SuspectedRules) => quoteOf(paths[0]);
 
 /** The suspected rules: the paths from one of the running `sections` to the `steps` that have the wrong effect. */
-function leading(sections: string | string[], ...steps: RuleId[]): Suspect {
+function leading(sections: string | string[], ...steps: RuleId[]): SuspectedRules {
   const all = [sections].flat();
   const lab = findLab(all[0]?.split(".")[0] ?? "");
   return { paths: pathsToEffect(lab, all, [anyOf(steps)]).map((path) => withInputs(lab, path)) };
 }
 
 /** The suspect for a field of node 0 that changes in a section. */
-function setting(section: string, field: string, isChanging = true): Suspect {
+function setting(section: string, field: string, isChanging = true): SuspectedRules {
   const cause = { by: "message", section, event: null } as const;
   const lab = findLab(section.split(".")[0] ?? "");
   return ruleOfField(lab, `nodes[0].${field}`, [{ cause, isChanging }], false);
 }
 
-const resetIn = (id: string, section: string): Suspect =>
+const resetIn = (id: string, section: string): SuspectedRules =>
   ruleOfTimer(
     findLab(id),
     { kind: "kept", cause: { by: "message", section, event: null } },
@@ -79,7 +79,7 @@ test("a rule is found by its effect, even if another procedure has it", () => {
 const APPEND = 'raft.md, "AppendEntries{term, prev_index, prev_term, entries, commit}"';
 const REPLY = 'raft.md, "AppendReply{term, ok, match, n}"';
 
-test.each<[string, Suspect, string]>([
+test.each<[string, SuspectedRules, string]>([
   [
     "a check that stops the rule, if a right run keeps the value",
     setting(APPEND, "commit_index", false),
@@ -156,7 +156,7 @@ describe("values that no dump has", () => {
     ]);
   });
 
-  test.each<[string, Suspect, string[] | undefined]>([
+  test.each<[string, SuspectedRules, string[] | undefined]>([
     ["a set", leading('zab.md, "Ack{z}"', "zab#try_commit.d"), ["acked"]],
     [
       "what a wrong message carries",
@@ -208,7 +208,7 @@ test("the divergence's quote is used if the mutation is in the same rule", () =>
     const changes = [cause({ changes: [{ section, word }] as ExplainedChange["changes"] })];
     return brokenRuleOf(zab, [{ rule } as RunDivergence], {
       explanations: [{ changes }],
-    } as ExplainAnswer);
+    } as ExplainResponse);
   };
   expect(quoteFor('zab.md, "on_tick"', "Leading")).toBe(rule);
   expect(quoteFor('zab.md, "Node state"', "try_commit")?.place).toMatch(/: try_commit$/);

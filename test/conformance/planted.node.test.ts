@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { PORT_NAMES } from "../../scripts/support/planted_builds.ts";
 import {
   filesOf,
-  type Plant,
+  type PlantedBug,
   parsePlantedBug,
   readPlantedBugs,
 } from "../../scripts/support/planted_patches.ts";
@@ -96,14 +96,14 @@ describe("the planted bugs", () => {
   });
 
   test("are applied by git", () => {
-    const plant = PLANTS[0] as Plant;
+    const plant = PLANTS[0] as PlantedBug;
     const check = ["apply", "--check", `--directory=conformance/ports/${plant.port}`, "-"];
     const options = { cwd: ROOT, input: plant.diff, encoding: "utf8" } as const;
     expect(spawnSync("git", check, options)).toMatchObject({ status: 0, stderr: "" });
   });
 });
 
-function inPort({ port }: Plant, file: string): string {
+function inPort({ port }: PlantedBug, file: string): string {
   return join(ROOT, "conformance/ports", port, file);
 }
 
@@ -114,7 +114,7 @@ interface Hunk {
   readonly lines: readonly string[];
 }
 
-function hunksOf({ diff }: Plant): Hunk[] {
+function hunksOf({ diff }: PlantedBug): Hunk[] {
   return diff
     .split(/^--- /m)
     .slice(1)

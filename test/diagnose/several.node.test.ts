@@ -3,7 +3,7 @@ import { areEqual } from "../../src/base/bytes.ts";
 import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../../src/diagnose/evidence.ts";
 import { combinableHypotheses } from "../../src/diagnose/hypotheses.ts";
-import { type Several, searchChangeSets } from "../../src/diagnose/several.ts";
+import { type SetSearchResult, searchChangeSets } from "../../src/diagnose/several.ts";
 import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab } from "../../src/labs/index.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
@@ -47,7 +47,7 @@ async function evidenceOf(
   return { lab, cases };
 }
 
-function namesIn({ sets }: Several): string[] {
+function namesIn({ sets }: SetSearchResult): string[] {
   return sets.map(({ members }) =>
     members
       .map(({ id, bugs: [bug] }) => bug?.id ?? id)

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { utf8Bytes } from "../../src/base/utf8_bytes.ts";
 import { NodeTable, TOP } from "../../src/formats/binary/node_table.ts";
 import { writeDecimal } from "../../src/formats/decimal.ts";
-import { LineMask, type Parts } from "../../src/formats/lines/line_mask.ts";
+import { LineMask, type MaskedParts } from "../../src/formats/lines/line_mask.ts";
 import { MaskedLines } from "../../src/formats/lines/masked_lines.ts";
 
 test("searching many lines at once masks the same parts as searching each line", () => {
@@ -12,7 +12,7 @@ test("searching many lines at once masks the same parts as searching each line",
   lines[99] = `${"pid=1 ".repeat(2000)}\n`;
   const bytes = utf8Bytes(lines.join(""));
   const masked = new MaskedLines(bytes, mask);
-  const listOf = ({ table, from, until }: Parts) => table.subarray(from, until).join();
+  const listOf = ({ table, from, until }: MaskedParts) => table.subarray(from, until).join();
   const [together, alone]: [string[], string[]] = [[], []];
   for (let start = 0; start < bytes.length; ) {
     const end = bytes.indexOf(0x0a, start);

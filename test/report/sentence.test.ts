@@ -4,7 +4,7 @@ import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 import { sentenceOf } from "../../src/report/sentence.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
-import type { GivenFile } from "../../src/web/engine/protocol.ts";
+import type { InputFile } from "../../src/web/engine/protocol.ts";
 
 const NAMING = { actual: "Your dump", right: "right" };
 const subject = { lab: "zab", scenario: "D", parameters: {}, after: null };
@@ -94,10 +94,10 @@ describe("the engine", () => {
   test("recognises the lab even if only one of two dumps is readable", async () => {
     const wrong = expected.slice(0, 50);
     const [a, b] = [expected, wrong].map((bytes) => ({ name: "one.bin", bytes })) as [
-      GivenFile,
-      GivenFile,
+      InputFile,
+      InputFile,
     ];
-    const compared = async (one: GivenFile, other: GivenFile) => {
+    const compared = async (one: InputFile, other: InputFile) => {
       const result = await HANDLERS.compare({ files: [one, other], layouts: [] });
       return [result.read_as, result.report?.verdict, result.isSwapped ?? false];
     };

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { checkDumps } from "../../src/diagnose/check/check_dumps.ts";
 import { checkSubmission, type Stage } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
-import { fieldsOf, type ReadField } from "../../src/formats/dump/fields.ts";
+import { type FieldBytes, fieldsOf } from "../../src/formats/dump/fields.ts";
 import { scenarioById } from "../../src/labs/define.ts";
 import type { Expected } from "../../src/labs/expected.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
@@ -35,7 +35,7 @@ const nothing = () => [];
 const scenarioA = (lab: string) => expectedOf(scenarioById(findLab(lab), "A"));
 
 function written({ scenario, dump }: Expected, writers: Writers): Uint8Array {
-  const write = ({ path, leaf, bytes }: ReadField) => [
+  const write = ({ path, leaf, bytes }: FieldBytes) => [
     ...((writers[path] ?? writers[leaf.kind])?.(bytes) ?? bytes),
   ];
   return Uint8Array.from((fieldsOf(scenario.lab.field_map, dump) ?? []).flatMap(write));

@@ -8,14 +8,14 @@ import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { suiteById } from "../../src/labs/parts/suite.ts";
 
 /** The hashes of a program's run. */
-export interface SeenRun {
+export interface RunHashes {
   readonly dump_sha256: string;
   /** The digests of all steps. */
   readonly digests: readonly string[];
   readonly digests_sha256: string;
 }
 
-export async function hashRun(run: Run): Promise<SeenRun> {
+export async function hashRun(run: Run): Promise<RunHashes> {
   const digests: string[] = [];
   while (run.step_index < run.steps) {
     run.step();

@@ -1,12 +1,12 @@
 import { finished, YieldCounter } from "../../src/base/work.ts";
 import { diff } from "../../src/diff/differ.ts";
 import type { Diff } from "../../src/diff/difference.ts";
-import { type NamedParts, selectionOf } from "../../src/diff/files/format_diff.ts";
+import { type FormatSettings, selectionOf } from "../../src/diff/files/format_diff.ts";
 import { JSON_FORMAT } from "../../src/formats/json/open_json.ts";
 import { pathText } from "../../src/formats/path.ts";
 
 /** Parses two JSON texts. Throws if either is invalid. */
-export function jsonTrees(expected: string, actual: string, names: Partial<NamedParts> = {}) {
+export function jsonTrees(expected: string, actual: string, names: Partial<FormatSettings> = {}) {
   const encoder = new TextEncoder();
   const files = [encoder.encode(expected), encoder.encode(actual)] as const;
   const parseOptions = {
@@ -19,7 +19,11 @@ export function jsonTrees(expected: string, actual: string, names: Partial<Named
   return { trees, selection };
 }
 
-export function jsonDiff(expected: string, actual: string, names: Partial<NamedParts> = {}): Diff {
+export function jsonDiff(
+  expected: string,
+  actual: string,
+  names: Partial<FormatSettings> = {},
+): Diff {
   const { trees, selection } = jsonTrees(expected, actual, names);
   return finished(diff(...trees, selection, names));
 }
@@ -28,7 +32,7 @@ export function jsonDiff(expected: string, actual: string, names: Partial<NamedP
 export function describeJsonDiff(
   expected: string,
   actual: string,
-  names: Partial<NamedParts> = {},
+  names: Partial<FormatSettings> = {},
 ): string[] {
   return jsonDiff(expected, actual, names).differences.map(
     ({ what, path, count }) => `${what} ${pathText(path)}${count > 1 ? ` x${count}` : ""}`,

@@ -1,15 +1,15 @@
 import type { FieldMap, Leaf } from "../../src/formats/dump/field_map.ts";
 
 /** A field of a dump that may be written differently. */
-export interface Written {
+export interface WrittenField {
   readonly path: string;
   readonly kind: string;
   readonly type: string;
   readonly bytes: Uint8Array;
 }
 
-export function writtenFields(map: FieldMap, dump: Uint8Array): Written[] {
-  const fields: Written[] = [];
+export function writtenFields(map: FieldMap, dump: Uint8Array): WrittenField[] {
+  const fields: WrittenField[] = [];
   const cursor = map.cursor(dump);
   while (cursor.next()) {
     const { kind, type } = cursor.leaf as Leaf;
@@ -23,7 +23,7 @@ export function writtenFields(map: FieldMap, dump: Uint8Array): Written[] {
 export function rewrite(
   map: FieldMap,
   dump: Uint8Array,
-  rule: (field: Written, index: number, all: readonly Written[]) => Iterable<number>,
+  rule: (field: WrittenField, index: number, all: readonly WrittenField[]) => Iterable<number>,
 ): Uint8Array {
   const fields = writtenFields(map, dump);
   return Uint8Array.from(fields.flatMap((field, i) => [...rule(field, i, fields)]));

@@ -3,7 +3,7 @@ import type { Locator, Page } from "playwright-core";
 /** Keeps tests independent of the machine's speed: nothing on a page plays or fades until a test lets it. */
 
 /** The state that {@link holdTime} adds to a page. */
-interface Held {
+interface ClockState {
   /** Unfinished short timers and engine jobs. */
   readonly pending: Set<unknown>;
   /** The long timers, by their ids. */
@@ -12,12 +12,12 @@ interface Held {
   copied: string | null;
 }
 
-declare const held: Held;
+declare const held: ClockState;
 
 /** Runs in each page before its scripts. */
 export function holdTime(): void {
   const LONG = 1000;
-  const own: Held = { pending: new Set(), long: new Map(), copied: null };
+  const own: ClockState = { pending: new Set(), long: new Map(), copied: null };
   const [start, clear] = [window.setTimeout.bind(window), window.clearTimeout.bind(window)];
   Object.assign(globalThis, {
     held: own,

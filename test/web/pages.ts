@@ -1,14 +1,14 @@
 import { type BrowserContext, chromium, type Page } from "playwright-core";
 import { expect, inject } from "vitest";
 import { holdTime } from "./page_clock.ts";
-import { openPage, VIEWPORT, type Watched } from "./support.ts";
+import { openPage, VIEWPORT, type WatchedPage } from "./support.ts";
 
 /** Opens pages of the oracle that browser_setup.ts has started. Each test file has its own browser profile. */
 
 export const ORACLE = inject("oracle");
 
 export let context: BrowserContext;
-let opened: Watched[] = [];
+let opened: WatchedPage[] = [];
 
 export async function openContext(): Promise<void> {
   const browser = context?.browser() ?? (await chromium.connect(inject("browser")));

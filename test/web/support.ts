@@ -55,7 +55,7 @@ export async function startBrowser(): Promise<Browser> {
 }
 
 /** A page with its errors and warnings, and its requests to other servers. Both lists must stay empty. */
-export interface Watched {
+export interface WatchedPage {
   readonly page: Page;
   readonly complaints: string[];
   readonly elsewhere: string[];
@@ -64,7 +64,7 @@ export interface Watched {
 export async function openPage(
   { context }: Pick<Browser, "context">,
   url: string,
-): Promise<Watched> {
+): Promise<WatchedPage> {
   const page = await context.newPage();
   const complaints: string[] = [];
   const elsewhere: string[] = [];

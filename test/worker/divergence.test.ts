@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
-import { type BisectAnswer, bisectResponseSchema } from "../../src/report/runs/bisect_answer.ts";
+import { type BisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_answer.ts";
 import { type DigestsReport, digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { testRows } from "../support/deep.ts";
 import { publishedDigests } from "../support/listings.ts";
@@ -173,7 +173,7 @@ describe("a list of digests", () => {
 });
 
 describe("a bisection", () => {
-  const ask = async (lab: string, query: string, body: unknown): Promise<BisectAnswer> => {
+  const ask = async (lab: string, query: string, body: unknown): Promise<BisectResponse> => {
     const response = await post(`/v1/labs/${lab}/bisect?${query}`, JSON.stringify(body), {
       "Content-Type": "application/json",
     });
@@ -305,7 +305,7 @@ describe("a bisection", () => {
 
   const TYPES = ["text/plain", "application/x-www-form-urlencoded", "application/octet-stream"];
   test.each(TYPES)("accepts lines as %s, or an empty body to begin with", async (type) => {
-    const send = async (body: string, query = ""): Promise<BisectAnswer> => {
+    const send = async (body: string, query = ""): Promise<BisectResponse> => {
       const headers = { "Content-Type": type };
       const response = await post(`/v1/labs/zab/bisect?scenario=A${query}`, body, headers);
       return bisectResponseSchema.parse(await response.json());

@@ -3,7 +3,7 @@ import { listedScenarios, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
 import type { RunOptions } from "../../src/labs/lab.ts";
 import {
-  type ExplainAnswer,
+  type ExplainResponse,
   explainResponseSchema,
 } from "../../src/report/explain/explain_schema.ts";
 import { finalHashOf, hashRun } from "../support/evidence.ts";
@@ -12,7 +12,7 @@ import { type ProblemBody, post } from "./client.ts";
 const JSON_TYPE = { "Content-Type": "application/json" };
 const ZERO = "0".repeat(64);
 
-async function explained(lab: string, observations: unknown): Promise<ExplainAnswer> {
+async function explained(lab: string, observations: unknown): Promise<ExplainResponse> {
   const body = JSON.stringify({ observations });
   const response = await post(`/v1/labs/${lab}/explain`, body, JSON_TYPE);
   expect(response.status).toBe(200);
@@ -20,7 +20,7 @@ async function explained(lab: string, observations: unknown): Promise<ExplainAns
 }
 
 /** Acts like a client: sends everything it has seen, and runs what is asked next. */
-async function conversation(labId: string, options: RunOptions): Promise<ExplainAnswer> {
+async function conversation(labId: string, options: RunOptions): Promise<ExplainResponse> {
   const lab = findLab(labId);
   const seen = new Map<string, object>();
   let answer = await explained(labId, []);

@@ -1,17 +1,17 @@
 import { Problem } from "../../base/errors.ts";
-import { checkDigest, type PromisedDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
+import { checkDigest, type DeclaredDigest, parseContentDigest, StreamedDigest } from "./digest.ts";
 
 /** How many bytes to read at a time. The default reader returns chunks of 4 KiB, which takes four times as long. */
 const CHUNK_BYTES = 64 * 1024;
 /** Yield after this many bytes. Reading buffered data never blocks, so other requests would otherwise starve. */
 const BYTES_PER_SLICE = 256 * 1024;
 
-type Take = (chunk: Uint8Array) => void | Promise<void>;
+type ChunkSink = (chunk: Uint8Array) => void | Promise<void>;
 
 /** A body's encoding and digests, as declared in the request headers. */
 export interface BodyPlan {
   readonly isGzip: boolean;
-  readonly declaredDigests: readonly PromisedDigest[];
+  readonly declaredDigests: readonly DeclaredDigest[];
 }
 
 /**
@@ -37,11 +37,11 @@ export async function readBody(
   request: Request,
   { isGzip, declaredDigests }: BodyPlan,
   limit: number,
-  sink: Take,
+  sink: ChunkSink,
 ): Promise<void> {
   const digests = declaredDigests.map(({ algorithm }) => new StreamedDigest(algorithm));
-  const inflater = isGzip ? await createInflater(new Intake(INFLATED, limit, sink)) : null;
-  const wire = new Intake(WIRE, limit, async (chunk) => {
+  const inflater = isGzip ? await createInflater(new LimitedSink(INFLATED, limit, sink)) : null;
+  const wire = new LimitedSink(WIRE, limit, async (chunk) => {
     for (const digest of digests) await digest.write(chunk);
     await (inflater === null ? sink(chunk) : inflater.push(chunk));
   });
@@ -57,7 +57,7 @@ export async function readBody(
 }
 
 /** Decompresses a body while it arrives. */
-async function createInflater(intake: Intake) {
+async function createInflater(intake: LimitedSink) {
   const { Decompressor } = await import("../../base/decompressor.ts");
   const decompressor = new Decompressor("gzip");
   return {
@@ -103,14 +103,14 @@ const INFLATED: StreamKind = {
 };
 
 /** Forwards chunks to a sink, enforces the size limit, and periodically yields to other requests. */
-class Intake {
+class LimitedSink {
   private readonly kind: StreamKind;
   private readonly limit: number;
-  private readonly sink: Take;
+  private readonly sink: ChunkSink;
   private total = 0;
   private nextPauseAt = BYTES_PER_SLICE;
 
-  constructor(kind: StreamKind, limit: number, sink: Take) {
+  constructor(kind: StreamKind, limit: number, sink: ChunkSink) {
     this.kind = kind;
     this.limit = limit;
     this.sink = sink;
@@ -143,7 +143,7 @@ class Intake {
 }
 
 /** Reads a stream to its end. */
-async function readAll(stream: ReadableStream<Uint8Array>, intake: Intake): Promise<void> {
+async function readAll(stream: ReadableStream<Uint8Array>, intake: LimitedSink): Promise<void> {
   const reader = stream.getReader({ mode: "byob" });
   let buffer = new Uint8Array(CHUNK_BYTES);
   try {
@@ -166,6 +166,6 @@ function isSmall({ headers }: Request): boolean {
 }
 
 /** Reads a small body in one call. A reader would take longer than all checks of the body together. */
-async function readAtOnce(request: Request, intake: Intake): Promise<void> {
+async function readAtOnce(request: Request, intake: LimitedSink): Promise<void> {
   await intake.take(new Uint8Array(await intake.guardRead(request.arrayBuffer())));
 }

@@ -1,6 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { GivenText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/given_text.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,
@@ -83,7 +83,7 @@ function valueIn(parts: readonly FormPart[], option: CompareOption): OptionValue
 }
 
 function textOf({ bytes }: FormPart): string {
-  return new GivenText(bytes).text;
+  return new InputText(bytes).text;
 }
 
 /** The name of a part's file, safe as an argument on a command line; null if it has none. */

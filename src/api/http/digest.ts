@@ -20,7 +20,7 @@ export function reprDigest(sha256: string): string {
 }
 
 /** A digest from a Content-Digest header (RFC 9530), which covers the bytes as sent. */
-export interface PromisedDigest {
+export interface DeclaredDigest {
   readonly algorithm: DigestAlgorithm;
   readonly digest: Uint8Array;
 }
@@ -29,7 +29,7 @@ export interface PromisedDigest {
  * Reads a Content-Digest header. Throws `invalid-header` if it is malformed or names no algorithm that we support: ignoring a
  * digest would make the client believe that it was checked.
  */
-export function parseContentDigest(header: string): PromisedDigest[] {
+export function parseContentDigest(header: string): DeclaredDigest[] {
   const malformed = (what: string): Problem =>
     new Problem("invalid-header", [
       { header: "Content-Digest", detail: `Content-Digest ${what}; expected sha-256=:<base64>:` },
@@ -42,7 +42,7 @@ export function parseContentDigest(header: string): PromisedDigest[] {
   } catch {
     throw malformed("is not a dictionary of RFC 9651");
   }
-  const declared: PromisedDigest[] = [];
+  const declared: DeclaredDigest[] = [];
   for (const [name, [value]] of dictionary) {
     if (!Object.hasOwn(ALGORITHMS, name)) continue;
     if (!(value instanceof ArrayBuffer)) throw malformed(`has no byte sequence for ${name}`);
@@ -98,7 +98,7 @@ export class StreamedDigest {
 }
 
 /** Throws `digest-mismatch` unless the body has the declared digest. */
-export function checkDigest({ algorithm, digest }: PromisedDigest, actual: Uint8Array): void {
+export function checkDigest({ algorithm, digest }: DeclaredDigest, actual: Uint8Array): void {
   if (hex(digest) === hex(actual)) return;
   throw new Problem("digest-mismatch", [
     {

@@ -9,11 +9,11 @@ import { type Expected, simulateInSlices, toExpectedWithHash } from "../../labs/
 import type { Scenario } from "../../labs/lab.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
-import { RecentlyUsed } from "./recently_used.ts";
+import { LruCache } from "./recently_used.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Whether an expected dump was computed for this request or for an earlier one. */
-export type Origin = "computed" | "cached";
+export type CacheStatus = "computed" | "cached";
 
 /** Weak references to the dumps in use, so that concurrent requests share them. */
 const liveDumps = new Map<string, WeakRef<Expected>>();
@@ -22,7 +22,7 @@ const SWEEP_THRESHOLD = 100;
 
 /** Memory budget for recently used dumps. */
 const CACHE_BYTES = 8 * 1024 * 1024;
-const recentDumps = new RecentlyUsed<Expected>(CACHE_BYTES);
+const recentDumps = new LruCache<Expected>(CACHE_BYTES);
 /** Estimated overhead per dump: its scenario and everything derived from it. */
 const ENTRY_OVERHEAD_BYTES = 4 * 1024;
 /** Larger dumps don't enter the LRU cache. */
@@ -36,7 +36,7 @@ export async function expectedOf(
   c: Context,
   scenario: Scenario,
   runContext: RequestRunContext,
-): Promise<{ expected: Expected; origin: Origin }> {
+): Promise<{ expected: Expected; origin: CacheStatus }> {
   const { lab, query, after } = scenario;
   const key = JSON.stringify([deploymentOf(c), lab.id, lab.specification, query, after]);
   const shared = liveDumps.get(key)?.deref();

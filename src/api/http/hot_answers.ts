@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { areEqual } from "../../base/bytes.ts";
-import { RecentlyUsed } from "./recently_used.ts";
+import { LruCache } from "./recently_used.ts";
 
 /** The cache's total size and maximum entry size. Frequently requested responses are small. */
 const CACHE_BYTES = 1024 * 1024;
@@ -31,9 +31,9 @@ const MAX_BODIES = 16;
  * An isolate's cache of recent responses. Handlers opt in with {@link ResponseCache.markCacheable} if a response depends only on the
  * request's method, URL, Accept header and body.
  */
-export class HotAnswers {
+export class ResponseCache {
   /** The responses for each key, most recently used first. */
-  private readonly entries = new RecentlyUsed<readonly CachedResponse[]>(CACHE_BYTES);
+  private readonly entries = new LruCache<readonly CachedResponse[]>(CACHE_BYTES);
   /** Responses marked as cacheable, each with its submitted dump, if any. */
   private readonly cacheable = new WeakMap<Response, Uint8Array | null>();
 
@@ -126,11 +126,11 @@ function keyOf({ method, url, headers }: Request): string {
   return `${method} ${url}\n${headers.get("Accept")}`;
 }
 
-const byRegistry = new WeakMap<object, HotAnswers>();
+const byRegistry = new WeakMap<object, ResponseCache>();
 
 /** The response cache of the app with this lab registry. */
-export function responseCacheOf(labs: object): HotAnswers {
-  const known = byRegistry.get(labs) ?? new HotAnswers();
+export function responseCacheOf(labs: object): ResponseCache {
+  const known = byRegistry.get(labs) ?? new ResponseCache();
   byRegistry.set(labs, known);
   return known;
 }

@@ -1,5 +1,5 @@
 /** Keeps values up to a number of bytes, and drops the least recently used ones first. */
-export class RecentlyUsed<Value> {
+export class LruCache<Value> {
   /** Ordered from least to most recently used. */
   private readonly entries = new Map<string, { readonly value: Value; readonly bytes: number }>();
   private readonly maxBytes: number;

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS, RATE_PERIOD_SECONDS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import { YieldCounter } from "../../base/work.ts";
-import { type Claim, type Pool, Scheduler, Task } from "./scheduler.ts";
+import { type Claim, type MemoryPool, Scheduler, Task } from "./scheduler.ts";
 
 const scheduler = new Scheduler();
 
@@ -18,8 +18,8 @@ const LIGHT_STEPS = 20_000;
 const LIGHT_TEXT = 16_384;
 
 /** Memory for buffered request bodies. Large bodies have a separate pool, because smaller requests usually finish quickly. */
-const BODY_POOL: Pool = { capacity: LIMITS.held_bodies_bytes };
-const LARGE_BODY_POOL: Pool = { capacity: LIMITS.held_bodies_bytes };
+const BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
+const LARGE_BODY_POOL: MemoryPool = { capacity: LIMITS.held_bodies_bytes };
 const LARGE_BODY = 1024 * 1024;
 /** Bodies up to this size bypass the pools. */
 const SMALL_BODY = 64 * 1024;

@@ -14,12 +14,12 @@
  */
 
 /** A memory budget that requests share. A claim above the capacity is granted only when the pool is unused. */
-export interface Pool {
+export interface MemoryPool {
   readonly capacity: number;
 }
 
 export interface Claim {
-  readonly pool: Pool;
+  readonly pool: MemoryPool;
   readonly amount: number;
 }
 
@@ -37,7 +37,7 @@ export class Task {
   rank = 0;
   /** Whether the task is known to be expensive. It then gets the lowest priority at once. */
   isCostly = false;
-  readonly held = new Map<Pool, number>();
+  readonly held = new Map<MemoryPool, number>();
   /** Whether the task seems dead or its client is too slow. Other tasks may then take its memory. */
   isOverdue = false;
   /** Called when an overdue task loses its memory. */
@@ -120,7 +120,7 @@ export class Scheduler {
   }
 
   /** Releases the task's share of one pool. */
-  release(task: Task, pool: Pool): void {
+  release(task: Task, pool: MemoryPool): void {
     task.held.delete(pool);
     this.dispatch();
   }
@@ -188,7 +188,7 @@ export class Scheduler {
   private dispatch(): void {
     if (this.running !== null) return;
     // Claims on a pool are granted in order. Otherwise small claims could starve a large one.
-    const full = new Set<Pool>();
+    const full = new Set<MemoryPool>();
     const queue = [...this.waiting.values()].sort((a, b) => a.task.rank - b.task.rank);
     for (const wait of queue) {
       const { claim } = wait;
@@ -216,7 +216,7 @@ export class Scheduler {
     return fits();
   }
 
-  private holdersOf(pool: Pool): Task[] {
+  private holdersOf(pool: MemoryPool): Task[] {
     return [...this.holders].filter(({ held }) => held.has(pool));
   }
 

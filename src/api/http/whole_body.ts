@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
-import { GivenText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/given_text.ts";
 import { planBody, readBody } from "./body.ts";
 import { parseJson } from "./json_body.ts";
 import { membersOf, text as textOf } from "./json_shape.ts";
@@ -53,8 +53,8 @@ export async function readText(
   request: Request,
   max: number,
   runContext: RequestRunContext,
-): Promise<GivenText> {
-  const given = new GivenText(await readWholeBody(request, max, runContext));
+): Promise<InputText> {
+  const given = new InputText(await readWholeBody(request, max, runContext));
   if (given.isUnicode) return given;
   throw new Problem("invalid-body", [{ detail: "the body is not UTF-8; expected text" }]);
 }

@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { isObject } from "../../base/text/given_text.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
-import { type Ask, type Tool, toolsOf } from "./tools.ts";
+import { type ApiRequest, type Tool, toolsOf } from "./tools.ts";
 import {
   handleRpcBody,
   LEGACY_REVISIONS,
@@ -19,7 +19,7 @@ import {
  */
 
 /** Calls the API as a client would. */
-export type AskApi = (request: Ask) => Promise<Response>;
+export type CallApi = (request: ApiRequest) => Promise<Response>;
 
 const INSTRUCTIONS =
   "Assay is a conformance oracle: it runs a deterministic simulation itself and knows what the bytes of a program's dump must be. " +
@@ -35,14 +35,14 @@ const ANNOTATIONS = { readOnlyHint: true, idempotentHint: true, openWorldHint: f
 /** Disables client caching, because the served labs may change at any time. */
 const NO_CACHE = { ttlMs: 0, cacheScope: "private" };
 
-type Content = { content: { type: "text"; text: string }[]; isError?: true };
+type ToolResult = { content: { type: "text"; text: string }[]; isError?: true };
 
 /** Answers a request. Its body has been read already and is passed as `body`. */
 export function handleMcp(
   { headers }: Request,
   body: RpcBody,
   labs: readonly string[],
-  callApi: AskApi,
+  callApi: CallApi,
 ): Promise<Response> {
   return handleRpcBody(headers, body, async (request) => {
     const result = await resultOf(request, toolsOf(labs), callApi);
@@ -54,7 +54,7 @@ export function handleMcp(
 async function resultOf(
   { method, params, isModern }: RpcRequest,
   tools: readonly Tool[],
-  callApi: AskApi,
+  callApi: CallApi,
 ): Promise<object> {
   if (method === "tools/list") {
     const listed = tools.map(({ name, title, description, input }) => {
@@ -85,7 +85,7 @@ async function resultOf(
   throw new RpcError("method", "Method not found");
 }
 
-async function callTool(tool: Tool, given: Arguments, callApi: AskApi): Promise<Content> {
+async function callTool(tool: Tool, given: Arguments, callApi: CallApi): Promise<ToolResult> {
   try {
     checkArgument(tool.input, given);
     const response = await callApi(tool.toRequest(given));
@@ -116,6 +116,6 @@ async function textOf(response: Response): Promise<string | null> {
   return text + decoder.decode();
 }
 
-function failure(text: string): Content {
+function failure(text: string): ToolResult {
   return { content: [{ type: "text", text }], isError: true };
 }

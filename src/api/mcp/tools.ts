@@ -9,7 +9,7 @@ import { ArgumentError, type ArgumentSchema, type Arguments } from "./arguments.
 /** The tools for coding agents. Each calls an endpoint of the API and so has the API's limits and errors. */
 
 /** A request to the API: a GET, or a POST if it has a body. */
-export interface Ask {
+export interface ApiRequest {
   readonly path: string;
   /** Left out if the body determines its own type. */
   readonly type?: "application/json" | "application/octet-stream";
@@ -22,7 +22,7 @@ export interface Tool {
   readonly description: string;
   readonly input: ArgumentSchema;
   /** Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments contradict each other. */
-  toRequest(given: Arguments): Ask;
+  toRequest(given: Arguments): ApiRequest;
 }
 
 const HEX_64 = "^[0-9A-Fa-f]{64}$";
@@ -222,7 +222,7 @@ function textsOf(parameters: unknown): [string, string][] {
 
 const SUBMISSIONS = ["sha256", "dump_hex", "dump_base64", "digests", "events"];
 
-function verifyRequest(given: Arguments): Ask {
+function verifyRequest(given: Arguments): ApiRequest {
   const sent = SUBMISSIONS.filter((name) => given[name] !== undefined);
   const [name] = sent;
   if (name === undefined || sent.length > 1) {
@@ -264,7 +264,7 @@ function argumentOf(option: CompareOption): ArgumentSchema {
   }
 }
 
-function diffRequest(given: Arguments): Ask {
+function diffRequest(given: Arguments): ApiRequest {
   const body = new FormData();
   for (const name of ["expected", "actual"]) {
     const argument = `${name}_base64`;

@@ -56,7 +56,7 @@ export interface RpcRequest {
 export type RpcBody = Arguments | Arguments[];
 
 /** Gives the result of a request, or throws an RpcError. */
-type ResultOf = (request: RpcRequest) => Promise<object>;
+type RpcHandler = (request: RpcRequest) => Promise<object>;
 
 interface RpcResponse {
   readonly message: object;
@@ -67,7 +67,7 @@ interface RpcResponse {
 export async function handleRpcBody(
   headers: Headers,
   body: RpcBody,
-  resultOf: ResultOf,
+  resultOf: RpcHandler,
 ): Promise<Response> {
   let requests: RpcRequest[];
   try {
@@ -90,7 +90,7 @@ export async function handleRpcBody(
   });
 }
 
-async function handleRpcRequest(request: RpcRequest, resultOf: ResultOf): Promise<RpcResponse> {
+async function handleRpcRequest(request: RpcRequest, resultOf: RpcHandler): Promise<RpcResponse> {
   const { id } = request;
   try {
     return { message: { result: await resultOf(request), jsonrpc: "2.0", id }, status: 200 };

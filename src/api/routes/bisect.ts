@@ -1,7 +1,7 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { GivenText } from "../../base/text/given_text.ts";
+import type { InputText } from "../../base/text/given_text.ts";
 import { isDigestsHeading, parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -61,7 +61,7 @@ interface KnownLine extends KnownState {
  * Reads known states, one `T sha256` per line in any order. An empty body means that nothing is known. Throws a Problem that
  * names every invalid line, or the first state beyond the limit.
  */
-function knownLines(given: GivenText): KnownLine[] {
+function knownLines(given: InputText): KnownLine[] {
   const known: KnownLine[] = [];
   const problems: ProblemItem[] = [];
   for (const { number, offset, text } of given.lines()) {
@@ -176,7 +176,7 @@ function readObject(
   return { known, of };
 }
 
-function readLines(scenario: Scenario, given: GivenText): KnownState[] {
+function readLines(scenario: Scenario, given: InputText): KnownState[] {
   const lines = knownLines(given);
   return knownStates(scenario, lines, (index) => ({ offset: lines[index]?.offset ?? 0 }));
 }

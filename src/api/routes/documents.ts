@@ -170,7 +170,7 @@ export type LabDocument = z.infer<typeof labSchema>;
 export type ScenarioDocument = z.infer<typeof scenarioSchema>;
 export type SuiteDocument = z.infer<typeof suiteSummarySchema>;
 /** The members of an `expected` response that describe the case rather than its dump. */
-export type AboutCase = Omit<
+export type CaseMetadata = Omit<
   z.infer<typeof expectedSchema>,
   "sha256" | "size_bytes" | "provenance"
 >;

@@ -28,11 +28,11 @@ export interface ResponseDoc {
  * What the path and the query of an endpoint select: `nothing`, a `lab`, a `run` (by `scenario` or the lab's parameters), or a
  * `state` of a run (also by `after`).
  */
-export type Takes = "nothing" | "lab" | "run" | "state";
+export type EndpointSubject = "nothing" | "lab" | "run" | "state";
 
 /** The documentation of an endpoint. The OpenAPI document is made from it. */
 export interface EndpointDoc<
-  T extends Takes = Takes,
+  T extends EndpointSubject = EndpointSubject,
   Q extends QueryDeclaration = QueryDeclaration,
 > {
   readonly method: "GET" | "POST";
@@ -59,7 +59,7 @@ export interface EndpointDoc<
 }
 
 /** A parsed request. If `Any` is true, the handler gets the interfaces common to simulated and recorded labs. */
-export interface Call<T extends Takes, Q extends QueryDeclaration, Any = false> {
+export interface Call<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
   readonly c: Context;
   readonly registry: Registry;
   readonly lab: T extends "nothing" ? null : Any extends true ? OfferedLab : Lab;
@@ -80,7 +80,7 @@ export interface Endpoint extends EndpointDoc {
 
 /** Defines an endpoint. Its declaration gives the query values their types; undeclared parameters are refused. */
 export function defineEndpoint<
-  const T extends Takes,
+  const T extends EndpointSubject,
   Q extends QueryDeclaration,
   Any extends boolean = false,
 >(

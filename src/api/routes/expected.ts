@@ -1,7 +1,7 @@
 import type { Context } from "hono";
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { RightDump } from "../../labs/any_lab.ts";
+import type { ExpectedDump } from "../../labs/any_lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import { reprDigest } from "../http/digest.ts";
@@ -9,7 +9,7 @@ import { responseCacheOf } from "../http/hot_answers.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { jsonResponse, LARGE_BODY, streamBytes, textResponse } from "../http/respond.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
-import { type AboutCase, expectedSchema } from "./documents.ts";
+import { type CaseMetadata, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
 import type { OfferedRun } from "./offered_lab.ts";
 
@@ -110,7 +110,7 @@ const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 function respondWithDump(
   { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
   variant: string,
-  render: (expected: RightDump) => Response,
+  render: (expected: ExpectedDump) => Response,
 ): Promise<Response> {
   return scenario.withCaching([variant], async () => {
     const { origin, ...expected } = await scenario.dump();
@@ -129,8 +129,8 @@ function respondWithDump(
 
 function expectedResponse(
   format: Format,
-  metadata: AboutCase,
-  { dump, sha256, provenance }: RightDump,
+  metadata: CaseMetadata,
+  { dump, sha256, provenance }: ExpectedDump,
   runContext: RequestRunContext,
 ): Response {
   if (format === "text") return textResponse(sha256);

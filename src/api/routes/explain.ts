@@ -41,7 +41,7 @@ const observationShape = membersOf(
   },
   { scenario: null, parameters: {}, digests_sha256: null, digests: null, events_sha256: null },
 );
-type Sent = ReturnType<typeof observationShape>;
+type SubmittedObservation = ReturnType<typeof observationShape>;
 
 /** {@link explainRequestSchema} documents this shape. */
 export const explainRequestShape = membersOf(
@@ -125,7 +125,7 @@ function checkTimerFits(lab: Lab, ids: readonly string[]): void {
 }
 
 /** Throws `invalid-body` with a pointer to each invalid observation. */
-function observationsOf(lab: Lab, sent: readonly Sent[]): Observation[] {
+function observationsOf(lab: Lab, sent: readonly SubmittedObservation[]): Observation[] {
   const problems: ProblemItem[] = [];
   const known = new Set<string>();
   const found = sent.flatMap((one, index): Observation[] => {
@@ -149,7 +149,7 @@ function observationsOf(lab: Lab, sent: readonly Sent[]): Observation[] {
   return found;
 }
 
-function scenarioOf(lab: Lab, { scenario, parameters }: Sent): Scenario {
+function scenarioOf(lab: Lab, { scenario, parameters }: SubmittedObservation): Scenario {
   if (scenario === null) return lab.scenario(new Map(Object.entries(parameters)));
   if (Object.keys(parameters).length === 0) return scenarioById(lab, scenario);
   throw new Problem("invalid-body", [
@@ -157,7 +157,10 @@ function scenarioOf(lab: Lab, { scenario, parameters }: Sent): Scenario {
   ]);
 }
 
-function hashesOf(scenario: Scenario, { sha256, digests_sha256, digests, events_sha256 }: Sent) {
+function hashesOf(
+  scenario: Scenario,
+  { sha256, digests_sha256, digests, events_sha256 }: SubmittedObservation,
+) {
   const { steps, lab } = scenario;
   if (digests !== null && digests.length !== steps) {
     const detail = `digests has ${digests.length} entries; expected one for each of the ${steps} ${lab.step_name}s`;

@@ -47,13 +47,13 @@ export const healthz = defineEndpoint({
   },
 });
 
-type Derived = z.infer<typeof healthSchema>["derived"];
+type CheckedHashes = z.infer<typeof healthSchema>["derived"];
 
 /** The hashes that this isolate has checked. Monitors call often, so each lab is simulated only once. */
-const checkedByRegistry = new WeakMap<Registry, Derived>();
+const checkedByRegistry = new WeakMap<Registry, CheckedHashes>();
 
 /** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
-async function checkLab(lab: Lab): Promise<Derived[number]> {
+async function checkLab(lab: Lab): Promise<CheckedHashes[number]> {
   const all = lab.suites.flatMap(({ id, scenarios }) => scenarios.map((one) => ({ id, one })));
   const [smallest] = all.toSorted((a, b) => a.one.size_bytes - b.one.size_bytes);
   if (smallest === undefined) throw new Error(`${lab.id} has no scenario`);

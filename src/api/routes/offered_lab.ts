@@ -1,16 +1,19 @@
 import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
-import type { AnyLab, RightDump } from "../../labs/any_lab.ts";
+import type { AnyLab, ExpectedDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
-import type { Origin } from "../http/expected_store.ts";
-import type { AboutCase, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
+import type { CacheStatus } from "../http/expected_store.ts";
+import type { CaseMetadata, LabDocument, ScenarioDocument, SuiteDocument } from "./documents.ts";
 import type { RangeQuery } from "./range.ts";
 
 /** Adds caching headers to a response, or returns 304. `facts` lists the response's inputs other than the lab or run. */
-type Tagging = (facts: readonly unknown[], make: () => Promise<Response>) => Promise<Response>;
+type CachingWrapper = (
+  facts: readonly unknown[],
+  make: () => Promise<Response>,
+) => Promise<Response>;
 
 /**
  * A request's view of a simulated or recorded lab, implemented in offer_simulated.ts and offer_recorded.ts. Methods throw a Problem
@@ -20,7 +23,7 @@ export interface OfferedLab {
   readonly id: string;
   /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
-  readonly withCaching: Tagging;
+  readonly withCaching: CachingWrapper;
   document(): Promise<LabDocument>;
   /** The published scenarios. */
   scenarios(): ScenarioDocument[];
@@ -39,10 +42,10 @@ export interface OfferedLab {
 /** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */
 export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
   readonly simulation: Scenario | null;
-  readonly withCaching: Tagging;
-  metadata(): Promise<AboutCase>;
+  readonly withCaching: CachingWrapper;
+  metadata(): Promise<CaseMetadata>;
   /** `origin` is missing if the dump needn't be computed. */
-  dump(): Promise<RightDump & { readonly origin?: Origin }>;
+  dump(): Promise<ExpectedDump & { readonly origin?: CacheStatus }>;
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
   /** Checks the hash or dump in the request body. `cacheableDump` is the body if it will likely recur and its report is final. */
   check(

@@ -3,9 +3,9 @@ import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { EMPTY_SHA256, SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
-import type { GivenText } from "../../base/text/given_text.ts";
+import type { InputText } from "../../base/text/given_text.ts";
 import { CASE_HEADING, cellsOf } from "../../base/text/line_cells.ts";
-import type { GivenHashes, HashesOfSuite } from "../../diagnose/check/check_suite.ts";
+import type { HashesOfSuite, SubmittedHashes } from "../../diagnose/check/check_suite.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
@@ -219,7 +219,7 @@ function givenTwice(id: string): string {
   return `${id} is given twice; expected it once`;
 }
 
-function givenHashes(sha256: string, digests: string | undefined): GivenHashes {
+function givenHashes(sha256: string, digests: string | undefined): SubmittedHashes {
   const given = digests?.toLowerCase() ?? null;
   return {
     sha256: sha256.toLowerCase(),
@@ -232,8 +232,8 @@ function givenHashes(sha256: string, digests: string | undefined): GivenHashes {
  * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; the latter may end with sha256sum's `-`. A bare id means no hash, which a
  * shell loop prints if the program crashed. Errors include the line's offset.
  */
-function hashesOfLines(lab: Lab, suite: Suite, given: GivenText): HashesOfSuite {
-  const hashes = new Map<string, GivenHashes | null>();
+function hashesOfLines(lab: Lab, suite: Suite, given: InputText): HashesOfSuite {
+  const hashes = new Map<string, SubmittedHashes | null>();
   const problems: ProblemItem[] = [];
   for (const { number, offset, text } of given.lines()) {
     const [name = "", hash = "", digests, ...rest] = cellsOf(text);

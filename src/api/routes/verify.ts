@@ -2,7 +2,7 @@ import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { Recognised } from "../../diagnose/recognise.ts";
+import type { Recognition } from "../../diagnose/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
@@ -116,7 +116,7 @@ export const verifyAny = defineEndpoint({
 });
 
 /** The recognised lab and scenario. Throws a Problem if there are none. */
-function requireRecognised(found: Recognised | null, dump: Uint8Array | null) {
+function requireRecognised(found: Recognition | null, dump: Uint8Array | null) {
   if (found !== null && found.scenario !== null) {
     return {
       lab: found.lab,

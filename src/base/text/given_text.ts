@@ -34,7 +34,7 @@ export interface TextLine {
 }
 
 /** Text that a user has sent or saved. Ignores the byte-order marks, CRs and white space that editors and spreadsheets add. */
-export class GivenText {
+export class InputText {
   /** Whether the text is valid UTF-8 or UTF-16. Anything else is read as windows-1252, which includes ASCII. */
   readonly isUnicode: boolean;
   private readonly encoding: TextEncoding;

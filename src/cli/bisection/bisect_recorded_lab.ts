@@ -2,7 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { stateDifference } from "../../front_door/compare_states.ts";
-import type { DigestList, RightDump } from "../../labs/any_lab.ts";
+import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
 import { renderText } from "../../report/text.ts";
@@ -10,42 +10,46 @@ import { block, textOf } from "../../report/words/block.ts";
 import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
-import { type FolderLine, folderInfoOf, ignoresNothing } from "../lab_folder/folder_line.ts";
+import {
+  folderInfoOf,
+  ignoresNothing,
+  type RecordedLabContext,
+} from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { integerOption } from "../options.ts";
-import { type OwnProgram, outputFlag } from "../program/own_program.ts";
+import { outputFlag, type UserProgram } from "../program/own_program.ts";
 import { badOutput, failureWithFlag, ProgramFailure } from "../program/program_feed.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
+  type BisectResult,
   bisect,
   matchResult,
   mismatchResult,
-  type ReportedCase,
+  type RunSteps,
   type SteppedCase,
-  type Steps,
   searchDumps,
 } from "./bisection.ts";
 import { linesBefore } from "./lines_before.ts";
 
 /** Bisects a case of a recorded lab: against the reference program if there is one, else against the recorded digests. */
 export function bisectRecordedLab(
-  context: FolderLine,
-  program: OwnProgram,
+  context: RecordedLabContext,
+  program: UserProgram,
   one: RecordedCase,
-): Promise<ReportedCase> {
+): Promise<BisectResult> {
   const steps = integerOption(context.line, "steps", null, 1, 2 ** 40);
   return context.expectedDumps.reference === null
     ? bisectByRecordedDigests(context, program, one)
-    : bisect(new StepsOfReference(context, program, one, steps));
+    : bisect(new ReferenceSteps(context, program, one, steps));
 }
 
 /** Only final dumps are recorded, so there is nothing to search. A normal exam of the case finds the first wrong digest. */
 async function bisectByRecordedDigests(
-  context: FolderLine,
-  program: OwnProgram,
+  context: RecordedLabContext,
+  program: UserProgram,
   one: RecordedCase,
-): Promise<ReportedCase> {
+): Promise<BisectResult> {
   const { line, lab, expectedDumps } = context;
   const known = lab.manifest?.program ?? "";
   const example = known === "" ? "" : `, such as ${shellWord(known)}`;
@@ -97,17 +101,17 @@ async function bisectByRecordedDigests(
 }
 
 /** The expected and the actual state after a step. */
-interface BothStates {
-  readonly expected: RightDump;
+interface StatePair {
+  readonly expected: ExpectedDump;
   readonly dump: Uint8Array;
 }
 
 /** Bisects against a reference program. Uses digests if both programs compute them in the same way. */
-class StepsOfReference implements SteppedCase {
+class ReferenceSteps implements SteppedCase {
   readonly command: string;
   readonly step_name = "step";
-  private readonly context: FolderLine;
-  private readonly program: OwnProgram;
+  private readonly context: RecordedLabContext;
+  private readonly program: UserProgram;
   private readonly one: RecordedCase;
   /** The number of steps that the user gives; null to take it from the digests. */
   private readonly steps: number | null;
@@ -116,13 +120,18 @@ class StepsOfReference implements SteppedCase {
   /** Whether some step had equal values but different formatting. */
   private hasFormatDifference = false;
   /** The last pair of states that differed. After a search, they belong to the step that it found. */
-  private wrong: BothStates | null = null;
+  private wrong: StatePair | null = null;
   /** The comparison of the digests, if both programs make them in the same way. */
   private digests: Pick<Case, "listing"> = {};
   /** Appended to the sentence that names the wrong step. */
   private remark = "";
 
-  constructor(context: FolderLine, program: OwnProgram, one: RecordedCase, steps: number | null) {
+  constructor(
+    context: RecordedLabContext,
+    program: UserProgram,
+    one: RecordedCase,
+    steps: number | null,
+  ) {
     this.command = program.dumpCommand(one);
     this.context = context;
     this.program = program;
@@ -158,14 +167,14 @@ class StepsOfReference implements SteppedCase {
     return this.isWrong(await this.statesAfter(step));
   }
 
-  async divergence(step: number, isComplete: boolean): Promise<ReportedCase> {
+  async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
     const place = isComplete
       ? `the first wrong step is ${step}`
       : `step ${step} is wrong and step ${step - 1} right; earlier steps may be wrong too. To be sure, give both programs --digests`;
     return { ...(await this.reportOn(step, `${place}${this.remark}`)), ...this.digests };
   }
 
-  async findFormatDifference(run: Steps): Promise<ReportedCase | null> {
+  async findFormatDifference(run: RunSteps): Promise<BisectResult | null> {
     this.comparesFormatting = true;
     const step = this.hasFormatDifference ? (await searchDumps(this, run)).step : null;
     const note = `all values are right, but from step ${step} on they are written in another way`;
@@ -187,7 +196,7 @@ class StepsOfReference implements SteppedCase {
     return { report, ...digests, ...(isOther && { wrong_digests: program.digestsCommand(one) }) };
   }
 
-  private stepsOf(known: DigestList | null): Steps {
+  private stepsOf(known: DigestList | null): RunSteps {
     const steps = this.steps ?? known?.words.length;
     if (steps !== undefined) return { first: known?.first ?? 0, steps };
     throw new UsageError(
@@ -196,16 +205,16 @@ class StepsOfReference implements SteppedCase {
   }
 
   /** Whether the dumps confirm the step that the digests found. Digests may cover more or less state than dumps. */
-  private async dumpsConfirm({ first, steps }: Steps, step: number | null): Promise<boolean> {
+  private async dumpsConfirm({ first, steps }: RunSteps, step: number | null): Promise<boolean> {
     if (step === null) return !(await this.isWrongAfter(first + steps - 1));
     return (
       (await this.isWrongAfter(step)) && (step === first || !(await this.isWrongAfter(step - 1)))
     );
   }
 
-  private async reportOn(step: number, note: string): Promise<ReportedCase> {
+  private async reportOn(step: number, note: string): Promise<BisectResult> {
     const { context, program, one } = this;
-    const { expected, dump } = this.wrong as BothStates;
+    const { expected, dump } = this.wrong as StatePair;
     const difference = await stateDifference(context, expected.dump, dump);
     const { only = [], line = null } = difference ?? {};
     const settings = { ...context.settings, only };
@@ -220,7 +229,7 @@ class StepsOfReference implements SteppedCase {
    * program whose final state is correct. Otherwise a state that never changes may be the bug, so this only returns a warning.
    */
   private async checkDumpAfterSupport(
-    { first, steps }: Steps,
+    { first, steps }: RunSteps,
     expected: DigestList | null,
   ): Promise<string | null> {
     const last = first + steps - 1;
@@ -251,7 +260,7 @@ class StepsOfReference implements SteppedCase {
     throw new ProgramFailure(badOutput(warning));
   }
 
-  private async statesAfter(step: number): Promise<BothStates> {
+  private async statesAfter(step: number): Promise<StatePair> {
     const { context, one, program } = this;
     const [expected, dump] = await Promise.all([
       context.expectedDumps.dumpOf(one, step),
@@ -261,7 +270,7 @@ class StepsOfReference implements SteppedCase {
     throw failureWithFlag(outputFlag(step), dump);
   }
 
-  private async isWrong(states: BothStates): Promise<boolean> {
+  private async isWrong(states: StatePair): Promise<boolean> {
     const found = await stateDifference(this.context, states.expected.dump, states.dump);
     if (found?.kind === "form") this.hasFormatDifference = true;
     const isWrong = found !== null && (this.comparesFormatting || found.kind === "values");

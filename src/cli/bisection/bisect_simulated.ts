@@ -26,14 +26,14 @@ import {
 } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import {
+  type BisectResult,
   mismatchResult,
-  type ReportedCase,
-  type SearchedStep,
   type SteppedCase,
+  type StepSearchResult,
 } from "./bisection.ts";
 
 /** The program under test, and the oracles that check it. */
-interface Examined extends TimedProgram {
+interface BisectTarget extends TimedProgram {
   readonly checker: Checker;
   readonly oracle: StateOracle;
 }
@@ -55,7 +55,7 @@ interface WrongState {
 export class SimulatedSteps implements SteppedCase {
   readonly step_name: string;
   readonly command: string;
-  private readonly target: Examined;
+  private readonly target: BisectTarget;
   private readonly scenario: Scenario;
   /** How many times the program has been run. */
   private runs = 0;
@@ -66,7 +66,7 @@ export class SimulatedSteps implements SteppedCase {
   /** The first wrong state, once the oracle has named it. */
   private wrong: WrongState | null = null;
 
-  constructor(target: Examined, scenario: Scenario) {
+  constructor(target: BisectTarget, scenario: Scenario) {
     this.step_name = scenario.lab.step_name;
     this.command = commandOf(target.program, scenario);
     this.target = target;
@@ -98,7 +98,7 @@ export class SimulatedSteps implements SteppedCase {
     return answer.known.some((one) => one.step === step && !one.agrees);
   }
 
-  async divergence(step: number, isComplete: boolean): Promise<ReportedCase> {
+  async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
     const { scenario, command, wrong } = this;
     if (wrong === null) throw new OracleError("it names no first wrong state");
     const place = `the first state that is wrong is the one after ${this.step_name} ${step}`;
@@ -146,7 +146,7 @@ export class SimulatedSteps implements SteppedCase {
   }
 
   /** Returns null if the program refuses --digests. */
-  private async byDigests(): Promise<SearchedStep | null> {
+  private async byDigests(): Promise<StepSearchResult | null> {
     const { scenario, step_name, target } = this;
     const { steps, flags } = scenario;
     let report: DigestsReport;

@@ -15,18 +15,18 @@ export interface SteppedCase {
   /** The command that runs the case. */
   readonly command: string;
   /** Checks that the program can be bisected, and compares its digests. `byDigests` is null if they are missing or inconclusive. */
-  begin(): Promise<Steps & { readonly byDigests: SearchedStep | null }>;
+  begin(): Promise<RunSteps & { readonly byDigests: StepSearchResult | null }>;
   /** Compares the program's dump after a step with the expected dump. */
   isWrongAfter(step: number): Promise<boolean>;
   /** Reports on the wrong state that was found. */
-  divergence(step: number, isComplete: boolean): Promise<ReportedCase>;
+  divergence(step: number, isComplete: boolean): Promise<BisectResult>;
   /** Searches again, for correct values with different formatting. Applies only to text dumps. */
-  findFormatDifference?(run: Steps): Promise<ReportedCase | null>;
+  findFormatDifference?(run: RunSteps): Promise<BisectResult | null>;
   /** Checks the final output, which may be wrong even if every state is correct. */
   checkEnd(): Promise<FinalOutput>;
 }
 
-export interface Steps {
+export interface RunSteps {
   readonly first: number;
   readonly steps: number;
 }
@@ -35,7 +35,7 @@ export interface Steps {
  * `step` is a wrong step that follows a correct one; null if none was found. `isComplete` is true if all earlier steps were compared
  * (all steps, if `step` is null).
  */
-export interface SearchedStep {
+export interface StepSearchResult {
   readonly step: number | null;
   readonly isComplete: boolean;
 }
@@ -49,12 +49,12 @@ interface FinalOutput extends Pick<Case, "listing"> {
 }
 
 /** Without `text`, the result is printed like an exam. */
-export interface ReportedCase extends CaseVerdict {
+export interface BisectResult extends CaseVerdict {
   readonly text?: (paint: Paint, isDetailed?: boolean) => string;
 }
 
 /** Finds the first wrong step: by the digests if it can, else by the dumps. */
-export async function bisect(stepped: SteppedCase): Promise<ReportedCase> {
+export async function bisect(stepped: SteppedCase): Promise<BisectResult> {
   try {
     const { byDigests, ...run } = await stepped.begin();
     const { step, isComplete } = byDigests ?? (await searchDumps(stepped, run));
@@ -74,8 +74,8 @@ const MAX_LINEAR_SCAN_STEPS = 32;
 /** Searches the dumps: a linear scan in a short run, a binary search in a long one. */
 export async function searchDumps(
   stepped: SteppedCase,
-  { first, steps }: Steps,
-): Promise<SearchedStep> {
+  { first, steps }: RunSteps,
+): Promise<StepSearchResult> {
   const known: { step: number; agrees: boolean }[] = [];
   for (;;) {
     const next = nextFinding(steps, known);
@@ -89,9 +89,9 @@ export async function searchDumps(
 /** The result if no wrong state was found. Its note says which states were compared. */
 async function checkFinalOutput(
   stepped: SteppedCase,
-  { steps }: Steps,
+  { steps }: RunSteps,
   isComplete: boolean,
-): Promise<ReportedCase> {
+): Promise<BisectResult> {
   const { command, step_name } = stepped;
   const { remark = "", wrong_digests, ...end } = await stepped.checkEnd();
   const note = isComplete
@@ -115,13 +115,13 @@ export function mismatchResult(
   note: string,
   report: Report,
   more = "",
-): ReportedCase {
+): BisectResult {
   const text = (paint: Paint, isDetailed?: boolean) =>
     `${note}\n\n${renderText(report, paint, isDetailed)}${more && `\n${more}`}`;
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 
-export function matchResult(found: CaseVerdict, note: string): ReportedCase {
+export function matchResult(found: CaseVerdict, note: string): BisectResult {
   const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
   return { ...found, outcome: "passed", note, text };
 }

@@ -3,7 +3,7 @@ import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { artifactOf } from "../artifact.ts";
 import { SimulatedSteps } from "../bisection/bisect_simulated.ts";
-import { bisect, type ReportedCase } from "../bisection/bisection.ts";
+import { type BisectResult, bisect } from "../bisection/bisection.ts";
 import { oracleVersions } from "../exam/examine_scenario.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
@@ -17,7 +17,7 @@ import {
 } from "../options.ts";
 import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { programOf } from "../program/program_word.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
@@ -63,7 +63,7 @@ export async function run(call: Invocation): Promise<number> {
     throw new UsageError(
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
     );
-  const program = new OwnProgram(programOf(line), timeoutOf(line));
+  const program = new UserProgram(programOf(line), timeoutOf(line));
   const one = caseOfLine(context);
   const found = await bisectRecordedLab(context, program, one);
   return write(line, lab.id, one.name, recordedVersions(lab), found);
@@ -98,7 +98,7 @@ function write(
   lab: string,
   name: string,
   versions: Versions,
-  { text, ...found }: ReportedCase,
+  { text, ...found }: BisectResult,
 ): number {
   const program = programOf(line);
   const facts = { assay: line.assay, program, lab, suite: "bisection", versions };

@@ -8,7 +8,7 @@ import {
   scenarioOf,
   timeoutOf,
 } from "../options.ts";
-import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
+import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
 import { programOf } from "../program/program_word.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
@@ -27,7 +27,7 @@ Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
   --output FILE         where the report goes in the format before it; repeat the pair for both formats
 `;
 
-const RENDERERS: Renderings<[Contract]> = {
+const RENDERERS: Renderers<[Contract]> = {
   text: renderContractText,
   json: (contract) => `${JSON.stringify(contract, null, 2)}\n`,
 };

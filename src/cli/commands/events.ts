@@ -9,7 +9,7 @@ import {
   scenarioOf,
   timeoutOf,
 } from "../options.ts";
-import { checkOutputs, type Renderings, writeAll, writeFormats } from "../output.ts";
+import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { programOf } from "../program/program_word.ts";
 import { EXIT, type Invocation, notice } from "../usage.ts";
@@ -31,7 +31,7 @@ line in another form.
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERERS: Renderings<[Scenario, EventsReport, isDetailed: boolean]> = {
+const RENDERERS: Renderers<[Scenario, EventsReport, isDetailed: boolean]> = {
   text: renderEventsReport,
   json: (_, report) => `${JSON.stringify(report, null, 2)}\n`,
 };

@@ -25,7 +25,7 @@ a program with this bug prints. Use it to see whether a suite or a CI job notice
 `;
 
 /** The bugs to inject into a correct program. */
-interface Change {
+interface InjectedBugs {
   readonly options: RunOptions;
   readonly encoding: BugVariant | undefined;
 }
@@ -93,7 +93,7 @@ function rejectMisusedFlags(lab: Lab, flags: string): void {
   );
 }
 
-function parseBugs(lab: Lab, text: string): Change {
+function parseBugs(lab: Lab, text: string): InjectedBugs {
   if (text === "none") return { options: {}, encoding: undefined };
   if (lab.timer_constants?.misreading(text))
     return { options: { misreading: text }, encoding: undefined };
@@ -156,18 +156,18 @@ function withoutRange(words: readonly string[]): {
   return { words: left, from, until };
 }
 
-function printEvents(scenario: Scenario, range: EventRange, { options }: Change): void {
+function printEvents(scenario: Scenario, range: EventRange, { options }: InjectedBugs): void {
   for (const chunk of streamEventLog(scenario, range, { options })) {
     if (process.stdout.errored) return;
     process.stdout.write(chunk);
   }
 }
 
-function dumpOf(scenario: Scenario, { options, encoding }: Change): Uint8Array {
+function dumpOf(scenario: Scenario, { options, encoding }: InjectedBugs): Uint8Array {
   return runOf(scenario, options).dump(encoding);
 }
 
-async function printDigests(scenario: Scenario, injected: Change): Promise<void> {
+async function printDigests(scenario: Scenario, injected: InjectedBugs): Promise<void> {
   const whole = { from: 0, until: scenario.steps, stride: 1 };
   const lines: string[] = [];
   const digests = digestsOf(scenario, whole, { ...injected, byteLimit: Number.POSITIVE_INFINITY });

@@ -25,7 +25,7 @@ import {
   timeoutOf,
 } from "../options.ts";
 import { checkOutputs, showProgress } from "../output.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { programOf } from "../program/program_word.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
@@ -71,11 +71,11 @@ export async function run(call: Invocation): Promise<number> {
   if (folder === null) {
     throw new UsageError(`--lab ${name} isn't a folder; expected one with cases.tsv`);
   }
-  const program = new OwnProgram(programOf(line), timeoutOf(line));
+  const program = new UserProgram(programOf(line), timeoutOf(line));
   return withFolderLock(folder, () => recordIn(folder, line, program));
 }
 
-async function recordIn(folder: string, line: CommandLine, program: OwnProgram): Promise<number> {
+async function recordIn(folder: string, line: CommandLine, program: UserProgram): Promise<number> {
   const lab = await openLabFolder(folder);
   if (!lab.cases.some(needsRecording)) {
     throw new UsageError(
@@ -109,13 +109,13 @@ async function recordIn(folder: string, line: CommandLine, program: OwnProgram):
 /** How many cases are shown in full. */
 const FULL_REPORTS = 3;
 
-interface Recorded {
+interface RecordingResult {
   readonly name: string;
   readonly recording: Recording;
   readonly result: Case;
 }
 
-function caseOf(name: string, program: OwnProgram, one: RecordedCase, recording: Recording): Case {
+function caseOf(name: string, program: UserProgram, one: RecordedCase, recording: Recording): Case {
   const { kind } = recording;
   const isOfDigests = "listing" in recording || "isOfDigests" in recording;
   return {
@@ -141,7 +141,7 @@ function describeDigestChange({ first_step, extra_lines, agrees_again }: Digests
 }
 
 function renderRecordingText(
-  recorded: readonly Recorded[],
+  recorded: readonly RecordingResult[],
   regeneratedFiles: number,
   folder: string,
   paint: Paint,

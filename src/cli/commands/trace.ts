@@ -10,7 +10,7 @@ import {
   readScenarioCommandLine,
   scenarioOf,
 } from "../options.ts";
-import { checkOutputs, type Renderings, writeFormats } from "../output.ts";
+import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
@@ -28,7 +28,7 @@ Shows what a right run does: the state of every node after each tick (operation)
   --output FILE         one after each --format; one format may go to standard output
 `;
 
-const RENDERERS: Renderings<[Scenario, CommandLine]> = {
+const RENDERERS: Renderers<[Scenario, CommandLine]> = {
   text: (scenario, line) => traceAsText(scenario.lab, linesOf(scenario, line)),
   ndjson: (scenario, line) =>
     linesOf(scenario, line)

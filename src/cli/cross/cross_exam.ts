@@ -5,7 +5,7 @@ import { renderExamText } from "../../report/exam/exam_text.ts";
 import { isBad } from "../../report/exam/summary.ts";
 import { artifactOf } from "../artifact.ts";
 import type { NamedCase } from "../exam/cases.ts";
-import type { ExaminedLab, Row } from "../exam/examine.ts";
+import type { ExaminedLab, ResultRow } from "../exam/examine.ts";
 import { readKnownFailing } from "../exam/known_failing.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
@@ -24,10 +24,11 @@ export async function runCrossExam<One extends NamedCase>(
   const names = examiner.programs.map(({ name }) => name);
   const all = [...lab.cases, ...(large ? [large] : [])];
   const known = readKnownFailing(line.text("known-failing"), all, names);
-  const rowOf = (result: Case): Row => names.map(() => result);
+  const rowOf = (result: Case): ResultRow => names.map(() => result);
   const check = (result: Case) => (known ? mergeJudged(known.check(rowOf(result)), names) : result);
 
-  const isLast = ([result]: Row) => line.has("fail-fast") && isBad(check(result as Case).outcome);
+  const isLast = ([result]: ResultRow) =>
+    line.has("fail-fast") && isBad(check(result as Case).outcome);
   const results = await examiner.examineAll(selected, { jobs: jobsOf(line), interruption, isLast });
   const not_run = selected.length - results.size;
   const notes: string[] = [];
@@ -61,7 +62,7 @@ function hasOnlyTimeouts({ outcome, cross }: Case): boolean {
  * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
  * agree.
  */
-function mergeJudged(row: Row, names: readonly string[]): Case {
+function mergeJudged(row: ResultRow, names: readonly string[]): Case {
   const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
   const first = row[0] as Case;
   const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");

@@ -2,17 +2,17 @@ import { groupOutputs, type PairDifference } from "../../front_door/group_output
 import { crossCase } from "../../report/exam/cross_case.ts";
 import type { Case, Cross } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
-import { inParallel, joinedNotes, type Pacing } from "../exam/examine.ts";
+import { type ExamSchedule, inParallel, joinedNotes } from "../exam/examine.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { showProgress } from "../output.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_lab.ts";
 
 interface Participant extends NamedProgram {
-  readonly program: OwnProgram;
+  readonly program: UserProgram;
   readonly digests: ProgramDigests;
 }
 
@@ -28,7 +28,7 @@ export class CrossExaminer<One extends NamedCase> {
     }
     this.lab = lab;
     this.programs = programsOf(line).map((named) => {
-      const program = new OwnProgram(named.command, timeoutOf(line));
+      const program = new UserProgram(named.command, timeoutOf(line));
       return { ...named, program, digests: new ProgramDigests(program) };
     });
     if (this.programs.length < 2) {
@@ -39,7 +39,7 @@ export class CrossExaminer<One extends NamedCase> {
   }
 
   /** Returns the results in the order of the cases, without the cases that didn't run. */
-  async examineAll(cases: readonly One[], schedule: Pacing): Promise<Map<One, Case>> {
+  async examineAll(cases: readonly One[], schedule: ExamSchedule): Promise<Map<One, Case>> {
     const { jobs, interruption, isLast } = schedule;
     const results = new Map<One, Case>();
     let isStopped = false;

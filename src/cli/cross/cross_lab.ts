@@ -8,7 +8,7 @@ import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { Cross, RunFailure } from "../../report/exam/exam.ts";
-import type { OwnProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/own_program.ts";
 
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
 export interface CrossLab<One> {
@@ -19,8 +19,8 @@ export interface CrossLab<One> {
   readonly hasSpecifiedDigests: boolean;
   /** The flags or the input to run a program with. */
   caseOf(one: One): RecordedCase;
-  commandOf(program: OwnProgram, one: One): string;
-  run(program: OwnProgram, one: One): Promise<FinalState | RunFailure>;
+  commandOf(program: UserProgram, one: One): string;
+  run(program: UserProgram, one: One): Promise<FinalState | RunFailure>;
   comparesDigests(one: One): boolean;
   /** Compares final states with different hashes; null if no difference counts. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
@@ -36,7 +36,7 @@ interface FinalState {
 
 export interface ProgramOutput extends FinalState {
   readonly name: string;
-  readonly program: OwnProgram;
+  readonly program: UserProgram;
   readonly digests: DigestList | null;
 }
 

@@ -5,8 +5,8 @@ import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts"
 import {
   dumpOptionsIn,
   type FolderCase,
-  type FolderLine,
   ignoresNothing,
+  type RecordedLabContext,
 } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { checkRejection } from "../program/program_failure.ts";
@@ -20,7 +20,7 @@ import {
 } from "./cross_lab.ts";
 
 /** Adapts a recorded lab to --cross. Recorded dumps are optional, and only used to report which programs match them. */
-export function folderCrossLab(context: FolderLine): CrossLab<FolderCase> {
+export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase> {
   const { lab, settings } = context;
   return {
     id: lab.id,
@@ -96,7 +96,10 @@ function nullIfUnrecorded(error: unknown): null {
   throw error;
 }
 
-function diffCommandOf({ line, lab, folder }: FolderLine, sides: readonly ProgramOutput[]): string {
+function diffCommandOf(
+  { line, lab, folder }: RecordedLabContext,
+  sides: readonly ProgramOutput[],
+): string {
   const options = [
     ...(lab.layout === null && Object.keys(lab.options).length === 0
       ? []

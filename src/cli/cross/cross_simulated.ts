@@ -13,7 +13,7 @@ import { joinedNotes } from "../exam/examine.ts";
 import { commandOf } from "../exam/examine_scenario.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
-import type { OwnProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/own_program.ts";
 import { readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram } from "../program/program.ts";
 import { badOutput } from "../program/program_feed.ts";
@@ -30,7 +30,7 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
   }
   const context = { registry: REGISTRY, assay: line.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
-  const timed = ({ command }: OwnProgram, { is_large }: SuiteCase) => ({
+  const timed = ({ command }: UserProgram, { is_large }: SuiteCase) => ({
     program: command,
     timeoutMilliseconds: Math.min(
       timeoutOf(line),

@@ -1,4 +1,8 @@
-import { type Observation, Observing, UNLIMITED } from "../../diagnose/explain/observations.ts";
+import {
+  type Observation,
+  ObservationChecker,
+  UNLIMITED,
+} from "../../diagnose/explain/observations.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
@@ -10,7 +14,7 @@ const BATCH_SIZE = 8;
 const MAX_WEIGHT = 50_000;
 
 /** How many extra scenarios were run, and which of them failed. */
-export interface Beyond {
+export interface ExtraScenarioResults {
   readonly scenarios: number;
   readonly wrong: readonly Scenario[];
 }
@@ -24,7 +28,7 @@ export async function runExtraScenarios(
   observer: Pick<ProgramObserver, "observe" | "fullObservation">,
   jobs: number,
   shouldContinue: () => boolean,
-): Promise<Beyond> {
+): Promise<ExtraScenarioResults> {
   if (lab.large !== undefined && shouldContinue()) {
     const large = lab.scenario(lab.large);
     await observer.observe([large], jobs);
@@ -55,5 +59,5 @@ export async function runExtraScenarios(
 }
 
 export async function isWrong(observation: Observation): Promise<boolean> {
-  return (await new Observing(undefined, UNLIMITED).of(observation)).isWrong;
+  return (await new ObservationChecker(undefined, UNLIMITED).of(observation)).isWrong;
 }

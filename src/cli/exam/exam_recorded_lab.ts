@@ -8,10 +8,10 @@ import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
 import {
   DUMP_OPTIONS,
   type FolderCase,
-  type FolderLine,
   folderCase,
   folderInfoOf,
   ignoresNothing,
+  type RecordedLabContext,
   readLabContext,
 } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
@@ -22,16 +22,16 @@ import {
   ProgramDigests,
   skippedComparison,
 } from "../lab_folder/program_digests.ts";
-import type { RightCase } from "../lab_folder/right_dumps.ts";
+import type { ExpectedOutput } from "../lab_folder/right_dumps.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { checkRejection } from "../program/program_failure.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import {
   type ConcludingExaminer,
   type ExamFindings,
-  type Examined,
+  type ExaminedCase,
   type ExaminedLab,
   examineCase,
   failedRunVerdict,
@@ -49,7 +49,7 @@ export async function examRecordedLab(
   const { line, lab, expectedDumps } = context;
   checkOutputs(line);
   const suite = line.text("suite") ?? "published";
-  const own = (command: string) => new OwnProgram(command, timeoutOf(line));
+  const own = (command: string) => new UserProgram(command, timeoutOf(line));
   return {
     line,
     id: lab.id,
@@ -93,13 +93,13 @@ function cacheRecent<T>(
 /** A program under test in a recorded lab. */
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   readonly digests: ProgramDigests;
-  private readonly program: OwnProgram;
-  private readonly context: FolderLine;
-  private readonly expectedOf: (one: RecordedCase) => Promise<RightCase>;
+  private readonly program: UserProgram;
+  private readonly context: RecordedLabContext;
+  private readonly expectedOf: (one: RecordedCase) => Promise<ExpectedOutput>;
 
   constructor(
-    context: FolderLine,
-    program: OwnProgram,
+    context: RecordedLabContext,
+    program: UserProgram,
     expectedOf = (one: RecordedCase) => context.expectedDumps.of(one),
   ) {
     this.program = program;
@@ -116,7 +116,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
   async run({ one }: FolderCase) {
     const { context, program } = this;
     const command = program.dumpCommand(one);
-    let expected: RightCase | null;
+    let expected: ExpectedOutput | null;
     try {
       expected = one.isRejected ? null : await this.expectedOf(one);
     } catch (error) {
@@ -153,7 +153,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
 
   /** Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count the steps. */
   async conclude(
-    results: readonly Examined<FolderCase>[],
+    results: readonly ExaminedCase<FolderCase>[],
     interruption: Interruption,
   ): Promise<ExamFindings> {
     const { context, program } = this;

@@ -4,8 +4,8 @@ import { withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence } from "../../diagnose/evidence.ts";
 import {
-  type AskedProgram,
   diagnoseAndConfirm,
+  type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -23,7 +23,7 @@ import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { type Invocation, notice } from "../usage.ts";
 import { defaultSuite, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
-import type { ExamFindings, Examined, ExaminedLab } from "./examine.ts";
+import type { ExamFindings, ExaminedCase, ExaminedLab } from "./examine.ts";
 import {
   commandOf,
   type Examination,
@@ -72,7 +72,7 @@ export function largeCaseOf(lab: Lab): SuiteCase | null {
   return { name: `${lab.id}/large`, scenario: lab.scenario(lab.large), is_large: true };
 }
 
-interface Asked {
+interface ExamContext {
   readonly lab: Lab;
   /** As given to `--suite`. */
   readonly suite: string;
@@ -81,10 +81,10 @@ interface Asked {
   readonly interruption: Interruption;
 }
 
-type Results = readonly Examined<SuiteCase>[];
+type Results = readonly ExaminedCase<SuiteCase>[];
 
 /** Summarises one program's results: the bugs that they rule out, and a common cause of the failures. */
-export async function concludeExam(context: Asked, results: Results): Promise<ExamFindings> {
+export async function concludeExam(context: ExamContext, results: Results): Promise<ExamFindings> {
   const { lab, suite } = context;
   const cases = results.map(({ result }) => result);
   const versions = await oracleVersions(cases, lab);
@@ -114,7 +114,7 @@ const MAX_RERUN_SECONDS = 10;
 
 /** Looks for a common cause of all failures, and for the first divergence. May rerun the program, also on new scenarios. */
 async function findCommonCause(
-  { lab, examination, jobs, interruption }: Asked,
+  { lab, examination, jobs, interruption }: ExamContext,
   results: Results,
   lacks: readonly string[],
 ): Promise<Conclusion | null> {
@@ -124,7 +124,7 @@ async function findCommonCause(
   };
   const isOver = (): boolean => interruption.isOver || performance.now() > end;
   let observer = new ProgramObserver(examination, lacks.length > 0, isOver);
-  const program: AskedProgram = {
+  const program: RunnableProgram = {
     isOver,
     async observe(scenarios) {
       // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
@@ -189,7 +189,8 @@ function isKnownBug(diagnosis: Diagnosis | null): boolean {
 
 /** Collects the hashes of all cases with a report, passed or failed. Takes at most `LIMITS.evidence_cases`, failures first. */
 function evidenceOfExam(lab: Lab, results: Results): Evidence {
-  const rank = ({ result }: Examined<SuiteCase>): number => (result.outcome === "passed" ? 1 : 0);
+  const rank = ({ result }: ExaminedCase<SuiteCase>): number =>
+    result.outcome === "passed" ? 1 : 0;
   const first = results.toSorted((a, b) => rank(a) - rank(b)).slice(0, LIMITS.evidence_cases);
   const cases = first.flatMap(({ one, result: { outcome, report, listing } }): CaseEvidence[] => {
     if (report === null || (one.is_large && outcome === "passed")) return [];
@@ -208,7 +209,7 @@ function evidenceOfExam(lab: Lab, results: Results): Evidence {
  * a report.
  */
 async function findUnsupportedFlags(
-  { examination, interruption }: Asked,
+  { examination, interruption }: ExamContext,
   results: Results,
 ): Promise<string[]> {
   const known = examination.digestChecker?.isRefused ?? null;
@@ -222,7 +223,7 @@ async function findUnsupportedFlags(
 
 /** Checks whether a failed scenario's digests or hash change between runs. If so, no simulated bug explains the failures. */
 async function differingRunsIn(
-  { examination, interruption }: Asked,
+  { examination, interruption }: ExamContext,
   results: Results,
 ): Promise<Exam["differing_runs"] | null> {
   const [shortest] = scenariosOf(

@@ -7,14 +7,18 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
 import { contractOf } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
-import type { ExplainAnswer, ExplainReport } from "../../report/explain/explain_schema.ts";
+import type { ExplainReport, ExplainResponse } from "../../report/explain/explain_schema.ts";
 import type { Interruption } from "../interruption.ts";
-import { type Asking, type ExplainOracle, explainOracleOf } from "../oracles/explain_oracle.ts";
+import {
+  type ExplainOracle,
+  type ExplainQueryOptions,
+  explainOracleOf,
+} from "../oracles/explain_oracle.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
-import { NoAnswerError, notice, UsageError } from "../usage.ts";
+import { NoResponseError, notice, UsageError } from "../usage.ts";
 import { isWrong, runExtraScenarios } from "./beyond_suites.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
 import { DivergenceFinder, isCrash, summariseCrashes, wrongRunOf } from "./faults.ts";
@@ -57,13 +61,13 @@ const EMPTY_REPORT = {
 const EXTRA_TIME_DIVISOR = 4;
 
 /** Runs `assay explain`: checks the contract, runs the program, and looks for the cause. */
-export class Explaining {
+export class Explainer {
   private readonly input: ExplainInput;
   private deadline = Number.POSITIVE_INFINITY;
   private hasTimeForProof = false;
   private smallest: ExplainReport["smallest"] = null;
   /** The first mismatch in the smallest scenario; null if it isn't known. */
-  private smallestMismatch: Pick<ExplainAnswer, "first_wrong" | "page"> | null = null;
+  private smallestMismatch: Pick<ExplainResponse, "first_wrong" | "page"> | null = null;
   /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
   private faults: DivergenceFinder | null = null;
@@ -247,12 +251,12 @@ export class Explaining {
   private async ask(
     observer: ProgramObserver,
     observations: readonly Observation[],
-  ): Promise<ExplainAnswer | null> {
+  ): Promise<ExplainResponse | null> {
     const { lab, oracle } = this.input;
     try {
       return await (this.fallback ?? oracle).ask(lab, observations, this.queryOptions());
     } catch (error) {
-      if (!(error instanceof NoAnswerError && observer.observations.some(differsFromSuite)))
+      if (!(error instanceof NoResponseError && observer.observations.some(differsFromSuite)))
         throw error;
       logProgress(`goes on with the built-in engine: ${error.message}`);
       this.fallback = explainOracleOf(undefined);
@@ -261,10 +265,10 @@ export class Explaining {
   }
 
   /** Asks the oracle which scenarios to run, runs them, and asks again until it has no more questions. */
-  private async findCause(observer: ProgramObserver): Promise<ExplainAnswer> {
+  private async findCause(observer: ProgramObserver): Promise<ExplainResponse> {
     const { lab, oracle, jobs } = this.input;
     const isOver = (): boolean => this.isOver;
-    let answer = (await this.ask(observer, [])) as ExplainAnswer;
+    let answer = (await this.ask(observer, [])) as ExplainResponse;
     for (let i = 0; i < MAX_ROUNDS; i++) {
       const { next } = answer;
       // Once there is a cause, it is tested on new scenarios, as in an exam.
@@ -354,7 +358,7 @@ export class Explaining {
     }
   }
 
-  private queryOptions(): Asking {
+  private queryOptions(): ExplainQueryOptions {
     return {
       timer_fits: this.faults?.timer_fits,
       isOver: () => this.isOver,
@@ -464,7 +468,7 @@ async function hasExpectedEvents({ scenario, events_sha256: events = null }: Obs
 }
 
 /** Counts the observed scenarios, for a report without a diagnosis. */
-function countObservations(observations: readonly Observation[]): ExplainAnswer["seen"] {
+function countObservations(observations: readonly Observation[]): ExplainResponse["seen"] {
   const wrong_scenarios = observations.filter(differsFromSuite).length;
   const whole = observations.filter((one) => one.digests_sha256 !== null).length;
   return { scenarios: observations.length, wrong_scenarios, whole };

@@ -1,10 +1,14 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { type Observation, Observing, UNLIMITED } from "../../diagnose/explain/observations.ts";
+import {
+  type Observation,
+  ObservationChecker,
+  UNLIMITED,
+} from "../../diagnose/explain/observations.ts";
 import { likeliestRules } from "../../diagnose/rules/suspect.ts";
 import {
   causeFieldFilter,
-  type FieldTest,
+  type FieldPredicate,
   findStateContext,
   intervalBeforeEvent,
   reportOnField,
@@ -13,10 +17,10 @@ import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
 import {
-  type BehindState,
   type DivergenceDescription,
   describeWhyQuoted,
   eventDivergence,
+  type StateContext,
   stateDivergence,
 } from "../../report/exam/fault_words.ts";
 import { valuesOfRule } from "../../report/exam/rule_values.ts";
@@ -26,14 +30,14 @@ import type { Report } from "../../report/schema.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram } from "../program/program.ts";
 import { errorSummary } from "../program/program_failure.ts";
-import type { NoAnswer, ProgramObserver } from "../program/program_observer.ts";
+import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
 import { OracleError } from "../usage.ts";
 import { inParallel } from "./examine.ts";
 import { commandOf, type Examination } from "./examine_scenario.ts";
 import { firstEventIn } from "./first_event.ts";
 import { shrink } from "./shrink.ts";
 
-interface Looking {
+interface DivergenceSearchOptions {
   /** How many programs run at a time. */
   readonly jobs: number;
   readonly shouldContinue: () => boolean;
@@ -54,12 +58,12 @@ export interface WrongRun {
 /** Builds a WrongRun from hashes alone, without a report on the dump. */
 export function wrongRunOf(observation: Observation): WrongRun {
   const firstWrongStep = async () =>
-    (await new Observing(undefined, UNLIMITED).of(observation)).first_wrong_step;
+    (await new ObservationChecker(undefined, UNLIMITED).of(observation)).first_wrong_step;
   const { scenario, digests } = observation;
   return { scenario, firstWrongStep, hasDigests: digests !== null, report: null };
 }
 
-interface Found extends DivergenceDescription {
+interface DivergenceGroup extends DivergenceDescription {
   readonly scenario: Scenario;
   readonly command: string;
   readonly seen: Set<string>;
@@ -74,7 +78,7 @@ export class DivergenceFinder {
   private readonly examination: Examination;
   /** The optional flags that the program refuses, so it isn't asked for them. */
   private readonly lacks: Set<string>;
-  private readonly found = new Map<string, Found>();
+  private readonly found = new Map<string, DivergenceGroup>();
   /** The timer constants that fit, once for each event log. */
   private readonly fits: string[] = [];
 
@@ -134,7 +138,7 @@ export class DivergenceFinder {
   /** Searches failing scenarios, the shortest first. Calls `onNew` for each new kind of divergence. */
   async search(
     wrong: readonly WrongRun[],
-    { jobs, shouldContinue, onNew }: Looking,
+    { jobs, shouldContinue, onNew }: DivergenceSearchOptions,
   ): Promise<void> {
     const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
     await inParallel(sorted, jobs, async (one) => {
@@ -158,7 +162,7 @@ export class DivergenceFinder {
   }
 
   /** The first wrong event. If a state is wrong before that, it comes first, as no event explains it. */
-  private async divergencesIn(run: WrongRun): Promise<Shown[]> {
+  private async divergencesIn(run: WrongRun): Promise<ReproducibleDivergence[]> {
     const { scenario, firstWrongStep, hasDigests = false, report } = run;
     const { program } = this.examination;
     const found = this.lacks.has("--events")
@@ -166,7 +170,7 @@ export class DivergenceFinder {
       : await firstEventIn(this.examination, scenario);
     if (found === "none") this.lacks.add("--events");
     const event = found === "none" ? null : found;
-    const shown: Shown[] = [];
+    const shown: ReproducibleDivergence[] = [];
     const step = await firstWrongStep();
     if (event !== null) {
       const areStatesRight = step === null ? hasDigests : event.tick < step;
@@ -194,7 +198,7 @@ export class DivergenceFinder {
   private async stateCausingEvent(
     scenario: Scenario,
     event: EventDifferenceDocument,
-  ): Promise<Shown | null> {
+  ): Promise<ReproducibleDivergence | null> {
     const field = causeFieldFilter(scenario, event);
     if (field === null || this.lacks.has("--dump-after")) return null;
     const step = String(event.tick);
@@ -202,11 +206,11 @@ export class DivergenceFinder {
   }
 
   /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
-  private stateContext(scenario: Scenario, report: Report): BehindState {
+  private stateContext(scenario: Scenario, report: Report): StateContext {
     return findStateContext(scenario, report, this.lacks.has("--events"));
   }
 
-  private finalState(scenario: Scenario, report: Report): Shown | null {
+  private finalState(scenario: Scenario, report: Report): ReproducibleDivergence | null {
     const divergence = stateDivergence(
       scenario.lab,
       report,
@@ -217,7 +221,10 @@ export class DivergenceFinder {
     return divergence && { divergence, command };
   }
 
-  private async wrongState(scenario: Scenario, step: number | null): Promise<Shown | null> {
+  private async wrongState(
+    scenario: Scenario,
+    step: number | null,
+  ): Promise<ReproducibleDivergence | null> {
     if (this.lacks.has(step === null ? "--dump" : "--dump-after")) return null;
     if (step === null) return this.checkDump(scenario, "--dump", "");
     // A digest may cover several dumps.
@@ -240,13 +247,13 @@ export class DivergenceFinder {
     scenario: Scenario,
     flag: string,
     place: string,
-    field?: FieldTest,
-  ): Promise<Shown | null> {
+    field?: FieldPredicate,
+  ): Promise<ReproducibleDivergence | null> {
     const { program, checker } = this.examination;
     const command = `${commandOf(program, scenario)} ${flag}`;
     const printed = await runProgram(this.examination, `${scenario.flags} ${flag}`);
     if (printed.kind === "trouble") return null;
-    const checked = async (until: "place" | "bugs"): Promise<Shown | null> => {
+    const checked = async (until: "place" | "bugs"): Promise<ReproducibleDivergence | null> => {
       const whole = await checker.onDump(scenario, printed.stdout, until);
       const report = field === undefined ? whole : reportOnField(whole, field);
       const divergence =
@@ -265,7 +272,7 @@ export class DivergenceFinder {
   }
 }
 
-interface Shown {
+interface ReproducibleDivergence {
   readonly divergence: DivergenceDescription;
   readonly command: string;
 }
@@ -305,6 +312,6 @@ export async function summariseCrashes(
   };
 }
 
-export function isCrash({ trouble }: NoAnswer): boolean {
+export function isCrash({ trouble }: FailedRun): boolean {
   return trouble.kind === "crashed";
 }

@@ -11,7 +11,7 @@ import { DivergenceFinder, wrongRunOf } from "./faults.ts";
 /** No new scenario begins after this time. */
 const TIME_LIMIT_SECONDS = 4;
 
-interface Looking {
+interface EarlySearchInput {
   readonly lab: Lab;
   readonly examination: Examination;
   readonly jobs: number;
@@ -23,7 +23,7 @@ interface Looking {
  * nondeterministic, or passes every scenario. The results stay in `observer`.
  */
 export async function findEarlyDivergence(
-  { lab, examination, interruption, jobs }: Looking,
+  { lab, examination, interruption, jobs }: EarlySearchInput,
   observer: ProgramObserver,
 ): Promise<string[]> {
   const isInTime = interruption.startTimeLimit(TIME_LIMIT_SECONDS);

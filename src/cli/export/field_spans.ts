@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { isText } from "../../formats/contents.ts";
 import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../formats/kaitai/walk/found_field.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 
 /** The bytes from `start` up to `end`, and what an exported test says if they differ. */
@@ -54,7 +54,7 @@ function namedSpans(layout: LayoutFile, dump: Uint8Array): FieldSpan[] {
   return spans.filter(({ start, end }) => start < end);
 }
 
-function typeOf(found: FoundField): FieldSpan["type"] {
+function typeOf(found: ParsedField): FieldSpan["type"] {
   const { type } = found;
   if (type.kind === "integer")
     return `${type.isSigned ? "s" : "u"}${type.isLittleEndian ? "le" : "be"}`;
@@ -63,6 +63,6 @@ function typeOf(found: FoundField): FieldSpan["type"] {
 }
 
 /** The field's own hint, or that of the nearest structure around it. */
-function hintOf({ field, holder }: Pick<FoundField, "field" | "holder">): string {
+function hintOf({ field, holder }: Pick<ParsedField, "field" | "holder">): string {
   return field?.culprit ?? (holder === null ? "" : hintOf(holder));
 }

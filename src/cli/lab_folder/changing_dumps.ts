@@ -3,8 +3,8 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
-import type { OwnProgram } from "../program/own_program.ts";
-import type { FolderLine } from "./folder_line.ts";
+import type { UserProgram } from "../program/own_program.ts";
+import type { RecordedLabContext } from "./folder_line.ts";
 import { digestsOfProgram } from "./program_digests.ts";
 
 /**
@@ -12,8 +12,8 @@ import { digestsOfProgram } from "./program_digests.ts";
  * is the program's failed case.
  */
 export async function detectNondeterminism(
-  { lab, expectedDumps, settings }: FolderLine,
-  program: OwnProgram,
+  { lab, expectedDumps, settings }: RecordedLabContext,
+  program: UserProgram,
   one: RecordedCase,
   result: Case,
 ): Promise<Exam["differing_runs"] | null> {

@@ -3,7 +3,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
 import { type RecordedCase, readCases } from "../../diagnose/recorded/read_cases.ts";
 import {
-  type OtherCases,
+  type CasesOverride,
   type RecordedLab,
   recordedCase,
 } from "../../diagnose/recorded/recorded_lab.ts";
@@ -15,27 +15,27 @@ import { compareOptionsIn } from "../compare_flags.ts";
 import { readText } from "../files.ts";
 import {
   type CommandLine,
+  type CommandSyntax,
   integerOption,
-  type LineSyntax,
   type OptionName,
   readCommandLine,
   timeoutOf,
 } from "../options.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { quoteProgram } from "../program/program_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
 import { inFolder, openLabFolder, printLabWarnings } from "./open_folder.ts";
-import { RightDumps } from "./right_dumps.ts";
+import { ExpectedDumpSource } from "./right_dumps.ts";
 
 /** A parsed command line, with the recorded lab that it names. */
-export interface FolderLine {
+export interface RecordedLabContext {
   readonly line: CommandLine;
   readonly folder: string;
   /** Whether the case was given as flags after `--`, and isn't in the lab. */
   readonly isAdHocCase: boolean;
   readonly lab: RecordedLab;
-  readonly expectedDumps: RightDumps;
+  readonly expectedDumps: ExpectedDumpSource;
   /** The differences to tolerate, in addition to the fields that the layout ignores. */
   readonly settings: CompareSettings;
 }
@@ -64,12 +64,12 @@ export async function createLabContext(
   folder: string,
   lab: RecordedLab,
   isAdHocCase = false,
-): Promise<FolderLine> {
+): Promise<RecordedLabContext> {
   const timeout = timeoutOf(line);
   const typed = line.text("reference");
-  const reference = typed === undefined ? null : new OwnProgram(quoteProgram(typed), timeout);
+  const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), timeout);
   printLabWarnings(folder, lab);
-  const expectedDumps = new RightDumps(folder, lab, reference);
+  const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
   await inFolder(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
@@ -86,8 +86,8 @@ export async function readLabContext(
   folder: string,
   call: Invocation,
   optionNames: readonly OptionName[],
-  syntax: LineSyntax = {},
-): Promise<FolderLine> {
+  syntax: CommandSyntax = {},
+): Promise<RecordedLabContext> {
   const { args } = call;
   const end = endOfOptions(args);
   const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...optionNames] as const;
@@ -150,7 +150,7 @@ export function folderInfoOf({
   lab,
   expectedDumps,
   line,
-}: FolderLine): NonNullable<Exam["folder"]> {
+}: RecordedLabContext): NonNullable<Exam["folder"]> {
   const ignored = line.texts("ignore");
   const options = dumpOptionsIn(line).filter(([name]) => name !== "ignore");
   return {
@@ -164,7 +164,7 @@ export function folderInfoOf({
 }
 
 /** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
-function selectedSuite(line: CommandLine): OtherCases | undefined {
+function selectedSuite(line: CommandLine): CasesOverride | undefined {
   const suite = line.text("suite");
   if (suite === undefined || suite === "published") return undefined;
   const text = readText("--suite", suite, "expected published, for all cases, or a file of cases");
@@ -178,7 +178,7 @@ function selectedSuite(line: CommandLine): OtherCases | undefined {
 }
 
 /** The case that a command line names. */
-export function selectedCase({ line, lab }: FolderLine): RecordedCase {
+export function selectedCase({ line, lab }: RecordedLabContext): RecordedCase {
   const name = line.text("scenario");
   if (name !== undefined) return recordedCase(lab, name);
   const [only, ...others] = lab.cases as readonly [RecordedCase, ...RecordedCase[]];

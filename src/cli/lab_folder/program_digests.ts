@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import { encodingOf, GivenText } from "../../base/text/given_text.ts";
+import { encodingOf, InputText } from "../../base/text/given_text.ts";
 import {
   areComparable,
   compareDigests,
@@ -11,7 +11,7 @@ import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
-import type { OwnProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/own_program.ts";
 import { badOutput } from "../program/program_feed.ts";
 
 /** Runs a program with --digests. The flag is optional, and isn't tried again once the program is known to lack it. */
@@ -24,9 +24,9 @@ export class ProgramDigests {
   hasPrintedDigests = false;
   /** Why the program printed no digests, by case. */
   private readonly failures = new Map<RecordedCase, RunFailure>();
-  private readonly program: OwnProgram;
+  private readonly program: UserProgram;
 
-  constructor(program: OwnProgram) {
+  constructor(program: UserProgram) {
     this.program = program;
   }
 
@@ -112,12 +112,12 @@ export function skippedComparison(why: string): ComparedDigests {
 function textOf(printed: Buffer): string {
   return encodingOf(printed) === "utf-8"
     ? printed.toString("latin1").replace(/^\xef\xbb\xbf/, "")
-    : new GivenText(printed).text;
+    : new InputText(printed).text;
 }
 
 /** The digests that a program prints; null if it prints none, or none that can be read. */
 export async function digestsOfProgram(
-  program: OwnProgram,
+  program: UserProgram,
   one: RecordedCase,
 ): Promise<DigestList | null> {
   const digests = await new ProgramDigests(program).of(one);

@@ -6,31 +6,31 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../../diagnose/recorded/recorded_lab.ts";
-import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
+import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
-import type { OwnProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/own_program.ts";
 import { errorSummary } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import { inFolder } from "./open_folder.ts";
 import { ProgramDigests } from "./program_digests.ts";
 
 /** The expected output for one case. */
-export interface RightCase {
-  readonly dump: RightDump;
+export interface ExpectedOutput {
+  readonly dump: ExpectedDump;
   readonly digests: DigestList | null;
 }
 
 /** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
-export class RightDumps implements AnyLab<RecordedCase> {
+export class ExpectedDumpSource implements AnyLab<RecordedCase> {
   /** null if recorded dumps are used. */
-  readonly reference: OwnProgram | null;
+  readonly reference: UserProgram | null;
   readonly annotate: AnyLab<RecordedCase>["annotate"];
   readonly ignored: readonly string[];
   private readonly folder: string;
   private readonly lab: RecordedLab;
   private readonly digests: ProgramDigests | null;
 
-  constructor(folder: string, lab: RecordedLab, reference: OwnProgram | null) {
+  constructor(folder: string, lab: RecordedLab, reference: UserProgram | null) {
     this.folder = folder;
     this.lab = lab;
     this.reference = reference;
@@ -39,7 +39,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
     this.ignored = lab.ignored;
   }
 
-  async of(one: RecordedCase): Promise<RightCase> {
+  async of(one: RecordedCase): Promise<ExpectedOutput> {
     return { dump: await this.dumpOf(one), digests: await this.digestsOf(one) };
   }
 
@@ -60,7 +60,7 @@ export class RightDumps implements AnyLab<RecordedCase> {
   }
 
   /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
-  async dumpOf(one: RecordedCase, after: number | null = null): Promise<RightDump> {
+  async dumpOf(one: RecordedCase, after: number | null = null): Promise<ExpectedDump> {
     if (this.reference === null) {
       if (after !== null) {
         throw new UsageError("--after needs --reference CMD: only final dumps are recorded");

@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { ignoredBy } from "../../diagnose/recorded/recorded_lab.ts";
 import { checkRecordedHash } from "../../front_door/check_recorded.ts";
 import { checkOutputs } from "../output.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { readDumpOrHash } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
@@ -19,7 +19,7 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   const after = selectedStep(line);
   const input = readDumpOrHash(line, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
-  const program = new OwnProgram("PROGRAM", 0);
+  const program = new UserProgram("PROGRAM", 0);
   const reproduce = recordedLabCommands(context, program, one, after);
   const expected = await expectedDumps.dumpOf(one, after);
   const ignored = [

@@ -7,7 +7,7 @@ import { verifyDigests } from "../../front_door/verify_digests.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
-import { type BisectAnswer, bisectResponseSchema } from "../../report/runs/bisect_answer.ts";
+import { type BisectResponse, bisectResponseSchema } from "../../report/runs/bisect_answer.ts";
 import { type DigestsReport, digestsReportSchema } from "../../report/runs/digests_report.ts";
 import { DIAGNOSIS_PARAMETER } from "./http_oracle.ts";
 import { postForScenario } from "./remote_checker.ts";
@@ -20,7 +20,7 @@ export interface StateOracle {
   /** Checks --digests output of any length. Throws a Problem or an OracleError if it doesn't parse. */
   onDigests(scenario: Scenario, feed: Feed, diagnoses: boolean): Promise<DigestsReport>;
   /** Says which dump to ask for next, or what was found. */
-  onDumps(scenario: Scenario, known: readonly KnownState[]): Promise<BisectAnswer>;
+  onDumps(scenario: Scenario, known: readonly KnownState[]): Promise<BisectResponse>;
 }
 
 export const LOCAL_STATES: StateOracle = {

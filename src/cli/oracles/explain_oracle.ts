@@ -1,11 +1,14 @@
 import { setImmediate } from "node:timers/promises";
 import { LIMITS } from "../../base/limits.ts";
 import { YieldCounter } from "../../base/work.ts";
-import type { ExplainMemory, ExplainOptions } from "../../diagnose/explain/explain.ts";
+import type { ExplainCache, ExplainOptions } from "../../diagnose/explain/explain.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
 import { explain } from "../../front_door/explain.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { type ExplainAnswer, explainResponseSchema } from "../../report/explain/explain_schema.ts";
+import {
+  type ExplainResponse,
+  explainResponseSchema,
+} from "../../report/explain/explain_schema.ts";
 import { OracleError, RefusedError } from "../usage.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import { postToLab } from "./remote_checker.ts";
@@ -18,14 +21,17 @@ export interface ExplainOracle {
   ask(
     lab: Lab,
     observations: readonly Observation[],
-    queryOptions: Asking,
-  ): Promise<ExplainAnswer | null>;
+    queryOptions: ExplainQueryOptions,
+  ): Promise<ExplainResponse | null>;
 }
 
 /** Stop conditions, a progress callback, and the timer constants to try. */
-export type Asking = Pick<ExplainOptions, "isOver" | "isEnded" | "onSeveral" | "timer_fits">;
+export type ExplainQueryOptions = Pick<
+  ExplainOptions,
+  "isOver" | "isEnded" | "onSeveral" | "timer_fits"
+>;
 
-class Ended extends Error {}
+class AbortedError extends Error {}
 
 /** Higher limits than on a server, where other requests wait. */
 export const LOCAL_BUDGET = { work: LIMITS.exam_work, bytes: 20 * LIMITS.changed_bytes };
@@ -35,13 +41,13 @@ const COMBINATION_WORK = 50 * LIMITS.several_work;
 class LocalExplainOracle implements ExplainOracle {
   readonly maxDigestLists = 16;
   /** Cached results stay valid between calls, because each instance serves one program. */
-  private readonly memory: ExplainMemory = { observed: new Map(), reproductions: new WeakMap() };
+  private readonly memory: ExplainCache = { observed: new Map(), reproductions: new WeakMap() };
 
   async ask(
     lab: Lab,
     observations: readonly Observation[],
-    queryOptions: Asking,
-  ): Promise<ExplainAnswer | null> {
+    queryOptions: ExplainQueryOptions,
+  ): Promise<ExplainResponse | null> {
     // Once combinations are tried, Ctrl-C must not abort the call: the results of single mutations would be lost.
     let isAbortable = true;
     const onSeveral = (): void => {
@@ -51,7 +57,7 @@ class LocalExplainOracle implements ExplainOracle {
     // Yields to the event loop, so that Ctrl-C is handled.
     const pause = async (): Promise<void> => {
       await setImmediate();
-      if (isAbortable && queryOptions.isEnded?.() === true) throw new Ended();
+      if (isAbortable && queryOptions.isEnded?.() === true) throw new AbortedError();
     };
     const runContext = { counter: new YieldCounter(), pause };
     const { memory } = this;
@@ -60,7 +66,7 @@ class LocalExplainOracle implements ExplainOracle {
     try {
       return await explain(lab, observations, options);
     } catch (error) {
-      if (error instanceof Ended) return null;
+      if (error instanceof AbortedError) return null;
       throw error;
     }
   }
@@ -81,8 +87,8 @@ class RemoteExplainOracle implements ExplainOracle {
   async ask(
     lab: Lab,
     observations: readonly Observation[],
-    { timer_fits = [] }: Asking,
-  ): Promise<ExplainAnswer> {
+    { timer_fits = [] }: ExplainQueryOptions,
+  ): Promise<ExplainResponse> {
     const answer = await this.post(lab, observations, timer_fits);
     if (answer.lab === lab.id) return answer;
     throw new OracleError(`${this.endpoint} answered for another lab`);
@@ -92,7 +98,7 @@ class RemoteExplainOracle implements ExplainOracle {
     lab: Lab,
     observations: readonly Observation[],
     timer_fits: readonly string[],
-  ): Promise<ExplainAnswer> {
+  ): Promise<ExplainResponse> {
     const hasTimers = this.takesTimers && timer_fits.length > 0;
     const hasEvents = this.takesEvents && observations.some((one) => one.events_sha256);
     const sent = observations.map((one) => serialiseObservation(one, hasEvents));

@@ -8,13 +8,23 @@ import { readEndpoint } from "./http_oracle.ts";
 import type { Depth } from "./remote_checker.ts";
 
 /** Receives the report on the first mismatch, before its cause is known. */
-type OnPlace = (report: Report) => void;
+type MismatchCallback = (report: Report) => void;
 
 /** Checks a hash or a dump, with the built-in engine or a remote oracle. */
 export interface Checker {
   /** A remote oracle sends a single response, so it never calls `onMismatch`. */
-  onHash(scenario: Scenario, sha256: string, until: Depth, onMismatch?: OnPlace): Promise<Report>;
-  onDump(scenario: Scenario, dump: Uint8Array, until: Depth, onMismatch?: OnPlace): Promise<Report>;
+  onHash(
+    scenario: Scenario,
+    sha256: string,
+    until: Depth,
+    onMismatch?: MismatchCallback,
+  ): Promise<Report>;
+  onDump(
+    scenario: Scenario,
+    dump: Uint8Array,
+    until: Depth,
+    onMismatch?: MismatchCallback,
+  ): Promise<Report>;
 }
 
 /** The oracle of `--endpoint`, or the engine in this process. `runContext` says how far that engine searches, and when it pauses. */

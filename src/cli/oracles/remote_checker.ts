@@ -36,7 +36,7 @@ export class RemoteChecker {
 
   private async ask(
     scenario: Scenario,
-    body: Posted["body"],
+    body: PostRequest["body"],
     type: string,
     until: Depth,
   ): Promise<Report> {
@@ -49,7 +49,7 @@ export class RemoteChecker {
 }
 
 /** `path` is relative to /v1/labs/ID/. */
-interface Posted {
+interface PostRequest {
   readonly path: string;
   readonly body: string | Uint8Array<ArrayBuffer>;
   readonly type: string;
@@ -59,7 +59,7 @@ interface Posted {
 export async function postToLab<T>(
   endpoint: string,
   lab: Lab,
-  { path, body, type }: Posted,
+  { path, body, type }: PostRequest,
   schema: z.ZodType<T>,
 ): Promise<T> {
   const headers = { "Content-Type": type, Accept: "application/json" };
@@ -72,13 +72,13 @@ export async function postToLab<T>(
   );
 }
 
-type Subject = Pick<Report, "lab" | "scenario" | "parameters">;
+type ScenarioIdentity = Pick<Report, "lab" | "scenario" | "parameters">;
 
 /** Like {@link postToLab}, but also checks that the response is for this scenario. */
-export async function postForScenario<T extends Subject>(
+export async function postForScenario<T extends ScenarioIdentity>(
   endpoint: string,
   scenario: Scenario,
-  request: Posted,
+  request: PostRequest,
   schema: z.ZodType<T>,
 ): Promise<T> {
   const response = await postToLab(endpoint, scenario.lab, request, schema);
@@ -87,7 +87,7 @@ export async function postForScenario<T extends Subject>(
 }
 
 /** Listed scenarios are compared by id, as their parameters may come in another order. */
-function isForScenario(response: Subject, { lab, listed, parameters }: Scenario): boolean {
+function isForScenario(response: ScenarioIdentity, { lab, listed, parameters }: Scenario): boolean {
   if (response.lab !== lab.id) return false;
   if (listed !== null) return response.scenario === listed.id;
   return isDeepStrictEqual(response.parameters, { ...parameters });

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { plural } from "../../base/text/plural.ts";
-import { NoAnswerError, notice } from "../usage.ts";
+import { NoResponseError, notice } from "../usage.ts";
 
 /** The pauses between tries, if the oracle doesn't say how long to wait. */
 const PAUSE_SECONDS = [1, 2, 4];
@@ -9,7 +9,7 @@ const MAX_WAIT_SECONDS = 300;
 const MAX_WAITS = 10;
 
 /** A failure worth retrying: 429, 5xx or a lost connection. */
-export class TransientError extends NoAnswerError {
+export class TransientError extends NoResponseError {
   /** The seconds that the oracle asks us to wait; null if it names none. */
   readonly retryAfter: number | null;
 

@@ -7,7 +7,7 @@ import type { ContractCheck } from "../../report/contract.ts";
 import { findDifferingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";
 import { eventFlags } from "./event_range.ts";
-import { DigestsValidator, EventsForm, lengthError } from "./listing_form.ts";
+import { DigestsValidator, EventsValidator, lengthError } from "./listing_form.ts";
 import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
 import { describeUnexpectedExit } from "./program_failure.ts";
@@ -25,7 +25,7 @@ export async function runContractChecks(
   timed: TimedProgram,
   scenario: Scenario,
 ): Promise<ContractCheck[]> {
-  const runner = new Examined(timed, scenario);
+  const runner = new ContractRunner(timed, scenario);
   const hash = await checkHash(runner);
   // If the program doesn't run, nothing else can be checked.
   if (hash === null) return runner.checks;
@@ -43,7 +43,7 @@ export async function runContractChecks(
 }
 
 /** Runs the program under test, and collects the results of the checks. */
-class Examined {
+class ContractRunner {
   readonly scenario: Scenario;
   readonly checks: ContractCheck[] = [];
   readonly timed: TimedProgram;
@@ -65,13 +65,13 @@ class Examined {
 }
 
 /** The output without an output flag, and the hash in it if there is one. */
-interface Printed {
+interface HashOutput {
   readonly plain: Buffer;
   readonly sha256: string | null;
 }
 
 /** Returns null if the program doesn't run. */
-async function checkHash(runner: Examined): Promise<Printed | null> {
+async function checkHash(runner: ContractRunner): Promise<HashOutput | null> {
   const { scenario } = runner;
   const { flags } = scenario;
   const promise = "64 lower-case hex digits and nothing else on standard output";
@@ -86,7 +86,7 @@ async function checkHash(runner: Examined): Promise<Printed | null> {
 }
 
 /** Checks that several runs print the same. If they don't, that is reported first. */
-async function checkRuns(runner: Examined): Promise<boolean> {
+async function checkRuns(runner: ContractRunner): Promise<boolean> {
   const { timed, scenario, checks } = runner;
   const differing = await findDifferingRuns(timed, scenario);
   const [id, promise] = ["deterministic", "several runs of a command print the same"];
@@ -95,7 +95,7 @@ async function checkRuns(runner: Examined): Promise<boolean> {
   return differing === null;
 }
 
-async function checkOrder(runner: Examined, plain: Buffer): Promise<void> {
+async function checkOrder(runner: ContractRunner, plain: Buffer): Promise<void> {
   const reversed = reversedFlags(runner.scenario);
   const result = await runner.run(reversed);
   const isSame = result.kind === "output" && Buffer.compare(result.stdout, plain) === 0;
@@ -110,7 +110,7 @@ async function checkOrder(runner: Examined, plain: Buffer): Promise<void> {
 
 /** Checks that the hash belongs to the dump. Returns whether the program has --dump-after. */
 async function checkDumps(
-  runner: Examined,
+  runner: ContractRunner,
   hash: { readonly sha256: string | null },
 ): Promise<boolean> {
   const { flags, steps, lab } = runner.scenario;
@@ -145,7 +145,7 @@ async function checkDumps(
 }
 
 /** Checks the form of --digests, and compares two of its lines with the output of --dump-after. */
-async function checkDigests(runner: Examined, hasDumpAfter: boolean): Promise<void> {
+async function checkDigests(runner: ContractRunner, hasDumpAfter: boolean): Promise<void> {
   const { scenario } = runner;
   const { flags, steps, lab } = scenario;
   const digestFlags = `${flags} --digests`;
@@ -181,13 +181,13 @@ async function checkDigests(runner: Examined, hasDumpAfter: boolean): Promise<vo
 }
 
 /** Checks that --events prints events of the lab in the order of their steps, and that a range gives only its own events. */
-async function checkEvents(runner: Examined): Promise<void> {
+async function checkEvents(runner: ContractRunner): Promise<void> {
   const { scenario } = runner;
   const { flags, steps, lab } = scenario;
   const args = `${flags} --events`;
   const promise = `--events prints a line of JSON for each event, in the order of their ${lab.step_name}s`;
   const range = { from: Math.floor(steps / 2), until: Math.ceil((steps * 3) / 4) };
-  const validator = new EventsForm(scenario, range);
+  const validator = new EventsValidator(scenario, range);
   const printed = await runner.run(args, (chunk) => validator.push(chunk));
   if (printed.kind === "trouble") {
     const finding = isRefusal(printed) ? absent("--events") : failureFinding(printed);

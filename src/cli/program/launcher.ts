@@ -12,7 +12,7 @@ import { plainWords } from "./program_word.ts";
  * starts. An exam is a large process, where that takes ten times as long.
  */
 
-interface Start {
+interface StartRequest {
   readonly id: number;
   readonly line: string;
   /** The words of the line, if it needs no shell. A shell costs as much as a short program. */
@@ -26,7 +26,7 @@ interface Start {
 }
 
 /** The launcher's message that a program has started, failed to start, or exited. */
-type News = { readonly id: number } & (
+type LauncherEvent = { readonly id: number } & (
   | { readonly pid: number }
   | { readonly error: string }
   | { readonly code: number | null; readonly signal: NodeJS.Signals | null }
@@ -55,7 +55,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
   const { connect } = process.getBuiltinModule("node:net");
   const { closeSync, constants, openSync, rmSync } = process.getBuiltinModule("node:fs");
   const groups = new Map<number, number>();
-  const send = (event: News): void => {
+  const send = (event: LauncherEvent): void => {
     if (process.connected) process.send?.(event);
   };
   const connection = (header: string): Promise<Socket> =>
@@ -73,7 +73,15 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       return null;
     }
   };
-  const start = async ({ id, line, words, cwd, env, stdin, pipes }: Start): Promise<void> => {
+  const start = async ({
+    id,
+    line,
+    words,
+    cwd,
+    env,
+    stdin,
+    pipes,
+  }: StartRequest): Promise<void> => {
     const outputs: (number | Socket)[] = [];
     let input: number | undefined;
     // Non-blocking, so that opening a pipe without a reader doesn't hang. Node makes a child's standard streams blocking again.
@@ -108,7 +116,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
       }
     }
   };
-  process.on("message", (message: Start | { readonly ended: number }) => {
+  process.on("message", (message: StartRequest | { readonly ended: number }) => {
     if ("ended" in message) groups.delete(message.ended);
     else start(message).catch((error) => send({ id: message.id, error: String(error) }));
   });
@@ -126,7 +134,7 @@ function launcher(folder: string, address: string, headerBytes: number): void {
 }
 
 /** A promise that is settled from outside. Node 20 has no Promise.withResolvers. */
-class Awaited<T> {
+class Deferred<T> {
   resolve!: (value: T) => void;
   reject!: (error: Error) => void;
   readonly promise = new Promise<T>((resolve, reject) => {
@@ -136,12 +144,12 @@ class Awaited<T> {
 }
 
 /** A program's process group, streams and exit status, each resolved when it becomes known. */
-class Expected {
-  readonly group = new Awaited<number>();
-  readonly ending = new Awaited<ProcessEnd>();
-  readonly streams = [new Awaited<Socket>(), new Awaited<Socket>()] as const;
+class PendingProgram {
+  readonly group = new Deferred<number>();
+  readonly ending = new Deferred<ProcessEnd>();
+  readonly streams = [new Deferred<Socket>(), new Deferred<Socket>()] as const;
 
-  handleEvent(event: News): void {
+  handleEvent(event: LauncherEvent): void {
     if ("pid" in event) this.group.resolve(event.pid);
     else if ("error" in event) this.group.reject(new Error(event.error));
     else this.ending.resolve(event);
@@ -202,7 +210,7 @@ export class StartedProgram {
 class Launcher {
   private readonly child: ChildProcess;
   private readonly pipes: NamedPipes;
-  private readonly pending = new Map<number, Expected>();
+  private readonly pending = new Map<number, PendingProgram>();
   private readonly programs = new Map<number, StartedProgram>();
   private lastId = 0;
   /** Programs up to this id have to end, even if they are still starting. */
@@ -227,7 +235,9 @@ class Launcher {
       detached: true,
       env,
     });
-    this.child.on("message", (event: News) => this.pending.get(event.id)?.handleEvent(event));
+    this.child.on("message", (event: LauncherEvent) =>
+      this.pending.get(event.id)?.handleEvent(event),
+    );
     this.child.on("error", (error) => this.end(error));
     this.child.on("exit", () => this.end(new Error("the process that starts programs has ended")));
     this.child.unref();
@@ -241,7 +251,7 @@ class Launcher {
     stdin?: string,
   ): Promise<StartedProgram> {
     const id = ++this.lastId;
-    const pending = new Expected();
+    const pending = new PendingProgram();
     this.pending.set(id, pending);
     // Otherwise nothing would keep this process running until the program has ended.
     this.child.channel?.ref();
@@ -256,7 +266,7 @@ class Launcher {
       for (const _ of pending.streams) unread.push(this.pipes.take());
       const pipes = unread.map((pipe) => pipe?.path ?? null);
       const words = plainWords(line);
-      this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies Start);
+      this.child.send({ id, line, words, cwd, env, stdin, pipes } satisfies StartRequest);
       const group = await pending.group.promise;
       for (const stream of pending.streams) {
         const pipe = unread.shift();

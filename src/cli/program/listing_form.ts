@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { EventRange } from "../../diagnose/events/events_of_run.ts";
 import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { PrintedLines } from "./program_feed.ts";
+import { LineSplitter } from "./program_feed.ts";
 
 /**
  * Validates the format of --digests output, pushed in chunks of any size. Each step has a line, from 0 on: its number, a space, and
@@ -12,7 +12,7 @@ export class DigestsValidator {
   /** The digests of the wanted steps. */
   readonly digests = new Map<number, string>();
   private readonly wanted: ReadonlySet<number>;
-  private readonly printed = new PrintedLines((line, step) => this.take(line, step));
+  private readonly printed = new LineSplitter((line, step) => this.take(line, step));
   private wrong: { readonly step: number; readonly text: string } | null = null;
 
   constructor(wanted: readonly number[] = []) {
@@ -60,11 +60,11 @@ export function lengthError({ lines }: DigestsValidator, steps: number): string 
  * Validates the format of --events output, pushed in chunks of any size: each line is an event of the lab, its step is within the
  * run, and steps never decrease. Doesn't check whether the events are correct.
  */
-export class EventsForm {
+export class EventsValidator {
   private readonly scenario: Scenario;
   private readonly range: EventRange;
   private readonly rangeHash = createHash("sha256");
-  private readonly printed = new PrintedLines((line, index) => this.take(line, index));
+  private readonly printed = new LineSplitter((line, index) => this.take(line, index));
   private previousTick = 0;
   private wrong: string | null = null;
 

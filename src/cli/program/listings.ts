@@ -3,14 +3,14 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
-import { StepCount } from "../../diagnose/recorded/digest_list.ts";
+import { StepLineCounter } from "../../diagnose/recorded/digest_list.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/asked_states.ts";
-import { NoAnswerError, OracleError } from "../usage.ts";
+import { NoResponseError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
-import { PrintedLines, ProgramFailure, streamOutput } from "./program_feed.ts";
+import { LineSplitter, ProgramFailure, streamOutput } from "./program_feed.ts";
 
 /** All members are null if the program has no --digests. */
 export interface DigestCheckResult extends ComparedDigests {
@@ -79,7 +79,7 @@ export class DigestChecker {
     }
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
     this.isRefused = false;
-    if (parseError === null && error instanceof NoAnswerError) {
+    if (parseError === null && error instanceof NoResponseError) {
       const message = `the oracle gave no report on the digests: ${error.message}`;
       return { ...NO_DIGESTS, trouble: { kind: "oracle", message, stderr: "" } };
     }
@@ -99,9 +99,9 @@ class PrintedDigests {
   /** null until everything was printed. */
   sha256: string | null = null;
   private readonly print: Feed;
-  private readonly printed = new PrintedLines((line, index) => this.take(line, index));
+  private readonly printed = new LineSplitter((line, index) => this.take(line, index));
   private readonly steps: number;
-  private readonly count = new StepCount();
+  private readonly count = new StepLineCounter();
   private read: string[] = [];
 
   constructor(print: Feed, steps: number) {

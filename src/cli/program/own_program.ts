@@ -24,10 +24,10 @@ const DUMP_PLACEHOLDER = "{dump}";
 /** The dump's file name in printed commands. */
 const DUMP_FILE = "dump.bin";
 
-type Flags = Pick<RecordedCase, "flags" | "input" | "isRejected">;
+type CaseArguments = Pick<RecordedCase, "flags" | "input" | "isRejected">;
 
 /** A user's program in a recorded lab. Its output limit is higher than in a built-in lab. */
-export class OwnProgram {
+export class UserProgram {
   readonly command: string;
   /** Whether the program writes its dump to a file, not to standard output. */
   readonly writesFile: boolean;
@@ -41,7 +41,7 @@ export class OwnProgram {
   }
 
   /** Runs a case and returns the dump: the final one, or that after a step. An empty dump is a failure, unless the case has an input. */
-  async dump(one: Flags, after: number | null = null): Promise<Buffer | RunFailure> {
+  async dump(one: CaseArguments, after: number | null = null): Promise<Buffer | RunFailure> {
     const dump = await this.run(one, this.dumpFlags(one, after), readWrittenDump);
     if (!Buffer.isBuffer(dump) || dump.length > 0 || one.input) return dump;
     return badOutput(
@@ -52,12 +52,12 @@ export class OwnProgram {
   }
 
   /** Runs a case with --digests and returns the output. */
-  digests(one: Flags): Promise<Buffer | RunFailure> {
+  digests(one: CaseArguments): Promise<Buffer | RunFailure> {
     return this.run(one, joinWords(one.flags, "--digests"));
   }
 
   /** A command that the user can paste to reproduce {@link dump}. */
-  dumpCommand(one: Flags, after: number | null = null): string {
+  dumpCommand(one: CaseArguments, after: number | null = null): string {
     const command = joinWords(
       this.command.replaceAll(DUMP_PLACEHOLDER, DUMP_FILE),
       this.dumpFlags(one, after),
@@ -66,12 +66,12 @@ export class OwnProgram {
   }
 
   /** A command that the user can paste to reproduce {@link digests}. */
-  digestsCommand({ flags }: Flags): string {
+  digestsCommand({ flags }: CaseArguments): string {
     return joinWords(this.command, flags, "--digests");
   }
 
   /** `--dump` is implied, and not added, if the command has `{dump}` or the case has an input. */
-  private dumpFlags({ flags, input }: Flags, after: number | null): string {
+  private dumpFlags({ flags, input }: CaseArguments, after: number | null): string {
     return (this.writesFile || input) && after === null
       ? flags
       : joinWords(flags, outputFlag(after));
@@ -79,7 +79,7 @@ export class OwnProgram {
 
   /** Returns the program's standard output, or the result of `read` if it is given and the program writes a file. */
   private async run(
-    one: Flags,
+    one: CaseArguments,
     args: string,
     read?: typeof readWrittenDump,
   ): Promise<Buffer | RunFailure> {
@@ -126,7 +126,7 @@ async function provideInput(
 
 /** For a case with an input, an error exit means that the program `rejected` the input, not that it crashed. */
 function runFailureIn(
-  { input, isRejected }: Flags,
+  { input, isRejected }: CaseArguments,
   { trouble, ending }: Extract<ProgramResult, { kind: "trouble" }>,
 ): RunFailure {
   if (input === undefined || ending === undefined || trouble.kind === "not-started") return trouble;

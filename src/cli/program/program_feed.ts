@@ -35,7 +35,7 @@ export function streamOutput(timed: TimedProgram, args: string): Feed {
 const MAX_CHARACTERS = 8_192;
 
 /** Splits a program's output, which comes in chunks of any size, into lines without their LF. Uses bounded memory. */
-export class PrintedLines {
+export class LineSplitter {
   /** The number of complete lines so far. */
   count = 0;
   private readonly take: (line: string, index: number) => void;

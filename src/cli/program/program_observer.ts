@@ -11,26 +11,26 @@ import { runProgram, type TimedProgram } from "./program.ts";
 import { badOutput } from "./program_feed.ts";
 
 /** A run without usable output. */
-export interface NoAnswer {
+export interface FailedRun {
   readonly scenario: Scenario;
   /** The flags of that run. */
   readonly flags: string;
   readonly trouble: RunFailure;
 }
 
-interface Seen extends Observation {
+interface StoredObservation extends Observation {
   /** The digests. Only added to the observation when the oracle asks for them, as most are correct and never needed. */
   readonly printed: readonly string[] | null;
 }
 
 /** Runs a program once on each scenario, and stores the observations. */
 export class ProgramObserver {
-  readonly trouble: NoAnswer[];
+  readonly trouble: FailedRun[];
   /** The flags of every scenario that was run. */
   readonly run: Set<string>;
   private readonly timed: TimedProgram;
   private readonly isOver: () => boolean;
-  private readonly seen = new Map<string, Seen>();
+  private readonly seen = new Map<string, StoredObservation>();
   /** Whether the program refuses --digests. If so, it isn't asked again. */
   private lacksDigests: boolean;
   /** Whether the program refuses --events, or prints something other than events. */
@@ -91,7 +91,7 @@ export class ProgramObserver {
     return hasShown;
   }
 
-  private async runScenario(scenario: Scenario): Promise<Seen> {
+  private async runScenario(scenario: Scenario): Promise<StoredObservation> {
     const { flags, steps } = scenario;
     this.run.add(flags);
     const nothing = { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
@@ -108,7 +108,7 @@ export class ProgramObserver {
   }
 
   /** Adds the output of --digests, if the program supports that flag. */
-  private async addDigests(final: Seen): Promise<Seen> {
+  private async addDigests(final: StoredObservation): Promise<StoredObservation> {
     const { flags, steps } = final.scenario;
     if (this.lacksDigests) return final;
 
@@ -140,7 +140,11 @@ export class ProgramObserver {
     return null;
   }
 
-  private addFailure(seen: Seen, flags: string, trouble: RunFailure): Seen {
+  private addFailure(
+    seen: StoredObservation,
+    flags: string,
+    trouble: RunFailure,
+  ): StoredObservation {
     if (!this.isOver()) this.trouble.push({ scenario: seen.scenario, flags, trouble });
     return seen;
   }
@@ -159,7 +163,7 @@ async function hashProgramEvents(
   const lines = printed.stdout.toString("latin1").split("\n");
   if (lines.at(-1) === "") lines.pop();
   if (lines.length > LIMITS.verified_events) return null;
-  const normaliser = new Form(lab);
+  const normaliser = new EventNormaliser(lab);
   try {
     const text = lines.map((line) => `${normaliser.normalise(line)}\n`).join("");
     return await sha256Hex(Buffer.from(text, "latin1"));
@@ -170,7 +174,7 @@ async function hashProgramEvents(
 }
 
 /** Normalises events to the contract's format. Most lines already conform, so a shape that conformed once isn't parsed again. */
-class Form {
+class EventNormaliser {
   private readonly lab: Lab;
   private readonly conformingShapes = new Set<string>();
 

@@ -4,11 +4,11 @@ import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
 import { caseOfFlags, folderInfoOf } from "../lab_folder/folder_line.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
-import type { OwnProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/own_program.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
 import {
   compareRun,
-  type FoundWay,
+  type FailureGroup,
   type ProgramRuns,
   type RandomPlan,
   type RandomRuns,
@@ -25,7 +25,7 @@ export async function examOfRuns(
   seed: string,
 ): Promise<Exam> {
   const { context } = plan;
-  const program = plan.programs[index] as OwnProgram;
+  const program = plan.programs[index] as UserProgram;
   const { groups, agreed, both_failed, failure } = programs[index] as ProgramRuns;
   const examined = new RecordedLabProgram(context, program);
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
@@ -69,8 +69,8 @@ export async function examOfRuns(
 
 function smallestFlags(
   plan: RandomPlan,
-  program: OwnProgram,
-  { signature, place, flags }: FoundWay,
+  program: UserProgram,
+  { signature, place, flags }: FailureGroup,
 ): Promise<DrawnFlags> {
   return shrinkFlags(flags, plan.jobs, async (candidate) => {
     if (plan.isInterrupted()) return false;

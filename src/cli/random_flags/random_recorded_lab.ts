@@ -6,7 +6,7 @@ import { renderRandomText } from "../../report/exam/random_text.ts";
 import { programsOf } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
-import type { FolderLine } from "../lab_folder/folder_line.ts";
+import type { RecordedLabContext } from "../lab_folder/folder_line.ts";
 import { createLabContext, DUMP_OPTIONS } from "../lab_folder/folder_line.ts";
 import { endOfOptions } from "../lab_folder/lab_option.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
@@ -21,7 +21,7 @@ import {
   timeoutOf,
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
-import { OwnProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/own_program.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
@@ -54,8 +54,8 @@ export async function randomRecordedLab(
   const context = await openLabContext(folder, line);
   const plan = {
     context,
-    reference: context.expectedDumps.reference as OwnProgram,
-    programs: programs.map(({ command }) => new OwnProgram(command, timeoutOf(line))),
+    reference: context.expectedDumps.reference as UserProgram,
+    programs: programs.map(({ command }) => new UserProgram(command, timeoutOf(line))),
     pattern,
     draws,
     jobs: jobsOf(line),
@@ -105,7 +105,7 @@ function boundsOf(line: CommandLine, interruption: Interruption) {
 }
 
 /** Opens the lab for its layout. Its cases play no part. */
-async function openLabContext(folder: string, line: CommandLine): Promise<FolderLine> {
+async function openLabContext(folder: string, line: CommandLine): Promise<RecordedLabContext> {
   const lab = await openLabFolder(folder, () => []);
   const recordedBy = lab.manifest?.program;
   const hint = recordedBy

@@ -4,18 +4,18 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
-import type { FolderLine } from "../lab_folder/folder_line.ts";
+import type { RecordedLabContext } from "../lab_folder/folder_line.ts";
 import { caseOfFlags } from "../lab_folder/folder_line.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import { showProgress } from "../output.ts";
-import type { OwnProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/own_program.ts";
 import { errorSummary } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import { type DrawnFlags, drawFlags, flagText } from "./drawn_flags.ts";
 import type { FlagPattern } from "./flag_pattern.ts";
 
 /** Runs that fail in the same way, with the flags of the first one. */
-export interface FoundWay {
+export interface FailureGroup {
   readonly signature: string;
   /** The first wrong byte or line, if that distinguishes this group from others. */
   readonly place?: string | undefined;
@@ -25,7 +25,7 @@ export interface FoundWay {
 
 /** The results of one program. */
 export interface ProgramRuns {
-  readonly groups: FoundWay[];
+  readonly groups: FailureGroup[];
   agreed: number;
   /** Runs that the reference and the program both refused, or in which both crashed. */
   both_failed: number;
@@ -41,9 +41,9 @@ export interface RandomRuns {
 }
 
 export interface RandomPlan {
-  readonly context: FolderLine;
-  readonly reference: OwnProgram;
-  readonly programs: readonly OwnProgram[];
+  readonly context: RecordedLabContext;
+  readonly reference: UserProgram;
+  readonly programs: readonly UserProgram[];
   readonly pattern: FlagPattern;
   readonly draws: Draws;
   readonly count: number;
@@ -94,11 +94,11 @@ export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
 const MAX_PLACES = 5;
 
 /** Without a layout, failures are grouped by position. Merges those groups if there are too many positions. */
-function mergePlaces(groups: readonly FoundWay[]): FoundWay[] {
+function mergePlaces(groups: readonly FailureGroup[]): FailureGroup[] {
   return [...Map.groupBy(groups, ({ signature }) => signature).values()].flatMap((group) => {
     if (group.length > 1 && group.length <= MAX_PLACES) return group;
     const runs = group.reduce((sum, one) => sum + one.runs, 0);
-    return { ...(group[0] as FoundWay), place: undefined, runs };
+    return { ...(group[0] as FailureGroup), place: undefined, runs };
   });
 }
 
@@ -123,7 +123,7 @@ export function drawNewFlags(
 /** Compares each program with the reference, for one set of flags. */
 export async function compareRun(
   { context, reference }: RandomPlan,
-  programs: readonly OwnProgram[],
+  programs: readonly UserProgram[],
   drawn: DrawnFlags,
 ): Promise<ComparedRun[]> {
   const one = caseOfFlags(flagText(drawn));
@@ -165,7 +165,7 @@ type ComparedRun =
 const AGREE: ComparedRun = { kind: "agree" };
 
 /** Runs a program with the given flags. Throws a UsageError if the shell can't start it: no other flags would help. */
-async function runForDump(program: OwnProgram, one: RecordedCase): Promise<DumpOrFailure> {
+async function runForDump(program: UserProgram, one: RecordedCase): Promise<DumpOrFailure> {
   const outcome = await program.dump(one);
   if (!Buffer.isBuffer(outcome) && outcome.kind === "not-started") {
     throw new UsageError(`${program.command}: ${outcome.message}`);
@@ -174,8 +174,8 @@ async function runForDump(program: OwnProgram, one: RecordedCase): Promise<DumpO
 }
 
 async function compareOutcomes(
-  context: FolderLine,
-  program: OwnProgram,
+  context: RecordedLabContext,
+  program: UserProgram,
   one: RecordedCase,
   expected: DumpOrFailure,
   actual: DumpOrFailure,

@@ -2,7 +2,7 @@ import type { DataType } from "./data_type.ts";
 import { splitList } from "./type_text.ts";
 
 /** The name and type of a member. */
-export interface Declared {
+export interface MemberDeclaration {
   /** Empty for an anonymous member. */
   readonly name: string;
   readonly type: string;
@@ -12,13 +12,13 @@ export interface Declared {
 }
 
 /** Parses the declarator after an inline struct: `anon`, `table[4]`, `*next`, or nothing. */
-export function readInnerName(text: string): Declared {
+export function readInnerName(text: string): MemberDeclaration {
   const name = /\b(?!const\b|volatile\b)[A-Za-z_]\w*/.exec(text)?.[0] ?? "";
   return { name, type: "", counts: countsOf(text), isPointer: /[*&]/.test(text) };
 }
 
 /** A type without a member's name: `unsigned char`, `int [4]`, `void (*)(int)`. */
-export function readTypeName(text: string): Declared {
+export function readTypeName(text: string): MemberDeclaration {
   return readCDeclaration(text.replace(/((?:\s*\[\d*\])*)$/, " x$1"));
 }
 
@@ -27,13 +27,13 @@ function countsOf(text: string): number[] {
 }
 
 /** Reads a declaration of C, C++ or Rust. */
-export function readDeclaration(text: string): Declared {
+export function readDeclaration(text: string): MemberDeclaration {
   const rust = /^(?:(\w+): )?(.*)$/.exec(text);
   const isRust = rust?.[1] !== undefined || /^[\w:<>]+$/.test(text);
   return isRust ? readRustDeclaration(rust?.[1] ?? "", rust?.[2] ?? "") : readCDeclaration(text);
 }
 
-function readRustDeclaration(name: string, text: string): Declared {
+function readRustDeclaration(name: string, text: string): MemberDeclaration {
   const counts: number[] = [];
   let type = text;
   for (;;) {
@@ -47,7 +47,7 @@ function readRustDeclaration(name: string, text: string): Declared {
   return { name, type, counts, isPointer };
 }
 
-function readCDeclaration(text: string): Declared {
+function readCDeclaration(text: string): MemberDeclaration {
   // A function pointer among a template's arguments doesn't make the member a pointer.
   const outside = text.replace(/<.*>/, "");
   const [, target] = /\(\s*(?:[\w:]+::)?[*&]+\s*(?:const\s+)?(\w*)[^)]*\)/.exec(outside) ?? [];
@@ -66,7 +66,7 @@ export function bitsOf(text: string): number | null {
 }
 
 /** `std::array<short, 3>` is an array of short. */
-export function arrayOf(type: string): Declared | null {
+export function arrayOf(type: string): MemberDeclaration | null {
   const [, inside] = /^std::array<(.*)>$/.exec(type) ?? [];
   const [element, count = ""] = inside === undefined ? [] : splitList(inside);
   if (element === undefined) return null;

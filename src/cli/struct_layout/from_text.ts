@@ -3,8 +3,8 @@ import type { DataType, EnumType, Member, ProgramStruct, StructType } from "./da
 import {
   arrayOf,
   bitsOf,
-  type Declared,
   isLibraryPointer,
+  type MemberDeclaration,
   numericTypeOf,
   readDeclaration,
   readInnerName,
@@ -22,7 +22,7 @@ import {
 } from "./type_text.ts";
 
 /** A struct parsed from gdb's text, and the types that are still unresolved. */
-export interface TextAnswer {
+export interface ParsedStruct {
   /** null if the text has no struct of this name. */
   readonly struct: ProgramStruct | null;
   /** Names that the text doesn't explain and that gdb wasn't asked about yet. */
@@ -37,7 +37,7 @@ const MAX_TYPEDEFS = 32;
 const MIN_POINTER_BITS = 32;
 
 /** Reads a struct from the output of `ptype /o`. That leaves out some facts, such as the offsets of base classes. */
-export function structFromText(text: string, name: string): TextAnswer {
+export function structFromText(text: string, name: string): ParsedStruct {
   const reader = new TextReader(text);
   const root = reader.lookUp(name, true);
   if (root?.kind === "struct" && root.size === null) {
@@ -55,7 +55,7 @@ export function structFromText(text: string, name: string): TextAnswer {
 }
 
 /** Where a type is used. */
-interface Use {
+interface TypeUse {
   /** gdb's expression for the member, used to query an anonymous type. */
   readonly expression: string;
   readonly isNeeded: boolean;
@@ -156,7 +156,7 @@ class TextReader {
     return { name, offsetBits, widthBits: bit === null ? null : bitsOf(declaration), type };
   }
 
-  private resolveName(name: string, size: number, use: Use): DataType {
+  private resolveName(name: string, size: number, use: TypeUse): DataType {
     const plain = plainName(name);
     const known = numericTypeOf(plain, size) ?? this.libraryType(plain, size, use);
     if (known !== null) return known;
@@ -188,7 +188,7 @@ class TextReader {
     text: StructText,
     name: string,
     size: number,
-    use: Use,
+    use: TypeUse,
     start: number,
   ): DataType {
     const known = text.name || name;
@@ -219,13 +219,13 @@ class TextReader {
   }
 
   /** gdb can't look up the members of these types. */
-  private libraryType(name: string, size: number, use: Use): DataType | null {
+  private libraryType(name: string, size: number, use: TypeUse): DataType | null {
     if (isLibraryPointer(name, size)) return { kind: "pointer", size };
     const array = arrayOf(name);
     return array && applyDeclarator(array, size, (one) => this.resolveName(array.type, one, use));
   }
 
-  private enumOf(text: EnumText, name: string, size: number, { isNeeded }: Use): DataType {
+  private enumOf(text: EnumText, name: string, size: number, { isNeeded }: TypeUse): DataType {
     if (numericTypeOf("int", size)?.kind !== "signed")
       return { kind: "opaque", size, what: `of type ${name}` };
     const values = text.members.flatMap((member): EnumType["values"] => {
@@ -263,7 +263,7 @@ function unplacedIn(
 
 /** Applies the pointers and arrays of a declaration. `element` gets the size of one element. */
 function applyDeclarator(
-  { counts, isPointer }: Omit<Declared, "name">,
+  { counts, isPointer }: Omit<MemberDeclaration, "name">,
   size: number,
   element: (size: number) => DataType,
 ): DataType {

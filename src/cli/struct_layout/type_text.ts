@@ -120,13 +120,13 @@ function readEnum(text: string): EnumText | null {
 const MEMBER = /^\/\*\s+(?:(\d+)(?::\s*(\d+))?\s*\|)?\s*(\d+)\s*\*\/\s*(.*)$/;
 const HEAD = /^(?:(?:const|volatile)\s+)*(struct|class|union|enum)?\s*(.*?)\s*[{(]$/;
 
-interface ReadStruct {
+interface StructBlock {
   readonly type: StructText;
   /** Lines without an offset, such as the members of an enum. */
   readonly others: readonly string[];
 }
 
-function readStruct(start: string, lines: Lines): ReadStruct {
+function readStruct(start: string, lines: Lines): StructBlock {
   const [, keyword = "struct", head = ""] = HEAD.exec(start) ?? [];
   const [, name = "", given = "", bases = ""] =
     /^(.*?)(?: \[with (.*?)\])?(?: : (.*))?$/.exec(head) ?? [];

@@ -1,4 +1,4 @@
-import type { LeftOut } from "../budget.ts";
+import type { SkippedSearch } from "../budget.ts";
 
 /**
  * The files of the cause index. A listed scenario has one: a header in JSON, then a line for each wrong dump that a known bug or a
@@ -20,18 +20,18 @@ export type IndexEntry = readonly [
 ];
 
 /** How far the search for one kind of cause went. */
-export type Extent = readonly [
+export type SearchExtent = readonly [
   tried: number,
-  leftOut: readonly (readonly [LeftOut["what"], LeftOut["why"]])[],
+  leftOut: readonly (readonly [SkippedSearch["what"], SkippedSearch["why"]])[],
 ];
 
 export type IndexHeader = readonly [
   fingerprint: string,
-  bugs: Extent,
-  scenarios: Extent,
-  nearSteps: Extent,
-  allSteps: Extent,
-  mutations: Extent,
+  bugs: SearchExtent,
+  scenarios: SearchExtent,
+  nearSteps: SearchExtent,
+  allSteps: SearchExtent,
+  mutations: SearchExtent,
 ];
 
 /** 48 bits: with a thousand lines, fewer than one in 10^11 other dumps matches by chance. */

@@ -12,11 +12,11 @@ import { dumpOfHypothesis } from "../hypothesis_dump.ts";
 import type { SingleCauses } from "../single_causes.ts";
 import {
   directoryPath,
-  type Extent,
   indexPath,
   readDirectory,
   readEntry,
   readHeader,
+  type SearchExtent,
 } from "./index_file.ts";
 import { fingerprintOf, numberingOf } from "./numbering.ts";
 
@@ -104,7 +104,7 @@ async function readCauses(
   };
 }
 
-function matches<T>([tried, leftOut]: Extent, found: readonly T[]): Matches<T> {
+function matches<T>([tried, leftOut]: SearchExtent, found: readonly T[]): Matches<T> {
   return { found, tried, leftOut: leftOut.map(([what, why]) => ({ what, why })) };
 }
 

@@ -2,10 +2,10 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { finished } from "../../base/work.ts";
 import { runOf, toExpected } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import type { LeftOut } from "../budget.ts";
+import type { SkippedSearch } from "../budget.ts";
 import { hypothesesOf } from "../hypotheses.ts";
 import { Suspects } from "../suspects.ts";
-import { type Extent, formatIndex, type IndexEntry, type IndexHeader } from "./index_file.ts";
+import { formatIndex, type IndexEntry, type IndexHeader, type SearchExtent } from "./index_file.ts";
 import { fingerprintOf, numberingOf } from "./numbering.ts";
 
 /** The index file of a listed scenario: every dump that the search would compare with a submission, by its hash. */
@@ -52,7 +52,7 @@ export async function makeIndex(scenario: Scenario): Promise<string> {
   return formatIndex(header, entries);
 }
 
-function extent(tried: number, leftOut: readonly LeftOut[]): Extent {
+function extent(tried: number, leftOut: readonly SkippedSearch[]): SearchExtent {
   return [tried, leftOut.map(({ what, why }) => [what, why])];
 }
 

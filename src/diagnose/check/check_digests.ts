@@ -8,7 +8,7 @@ import {
   type DigestsLimits,
 } from "../digests/digests_comparator.ts";
 import { type Feed, runComparator } from "../digests/feed.ts";
-import type { SeenState } from "../evidence.ts";
+import type { ObservedState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
 
@@ -66,7 +66,7 @@ export async function checkDigests(
 /** The causes that give every line, or else the known bug that gives the most. */
 async function diagnoseDigests(
   scenario: Scenario,
-  states: readonly SeenState[],
+  states: readonly ObservedState[],
   runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
   const diagnosis = await diagnoseStates(scenario, states, runContext);

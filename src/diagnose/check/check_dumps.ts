@@ -8,7 +8,7 @@ import {
   type NoAlignment,
 } from "../../diff/align/align.ts";
 import { findShift, type Shift, shiftOfAlignment } from "../../diff/align/shift.ts";
-import type { GivenDump } from "../../diff/files/files_findings.ts";
+import type { HashedDump } from "../../diff/files/files_findings.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import { dumpParseError } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
@@ -17,12 +17,12 @@ import { findLabByMagic, type LabEntry, type Registry } from "../../labs/lab_ent
 import { differencesByKind, findRunbookRows, type RunbookRows } from "./runbook_row.ts";
 
 /** The findings about two dumps, without a scenario. */
-export interface GivenFindings extends RunbookRows {
+export interface DumpPairFindings extends RunbookRows {
   readonly lab: Lab;
-  readonly expected: GivenDump;
-  readonly actual: GivenDump;
+  readonly expected: HashedDump;
+  readonly actual: HashedDump;
   /** Why the second dump is the expected side; null if the first one is. */
-  readonly swapped: SwappedBecause | null;
+  readonly swapped: SwapReason | null;
   /** The listed scenario for which `expected` is the correct dump; null if none is known. */
   readonly right_in: string | null;
   readonly comparison: Comparison;
@@ -31,7 +31,7 @@ export interface GivenFindings extends RunbookRows {
 }
 
 /** The first dump can't be read with the lab's layout, or only the second one is the expected dump of a listed scenario. */
-export type SwappedBecause = { readonly parseError: string } | { readonly right_in: string };
+export type SwapReason = { readonly parseError: string } | { readonly right_in: string };
 
 /** Neither of two dumps parses with the lab's layout. */
 export class UnreadableDumps extends Error {
@@ -58,7 +58,7 @@ export async function checkDumps(
   [a, b]: readonly [Uint8Array, Uint8Array],
   isOrdered = false,
   runContext?: RunContext,
-): Promise<GivenFindings> {
+): Promise<DumpPairFindings> {
   const [first, second] = [await withHash(a), await withHash(b)];
   const parseErrors = [dumpParseError(lab.field_map, a), dumpParseError(lab.field_map, b)] as const;
   if (parseErrors[0] !== null && parseErrors[1] !== null) {
@@ -103,7 +103,7 @@ export async function checkDumps(
   };
 }
 
-async function withHash(bytes: Uint8Array): Promise<GivenDump> {
+async function withHash(bytes: Uint8Array): Promise<HashedDump> {
   return { bytes, sha256: await sha256Hex(bytes) };
 }
 

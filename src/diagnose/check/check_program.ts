@@ -1,14 +1,14 @@
 import type { RunContext } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EvidenceDiagnosis } from "../diagnose_evidence.ts";
-import { type Evidence, isWrong, type SeenState } from "../evidence.ts";
+import { type Evidence, isWrong, type ObservedState } from "../evidence.ts";
 import type { Diagnosis } from "../findings.ts";
 import type { ReproductionOptions } from "../reproduction.ts";
 
 /** Finds bugs that explain these states of one scenario. At least one state must be wrong. */
 export async function diagnoseStates(
   scenario: Scenario,
-  states: readonly SeenState[],
+  states: readonly ObservedState[],
   runContext: RunContext | undefined,
 ): Promise<Diagnosis> {
   const { diagnoseEvidence } = await import("../diagnose_evidence.ts");

@@ -63,7 +63,7 @@ export function scoreOf(
 }
 
 /** A program's hashes for a scenario, in lower case: of the dump, and of the output of --digests if it is known. */
-export interface GivenHashes {
+export interface SubmittedHashes {
   readonly sha256: string;
   readonly digests_sha256: string | null;
 }
@@ -88,7 +88,7 @@ export interface CheckedSuite {
 }
 
 /** A program's hashes by the scenarios' ids; null where it gave none. */
-export type HashesOfSuite = ReadonlyMap<string, GivenHashes | null>;
+export type HashesOfSuite = ReadonlyMap<string, SubmittedHashes | null>;
 
 /** Checks a program's hashes for a suite. */
 export async function checkHashes(
@@ -141,7 +141,7 @@ function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
 /** If the hash of the digests is known, a program also fails if its run is wrong for a while but ends in the correct state. */
 function verdictOf(
   { sha256, digests_sha256 }: SuiteScenario,
-  given: GivenHashes | null,
+  given: SubmittedHashes | null,
 ): ScoredScenario["verdict"] {
   if (given === null) return "missing";
   const areDigestsCorrect =

@@ -1,4 +1,4 @@
-import { GivenText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/given_text.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -6,7 +6,7 @@ import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import { eventLine } from "../events/event_lines.ts";
 import { observeAll } from "../events/events_of_run.ts";
-import type { Recognised } from "../recognise.ts";
+import type { Recognition } from "../recognise.ts";
 import { inferParametersFromDigests } from "../shown_parameters.ts";
 
 /** Digests and event logs are recognised by this many leading lines. */
@@ -15,7 +15,7 @@ const MAX_BYTES = 64 * 1024;
 const MAX_LINE_LENGTH = 256;
 
 /** A scenario, and how many of its first lines the submission contains. */
-interface Candidate {
+interface ScenarioMatch {
   readonly lab: Lab;
   readonly scenario: SuiteScenario;
   readonly count: number;
@@ -31,14 +31,14 @@ export async function recogniseRunLog(
   of: "digests" | "events",
   registry: Registry,
   likely: Scenario | null = null,
-): Promise<Recognised | null> {
-  const lines = [...new GivenText(runLog.subarray(0, MAX_BYTES)).lines()];
+): Promise<Recognition | null> {
+  const lines = [...new InputText(runLog.subarray(0, MAX_BYTES)).lines()];
   const given = new Set(
     lines.map(({ text }) => (of === "digests" ? normaliseDigestLine(text) : text)),
   );
   const linesOf = of === "digests" ? digestLines : eventLines;
   const candidates = await candidatesFor(registry, given, linesOf);
-  const isLikely = ({ scenario }: Candidate): number => (scenario === likely?.listed ? 1 : 0);
+  const isLikely = ({ scenario }: ScenarioMatch): number => (scenario === likely?.listed ? 1 : 0);
   candidates.sort((a, b) => b.count - a.count || isLikely(b) - isLikely(a));
   const [best] = candidates;
   const found = { is_certain: true, is_right: false };
@@ -78,8 +78,8 @@ async function candidatesFor(
   registry: Registry,
   given: ReadonlySet<string>,
   linesOf: (run: Scenario) => AsyncIterable<string> | Iterable<string>,
-): Promise<Candidate[]> {
-  const candidates: Candidate[] = [];
+): Promise<ScenarioMatch[]> {
+  const candidates: ScenarioMatch[] = [];
   for (const lab of await loadLabs(registry)) {
     for (const scenario of listedScenarios(lab)) {
       const count = await sharedLines(given, linesOf(scenarioOfSuite(lab, scenario)));
@@ -93,7 +93,7 @@ async function candidatesFor(
 async function recogniseIgnoringTicks(
   registry: Registry,
   given: ReadonlySet<string>,
-): Promise<Recognised | null> {
+): Promise<Recognition | null> {
   const withoutTicks = (lines: Iterable<string>) =>
     [...lines].map((line) => line.replace(/"(tick|sent)":\d+/g, ""));
   const found = await candidatesFor(registry, new Set(withoutTicks(given)), (run) =>
@@ -108,7 +108,7 @@ async function recogniseIgnoringTicks(
 
 /** The last line of the digests; null if it is invalid. */
 function lastDigest(digests: Uint8Array): StepDigest | null {
-  const end = new GivenText(digests.subarray(-MAX_LINE_LENGTH)).text.trimEnd();
+  const end = new InputText(digests.subarray(-MAX_LINE_LENGTH)).text.trimEnd();
   const [step = "", sha256] = normaliseDigestLine(
     end.slice(end.lastIndexOf("\n") + 1).trim(),
   ).split(" ");

@@ -2,7 +2,7 @@ import { scenarioOfSuite } from "../../labs/define.ts";
 import { simulate, toExpected } from "../../labs/expected.ts";
 import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
 import { isReproducing } from "../findings.ts";
-import type { Recognised } from "../recognise.ts";
+import type { Recognition } from "../recognise.ts";
 import { checkSubmission } from "./check_submission.ts";
 
 /**
@@ -12,7 +12,7 @@ import { checkSubmission } from "./check_submission.ts";
 export async function recogniseWrongHash(
   sha256: string,
   registry: Registry,
-): Promise<Recognised | null> {
+): Promise<Recognition | null> {
   for (const lab of await loadLabs(registry)) {
     for (const listed of lab.scenarios) {
       const scenario = scenarioOfSuite(lab, listed);

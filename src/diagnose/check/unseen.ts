@@ -2,7 +2,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import { failingScenariosOf, isKnownTo, type Suite } from "../../labs/parts/suite.ts";
 
 /** The bugs that a program may have although it passes a scenario. */
-export interface Unseen {
+export interface UndetectedBugs {
   /** The ids of known bugs with a variant that passes the scenario. */
   readonly bugs: readonly string[];
   /** The number of all observable known bugs. */
@@ -14,7 +14,7 @@ export interface Unseen {
 }
 
 /** Returns null for a scenario that isn't in a suite and for a state within a run, because the effects of bugs on them are unknown. */
-export function bugsUndetectedBy({ lab, listed, after }: Scenario): Unseen | null {
+export function bugsUndetectedBy({ lab, listed, after }: Scenario): UndetectedBugs | null {
   if (listed === null || after !== null) return null;
   const suite = lab.suites.find(({ scenarios }) => scenarios.includes(listed));
   if (suite === undefined) return null;
@@ -30,15 +30,18 @@ export function bugsUndetectedBy({ lab, listed, after }: Scenario): Unseen | nul
   };
 }
 
-function countSurvivingMutations({ mutation }: Suite, id: string): Unseen["changes"] {
+function countSurvivingMutations({ mutation }: Suite, id: string): UndetectedBugs["changes"] {
   const shown = mutation?.by_scenario[id];
   return mutation === null || shown === undefined
     ? null
     : { passed: mutation.seen - shown, of: mutation.seen };
 }
 
-function bestNextScenario(suites: readonly Suite[], bugs: readonly string[]): Unseen["next"] {
-  let best: Unseen["next"] = null;
+function bestNextScenario(
+  suites: readonly Suite[],
+  bugs: readonly string[],
+): UndetectedBugs["next"] {
+  let best: UndetectedBugs["next"] = null;
   for (const suite of suites) {
     const failing = bugs.map((bug) => new Set(failingScenariosOf(suite, bug).always));
     for (const { id: scenario } of suite.scenarios) {

@@ -1,4 +1,4 @@
-import { GrowingRow } from "../../base/growing_row.ts";
+import { IntList } from "../../base/growing_row.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import type { EventRecord } from "./event_lines.ts";
@@ -11,7 +11,7 @@ export class BufferedEvents {
   private bytes = new Uint8Array(1024);
   private size = 0;
   /** By event: where its line ends in `bytes`, and its step. */
-  private readonly ends = new GrowingRow();
+  private readonly ends = new IntList();
   private readonly steps: number[] = [];
   /** By timer and node: the steps in which it expires. */
   private readonly timers = new Map<string, number[]>();

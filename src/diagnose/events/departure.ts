@@ -10,7 +10,7 @@ import { differenceInStep, type StepDifference } from "./step_difference.ts";
  * Where a changed run diverges from the correct run. A bug may have only a temporary effect, or corrupt a hidden value that shows
  * later. So `step` may be after or before `first`.
  */
-export interface Departure extends StepDifference {
+export interface RunDivergence extends StepDifference {
   /** The first step whose events or dump differ. */
   readonly first: number;
   /** Whether the runs differ from `step` to their end. If they agree again or are too large to follow, `step` is `first`. */
@@ -28,7 +28,7 @@ export function* findRunDivergence(
   correct: Scenario,
   changed: Scenario,
   max: number = LIMITS.changed_work,
-): Work<Departure | null> {
+): Work<RunDivergence | null> {
   const { first, lasting } = yield* findDifferingSteps(correct, changed, max);
   if (first === null) return null;
   const step = lasting ?? first;
@@ -45,7 +45,7 @@ export function* findRunDivergence(
 
 /** Finds the first step with a visible difference, and the step from which the runs stay different, hidden state included. */
 function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) {
-  const [own, other] = [new Side(correct), new Side(changed)];
+  const [own, other] = [new ComparedRun(correct), new ComparedRun(changed)];
   try {
     const steps = Math.min(correct.steps, changed.steps, (correct.after ?? correct.steps) + 1);
     const nodes = own.run.scope().length;
@@ -81,7 +81,7 @@ function* findDifferingSteps(correct: Scenario, changed: Scenario, max: number) 
 }
 
 /** One of two runs that advance side by side. */
-class Side {
+class ComparedRun {
   readonly run: Run;
   /** The number of events in the last step. */
   events = 0;

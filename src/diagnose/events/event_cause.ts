@@ -25,7 +25,7 @@ export function isArrival({ kind }: EventRecord): boolean {
 }
 
 /** Follows the events of an event log and finds the cause of each: an event of the same node shortly before it. */
-export class CauseFollower {
+export class CauseTracker {
   private readonly lab: Lab;
   /** The event that made the current node act, and that node. */
   private trigger: EventRecord | null = null;

@@ -4,12 +4,12 @@ import type { RunContext } from "../../base/run_context.ts";
 import { SubmittedLines } from "../../base/text/submitted_lines.ts";
 import { ascii } from "../../formats/dump/value.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { CauseFollower, type EventCause, isArrival } from "./event_cause.ts";
+import { CauseTracker, type EventCause, isArrival } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
 import { type DifferingMember, differingMembers, keyWithoutSeq } from "./event_lines.ts";
 import type { EventRange } from "./events_of_run.ts";
 import { LineParseError, readEvent } from "./read_event.ts";
-import { type EventsAfter, RemainingEvents } from "./remaining_events.ts";
+import { type RemainderComparison, RemainingEvents } from "./remaining_events.ts";
 import { ExpectedEvents } from "./right_events.ts";
 
 /** How an event log compares with the expected log. Only `mismatch` means that a line is wrong. */
@@ -40,7 +40,7 @@ export interface EventComparison {
   /** How many lines the event log has, and how many come before the first wrong one. */
   readonly lines: number;
   readonly agreeing_lines: number;
-  readonly difference: (EventDifference & EventsAfter) | null;
+  readonly difference: (EventDifference & RemainderComparison) | null;
 }
 
 export interface ComparatorOptions {
@@ -81,7 +81,7 @@ export class EventComparator {
   private readonly maxLines: number;
   private readonly runContext: RunContext | undefined;
   private readonly expectedEvents: ExpectedEvents;
-  private readonly causes: CauseFollower;
+  private readonly causes: CauseTracker;
   private readonly submitted: SubmittedLines;
   private readonly onEvent: ((event: EventRecord) => void) | undefined;
   /** The index of the next expected event in the current step. */
@@ -115,7 +115,7 @@ export class EventComparator {
     this.maxLines = maxLines;
     this.runContext = runContext;
     this.expectedEvents = new ExpectedEvents(scenario, range, maxInStep, runContext);
-    this.causes = new CauseFollower(scenario.lab);
+    this.causes = new CauseTracker(scenario.lab);
   }
 
   /** Takes the next bytes. The caller may reuse the chunk afterwards. */

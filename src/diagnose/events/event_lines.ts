@@ -13,7 +13,7 @@ import {
  */
 
 /** An event as it is logged. An arriving message doesn't say when it was sent. */
-export type ListedEvent = RunEvent | MessageSending;
+export type LoggedEvent = RunEvent | MessageSending;
 
 /** An event's members, in the order in which they are printed. */
 export type EventRecord = Readonly<Record<string, unknown>>;
@@ -22,7 +22,7 @@ export type EventRecord = Readonly<Record<string, unknown>>;
 export const MESSAGE_EVENT_KINDS: readonly unknown[] = ["sent", "delivered", "lost"];
 
 /** Puts an event's members in the order in which they are printed. */
-export function eventRecord({ events }: Pick<Lab, "events">, event: ListedEvent): EventRecord {
+export function eventRecord({ events }: Pick<Lab, "events">, event: LoggedEvent): EventRecord {
   const { kind, tick } = event;
   if (isSending(event) || isMessage(event)) {
     const { seq, from, to, type, contents } = event;
@@ -36,11 +36,11 @@ export function eventRecord({ events }: Pick<Lab, "events">, event: ListedEvent)
 }
 
 /** The line of an event, including its LF. */
-export function eventLine(lab: Pick<Lab, "events">, event: ListedEvent): string {
+export function eventLine(lab: Pick<Lab, "events">, event: LoggedEvent): string {
   return `${JSON.stringify(eventRecord(lab, event))}\n`;
 }
 
-export function isSending(event: ListedEvent): event is MessageSending {
+export function isSending(event: LoggedEvent): event is MessageSending {
   return event.kind === "sent";
 }
 

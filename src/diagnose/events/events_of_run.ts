@@ -5,7 +5,7 @@ import { textSha256 } from "../../base/sha256.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../labs/lab.ts";
-import { eventLine, type ListedEvent } from "./event_lines.ts";
+import { eventLine, type LoggedEvent } from "./event_lines.ts";
 
 /** The steps `from` .. `until` - 1. */
 export interface EventRange {
@@ -67,7 +67,7 @@ export function* streamEventLog(
 }
 
 /** Reports the events and sent messages of all following steps, in order. */
-export function observeAll(run: Run, observer: (event: ListedEvent) => void): void {
+export function observeAll(run: Run, observer: (event: LoggedEvent) => void): void {
   run.observe(observer);
   run.observeSends?.(observer);
 }

@@ -7,7 +7,7 @@ import { eventRecord } from "./event_lines.ts";
 import { observeAll, UNITS_PER_EVENT } from "./events_of_run.ts";
 
 /** A program's event log. */
-export interface SeenEvents {
+export interface ObservedEvents {
   readonly events: BufferedEvents;
   /** The first step that the event log covers, and the step of its first wrong line. */
   readonly from: number;
@@ -28,7 +28,7 @@ export function tryChangedRun<T>(work: () => T): T | null {
 export function* findDivergentStep(
   { lab }: Scenario,
   run: Run,
-  { events }: SeenEvents,
+  { events }: ObservedEvents,
   from: number,
   counter: YieldCounter,
 ): Work<number> {

@@ -3,7 +3,7 @@ import { type Work, YieldCounter } from "../../base/work.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import type { RunOptions, Scenario } from "../../labs/lab.ts";
 import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
-import { findDivergentStep, type SeenEvents } from "./first_other_step.ts";
+import { findDivergentStep, type ObservedEvents } from "./first_other_step.ts";
 
 /** The wrong timer constants that give most of an event log, its first wrong step included. */
 export interface FittedTimers {
@@ -17,7 +17,7 @@ export interface FittedTimers {
  * Derives a program's timer constants from its event log, and simulates with them; null if none fit. A log shows when a timer expires,
  * but not when it was set. A first run finds that out: its timers expire whenever the log says so.
  */
-export function* fitTimers(scenario: Scenario, seen: SeenEvents): Work<FittedTimers | null> {
+export function* fitTimers(scenario: Scenario, seen: ObservedEvents): Work<FittedTimers | null> {
   const { timer_constants } = scenario.lab;
   // If the log ends before its first wrong step, any constants would fit.
   if (timer_constants === undefined || seen.events.firstFrom(seen.wrong) < 0) return null;
@@ -46,7 +46,7 @@ export function* fitTimers(scenario: Scenario, seen: SeenEvents): Work<FittedTim
 /** Lets each timer expire at its next event in the log, and adds to `samples` how long it ran. */
 function loggedDeadlines(
   { lab, values }: Scenario,
-  { events, from }: SeenEvents,
+  { events, from }: ObservedEvents,
   samples: TimerSample[],
 ): DeadlineRule {
   /** By timer and node: its expiries, the index of the next, and the last tick in which the node looked at it. */

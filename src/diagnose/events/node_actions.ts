@@ -2,12 +2,12 @@ import { LIMITS } from "../../base/limits.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Run, Scenario } from "../../labs/lab.ts";
-import { CauseFollower, type EventCause } from "./event_cause.ts";
+import { CauseTracker, type EventCause } from "./event_cause.ts";
 import { type EventRecord, eventRecord } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
 
 /** A value of a node, in the steps up to and including `step`. */
-export interface Watched {
+export interface WatchedValue {
   readonly node: number;
   /** A column of the lab's scope, hidden or not. If there is no such column, the whole state is watched. */
   readonly column: string;
@@ -33,7 +33,7 @@ const MAX_ACTIONS = 20_000;
  */
 export function* collectActions(
   scenario: Scenario,
-  watched: Watched,
+  watched: WatchedValue,
   from = 0,
   onSent?: (message: EventRecord, actions: readonly Action[]) => void,
 ): Work<Action[]> {
@@ -45,7 +45,7 @@ export function* collectActions(
     if ((step + 1 - from) * nodes > LIMITS.full_trace_states) return [];
     yield* advance(run, from);
     const valueNow = readerOf(scenario, run, watched);
-    const tracker = new CauseFollower(lab);
+    const tracker = new CauseTracker(lab);
     const actions: Action[] = [];
     const begin = (tick: number, value: string | null = null): Action => {
       const cause = tracker.causeOf({ kind: "sent", tick, from: node });
@@ -83,7 +83,7 @@ export function* collectActions(
 }
 
 /** A node's actions between two consecutive messages of the same type to the same peer. */
-export interface Interval {
+export interface SendInterval {
   /** The tick of the earlier message; null if there is none. */
   readonly since: number | null;
   readonly actions: readonly Action[];
@@ -94,9 +94,9 @@ export function* intervalBefore(
   scenario: Scenario,
   message: EventRecord,
   column: string,
-): Work<Interval | null> {
+): Work<SendInterval | null> {
   const watched = { node: Number(message["from"]), column, step: Number(message["tick"]) };
-  let found: Interval | null = null;
+  let found: SendInterval | null = null;
   let [since, last]: [number | null, Action | undefined] = [null, undefined];
   yield* collectActions(scenario, watched, 0, (sent, actions) => {
     if (sent["to"] !== message["to"] || sent["type"] !== message["type"]) return;
@@ -108,7 +108,7 @@ export function* intervalBefore(
   return found;
 }
 
-function readerOf({ lab }: Scenario, run: Run, { node, column }: Watched): () => string {
+function readerOf({ lab }: Scenario, run: Run, { node, column }: WatchedValue): () => string {
   const [shown, hidden] = [lab.scope.columns, lab.scope.hidden ?? []].map((columns) =>
     columns.findIndex(({ name }) => name === column),
   ) as [number, number];

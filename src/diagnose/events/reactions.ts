@@ -1,8 +1,8 @@
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import type { Lab, NodeValues, Run, ScopeValue } from "../../labs/lab.ts";
 import { isMessage, isTimer, kindOf, type RunEvent } from "../../labs/parts/events.ts";
-import { CauseFollower, type EventCause } from "./event_cause.ts";
-import { eventRecord, isSending, type ListedEvent } from "./event_lines.ts";
+import { CauseTracker, type EventCause } from "./event_cause.ts";
+import { eventRecord, isSending, type LoggedEvent } from "./event_lines.ts";
 import { observeAll } from "./events_of_run.ts";
 
 /** In a larger cluster, reading all nodes before each message takes too long. */
@@ -16,7 +16,7 @@ export interface Reaction {
   /** Null for the periodic work of a tick. */
   readonly trigger: RunEvent | null;
   /** The messages that the node sends, and lab-specific events. */
-  readonly events: readonly ListedEvent[];
+  readonly events: readonly LoggedEvent[];
   /** All nodes before and after; empty in a cluster of more than {@link MAX_WATCHED_NODES}. */
   readonly before: readonly NodeValues[];
   readonly after: readonly NodeValues[];
@@ -75,7 +75,7 @@ export function reactionsOfStep(
   const isWatched = !hasMessages || run.scope().length <= MAX_WATCHED_NODES;
   const read = () => (isWatched ? readNodeValues(run, lab, withHidden) : []);
   const all: Reaction[] = [];
-  let events: ListedEvent[] = [];
+  let events: LoggedEvent[] = [];
   let open: Pick<Reaction, "node" | "trigger" | "before"> = {
     node: null,
     trigger: null,
@@ -107,7 +107,7 @@ export function reactionsOfStep(
 
 /** The rule that a reaction follows, and the event that triggers it. */
 export function causeOfReaction(lab: Lab, { step, trigger, events }: Reaction): EventCause {
-  const tracker = new CauseFollower(lab);
+  const tracker = new CauseTracker(lab);
   const first = trigger ?? events[0];
   const record = first ? eventRecord(lab, first) : { kind: "sent", tick: step };
   tracker.follow(record);

@@ -2,7 +2,7 @@ import type { EventRecord } from "./event_lines.ts";
 import type { ExpectedEvents } from "./right_events.ts";
 
 /** How the event log continues after the first wrong event. */
-export interface EventsAfter {
+export interface RemainderComparison {
   /** Lines without an equal event in the same step of the correct run, and expected events without a line. */
   readonly differing_lines: number;
   readonly missing_events: number;
@@ -24,7 +24,7 @@ export class RemainingEvents {
   private unmatchedCount = 0;
   private differing = 0;
   private missing = 0;
-  private again: EventsAfter["agrees_again"] = null;
+  private again: RemainderComparison["agrees_again"] = null;
 
   /** `onLine` is called for each line. `at` is the index of the event that the first line should be. */
   constructor(
@@ -62,7 +62,7 @@ export class RemainingEvents {
   }
 
   /** The result, after all lines have been taken. */
-  async finish(): Promise<EventsAfter> {
+  async finish(): Promise<RemainderComparison> {
     while (!this.expected.isEnded) await this.close();
     const { differing, missing, again } = this;
     return { differing_lines: differing, missing_events: missing, agrees_again: again };

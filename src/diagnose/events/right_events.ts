@@ -2,7 +2,7 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
-import { type EventRecord, eventRecord, type ListedEvent } from "./event_lines.ts";
+import { type EventRecord, eventRecord, type LoggedEvent } from "./event_lines.ts";
 import { type EventRange, observeAll, tooManyInStep, UNITS_PER_EVENT } from "./events_of_run.ts";
 
 /** An event of the correct run, and its line without the LF. */
@@ -63,7 +63,7 @@ export class ExpectedEvents {
     }
   }
 
-  private take(event: ListedEvent): void {
+  private take(event: LoggedEvent): void {
     // Counted here rather than after the step, because a single step may have a million events.
     if (this.events.length === this.max) throw tooManyInStep(this.max, this.run.step_index);
     const record = eventRecord(this.lab, event);

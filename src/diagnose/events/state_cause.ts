@@ -1,7 +1,7 @@
 import type { Work } from "../../base/work.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { EventCause } from "./event_cause.ts";
-import { collectActions, isChanging, type Watched } from "./node_actions.ts";
+import { collectActions, isChanging, type WatchedValue } from "./node_actions.ts";
 
 /** An action of a node in a step, and whether it changes the watched value in the correct run. */
 export interface StateCause {
@@ -16,7 +16,7 @@ export interface StateChange {
 }
 
 /** The actions that could have changed a node's value in a step, in order. */
-export function* stateCauses(scenario: Scenario, watched: Watched): Work<StateChange> {
+export function* stateCauses(scenario: Scenario, watched: WatchedValue): Work<StateChange> {
   const [start, ...actions] = yield* collectActions(scenario, watched, watched.step);
   // In a lab without messages a step is one operation, which is reported after it is done.
   const isSingleOperation = scenario.lab.scope.message_types.length === 0;

@@ -6,7 +6,7 @@ import { advance } from "../../labs/expected.ts";
 import type { DigestPart, Lab, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { changesBetween } from "../../labs/trace/changes.ts";
 import type { EventCause } from "./event_cause.ts";
-import { type EventRecord, eventRecord, keyWithoutSeq, type ListedEvent } from "./event_lines.ts";
+import { type EventRecord, eventRecord, keyWithoutSeq, type LoggedEvent } from "./event_lines.ts";
 import {
   causeOfReaction,
   type DifferingValue,
@@ -84,8 +84,8 @@ function differingReaction(
   actual: readonly Reaction[],
   textOfRecord: (record: EventRecord) => string,
 ): StepDifference | null {
-  const recordOf = (event?: ListedEvent | null) => (event ? eventRecord(lab, event) : null);
-  const textOf = (event?: ListedEvent | null) => textOfRecord(recordOf(event) ?? {});
+  const recordOf = (event?: LoggedEvent | null) => (event ? eventRecord(lab, event) : null);
+  const textOf = (event?: LoggedEvent | null) => textOfRecord(recordOf(event) ?? {});
   const startOf = (one?: Reaction) => one && `${one.node} ${textOf(one.trigger)}`;
   const old = differingValues(expected[0]?.before ?? [], actual[0]?.before ?? []);
   const fieldsAfter = (own?: Reaction, other?: Reaction): DifferingField[] =>

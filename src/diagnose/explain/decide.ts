@@ -7,13 +7,13 @@ import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
 import { type Candidate, hashRun } from "../outcome.ts";
 
 /** A scenario that tells candidates apart. */
-export interface Deciding {
+export interface DecidingScenario {
   readonly scenario: Scenario;
   /** How many different outcomes the candidates have. */
   readonly parts: number;
 }
 
-export interface Asked {
+export interface DecidingOptions {
   /** The flags of scenarios that were already run. */
   readonly seen: ReadonlySet<string>;
   /** Whether the program reveals every state, or only the final dump. */
@@ -31,13 +31,13 @@ const DEFAULT_WORK = 30_000;
 export async function findDecidingScenario(
   runs: ChangedRuns,
   candidates: readonly Candidate[],
-  { seen, of, work = DEFAULT_WORK }: Asked,
+  { seen, of, work = DEFAULT_WORK }: DecidingOptions,
   runContext?: RunContext,
-): Promise<Deciding | null> {
+): Promise<DecidingScenario | null> {
   const { lab } = runs;
   const compared = candidates.slice(0, MAX_CANDIDATES);
   const draws = new Draws({ hi: 0, lo: 1 });
-  let best: Deciding | null = null;
+  let best: DecidingScenario | null = null;
   for (let i = 0; i < MAX_SCENARIOS; i++) {
     const draw = i % 2 === 0 ? lab.random : (lab.directed ?? lab.random);
     const scenario = lab.scenario(draw(draws));
@@ -70,9 +70,9 @@ const EQUIVALENTS_WORK = 4000;
 export async function distinguishEquivalents(
   runs: ChangedRuns,
   { candidates: [candidate, ...others], findings: [finding] }: EvidenceDiagnosis,
-  options: Asked,
+  options: DecidingOptions,
   runContext?: RunContext,
-): Promise<Deciding | null> {
+): Promise<DecidingScenario | null> {
   if (candidate === undefined || finding === undefined || others.length > 0) return null;
   const { changes } = await hypothesesOf(runs.lab);
   const each = changes.flatMap((one) => one.members?.each ?? [one]);

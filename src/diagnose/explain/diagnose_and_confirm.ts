@@ -13,10 +13,10 @@ import {
 import { freshScenarios } from "../fresh.ts";
 import type { ReproductionOptions } from "../reproduction.ts";
 import { distinguishEquivalents } from "./decide.ts";
-import { type Observation, Observing, UNLIMITED } from "./observations.ts";
+import { type Observation, ObservationChecker, UNLIMITED } from "./observations.ts";
 
 /** A program that can be run again. */
-export interface AskedProgram {
+export interface RunnableProgram {
   /** Runs scenarios. The result lacks those in which the program failed. */
   observe(scenarios: readonly Scenario[]): Promise<readonly Observation[]>;
   /** Returns true when no more scenarios should be run. */
@@ -33,7 +33,7 @@ const MAX_RERUNS = 40;
  */
 export async function diagnoseAndConfirm(
   evidence: Evidence,
-  program: AskedProgram,
+  program: RunnableProgram,
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis | null> {
   return new Confirmation(evidence, program, options).run();
@@ -41,12 +41,12 @@ export async function diagnoseAndConfirm(
 
 class Confirmation {
   private readonly evidence: Evidence;
-  private readonly program: AskedProgram;
+  private readonly program: RunnableProgram;
   private readonly options: ReproductionOptions;
-  private readonly checker = new Observing(undefined, UNLIMITED);
+  private readonly checker = new ObservationChecker(undefined, UNLIMITED);
   private readonly cases: Map<string, CaseEvidence>;
 
-  constructor(evidence: Evidence, program: AskedProgram, options: ReproductionOptions = {}) {
+  constructor(evidence: Evidence, program: RunnableProgram, options: ReproductionOptions = {}) {
     this.evidence = evidence;
     this.program = program;
     this.options = { memory: new WeakMap(), ...options };

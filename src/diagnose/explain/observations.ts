@@ -21,7 +21,7 @@ export interface Observation {
 }
 
 /** An observation compared with the correct run. */
-export interface Observed {
+export interface CheckedObservation {
   readonly observation: Observation;
   /** The observation as evidence for a diagnosis: with each digest if they are known, or else with their combined hash. */
   readonly seen: CaseEvidence;
@@ -33,14 +33,14 @@ export interface Observed {
 }
 
 /** Limits for all correct runs together. */
-export interface ObservingLimits {
+export interface ObservationLimits {
   readonly work: number;
   readonly steps: number;
   /** Bytes of states to write and hash. */
   readonly bytes: number;
 }
 
-export const UNLIMITED: ObservingLimits = {
+export const UNLIMITED: ObservationLimits = {
   work: Number.POSITIVE_INFINITY,
   steps: Number.POSITIVE_INFINITY,
   bytes: Number.POSITIVE_INFINITY,
@@ -54,14 +54,14 @@ interface ExpectedHashes {
 }
 
 /** Compares observations with the expected hashes: from the suite if possible, or else from a simulation. */
-export class Observing {
+export class ObservationChecker {
   private readonly runContext: RunContext | undefined;
   private work: number;
   private steps: number;
   private bytes: number;
-  private readonly limits: ObservingLimits;
+  private readonly limits: ObservationLimits;
 
-  constructor(runContext: RunContext | undefined, limits: ObservingLimits) {
+  constructor(runContext: RunContext | undefined, limits: ObservationLimits) {
     this.runContext = runContext;
     this.limits = limits;
     this.work = limits.work;
@@ -70,7 +70,7 @@ export class Observing {
   }
 
   /** Throws a WorkLimitError if a limit is exceeded. */
-  async of(observation: Observation): Promise<Observed> {
+  async of(observation: Observation): Promise<CheckedObservation> {
     const { scenario, sha256, digests, digests_sha256, events_sha256: events = null } = observation;
     const expected = await this.expectedHashes(observation);
     const states =
@@ -148,7 +148,7 @@ export class Observing {
 
 const LIMIT_REMEDY = { expected: "fewer observations of scenarios that aren't in a suite" };
 
-export function evidenceOf(lab: Lab, observed: readonly Observed[]): Evidence {
+export function evidenceOf(lab: Lab, observed: readonly CheckedObservation[]): Evidence {
   return { lab, cases: observed.map(({ seen }) => seen).filter(hasAnyHash) };
 }
 

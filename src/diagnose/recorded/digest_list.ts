@@ -14,7 +14,7 @@ export interface DigestComparison {
 }
 
 /** The result for text that doesn't parse as digests. */
-export interface UnreadDigests {
+export interface UnparsedDigests {
   /** `line 1 is "step hash"; expected a number and a word for each step`. */
   readonly parseError: string;
   /** Whether the text looks like an attempt at digests. If not, the program printed something else. */
@@ -22,7 +22,7 @@ export interface UnreadDigests {
 }
 
 /** Counts lines, and how many are numbered consecutively from 0 or 1, in any format. */
-export class StepCount {
+export class StepLineCounter {
   lines = 0;
   private numbered = 0;
 
@@ -42,9 +42,12 @@ export class StepCount {
 }
 
 /** Parses the digests of consecutive steps, ignoring empty lines. `steps` is the expected count, if it is known. */
-export function readDigests(text: string, steps: number | null = null): DigestList | UnreadDigests {
+export function readDigests(
+  text: string,
+  steps: number | null = null,
+): DigestList | UnparsedDigests {
   const words: string[] = [];
-  const count = new StepCount();
+  const count = new StepLineCounter();
   let [first, read, parseError] = [0, 0, null as string | null];
   for (const [index, whole] of text.split(/\r*\n|\r/).entries()) {
     if (whole.trim() === "") continue;

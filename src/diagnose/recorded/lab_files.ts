@@ -1,4 +1,4 @@
-import { GivenText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/given_text.ts";
 import type { FilePattern } from "./file_pattern.ts";
 
 /** Reads a lab's files, from a disk or from a Worker's assets. */
@@ -34,7 +34,7 @@ export class LabFileError extends Error {
 /** Reads a text file with LF line ends, however it was saved; null if there is no such file. */
 export async function readLabText(files: LabFiles, path: string): Promise<string | null> {
   const bytes = await files.read(path);
-  return bytes === null ? null : new GivenText(bytes).text.replaceAll("\r\n", "\n");
+  return bytes === null ? null : new InputText(bytes).text.replaceAll("\r\n", "\n");
 }
 
 /** The asset that lists the lab folders an oracle serves. */

@@ -1,12 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex, textSha256 } from "../../base/sha256.ts";
-import { GivenText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/given_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import type { CompareOptions } from "../../diff/compare_options.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { annotateAsText } from "../../formats/kaitai/naming/annotate_dump.ts";
 import { ignoredNames } from "../../formats/kaitai/naming/ignored_fields.ts";
-import type { AnyLab, DigestList, RightDump } from "../../labs/any_lab.ts";
+import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { readDigests } from "./digest_list.ts";
 import { findInputCases } from "./input_cases.ts";
@@ -50,13 +50,13 @@ export interface RecordedLab {
 }
 
 /** Takes the recorded cases, and returns the cases to use instead of the lab's own. */
-export type OtherCases = (recorded: Manifest["cases"] | undefined) => readonly RecordedCase[];
+export type CasesOverride = (recorded: Manifest["cases"] | undefined) => readonly RecordedCase[];
 
 /** Opens a lab. `cases` replaces the lab's own cases. Throws a LabFileError that names the file, and the line if possible. */
 export async function openRecordedLab(
   id: string,
   files: LabFiles,
-  cases?: OtherCases,
+  cases?: CasesOverride,
 ): Promise<RecordedLab> {
   const recorded = await readLabText(files, MANIFEST);
   const manifest = recorded === null ? null : readManifest(recorded);
@@ -112,7 +112,7 @@ async function casesOf(
     );
   }
   if (bytes !== null) {
-    const { text, isUnicode } = new GivenText(bytes);
+    const { text, isUnicode } = new InputText(bytes);
     return readCases(CASES_FILE, text, { recorded: manifest?.cases, isUnicode });
   }
   throw new LabFileError(
@@ -158,7 +158,7 @@ export async function readListedFile(
 }
 
 /** Reads the expected dump of a case. Throws a LabFileError if it is missing or has changed, and a Problem if the case has none. */
-export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promise<RightDump> {
+export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promise<ExpectedDump> {
   const { manifest, files } = lab;
   const { name, flags, expected } = one;
   if (one.isRejected) {

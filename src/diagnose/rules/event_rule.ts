@@ -4,7 +4,7 @@ import { type RuleId, ruleOfStep } from "../../labs/parts/rule_id.ts";
 import type { ContentRule } from "../../labs/parts/rule_steps.ts";
 import type { EventDifference } from "../events/event_comparator.ts";
 import type { EventRecord } from "../events/event_lines.ts";
-import { type Action, type Interval, isChanging } from "../events/node_actions.ts";
+import { type Action, isChanging, type SendInterval } from "../events/node_actions.ts";
 import type { TimerCause } from "../events/timer_cause.ts";
 import { isTooEarly, wrongEvent } from "../events/wrong_event.ts";
 import {
@@ -16,7 +16,13 @@ import {
   withSteps,
 } from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf } from "./rule_table.ts";
-import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
+import {
+  anyOf,
+  pathsToEffect,
+  type StepPredicate,
+  type SuspectedRules,
+  withInputs,
+} from "./suspect.ts";
 
 type WrongTimer = Pick<TimerCause, "kind" | "cause" | "constants">;
 
@@ -42,8 +48,8 @@ export function ruleOfEvent(
   lab: Lab,
   first: WrongEvent,
   areStatesCorrect = false,
-  interval: Interval | null = null,
-): Suspect {
+  interval: SendInterval | null = null,
+): SuspectedRules {
   const { kind, expected, actual, timer, foundation } = first;
   if (foundation) return { paths: pathOf([FOUNDATIONS[foundation.kind]]) };
   // If the program logs a lab-specific event where a message is expected, blame that event's rule, not the message's.
@@ -118,8 +124,8 @@ function ruleOfContents(
   first: WrongEvent,
   name: string,
   areStatesCorrect: boolean,
-  interval: Interval | null,
-): Suspect {
+  interval: SendInterval | null,
+): SuspectedRules {
   const { expected, actual, cause } = first;
   const { sends = {}, sets = {} } = ruleStepsOf(lab);
   const [expectedContents = {}, actualContents = {}] = [expected, actual].map(
@@ -172,7 +178,7 @@ export function contentRuleOf(
 }
 
 /** The sections that may have set a hidden value since a message last showed it. */
-export function settersIn({ actions }: Interval, { steps }: ContentRule): string[] {
+export function settersIn({ actions }: SendInterval, { steps }: ContentRule): string[] {
   const sections = steps.map((id) => ruleOf(id)?.section);
   const setters = actions.filter((one) => sections.includes(one.cause.section) || isChanging(one));
   return sinceLastChange(setters).map(({ cause }) => cause.section);
@@ -205,7 +211,7 @@ function stepsForNewerTerm(
 }
 
 /** The rule by which a timer is set, or compared. */
-export function ruleOfTimer(lab: Lab, { kind, cause }: WrongTimer, name: string): Suspect {
+export function ruleOfTimer(lab: Lab, { kind, cause }: WrongTimer, name: string): SuspectedRules {
   return timerRulesIn(lab, [cause?.section ?? lab.event_rules.tick], name, kind);
 }
 
@@ -214,7 +220,7 @@ function timerRulesIn(
   sections: readonly string[],
   name: string,
   kind: WrongTimer["kind"],
-): Suspect {
+): SuspectedRules {
   const column = lab.timers?.find((one) => one.name === name)?.deadline ?? name;
   if (kind === "compared")
     return { paths: pathsToEffect(lab, sections, [comparesDeadline(column)]) };
@@ -222,13 +228,13 @@ function timerRulesIn(
   const setting = sets[column] ?? [];
   // The lab's first timer has a reset procedure. Unless its formula is wrong, the program has a missing or extra call to it.
   const isReset = kind !== "reckoned" && name === lab.timers?.[0]?.name;
-  const resetting: Effect = ({ calls = [] }) =>
+  const resetting: StepPredicate = ({ calls = [] }) =>
     setting.some((id) => calls.includes(ruleOfStep(id)));
   const effects = [...(isReset ? [resetting] : []), anyOf(setting), anyOf(loop?.command)];
   return { paths: pathsToEffect(lab, sections, effects), ...(isReset ? {} : { changed: column }) };
 }
 
 /** The steps that compare a deadline with the time. */
-export function comparesDeadline(deadline: string): Effect {
+export function comparesDeadline(deadline: string): StepPredicate {
   return ({ names, condition }) => condition !== undefined && names?.includes(deadline) === true;
 }

@@ -4,7 +4,13 @@ import type { StateCause } from "../events/state_cause.ts";
 import { comparesDeadline } from "./event_rule.ts";
 import { lastRuleOf, pathOf, upToCondition } from "./rule_paths.ts";
 import { ruleOf, ruleStepsOf, stepsOfChange } from "./rule_table.ts";
-import { anyOf, type Effect, pathsToEffect, type Suspect, withInputs } from "./suspect.ts";
+import {
+  anyOf,
+  pathsToEffect,
+  type StepPredicate,
+  type SuspectedRules,
+  withInputs,
+} from "./suspect.ts";
 
 /** A node's role after a step, in the correct run and in the program. */
 export interface Roles {
@@ -23,7 +29,7 @@ export function ruleOfField(
   isFirst: boolean,
   before: EventRecord = {},
   roles: Roles = {},
-): Suspect {
+): SuspectedRules {
   // Reduce `nodes[2].log[3].term` to `log`.
   const name = field.replace(/^(nodes|replicas)\[\d+\]\./, "").replace(/[[.].*$/, "");
   const role = before[lab.scope.state ?? ""] as string | undefined;
@@ -35,13 +41,13 @@ export function ruleOfField(
   const changing = causes.filter(({ isChanging }) => isChanging);
   const sections = (changing.length > 0 ? changing : causes).map(({ cause }) => cause.section);
   const tickRole = causes.every(({ cause }) => cause.by === "timer") ? role : undefined;
-  const pathsTo = (...effects: Effect[]) => pathsToEffect(lab, sections, effects, tickRole);
+  const pathsTo = (...effects: StepPredicate[]) => pathsToEffect(lab, sections, effects, tickRole);
   const [due, taken] = [roles.due, roles.taken].map((one) =>
     one === role ? undefined : sets[`${lab.scope.state} ${one}`],
   );
   const changed = name.replace(/_len$/, "");
   const isSending = anyOf(Object.values(sends).flat());
-  const mentionsField: Effect = (step) =>
+  const mentionsField: StepPredicate = (step) =>
     step.names?.includes(changed) === true && !isSending(step);
   const entering = name === lab.scope.state ? (taken ?? due) : undefined;
   const paths = pathsTo(anyOf(entering), anyOf(sets[changed]), mentionsField)
@@ -63,7 +69,7 @@ export function ruleOfField(
 }
 
 /** The lines of the dump's specification for a field and the one before it: bytes may be inserted or lost between the two. */
-export function ruleOfLayout(lab: Lab, field: string): Suspect {
+export function ruleOfLayout(lab: Lab, field: string): SuspectedRules {
   const { leaves } = lab.field_map;
   const kind = field.replace(/\[\d+\]/g, "[]");
   const inside = leaves.filter(
@@ -79,7 +85,7 @@ export function ruleOfLayout(lab: Lab, field: string): Suspect {
 }
 
 /** The suspected rules for a wrong field that no event changed: the encoding in the first step, later the node's tick. */
-function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): Suspect {
+function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string): SuspectedRules {
   const deadline = lab.timers?.[0]?.deadline;
   if (isFirst || deadline === undefined) {
     return { paths: pathOf(stepsOfChange(lab.id, lab.layout_section ?? "", name)) };
@@ -91,6 +97,10 @@ function ruleOfIdleNode(lab: Lab, name: string, isFirst: boolean, role?: string)
 }
 
 /** Suspects a procedure that changes a node without logging an event. The rules that the events point to become rivals. */
-export function ruleOfSilentChange(lab: Lab, name: string, { paths }: Suspect): Suspect {
+export function ruleOfSilentChange(
+  lab: Lab,
+  name: string,
+  { paths }: SuspectedRules,
+): SuspectedRules {
   return { paths: pathOf(ruleStepsOf(lab).events?.[name] ?? []), rivals: paths };
 }

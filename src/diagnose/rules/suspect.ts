@@ -12,7 +12,7 @@ import {
 import { ruleOf, ruleStepsOf, stepOf } from "./rule_table.ts";
 
 /** The rules that may have caused a wrong event or field. */
-export interface Suspect {
+export interface SuspectedRules {
   /** One path for each rule that was running, the likeliest first. */
   readonly paths: readonly RulePath[];
   /** Other rules that may have had the same effect. Other scenarios may show that one of them is the broken one. */
@@ -22,12 +22,12 @@ export interface Suspect {
 }
 
 /** Selects the specification steps that have a given effect. */
-export type Effect = (step: Step) => boolean;
+export type StepPredicate = (step: Step) => boolean;
 
 /** How many steps of other procedures with the same effect are worth reading. */
 const MAX_OTHERS = 2;
 
-export function anyOf(steps: readonly RuleId[] = []): Effect {
+export function anyOf(steps: readonly RuleId[] = []): StepPredicate {
   return ({ id }) => steps.includes(id);
 }
 
@@ -38,7 +38,7 @@ export function anyOf(steps: readonly RuleId[] = []): Effect {
 export function pathsToEffect(
   lab: Lab,
   sections: readonly string[],
-  effects: readonly Effect[],
+  effects: readonly StepPredicate[],
   role?: string,
 ): RulePath[] {
   const running = [...new Set(sections)].flatMap((section) => ruleOfSection(section) ?? []);
@@ -87,7 +87,10 @@ export interface LikeliestRule {
  * divergence of every scenario, and picks the rule that is suspected most often.
  */
 export function likeliestRules(
-  divergences: readonly { readonly rule: Suspect; readonly scenarios: ReadonlySet<string> }[],
+  divergences: readonly {
+    readonly rule: SuspectedRules;
+    readonly scenarios: ReadonlySet<string>;
+  }[],
 ): LikeliestRule[] {
   const supportOf = (path: RulePath): number => {
     const sharing = divergences.filter(({ rule: { paths, rivals = [] } }) =>

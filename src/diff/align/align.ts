@@ -5,9 +5,14 @@ import { type FieldSource, UNITS_PER_FIELD } from "../../formats/dump/field_sour
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { AlignmentLimits, Change } from "./edit_script.ts";
 import { type Edit, type EditPattern, recurringPatterns } from "./edits.ts";
-import { explainChanges, type Interpretation, interpret, type Skipped } from "./interpretation.ts";
+import {
+  explainChanges,
+  type Interpretation,
+  interpret,
+  type SkipReason,
+} from "./interpretation.ts";
 import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
-import type { Meter } from "./wavefront.ts";
+import type { StepMeter } from "./wavefront.ts";
 
 /**
  * How a submission differs from the expected dump: what was inserted, removed, replaced or put in another order. If fields
@@ -37,7 +42,7 @@ export interface Alignment {
 
 /** Why there is no alignment. */
 export interface NoAlignment {
-  readonly skipped: Skipped;
+  readonly skipped: SkipReason;
 }
 
 const DEFAULT_LIMITS: AlignmentLimits = {
@@ -63,7 +68,7 @@ export function* alignFields(
   expected: Uint8Array,
   actual: Uint8Array,
   limits: AlignmentLimits = DEFAULT_LIMITS,
-  meter: Meter = { steps: 0 },
+  meter: StepMeter = { steps: 0 },
   fitsLayout: (dump: Uint8Array) => boolean = () => false,
 ): Work<Alignment | NoAlignment> {
   const interpretation = yield* interpret({

@@ -1,6 +1,6 @@
 import { equalBefore, firstDifference, viewOf } from "../../base/bytes.ts";
 import type { Work } from "../../base/work.ts";
-import { type Costs, findEditSteps, GAP_BYTE_COST, type Meter, STEP } from "./wavefront.ts";
+import { type Costs, findEditSteps, GAP_BYTE_COST, STEP, type StepMeter } from "./wavefront.ts";
 
 /**
  * Limits of the alignment search: the bytes between the common prefix and suffix, the size of a dump that is searched for
@@ -45,7 +45,7 @@ export function* alignBytesInSlices(
   actual: Uint8Array,
   costs: Costs,
   limits: AlignmentLimits,
-  meter: Meter = { steps: 0 },
+  meter: StepMeter = { steps: 0 },
 ): Work<Change[] | null> {
   const { prefix, suffix } = equalEnds(expected, actual);
   const [end, actualEnd] = [expected.length, actual.length];
@@ -109,7 +109,7 @@ export function withReplacements(script: readonly Change[]): Change[] {
 }
 
 /** The offset after the change in the expected dump. */
-export function endOf({ expected_offset, expected_size }: Stretch): number {
+export function endOf({ expected_offset, expected_size }: AlignedRange): number {
   return expected_offset + expected_size;
 }
 
@@ -204,7 +204,7 @@ export class ChangeList {
 }
 
 /** A byte range of the expected dump and its counterpart in the actual one. An insertion has an expected size of 0. */
-export interface Stretch {
+export interface AlignedRange {
   readonly kind: "equal" | "inserted" | "removed" | "replaced";
   readonly expected_offset: number;
   readonly actual_offset: number;
@@ -213,13 +213,13 @@ export interface Stretch {
 }
 
 /** A range in which the dumps differ. */
-export interface Change extends Stretch {
+export interface Change extends AlignedRange {
   readonly kind: "inserted" | "removed" | "replaced";
 }
 
 /** Adds the equal ranges between the changes. `size` is the length of the expected dump. */
-export function withEqualRanges(changes: readonly Change[], size: number): Stretch[] {
-  const ranges: Stretch[] = [];
+export function withEqualRanges(changes: readonly Change[], size: number): AlignedRange[] {
+  const ranges: AlignedRange[] = [];
   let [expected_offset, actual_offset] = [0, 0];
   const equal = (until: number) => {
     const length = until - expected_offset;

@@ -5,10 +5,10 @@ import { isNumberType } from "../../formats/dump/value.ts";
 import { END_OF_DUMP } from "../stream/comparator.ts";
 import { type Element, elementPath } from "./element_table.ts";
 import type { FieldTable } from "./field_table.ts";
-import type { Root } from "./roots.ts";
+import type { FieldChange } from "./roots.ts";
 
 /** The field or element of the expected dump that an edit is attributed to. If there are several, the first. */
-export interface Site {
+export interface EditSite {
   readonly path: string;
   /** The path without indexes, `nodes[].role`, and how many such fields or elements the dump has. */
   readonly kind: string;
@@ -47,11 +47,11 @@ export type EditDetail =
 
 /** A {@link FieldChange} with the details that a report needs to describe it. */
 export interface Edit {
-  readonly root: Root;
+  readonly root: FieldChange;
   /** The bytes that it affects: views into the dumps, not copies. */
   readonly expected: Uint8Array;
   readonly actual: Uint8Array;
-  readonly site: Site;
+  readonly site: EditSite;
   readonly detail: EditDetail;
 }
 
@@ -63,7 +63,11 @@ export interface EditPattern {
 }
 
 /** Turns each field change into an edit, in order. */
-export function editsOf(table: FieldTable, actual: Uint8Array, roots: readonly Root[]): Edit[] {
+export function editsOf(
+  table: FieldTable,
+  actual: Uint8Array,
+  roots: readonly FieldChange[],
+): Edit[] {
   const insertions = new Map<string, number>();
   for (const root of roots) {
     if (root.fields !== null) continue;
@@ -121,15 +125,15 @@ export function similarityKey({ root, site, detail, expected, actual }: Edit): s
   return [kind, site.kind, expected_size, actual_size, ...parts].join(" ");
 }
 
-type Described = Pick<Edit, "site" | "detail">;
+type EditDescription = Pick<Edit, "site" | "detail">;
 type Bytes = Pick<Edit, "expected" | "actual">;
 
 function describeChange(
   table: FieldTable,
-  root: Root,
+  root: FieldChange,
   bytes: Bytes,
   insertions: ReadonlyMap<string, number>,
-): Described {
+): EditDescription {
   const { kind, fields } = root;
   if (fields === null) return describeInsertion(table, root, bytes.actual, insertions);
   const site = siteOfField(table, fields.first);
@@ -161,10 +165,10 @@ function describeChange(
 
 function describeInsertion(
   table: FieldTable,
-  root: Root,
+  root: FieldChange,
   bytes: Uint8Array,
   insertions: ReadonlyMap<string, number>,
-): Described {
+): EditDescription {
   const offset = root.expected_offset;
   const copied = table.elementsCopied(offset, bytes) ?? [];
   const isAfter = belongsToFieldBefore(table, root, bytes, insertions);
@@ -192,7 +196,7 @@ function describeInsertion(
  */
 function belongsToFieldBefore(
   table: FieldTable,
-  root: Root,
+  root: FieldChange,
   bytes: Uint8Array,
   insertions: ReadonlyMap<string, number>,
 ): boolean {
@@ -206,7 +210,7 @@ function belongsToFieldBefore(
 }
 
 /** Keys for the kinds of field on both sides of an insertion. */
-function neighbourKeys(table: FieldTable, root: Root): [after: string, before: string] {
+function neighbourKeys(table: FieldTable, root: FieldChange): [after: string, before: string] {
   const offset = root.expected_offset;
   const kindAt = (at: number) =>
     at >= 0 && at < table.dump.length ? table.leaf(table.fieldAt(at)).kind : END_OF_DUMP;
@@ -215,9 +219,9 @@ function neighbourKeys(table: FieldTable, root: Root): [after: string, before: s
 
 function describeRemoval(
   table: FieldTable,
-  root: Root,
-  fields: NonNullable<Root["fields"]>,
-): Described {
+  root: FieldChange,
+  fields: NonNullable<FieldChange["fields"]>,
+): EditDescription {
   const [start, end] = [root.expected_offset, root.expected_offset + root.expected_size];
   const elements = table.elements.between(start, end) ?? [];
   const [element] = elements;
@@ -251,14 +255,14 @@ function pathOfByte(table: FieldTable, field: number, offset: number): string {
   return isUnnamed(kind) && place !== undefined ? place(offset) : table.path(field);
 }
 
-function siteOfField(table: FieldTable, field: number): Site {
+function siteOfField(table: FieldTable, field: number): EditSite {
   const path = table.path(field);
   const { kind } = table.leaf(field);
   return { path, kind, total: table.total(kind), field: path, node: table.node(field) };
 }
 
 /** The site of an element whose first field is `field`. */
-function siteOfElement(table: FieldTable, element: Element, field: number): Site {
+function siteOfElement(table: FieldTable, element: Element, field: number): EditSite {
   const kind = `${element.repeat.kind}[]`;
   const path = elementPath(element);
   return { ...siteOfField(table, field), path, kind, total: table.total(kind) };

@@ -1,6 +1,6 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
 import { binarySearch } from "../../base/search.ts";
-import type { FieldSteps } from "../../formats/dump/field_source.ts";
+import type { FieldIterator } from "../../formats/dump/field_source.ts";
 
 /** A list (repeated field) of a dump, with the elements that the table stores. */
 export interface Repeat {
@@ -110,7 +110,7 @@ export class ElementTable {
   }
 
   /** Moves on to a field inside repeats of these kinds. */
-  enter(kinds: readonly string[], cursor: FieldSteps): void {
+  enter(kinds: readonly string[], cursor: FieldIterator): void {
     for (let depth = 0; depth < kinds.length; depth++) {
       const kind = kinds[depth] as string;
       const index = cursor.indexAt(depth);

@@ -1,7 +1,7 @@
-import type { FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
+import type { FieldIterator, FieldSource } from "../../formats/dump/field_source.ts";
 import { equalEnds } from "./edit_script.ts";
 import type { FieldTable } from "./field_table.ts";
-import type { Root } from "./roots.ts";
+import type { FieldChange } from "./roots.ts";
 
 /** Whether both dumps have the same fields at the same offsets, so that only values differ. */
 export function haveSameFields(
@@ -25,9 +25,12 @@ export function haveSameFields(
 
 /** Whether every edit inserts, removes or replaces whole fields of the submission, which `actualCursor` iterates over. */
 export function editsCoverWholeFields(
-  { table, edits }: { readonly table: FieldTable; readonly edits: readonly { root: Root }[] },
+  {
+    table,
+    edits,
+  }: { readonly table: FieldTable; readonly edits: readonly { root: FieldChange }[] },
   actual: Uint8Array,
-  actualCursor: FieldSteps,
+  actualCursor: FieldIterator,
 ): boolean {
   const isBoundary = (offset: number): boolean => {
     if (offset === actual.length) return true;

@@ -5,11 +5,11 @@ import { DumpTree } from "../../formats/dump/dump_tree.ts";
 import { type FieldSource, UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
-import type { Found } from "../difference.ts";
+import type { DiffEvent } from "../difference.ts";
 import { type Change, ChangeList } from "./edit_script.ts";
 
 /** A dump and the source that reads its fields, using the dump's own counts and lengths. */
-export type NamedDump = readonly [source: FieldSource, dump: Uint8Array];
+export type DumpWithFields = readonly [source: FieldSource, dump: Uint8Array];
 
 export const [PAIRED, UNNAMED] = [-1, -2];
 
@@ -28,8 +28,8 @@ export interface PairedFields {
  * "index", or in line with the given byte changes.
  */
 export function* pairFields(
-  expected: NamedDump,
-  actual: NamedDump,
+  expected: DumpWithFields,
+  actual: DumpWithFields,
   guide: readonly Change[] | "index" | null = null,
 ): Work<PairedFields> {
   const trees = [yield* DumpTree.of(...expected), yield* DumpTree.of(...actual)] as const;
@@ -65,7 +65,7 @@ class FieldPartners {
     ];
   }
 
-  take({ what, expected, actual }: Found): void {
+  take({ what, expected, actual }: DiffEvent): void {
     const { expected: inExpected, actual: inActual, unmatchedDepths } = this;
     const isPair = expected !== NONE && actual !== NONE;
     const areValues =

@@ -3,8 +3,8 @@ import { binarySearch } from "../../base/search.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import {
+  type FieldIterator,
   type FieldSource,
-  type FieldSteps,
   UNITS_PER_FIELD,
 } from "../../formats/dump/field_source.ts";
 import { type Element, ElementTable } from "./element_table.ts";
@@ -73,7 +73,7 @@ export class FieldTable {
     return table;
   }
 
-  private keep(cursor: FieldSteps, number: number): void {
+  private keep(cursor: FieldIterator, number: number): void {
     const { index, repeats } = cursor.leaf as Leaf;
     const { rows } = this;
     const field = rows.add();

@@ -18,10 +18,10 @@ import { type Edit, type EditPattern, editsOf, patternsOf } from "./edits.ts";
 import { editsCoverWholeFields, haveSameFields } from "./field_bounds.ts";
 import { pairFields } from "./field_partners.ts";
 import { FieldTable } from "./field_table.ts";
-import { findOrderChanges, type Order } from "./order.ts";
+import { findOrderChanges, type OrderChanges } from "./order.ts";
 import { toFieldChanges, toRawFieldChanges } from "./roots.ts";
 import { extentsOf, slideGaps, slideGapsRight } from "./slide.ts";
-import type { Costs, Meter } from "./wavefront.ts";
+import type { Costs, StepMeter } from "./wavefront.ts";
 
 /**
  * Two sets of costs, because neither suits every kind of damage. FEW_GAPS finds a missing element as one gap, where cheap gaps
@@ -45,7 +45,7 @@ const MIN_BYTES_PER_EDIT = 4;
 const MIN_COMMON_BYTES = 8;
 
 /** Why there is no alignment. */
-export type Skipped =
+export type SkipReason =
   /** The dumps are equal. */
   | "equal"
   /** More than LIMITS.align_bytes remain between their equal ends. */
@@ -56,12 +56,12 @@ export type Skipped =
   | "by-offset-is-as-good";
 
 /** The dumps to align, and the limits. `meter` counts the work of all searches. */
-export interface Alignable {
+export interface AlignmentInput {
   readonly map: FieldSource;
   readonly expected: Uint8Array;
   readonly actual: Uint8Array;
   readonly limits: AlignmentLimits;
-  readonly meter: Meter;
+  readonly meter: StepMeter;
   /** Whether bytes are a dump of the layout, so that fields can be compared by name. */
   readonly isReadable: (dump: Uint8Array) => boolean;
 }
@@ -78,7 +78,7 @@ export interface ExplainedChanges {
 /** An explanation that may include a reordering. If so, its changes apply to the submission with the expected order restored. */
 export interface Interpretation extends ExplainedChanges {
   /** Includes the table of the whole dump. Null if nothing is in another order. */
-  readonly order: (Order & { readonly whole: FieldTable }) | null;
+  readonly order: (OrderChanges & { readonly whole: FieldTable }) | null;
 }
 
 /**
@@ -86,7 +86,7 @@ export interface Interpretation extends ExplainedChanges {
  * integers a shift may look like a swap. Elements in another order are reported even if the rest can only be compared by
  * offset. Orders are searched for in dumps of at most `limits.ordered_bytes`, because that takes a table of the whole dump.
  */
-export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
+export function* interpret(input: AlignmentInput): Work<Interpretation | SkipReason> {
   const { map, expected, actual, limits } = input;
   const { prefix, suffix } = equalEnds(expected, actual);
   const larger = Math.max(expected.length, actual.length);
@@ -120,7 +120,7 @@ export function* interpret(input: Alignable): Work<Interpretation | Skipped> {
 
 /** Explains changes in terms of fields. If `isPlaced`, its gaps are already at the ends of fields. */
 export function* explainChanges(
-  { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
+  { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
   found: readonly Change[],
   isPlaced = false,
 ): Work<ExplainedChanges> {
@@ -136,7 +136,10 @@ export function* explainChanges(
 }
 
 /** Compares by offset after the order of elements was restored; null if there is no such order or too much differs. */
-function* explainByOffset(input: Alignable, { repeats }: Order): Work<ExplainedChanges | null> {
+function* explainByOffset(
+  input: AlignmentInput,
+  { repeats }: OrderChanges,
+): Work<ExplainedChanges | null> {
   const { expected, actual, limits } = input;
   if (repeats.length === 0 || costByOffset(expected, actual, FEW_GAPS) > limits.cost) return null;
   return yield* explainChanges(input, scriptByOffset(expected, actual));
@@ -191,7 +194,7 @@ function countUnalignedBytes({ changes }: ExplainedChanges): number {
  * dump is rejected: it merely spells out the submission, for example the dump of another scenario. A single gap is always
  * accepted, whatever it contains, for example a banner before the dump.
  */
-function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped> {
+function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | SkipReason> {
   const { map, expected, actual, limits, isReadable } = input;
   const isSmall = Math.max(expected.length, actual.length) <= limits.paired_bytes;
   const isPaired = isSmall && !areEqual(expected, actual) && isReadable(actual);
@@ -201,7 +204,7 @@ function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped
     return yield* explainChanges(input, changes, true);
   }
   let best: ExplainedChanges | null = null;
-  let reason: Skipped = areSameFields ? "by-offset-is-as-good" : "too-different";
+  let reason: SkipReason = areSameFields ? "by-offset-is-as-good" : "too-different";
   for (const costs of [FEW_GAPS, MANY_GAPS]) {
     const script = yield* findUsefulScript(input, costs);
     if (typeof script === "string") {
@@ -224,7 +227,7 @@ function* findBestExplanation(input: Alignable): Work<ExplainedChanges | Skipped
  * one byte in four of the shorter one may need an edit, beyond the difference in size. A script is also rejected if the
  * expected dump with the other byte order comes closer: then the zeros move within each integer, and nothing is shifted.
  */
-function* findUsefulScript(input: Alignable, costs: Costs): Work<Change[] | Skipped> {
+function* findUsefulScript(input: AlignmentInput, costs: Costs): Work<Change[] | SkipReason> {
   const { expected, actual, limits, meter } = input;
   const shorter = Math.min(expected.length, actual.length);
   const sizeDifference = Math.max(expected.length, actual.length) - shorter;
@@ -267,7 +270,7 @@ function hasEnoughInCommon(expected: Uint8Array, script: readonly Change[]): boo
 }
 
 /** The expected dump with the byte order of every number reversed. */
-function swapByteOrder({ map, expected }: Alignable): Uint8Array {
+function swapByteOrder({ map, expected }: AlignmentInput): Uint8Array {
   const bytes = Uint8Array.from(expected);
   const cursor = map.cursor(expected);
   while (cursor.next()) {

@@ -3,11 +3,11 @@ import {
   type Leaf,
   NO_REGISTER,
   plainLeaf,
-  type Walk,
+  type WalkProgram,
 } from "../../formats/dump/walk.ts";
 
 /** A way in which a program's layout may differ: it has a new field, or lacks some neighbouring ones. */
-export interface Gap {
+export interface LayoutGap {
   /** The index of the instruction that follows the new field, or of the first lost field. */
   readonly at: number;
   readonly size: number;
@@ -22,9 +22,9 @@ export const GAP_INDEX = -1;
 
 /** Every gap that a layout can have. `sizesIn` gives the sizes to try for a new field in the elements of a list. */
 export function* possibleGaps(
-  { program }: Walk,
+  { program }: WalkProgram,
   sizesIn: (list: string | null) => Iterable<number>,
-): Iterable<Gap> {
+): Iterable<LayoutGap> {
   const lists: string[] = [];
   for (let at = 0; at <= program.length; at++) {
     const list = lists.at(-1) ?? null;
@@ -44,7 +44,7 @@ export function* possibleGaps(
 }
 
 /** The layout with the gap. Null if a length or a count is lost: such a dump can't be read. */
-export function withGap(walk: Walk, { at, size, lost }: Gap): Walk | null {
+export function withGap(walk: WalkProgram, { at, size, lost }: LayoutGap): WalkProgram | null {
   const dropped = walk.program.slice(at, at + lost.length);
   if (dropped.some((step) => step.op === "leaf" && step.keep !== NO_REGISTER)) return null;
   const moved = (target: number) => (target > at ? target + 1 - lost.length : target);
@@ -60,7 +60,10 @@ export function withGap(walk: Walk, { at, size, lost }: Gap): Walk | null {
 }
 
 /** The path, without indexes, of the field, list or group after a gap. Null at the end of an element or of the dump. */
-export function kindAfter({ program, leaves }: Walk, { at, lost }: Gap): string | null {
+export function kindAfter(
+  { program, leaves }: WalkProgram,
+  { at, lost }: LayoutGap,
+): string | null {
   const step = program[at + lost.length];
   if (step === undefined || step.op === "next") return null;
   if (step.op !== "leaf") return step.kind;

@@ -4,7 +4,7 @@ import type { Repeat } from "./element_table.ts";
 import type { FieldTable } from "./field_table.ts";
 
 /** A repeat whose elements are all in the submission, unchanged, but in another order. */
-export interface FoundOrder {
+export interface ReorderedRepeat {
   readonly repeat: Repeat;
   /** The indexes of the expected elements, in the submission's order. */
   readonly order: readonly number[];
@@ -25,7 +25,7 @@ export interface LeafRange {
 }
 
 /** Neighbours that are swapped in the whole dump. */
-export interface FoundSwap extends Siblings {
+export interface SwappedSiblings extends Siblings {
   /** The first field of the first neighbour, for each place where the two hold different bytes. */
   readonly visibleAt: readonly number[];
   /** How often this pair occurs in the dump. */
@@ -33,9 +33,9 @@ export interface FoundSwap extends Siblings {
 }
 
 /** The reordered lists and swapped fields, and the submission with the expected order restored. */
-export interface Order {
-  readonly repeats: readonly FoundOrder[];
-  readonly swaps: readonly FoundSwap[];
+export interface OrderChanges {
+  readonly repeats: readonly ReorderedRepeat[];
+  readonly swaps: readonly SwappedSiblings[];
   readonly undone: Uint8Array;
 }
 
@@ -45,11 +45,11 @@ export interface Order {
  * other side don't matter. No element's encoding is a prefix of another's, because lengths come first, so each element is
  * found without backtracking.
  */
-export function findOrderChanges(table: FieldTable, actual: Uint8Array): Order {
+export function findOrderChanges(table: FieldTable, actual: Uint8Array): OrderChanges {
   // A copy: slice() of a Node Buffer would share the bytes.
   const undone = new Uint8Array(actual);
   const shifts = [...new Set([0, actual.length - table.dump.length])];
-  const repeats: FoundOrder[] = [];
+  const repeats: ReorderedRepeat[] = [];
   for (const repeat of table.elements.repeats) {
     const [start, end] = table.elements.bounds(repeat);
     for (const shift of shifts) {
@@ -63,7 +63,7 @@ export function findOrderChanges(table: FieldTable, actual: Uint8Array): Order {
       break;
     }
   }
-  const swaps: FoundSwap[] = [];
+  const swaps: SwappedSiblings[] = [];
   const places = fieldsByLeaf(table);
   for (const siblings of siblingPairs(table)) {
     const found = shifts
@@ -187,7 +187,7 @@ function findSwap(
   { first, second }: Siblings,
   undone: Uint8Array,
   shift: number,
-): FoundSwap | null {
+): SwappedSiblings | null {
   const visibleAt: number[] = [];
   const places: [start: number, end: number][] = [];
   for (const field of fields) {

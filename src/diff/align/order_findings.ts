@@ -2,7 +2,7 @@ import { hex } from "../../base/hex.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
 import type { Repeat } from "./element_table.ts";
 import type { FieldTable } from "./field_table.ts";
-import type { FoundOrder, FoundSwap, LeafRange } from "./order.ts";
+import type { LeafRange, ReorderedRepeat, SwappedSiblings } from "./order.ts";
 
 /** Elements of a repeat that are all there, but in another order. */
 export interface Reordering {
@@ -48,10 +48,10 @@ export interface FieldSample {
 }
 
 /** One reordering for each kind of repeat. */
-export function reorderingsOf(table: FieldTable, found: readonly FoundOrder[]): Reordering[] {
+export function reorderingsOf(table: FieldTable, found: readonly ReorderedRepeat[]): Reordering[] {
   const kinds = Map.groupBy(found, ({ repeat }) => repeat.kind);
   return [...kinds.values()].map((all) => {
-    const { repeat, order } = all[0] as FoundOrder;
+    const { repeat, order } = all[0] as ReorderedRepeat;
     const { kind, path } = repeat;
     return { kind, path, order, names: namesOf(table, repeat), places: all.length };
   });
@@ -79,7 +79,7 @@ function namesOf(table: FieldTable, repeat: Repeat): ElementNames | null {
   return null;
 }
 
-export function swapsOf(table: FieldTable, found: readonly FoundSwap[]): Swap[] {
+export function swapsOf(table: FieldTable, found: readonly SwappedSiblings[]): Swap[] {
   return found.map(({ first, second, visibleAt, total }) => {
     const group = first.kind.slice(0, Math.max(0, first.kind.lastIndexOf(".")));
     const field = visibleAt[0] as number;

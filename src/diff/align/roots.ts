@@ -8,7 +8,7 @@ import { isNarrowing, isWidening } from "./widths.ts";
  * A change in terms of the dump's fields. For `inserted` and `removed`, offsets and sizes cover just those bytes; for the other
  * kinds, whole fields.
  */
-export interface Root {
+export interface FieldChange {
   readonly kind: "inserted" | "removed" | "replaced" | "widened" | "narrowed";
   readonly expected_offset: number;
   readonly actual_offset: number;
@@ -23,7 +23,7 @@ export function toFieldChanges(
   table: FieldTable,
   actual: Uint8Array,
   changes: readonly Change[],
-): Root[] {
+): FieldChange[] {
   const parts = changes.flatMap((change) => splitAtFields(table, change));
   const clusters: Cluster[] = [];
   for (const part of parts) {
@@ -42,7 +42,7 @@ export function toRawFieldChanges(
   table: FieldTable,
   actual: Uint8Array,
   changes: readonly Change[],
-): Root[] {
+): FieldChange[] {
   return changes.map((change) => ({ ...change, fields: fieldsOf(table, actual, change) }));
 }
 
@@ -100,7 +100,11 @@ function fieldsOf(
   return isWider ? one(before) : null;
 }
 
-function mergeCluster(table: FieldTable, actual: Uint8Array, { parts, fields }: Cluster): Root {
+function mergeCluster(
+  table: FieldTable,
+  actual: Uint8Array,
+  { parts, fields }: Cluster,
+): FieldChange {
   const [first, last] = [parts[0] as Change, parts.at(-1) as Change];
   if (fields === null) return { ...first, fields };
   const whole = wholeFields(table, first, last, fields);
@@ -111,7 +115,11 @@ function mergeCluster(table: FieldTable, actual: Uint8Array, { parts, fields }: 
 }
 
 /** Whether the expected and actual bytes agree up to the length of the shorter side. */
-function isSameValue(table: FieldTable, actual: Uint8Array, whole: Omit<Root, "kind">): boolean {
+function isSameValue(
+  table: FieldTable,
+  actual: Uint8Array,
+  whole: Omit<FieldChange, "kind">,
+): boolean {
   const actualBytes = bytesOf(actual, whole);
   const end = whole.expected_offset + Math.min(whole.expected_size, whole.actual_size);
   return table.dump
@@ -125,7 +133,7 @@ function wholeFields(
   first: Change,
   last: Change,
   fields: { readonly first: number; readonly last: number },
-): Omit<Root, "kind"> & { readonly fields: NonNullable<Root["fields"]> } {
+): Omit<FieldChange, "kind"> & { readonly fields: NonNullable<FieldChange["fields"]> } {
   const start = table.start(fields.first);
   const end = table.end(fields.last);
   const actualStart = first.actual_offset - (first.expected_offset - start);
@@ -143,7 +151,7 @@ function kindOf(
   table: FieldTable,
   actual: Uint8Array,
   { fields, ...whole }: ReturnType<typeof wholeFields>,
-): Root["kind"] {
+): FieldChange["kind"] {
   const { expected_size, actual_size } = whole;
   if (fields.first !== fields.last) return "replaced";
   const actualBytes = bytesOf(actual, whole);

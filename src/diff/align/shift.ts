@@ -9,10 +9,17 @@ import {
 } from "../../formats/dump/field_map.ts";
 import { UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
-import type { Walk } from "../../formats/dump/walk.ts";
+import type { WalkProgram } from "../../formats/dump/walk.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { Alignment, NoAlignment } from "./align.ts";
-import { GAP_INDEX, type Gap, groupOf, kindAfter, possibleGaps, withGap } from "./layout_gaps.ts";
+import {
+  GAP_INDEX,
+  groupOf,
+  kindAfter,
+  type LayoutGap,
+  possibleGaps,
+  withGap,
+} from "./layout_gaps.ts";
 import { areZeros, isExtensible, WIDTHS } from "./widths.ts";
 
 /** Inserted or lost bytes that cause a dump's first difference. The report's schema describes the members. */
@@ -73,7 +80,7 @@ export function* findShift(
   // If the fields beside a gap are still wrong, its size only happens to equal the sum of several other mistakes.
   const likely = best.filter(({ wrong, next }) => !wrong.has(first.path) && !wrong.has(next));
   // The place nearest to the first difference comes first, but programs seldom split a group.
-  const splitsGroup = ({ place }: Fit) => Number(groupOf(place.field) !== null);
+  const splitsGroup = ({ place }: GapFit) => Number(groupOf(place.field) !== null);
   const sorted = likely.toReversed().sort((a, b) => splitsGroup(a) - splitsGroup(b));
   const gap = sorted[0]?.gap;
   if (gap === undefined) return null;
@@ -118,8 +125,8 @@ export function shiftOfAlignment(
 }
 
 /** A gap with which the actual dump can be read to its last byte. */
-interface Fit {
-  readonly gap: Gap;
+interface GapFit {
+  readonly gap: LayoutGap;
   /** The offset of the gap's first occurrence. `next` is the path of the field after it. */
   readonly offset: number;
   readonly place: ShiftPlace;
@@ -143,7 +150,7 @@ class GapSearch {
    * Finds the gaps with which the dump parses. The size difference gives the gap's size, unless list lengths differ too. For that
    * case `mayGuess` also tries other sizes, at the cost of one walk each.
    */
-  *findFits(mayGuess: boolean): Work<Fit[]> {
+  *findFits(mayGuess: boolean): Work<GapFit[]> {
     const { map, expected, actual } = this.dumps;
     const totals = map.leaves.map(() => 0);
     yield* this.read(map.walk, expected, (cursor, leaf) => {
@@ -157,7 +164,7 @@ class GapSearch {
     };
     const sizesIn = (list: string | null) =>
       new Set([growthIn(list), ...WIDTHS].filter((size) => Number.isInteger(size) && size > 0));
-    const fits: Fit[] = [];
+    const fits: GapFit[] = [];
     for (const gap of possibleGaps(map.walk, sizesIn)) {
       const isRightSize = growthIn(gap.list) === (gap.lost.length === 0 ? gap.size : -gap.size);
       const walk = withGap(map.walk, gap);
@@ -168,12 +175,12 @@ class GapSearch {
     return fits;
   }
 
-  private *fitByFields(gap: Gap, walk: Walk): Work<Fit | null> {
+  private *fitByFields(gap: LayoutGap, walk: WalkProgram): Work<GapFit | null> {
     const { actual } = this.dumps;
     if (!(yield* this.read(walk, actual))) return null;
     const wrong = new Set<string>();
     for (const [path, { leaf }] of this.sample) if (!gap.lost.includes(leaf)) wrong.add(path);
-    let start = null as Start | null;
+    let start = null as GapStart | null;
     let next = "";
     let isZero = true;
     yield* this.read(walk, actual, (cursor, leaf) => {
@@ -192,9 +199,9 @@ class GapSearch {
   }
 
   /** A dump that has lost a length only fits if all of its other bytes are right. */
-  private *fitByBytes(gap: Gap): Work<Fit | null> {
+  private *fitByBytes(gap: LayoutGap): Work<GapFit | null> {
     const { map, expected, actual } = this.dumps;
-    let start = null as Start | null;
+    let start = null as GapStart | null;
     let at = 0;
     const isEqual = yield* this.read(map.walk, expected, (cursor, leaf) => {
       if (gap.lost.includes(leaf)) {
@@ -209,7 +216,7 @@ class GapSearch {
   }
 
   /** Describes the gap at `cursor`, assuming that its bytes are zeros. */
-  private startOf(gap: Gap, cursor: FieldCursor): Start {
+  private startOf(gap: LayoutGap, cursor: FieldCursor): GapStart {
     const { walk } = this.dumps.map;
     const after = kindAfter(walk, gap);
     const place: ShiftPlace = {
@@ -229,7 +236,7 @@ class GapSearch {
 
   /** Visits the fields of a dump, and returns whether it fits the layout. */
   private *read(
-    walk: Walk,
+    walk: WalkProgram,
     dump: Uint8Array,
     visit?: (cursor: FieldCursor, leaf: Leaf) => void,
   ): Work<boolean> {
@@ -248,7 +255,7 @@ class GapSearch {
   }
 }
 
-type Start = Pick<Fit, "offset" | "place" | "widened">;
+type GapStart = Pick<GapFit, "offset" | "place" | "widened">;
 
 function isSampled(cursor: FieldCursor, { repeats }: Leaf): boolean {
   return repeats.every((_, depth) => cursor.indexAt(depth) < SAMPLED_ELEMENTS);

@@ -24,7 +24,7 @@ export function slideGaps(
   const slid: Change[] = [];
   for (const [i, change] of changes.entries()) {
     const placements = placementsFor(table, actual, change, slid.at(-1), changes[i + 1]);
-    let best: Spot | undefined;
+    let best: Placement | undefined;
     for (const placement of placements)
       if (!best || isBetter(placement, best, votes)) best = placement;
     if (best === undefined) slid.push(change);
@@ -52,7 +52,7 @@ function splitIntoWidenings(
   table: FieldTable,
   actual: Uint8Array,
   change: Change,
-  placements: readonly Spot[],
+  placements: readonly Placement[],
 ): Change[] | null {
   const { actual_offset: start, actual_size: size } = change;
   if (size === 0 || !areZeros(actual.subarray(start, start + size))) return null;
@@ -97,14 +97,18 @@ export function extentsOf(
  * A possible place for a gap. A lower rank explains more. Gaps with the same label have the same explanation; if two labels
  * are equally frequent, the lower preference wins.
  */
-interface Spot {
+interface Placement {
   readonly offset: number;
   readonly rank: number;
   readonly label: string;
   readonly preference: number;
 }
 
-function isBetter(placement: Spot, than: Spot, votes: ReadonlyMap<string, number>): boolean {
+function isBetter(
+  placement: Placement,
+  than: Placement,
+  votes: ReadonlyMap<string, number>,
+): boolean {
   if (placement.rank !== than.rank) return placement.rank < than.rank;
   const [count, otherCount] = [votes.get(placement.label) ?? 0, votes.get(than.label) ?? 0];
   if (count !== otherCount) return count > otherCount;
@@ -141,7 +145,7 @@ function placementsFor(
   change: Change,
   before: Change | undefined,
   after: Change | undefined,
-): Spot[] {
+): Placement[] {
   if (change.kind === "replaced") return [];
   const { expected_offset, actual_offset } = change;
   const size = change.expected_size + change.actual_size;
@@ -161,7 +165,7 @@ function placementsFor(
   return offsets.map((offset) => rateRemoval(table, offset, size));
 }
 
-function rateInsertion(table: FieldTable, offset: number, bytes: Uint8Array): Spot {
+function rateInsertion(table: FieldTable, offset: number, bytes: Uint8Array): Placement {
   const size = bytes.length;
   if (!table.isBoundary(offset)) {
     return { offset, rank: 2, label: `inside ${size}`, preference: 1 };
@@ -174,7 +178,7 @@ function rateInsertion(table: FieldTable, offset: number, bytes: Uint8Array): Sp
   return { offset, rank: 1, label: `after ${kind}`, preference: 1 };
 }
 
-function rateRemoval(table: FieldTable, offset: number, size: number): Spot {
+function rateRemoval(table: FieldTable, offset: number, size: number): Placement {
   const end = offset + size;
   const element = table.elements.between(offset, end)?.[0];
   if (element !== undefined) {

@@ -27,7 +27,7 @@ export const STEP = {
 } as const;
 
 /** Counts the work done: bytes compared and points visited. */
-export interface Meter {
+export interface StepMeter {
   steps: number;
 }
 
@@ -68,7 +68,7 @@ export function* findEditSteps(
   to: Uint8Array | Uint32Array,
   costs: Costs,
   limits: SearchLimits,
-  meter: Meter,
+  meter: StepMeter,
 ): Work<number[] | null> {
   const traces: Trace[] = [];
   const steps = yield* expandWavefronts(from, to, costs, limits, meter, traces);
@@ -85,7 +85,7 @@ function* expandWavefronts(
   to: Uint8Array | Uint32Array,
   costs: Costs,
   limits: SearchLimits,
-  meter: Meter,
+  meter: StepMeter,
   traces: Trace[],
 ): Work<number[] | null> {
   const last = to.length - from.length;

@@ -1,5 +1,5 @@
 import type { BinaryParseError } from "../../formats/binary/binary_tree.ts";
-import type { Sign } from "../../formats/index.ts";
+import type { DetectedBy } from "../../formats/index.ts";
 import type { Path } from "../../formats/path.ts";
 import type { Diff } from "../difference.ts";
 import type { FormatNote } from "../files/format_diff.ts";
@@ -16,7 +16,7 @@ export interface FileParseError extends BinaryParseError {
 export interface BinaryDiff {
   /** The name in the table of formats. */
   readonly format: string;
-  readonly sign: Sign;
+  readonly sign: DetectedBy;
   /** The formats in which packed files were compared. */
   readonly inner: readonly string[];
   readonly diff: Diff;

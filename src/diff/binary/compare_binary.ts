@@ -8,13 +8,13 @@ import {
   toParseError,
   treesOf,
 } from "../../formats/binary/binary_tree.ts";
-import { Broken, TooLarge } from "../../formats/binary/broken.ts";
+import { DecodeError, DecodeLimitError } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
-import type { Inflate, Packed } from "../../formats/binary/node_type.ts";
-import { type Candidate, TEXT_ROW } from "../../formats/index.ts";
+import type { Inflate, PackedFile } from "../../formats/binary/node_type.ts";
+import { type FormatCandidate, TEXT_ROW } from "../../formats/index.ts";
 import { type Path, pathText } from "../../formats/path.ts";
 import {
-  type IsInPacked,
+  type PackedFileMatcher,
   type Rule,
   type Scope,
   type Selection,
@@ -24,8 +24,8 @@ import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import {
   type Diff,
+  type DiffEvent,
   type Difference,
-  type Found,
   mapPaths,
   NO_DIFF,
   type PackedPair,
@@ -33,11 +33,11 @@ import {
 import { compareFormats, noteMissingPaths } from "../files/compare_formats.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import {
-  CutShort,
   FORMS,
   type FormatNote,
+  type FormatSettings,
+  LimitReached,
   mustCompareAsText,
-  type NamedParts,
   NothingCompared,
   selectionOf,
 } from "../files/format_diff.ts";
@@ -53,10 +53,10 @@ import {
   wrappedContentKind,
 } from "./inner_names.ts";
 import { tooDeepError } from "./opened_file.ts";
-import { type Recognised, recognise } from "./recognise.ts";
+import { type RecognisedFormat, recognise } from "./recognise.ts";
 
 /** State that a comparison passes down to the comparisons of its packed files. */
-interface Shared {
+interface NestingContext {
   readonly runContext: RunContext | undefined;
   readonly inflate: Inflate;
   readonly depth: number;
@@ -77,10 +77,10 @@ const SIDES = ["expected", "actual"] as const;
 /** Compares two different files in a binary format, if they have one. Throws NothingCompared and LimitReached. */
 export async function compareBinary(
   files: TwoFiles,
-  candidates: readonly Candidate[],
-  settings: NamedParts,
+  candidates: readonly FormatCandidate[],
+  settings: FormatSettings,
   runContext: RunContext | undefined,
-  shared: Shared = {
+  shared: NestingContext = {
     runContext,
     inflate: inflaterFor(runContext),
     depth: 0,
@@ -93,7 +93,7 @@ export async function compareBinary(
     settings.reader,
     runContext,
   );
-  const binary = read && (await new Comparison(read, settings, shared).run());
+  const binary = read && (await new BinaryComparison(read, settings, shared).run());
   // Only the outermost file throws, because it may have a difference outside the packed file that hit a limit.
   if (binary !== null && shared.depth === 0 && !selectionOf(settings).isEmpty)
     throwIfLimitReached(binary);
@@ -118,11 +118,11 @@ function throwIfLimitReached({ diff: { total }, parseErrors }: BinaryDiff): void
   const [first] = parseErrors;
   if (first === undefined || total > 0 || !parseErrors.every(({ isLimit }) => isLimit)) return;
   const part = first.path === null ? "" : `${pathText(first.path) || "the content"} of `;
-  throw new CutShort(`${first.message} (${part}the ${first.file} file)`);
+  throw new LimitReached(`${first.message} (${part}the ${first.file} file)`);
 }
 
 /** Compares two unpacked files in their own format. */
-async function compareContents(files: TwoFiles, settings: NamedParts, shared: Shared) {
+async function compareContents(files: TwoFiles, settings: FormatSettings, shared: NestingContext) {
   const { runContext, depth } = shared;
   const kind = await recogniseFiles(files, settings, runContext);
   const text = await compareFormats(files, kind, settings, runContext);
@@ -137,7 +137,7 @@ async function compareContents(files: TwoFiles, settings: NamedParts, shared: Sh
 }
 
 /** Notes that paths can't apply to bytes without a format. Forms such as "value spelling" get no note: they may apply to the wrapper. */
-function unappliedNotes({ ignoredPaths, only = [] }: NamedParts): FormatNote[] {
+function unappliedNotes({ ignoredPaths, only = [] }: FormatSettings): FormatNote[] {
   const names = [...ignoredPaths, ...only].filter((name) => !FORMS.includes(name));
   return names.map((name) => ({ why: "no-names", name }));
 }
@@ -146,11 +146,11 @@ function hasNotFoundNote(notes: readonly FormatNote[], name: string): boolean {
   return notes.some((note) => note.why === "not-found" && note.name === name);
 }
 
-class Comparison {
-  private readonly read: Recognised;
+class BinaryComparison {
+  private readonly read: RecognisedFormat;
   private readonly trees: readonly [BinaryTree, BinaryTree];
-  private readonly settings: NamedParts;
-  private readonly shared: Shared;
+  private readonly settings: FormatSettings;
+  private readonly shared: NestingContext;
   private readonly wrapped: ReturnType<typeof wrappedContentKind>;
   private readonly selection: Selection;
   private readonly parseErrors: FileParseError[];
@@ -162,7 +162,7 @@ class Comparison {
   private hasOtherContent = false;
   private hasSameEntries: boolean;
 
-  constructor(read: Recognised, settings: NamedParts, shared: Shared) {
+  constructor(read: RecognisedFormat, settings: FormatSettings, shared: NestingContext) {
     this.read = read;
     this.trees = treesOf(read.files) as [BinaryTree, BinaryTree];
     this.settings = settings;
@@ -198,7 +198,7 @@ class Comparison {
       return found;
     }
     // Ignored differences also mean that the entries aren't the same.
-    const each = ({ form, expected, actual }: Found) => {
+    const each = ({ form, expected, actual }: DiffEvent) => {
       const about = expected === NONE ? trees[1].about(actual) : trees[0].about(expected);
       if (form === null && !about.isMetadata) this.hasSameEntries = false;
     };
@@ -250,10 +250,10 @@ class Comparison {
   private async findUncompared(isSame: boolean, counter: YieldCounter): Promise<Rule[]> {
     const { trees, selection, comparedInside, shared } = this;
     const isAllEqual = this.wrapped === "file" && !this.hasOtherContent && !shared.isLookup;
-    const places: { rule: Rule; file: Packed; scope: Scope }[] = [];
-    const isInPacked: IsInPacked = (rule, tree, node, scope) => {
+    const places: { rule: Rule; file: PackedFile; scope: Scope }[] = [];
+    const isInPacked: PackedFileMatcher = (rule, tree, node, scope) => {
       if (!isSame || isAllEqual || !scope.isOnly || comparedInside.has(rule.text)) return true;
-      places.push({ rule, file: (tree as BinaryTree).packed(node) as Packed, scope });
+      places.push({ rule, file: (tree as BinaryTree).packed(node) as PackedFile, scope });
       return false;
     };
     const absent = await runInSlices(
@@ -267,7 +267,7 @@ class Comparison {
   }
 
   /** Records which `--only` names a packed file has, by comparing it with itself. */
-  private async lookUp(file: Packed, scope: Scope): Promise<void> {
+  private async lookUp(file: PackedFile, scope: Scope): Promise<void> {
     const { givenAs, ...settings } = this.innerSettings([file, file], scope);
     try {
       const bytes = await this.unpack(file);
@@ -280,8 +280,8 @@ class Comparison {
         settings.only.filter((name) => !hasNotFoundNote(found.notes, name)).map(givenAs),
       );
     } catch (error) {
-      if (error instanceof TooLarge) throw new CutShort(error.message);
-      if (!(error instanceof Broken || error instanceof NothingCompared)) throw error;
+      if (error instanceof DecodeLimitError) throw new LimitReached(error.message);
+      if (!(error instanceof DecodeError || error instanceof NothingCompared)) throw error;
     }
   }
 
@@ -289,7 +289,7 @@ class Comparison {
     for (const name of names) this.comparedInside.add(name);
   }
 
-  private innerSettings(packed: readonly Packed[], scope: Scope) {
+  private innerSettings(packed: readonly PackedFile[], scope: Scope) {
     const { settings, read } = this;
     return {
       ...settings,
@@ -298,7 +298,7 @@ class Comparison {
     };
   }
 
-  private async unpack(file: Packed): Promise<Uint8Array> {
+  private async unpack(file: PackedFile): Promise<Uint8Array> {
     const { runContext, depth, inflate } = this.shared;
     if (runContext?.counter.shouldYieldAfter(UNITS_PER_FILE)) await runContext.pause();
     if (depth === LIMITS.nested_files) throw tooDeepError();
@@ -312,7 +312,7 @@ class Comparison {
   /** null if both unpack to the same bytes. */
   private async comparePacked({ nodes, scope, path }: PackedPair): Promise<Diff | null> {
     const { trees } = this;
-    const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as Packed);
+    const packed = trees.map((tree, i) => tree.packed(nodes[i] as number) as PackedFile);
     const starts = trees.map((tree, i) => tree.start(nodes[i] as number));
     const addParseError = (parseError: Omit<FileParseError, "offset">) => {
       const offset = starts[SIDES.indexOf(parseError.file)] as number;
@@ -327,11 +327,11 @@ class Comparison {
     const files: Uint8Array[] = [];
     for (const [i, file] of SIDES.entries()) {
       try {
-        files.push(await this.unpack(packed[i] as Packed));
+        files.push(await this.unpack(packed[i] as PackedFile));
       } catch (error) {
-        if (!(error instanceof Broken)) throw error;
+        if (!(error instanceof DecodeError)) throw error;
         addParseError({ ...toParseError(error, 0), file, format: this.read.name, path: null });
-        if (error instanceof TooLarge) break;
+        if (error instanceof DecodeLimitError) break;
       }
     }
     const [expected, actual] = files;
@@ -352,7 +352,7 @@ class Comparison {
     } catch (error) {
       // Another packed file may have the chosen names, or a difference.
       if (error instanceof NothingCompared) return EXCLUDED_BY_ONLY;
-      if (!(error instanceof CutShort)) throw error;
+      if (!(error instanceof LimitReached)) throw error;
       addParseError({
         message: error.limit,
         isLimit: true,
@@ -367,7 +367,7 @@ class Comparison {
   /** Compares the differing contents of two packed files like top-level files. */
   private async compareUnpacked(
     files: TwoFiles,
-    settings: NamedParts,
+    settings: FormatSettings,
     givenAs: (name: string) => string,
     addParseError: (parseError: FileParseError) => void,
   ): Promise<Diff> {

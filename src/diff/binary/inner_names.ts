@@ -1,16 +1,16 @@
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
-import { CONTENT, type Packed } from "../../formats/binary/node_type.ts";
+import { CONTENT, type PackedFile } from "../../formats/binary/node_type.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { ANY, type Path, pathText, readPath, type Step } from "../../formats/path.ts";
 import {
+  type ActiveRule,
   memberOf,
-  type Reached,
   type Rule,
   type Scope,
   type Selection,
 } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
-import { FORMS, type NamedParts, selectionOf } from "../files/format_diff.ts";
+import { FORMS, type FormatSettings, selectionOf } from "../files/format_diff.ts";
 
 /** Maps the names of `--ignore` and `--only` to the nodes of binary trees, and into packed files. */
 
@@ -29,7 +29,10 @@ export function wrappedContentKind(trees: readonly BinaryTree[]): "file" | "entr
  * Resolves the user's names in these trees. A name that a wrapper lacks refers to its content; in a list, to that member of every
  * element.
  */
-export function resolveSelection(trees: readonly BinaryTree[], settings: NamedParts): Selection {
+export function resolveSelection(
+  trees: readonly BinaryTree[],
+  settings: FormatSettings,
+): Selection {
   const wrapped = wrappedContentKind(trees);
   const areLists = trees.every((tree) => tree.shape(tree.root) === "list");
   const placed = (rule: Rule): Rule | Rule[] => {
@@ -95,9 +98,9 @@ export function withoutContentStep(path: Path): Path {
  * The names that apply inside a packed file: the rest of each path that leads into it, and all forms. `givenAs` maps a name back to
  * what the user wrote.
  */
-export function innerNames(scope: Scope, { ignoredPaths }: NamedParts) {
+export function innerNames(scope: Scope, { ignoredPaths }: FormatSettings) {
   const given = new Map<string, string>();
-  const textOf = ({ rule, rest }: Reached) => {
+  const textOf = ({ rule, rest }: ActiveRule) => {
     const text = rest.length === readPath(rule.text)?.length ? rule.text : pathText(rest);
     given.set(text, rule.text);
     return text;
@@ -112,10 +115,10 @@ export function innerNames(scope: Scope, { ignoredPaths }: NamedParts) {
 
 /** The options that determine the format of two packed files. An unnamed file takes the outer file's name, minus its extension. */
 export function innerParseOptions(
-  packed: readonly Packed[],
+  packed: readonly PackedFile[],
   outerFormat: string,
-  { as, fileNames }: Pick<NamedParts, "as" | "fileNames">,
-): Pick<NamedParts, "as" | "fileNames"> {
+  { as, fileNames }: Pick<FormatSettings, "as" | "fileNames">,
+): Pick<FormatSettings, "as" | "fileNames"> {
   const nameOf = (i: number) =>
     packed[i]?.fileName || (fileNames?.[i] ?? "").replace(/\.[^./]*$/, "");
   // If `--as` doesn't name the outer format, it applies to the content.

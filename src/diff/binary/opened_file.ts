@@ -1,10 +1,10 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type BinaryTree, treesOf } from "../../formats/binary/binary_tree.ts";
-import { Broken, TooLarge } from "../../formats/binary/broken.ts";
+import { DecodeError, DecodeLimitError } from "../../formats/binary/broken.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate } from "../../formats/binary/node_type.ts";
 import { detectFormats } from "../../formats/index.ts";
-import type { NamedParts } from "../files/format_diff.ts";
+import type { FormatSettings } from "../files/format_diff.ts";
 import { innerParseOptions } from "./inner_names.ts";
 import { recognise } from "./recognise.ts";
 
@@ -14,18 +14,18 @@ export interface OpenedFile {
   /** null if it has no binary format. */
   readonly read: { readonly format: string; readonly tree: BinaryTree } | null;
   /** Each packed file by its node, or why it doesn't unpack. */
-  readonly packed: ReadonlyMap<number, OpenedFile | Broken>;
+  readonly packed: ReadonlyMap<number, OpenedFile | DecodeError>;
 }
 
 export async function openFile(
   bytes: Uint8Array,
-  settings: Pick<NamedParts, "as" | "reader" | "fileNames">,
+  settings: Pick<FormatSettings, "as" | "reader" | "fileNames">,
   inflate: Inflate = inflaterFor(undefined),
   depth = 0,
 ): Promise<OpenedFile> {
   const { binary } = detectFormats([bytes, bytes], settings);
   const { read } = await recognise([bytes], binary, settings.reader);
-  const packed = new Map<number, OpenedFile | Broken>();
+  const packed = new Map<number, OpenedFile | DecodeError>();
   if (read === null) return { bytes, read, packed };
   const tree = treesOf(read.files)[0] as BinaryTree;
   for (const nodes = [tree.root]; nodes.length > 0; ) {
@@ -38,13 +38,16 @@ export async function openFile(
       const inside = { ...settings, ...innerParseOptions([file, file], read.name, settings) };
       packed.set(node, await openFile(await file.unpack(inflate), inside, inflate, depth + 1));
     } catch (error) {
-      if (!(error instanceof Broken)) throw error;
+      if (!(error instanceof DecodeError)) throw error;
       packed.set(node, error);
     }
   }
   return { bytes, read: { format: read.name, tree }, packed };
 }
 
-export function tooDeepError(): TooLarge {
-  return new TooLarge(0, `files are packed in each other more than ${LIMITS.nested_files} deep`);
+export function tooDeepError(): DecodeLimitError {
+  return new DecodeLimitError(
+    0,
+    `files are packed in each other more than ${LIMITS.nested_files} deep`,
+  );
 }

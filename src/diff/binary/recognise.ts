@@ -1,28 +1,28 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { BinaryFormat } from "../../formats/binary/binary_format.ts";
-import { parseBinary, type ReadFile } from "../../formats/binary/binary_tree.ts";
+import { type ParsedBinary, parseBinary } from "../../formats/binary/binary_tree.ts";
 import { TOP } from "../../formats/binary/node_table.ts";
-import type { Candidate, Sign } from "../../formats/index.ts";
+import type { DetectedBy, FormatCandidate } from "../../formats/index.ts";
 
 /** The bits of evidence that a format needs without a magic number or file name. scripts/wrong_guesses.ts measures the error rate. */
 const MIN_BITS_TO_RECOGNISE = 20;
 /** With fewer bits, the format isn't even suggested. */
 const MIN_BITS_TO_SUGGEST = 8;
 
-export interface Recognised {
+export interface RecognisedFormat {
   readonly name: string;
-  readonly sign: Sign;
-  readonly files: readonly ReadFile[];
+  readonly sign: DetectedBy;
+  readonly files: readonly ParsedBinary[];
 }
 
 export interface Recognition {
   /** null if no format fits, or if the evidence is too weak or ambiguous. */
-  readonly read: Recognised | null;
+  readonly read: RecognisedFormat | null;
   /** If `read` is null: the formats that parse all files completely, as suggestions. */
   readonly possible: readonly string[];
   /** A format that the magic number or file name indicates, but in which no file parses. */
-  readonly failed: Recognised | null;
+  readonly failed: RecognisedFormat | null;
 }
 
 /**
@@ -31,20 +31,20 @@ export interface Recognition {
  */
 export async function recognise(
   files: readonly Uint8Array[],
-  candidates: readonly Candidate[],
+  candidates: readonly FormatCandidate[],
   given?: BinaryFormat,
   runContext?: RunContext,
 ): Promise<Recognition> {
   const maxNodes = runContext?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
-  const parsed: Recognised[] = [];
-  let failed: Recognised | null = null;
+  const parsed: RecognisedFormat[] = [];
+  let failed: RecognisedFormat | null = null;
   for (const { row, sign } of candidates) {
     const format = (sign === "option" && given) || (await row.load());
     await runContext?.begin?.();
     // Most readers never yield, so yield before and after each long file.
     if (runContext?.counter.shouldYieldAfter(files[0]?.length ?? 0)) await runContext.pause();
     const known = format.prepare?.(files, maxNodes);
-    const read: ReadFile[] = [];
+    const read: ParsedBinary[] = [];
     for (const bytes of files) {
       read.push(await runInSlices(parseBinary(format, bytes, known, maxNodes), runContext));
       if (runContext?.counter.shouldYieldAfter(bytes.length)) await runContext.pause();
@@ -72,7 +72,7 @@ export async function recognise(
  * Almost any bytes parse as a sequence of scalars, so every top-level value must be a container. Hitting a limit doesn't disqualify
  * a format.
  */
-function isPlausibleParse({ table, parseError }: ReadFile): boolean {
+function isPlausibleParse({ table, parseError }: ParsedBinary): boolean {
   return (
     (parseError === null || parseError.isLimit) &&
     table.parts(TOP).every((row) => table.type(row).shape !== undefined)
@@ -80,6 +80,6 @@ function isPlausibleParse({ table, parseError }: ReadFile): boolean {
 }
 
 /** The minimum, not the sum: two compared files are mostly alike, so the second adds no evidence. */
-function evidenceOf({ files }: Recognised): number {
+function evidenceOf({ files }: RecognisedFormat): number {
   return Math.min(...files.map(({ table }) => table.evidence));
 }

@@ -9,12 +9,12 @@ import type { Comparison } from "../stream/comparator.ts";
 import { compareRaw } from "./compare_raw.ts";
 import type {
   ByteSpan,
-  Compared,
   CompareSettings,
   FilesFindings,
+  RawFindings,
   TwoFiles,
 } from "./files_findings.ts";
-import { CutShort, isUnappliedName, NothingCompared, selectionOf } from "./format_diff.ts";
+import { isUnappliedName, LimitReached, NothingCompared, selectionOf } from "./format_diff.ts";
 
 /** Compares two files of any program, with a layout if there is one. The time is proportional to their sizes. */
 export async function compareFiles(
@@ -30,7 +30,7 @@ export async function compareFiles(
   // An ignored part of another size shifts what follows. Then the expected bytes of a range overwrite the wrong place.
   const whole = await compareOnce(files, layout, { ...settings, spans: [] }, runContext).catch(
     (error) => {
-      if (error instanceof NothingCompared || error instanceof CutShort) return found;
+      if (error instanceof NothingCompared || error instanceof LimitReached) return found;
       throw error;
     },
   );
@@ -93,7 +93,7 @@ async function compareOnce(
 }
 
 /** Whether the report would suggest that the actual file isn't valid JSON. */
-function looksLikeInvalidJson({ text }: Compared): boolean {
+function looksLikeInvalidJson({ text }: RawFindings): boolean {
   if (text === null || text.isSame) return false;
   return text.broken?.file === "actual" || text.notes.some(isUnappliedName);
 }

@@ -3,8 +3,13 @@ import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import { countLines } from "../../base/text/given_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { type Contents, haveSameEncoding, TEXT_ENCODING } from "../../formats/contents.ts";
-import type { Format, Opened, ParseOptions, TwoTrees } from "../../formats/format.ts";
-import { detectFormats, type FormatRow, type Kind, TEXT_ROW } from "../../formats/index.ts";
+import type { Format, OpenResult, ParseOptions, TreePair } from "../../formats/format.ts";
+import {
+  type DetectedFormats,
+  detectFormats,
+  type FormatRow,
+  TEXT_ROW,
+} from "../../formats/index.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { showFormattingDifference } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
@@ -12,26 +17,32 @@ import { suggestPath } from "../../formats/near_path.ts";
 import type { Rule, Selection } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
-import { type Diff, type Difference, type Found, type Ignored, mapPaths } from "../difference.ts";
+import {
+  type Diff,
+  type DiffEvent,
+  type Difference,
+  type IgnoredDifference,
+  mapPaths,
+} from "../difference.ts";
 import type { TwoFiles } from "./files_findings.ts";
 import {
-  CutShort,
+  type DiffPass,
   FORMS,
   type FormatDiff,
   type FormatNote,
+  type FormatSettings,
   isUnappliedName,
-  type NamedParts,
+  LimitReached,
   NothingCompared,
-  type Pass,
   selectionOf,
 } from "./format_diff.ts";
-import { LinePlaces } from "./line_places.ts";
+import { LineTracker } from "./line_places.ts";
 import { groupVaryingParts } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
 
 /** Two files that parsed in one format. */
-interface Read extends Opened {
-  readonly trees: TwoTrees;
+interface ParsedFiles extends OpenResult {
+  readonly trees: TreePair;
   readonly row: FormatRow;
   readonly format: Format;
 }
@@ -42,8 +53,8 @@ interface Read extends Opened {
  */
 export async function compareFormats(
   files: TwoFiles,
-  kind: Kind,
-  settings: NamedParts,
+  kind: DetectedFormats,
+  settings: FormatSettings,
   runContext: RunContext | undefined,
 ): Promise<FormatDiff | null> {
   const { ignoredPaths, listed, start } = settings;
@@ -64,10 +75,10 @@ export async function compareFormats(
   if (read === null) return null;
   const { row, format } = read;
   const plain = read;
-  function* compare(grouped: readonly string[]): Work<Pass> {
+  function* compare(grouped: readonly string[]): Work<DiffPass> {
     const again = { ...options, masks: [...masks, ...grouped] };
     const opened = grouped.length === 0 ? plain : yield* format.open(both, again);
-    return yield* runDiffPass({ ...(opened as Read), row }, grouped, listed, counter);
+    return yield* runDiffPass({ ...(opened as ParsedFiles), row }, grouped, listed, counter);
   }
   const lineCount = () => Math.min(...both.map((bytes) => countLines(bytes)));
   const comparing = row.hasLines ? groupVaryingParts(compare, masks, lineCount) : compare([]);
@@ -98,12 +109,12 @@ export async function compareFormats(
   // As text, JSON has no members or forms that the options could apply to.
   const isUnapplied = !isSame && !selection.isEmpty && refusals.some(({ isTooDeep }) => isTooDeep);
   if (isUnapplied || (pass.diff.isTooDeep && pass.diff.total === 0)) {
-    throw new CutShort(
+    throw new LimitReached(
       `options only apply to values that are nested up to ${LIMITS.nested_values} deep`,
     );
   }
   const { limit } = refusals.find((one) => one.limit) ?? {};
-  if (limit && !isSame && notes.some(isUnappliedName)) throw new CutShort(limit);
+  if (limit && !isSame && notes.some(isUnappliedName)) throw new LimitReached(limit);
   const isPlainLineDiff =
     row === TEXT_ROW && both.every(({ length }, i) => length === files[i]?.length);
   const lines = isPlainLineDiff
@@ -133,7 +144,11 @@ export async function compareFormats(
  * Retries without line masks. With `--ignore timestamps`, JSON Lines with a banner are read as a text log, which must not undo a
  * match that the other options give.
  */
-async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunContext | undefined) {
+async function matchAsJson(
+  files: TwoFiles,
+  given: FormatSettings,
+  runContext: RunContext | undefined,
+) {
   const settings = {
     ...given,
     ignoredPaths: given.ignoredPaths.filter((name) => !isMaskName(name)),
@@ -146,7 +161,7 @@ async function matchAsJson(files: TwoFiles, given: NamedParts, runContext: RunCo
 /** The `--only` names that are missing from a file, or from an excerpt of whole lines. In plain text all are missing. */
 export async function findAbsentNames(
   bytes: Uint8Array,
-  settings: NamedParts,
+  settings: FormatSettings,
   runContext?: RunContext,
 ): Promise<readonly string[]> {
   const counter = runContext?.counter ?? new YieldCounter();
@@ -171,9 +186,9 @@ async function parseInFirstFormat(
   rows: Iterable<FormatRow>,
   options: ParseOptions,
   runContext: RunContext | undefined,
-): Promise<{ read: Read | null; refusals: Opened[] }> {
+): Promise<{ read: ParsedFiles | null; refusals: OpenResult[] }> {
   const both = [contents[0].bytes, contents[1].bytes] as const;
-  const refusals: Opened[] = [];
+  const refusals: OpenResult[] = [];
   for (const row of rows) {
     const format = await row.load();
     const opened = await runInSlices(format.open(both, options), runContext);
@@ -185,16 +200,16 @@ async function parseInFirstFormat(
 }
 
 function* runDiffPass(
-  { trees, selection, row }: Pick<Read, "trees" | "selection" | "row">,
+  { trees, selection, row }: Pick<ParsedFiles, "trees" | "selection" | "row">,
   grouped: readonly string[],
   listed: number | undefined,
   counter: YieldCounter,
-): Work<Pass> {
+): Work<DiffPass> {
   const isPlain = row === TEXT_ROW;
   const values = new WrongValues();
   const collect = values.collector(...trees, isPlain);
-  const places = row.hasLines ? new LinePlaces(trees, grouped, isPlain) : null;
-  const each = (found: Found) => {
+  const places = row.hasLines ? new LineTracker(trees, grouped, isPlain) : null;
+  const each = (found: DiffEvent) => {
     collect(found);
     places?.take(found);
   };
@@ -221,14 +236,14 @@ async function diffLines(
   const options = { selection: selectionOf({ ignoredPaths: [] }), masks: [], counter };
   const opened = await runInSlices((await TEXT_ROW.load()).open(files, options), runContext);
   return runInSlices(
-    runDiffPass({ ...(opened as Read), row: TEXT_ROW }, [], 0, counter),
+    runDiffPass({ ...(opened as ParsedFiles), row: TEXT_ROW }, [], 0, counter),
     runContext,
   );
 }
 
 /** Notes on the given names that do nothing in these files. Throws if that leaves `--only` nothing to compare. */
 function* noteUnappliedNames(
-  { trees, selection, row }: Read,
+  { trees, selection, row }: ParsedFiles,
   given: ParseOptions,
 ): Work<FormatNote[]> {
   if (row === TEXT_ROW) {
@@ -275,7 +290,7 @@ export function* noteMissingPaths(
 }
 
 /** Replaces the name of a line mask with its description for reports. */
-function describeMask(ignored: Ignored): Ignored {
+function describeMask(ignored: IgnoredDifference): IgnoredDifference {
   const { name } = ignored;
   if (!isMaskName(name)) return ignored;
   return {
@@ -289,8 +304,8 @@ function describeMask(ignored: Ignored): Ignored {
  * differing part.
  */
 function prepareForDisplay(
-  { diff: found, places }: Pass,
-  { row, shownPath = (path) => path }: Read,
+  { diff: found, places }: DiffPass,
+  { row, shownPath = (path) => path }: ParsedFiles,
   contents: Contents,
 ): Diff {
   const shown = (difference: Difference): Difference => {

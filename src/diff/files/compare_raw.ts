@@ -10,16 +10,16 @@ import {
   type NoAlignment,
 } from "../align/align.ts";
 import { type Change, endOf, equalEnds } from "../align/edit_script.ts";
-import type { Alignable } from "../align/interpretation.ts";
+import type { AlignmentInput } from "../align/interpretation.ts";
 import { findDigestLines, findDigests } from "../raw/digests.ts";
 import { findMovedBytes } from "../raw/moved_bytes.ts";
-import type { Digests, RawObservation } from "../raw/observation.ts";
+import type { DigestPair, RawObservation } from "../raw/observation.ts";
 import { observeRaw } from "../raw/observe_raw.ts";
 import { findRecurringBytes } from "../raw/recurring_bytes.ts";
 import { Comparator, type Comparison } from "../stream/comparator.ts";
 import { lineAt, RawFields } from "../stream/raw_fields.ts";
 import { compareFormats } from "./compare_formats.ts";
-import type { Compared, CompareSettings, TwoFiles } from "./files_findings.ts";
+import type { CompareSettings, RawFindings, TwoFiles } from "./files_findings.ts";
 import { type FormatDiff, mustCompareAsText } from "./format_diff.ts";
 import { recogniseFiles } from "./recognise_files.ts";
 
@@ -33,7 +33,7 @@ export async function compareRaw(
   [expected, given]: TwoFiles,
   settings: CompareSettings,
   runContext: RunContext | undefined,
-): Promise<Compared> {
+): Promise<RawFindings> {
   const ends = equalEnds(expected, given);
   const isEqual = ends.prefix === Math.max(expected.length, given.length);
   const kind = await recogniseFiles([expected, given], settings, runContext);
@@ -121,7 +121,7 @@ async function findBytePattern(
   files: TwoFiles,
   text: FormatDiff | null,
   runContext: RunContext | undefined,
-): Promise<RawObservation | Digests | null> {
+): Promise<RawObservation | DigestPair | null> {
   if (text === null) {
     return (
       (await runInSlices(
@@ -152,7 +152,7 @@ const MAX_STEPS_WITH_FORMAT = LIMITS.align_steps / 64;
 function* alignRaw(
   text: FormatDiff | null,
   changes: readonly Change[] | undefined,
-  { map, expected, actual }: Pick<Alignable, "map" | "expected" | "actual">,
+  { map, expected, actual }: Pick<AlignmentInput, "map" | "expected" | "actual">,
   runContext: RunContext | undefined,
 ): Work<Alignment | NoAlignment> {
   const limits = alignmentLimits(runContext?.diagnosis_work);

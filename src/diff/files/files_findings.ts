@@ -5,12 +5,12 @@ import type { IgnoredField } from "../layout/layout_differences.ts";
 import type { LayoutFindings } from "../layout/layout_findings.ts";
 import type { ReorderedList } from "../layout/layout_orders.ts";
 import type { MovedBytes } from "../raw/moved_bytes.ts";
-import type { Digests, RawObservation } from "../raw/observation.ts";
+import type { DigestPair, RawObservation } from "../raw/observation.ts";
 import type { RecurringBytes } from "../raw/recurring_bytes.ts";
 import type { Comparison } from "../stream/comparator.ts";
-import type { FormatDiff, NamedParts } from "./format_diff.ts";
+import type { FormatDiff, FormatSettings } from "./format_diff.ts";
 
-export interface GivenDump {
+export interface HashedDump {
   readonly bytes: Uint8Array;
   readonly sha256: string;
 }
@@ -22,14 +22,14 @@ export interface ByteSpan {
 }
 
 /** The options of a comparison, with the ignored byte ranges. They add to what a layout ignores. */
-export interface CompareSettings extends NamedParts {
+export interface CompareSettings extends FormatSettings {
   readonly spans: readonly ByteSpan[];
 }
 
 /** The findings about two files of any program. */
 export interface FilesFindings extends Partial<BinaryFindings> {
-  readonly expected: GivenDump;
-  readonly actual: GivenDump;
+  readonly expected: HashedDump;
+  readonly actual: HashedDump;
   /** How places are named: by the layout's fields, by lines, or by offsets. */
   readonly read_as: "layout" | "text" | "bytes";
   /** Offsets of `comparison` and `alignment` count from here: equal beginnings of large files are left out. */
@@ -45,7 +45,7 @@ export interface FilesFindings extends Partial<BinaryFindings> {
   /** Without a layout: the fixed distance at which bytes differ, if there is one. */
   readonly recurring?: RecurringBytes | null;
   /** Without a layout: what the differing bytes have in common. */
-  readonly observation?: RawObservation | Digests | null;
+  readonly observation?: RawObservation | DigestPair | null;
   /** For plain bytes: how many runs of them differ, compared offset by offset. */
   readonly differing_runs?: number;
   /** The first ignored fields that differ. */
@@ -60,4 +60,4 @@ export interface FilesFindings extends Partial<BinaryFindings> {
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
 /** The findings without the files and the ignored fields. */
-export type Compared = Omit<FilesFindings, "expected" | "actual" | "ignored" | "ignored_total">;
+export type RawFindings = Omit<FilesFindings, "expected" | "actual" | "ignored" | "ignored_total">;

@@ -13,15 +13,15 @@ import {
 import type { Tolerance } from "../../formats/tolerance.ts";
 import type { ParseError } from "../../formats/tree.ts";
 import type { Change } from "../align/edit_script.ts";
-import type { Diff, Ignored } from "../difference.ts";
-import type { LinePlaces } from "./line_places.ts";
+import type { Diff, IgnoredDifference } from "../difference.ts";
+import type { LineTracker } from "./line_places.ts";
 import type { WrongValues } from "./wrong_values.ts";
 
 /** Forms are differences of representation, not of value. `--ignore` accepts their names for any file. */
 export const FORMS = [MEMBER_ORDER, VALUE_SPELLING, KEY_TYPES, LINE_ENDS, TEXT_ENCODING];
 
 /** How to parse and compare two files. */
-export interface NamedParts {
+export interface FormatSettings {
   /** The names from `--ignore`: paths, {@link FORMS} and line masks. */
   readonly ignoredPaths: readonly string[];
   /** The paths from `--only`. If empty, everything is compared. */
@@ -40,7 +40,7 @@ export interface NamedParts {
   readonly start?: { readonly line: number; readonly offset: number };
 }
 
-export function selectionOf({ ignoredPaths, only = [], tolerance }: NamedParts): Selection {
+export function selectionOf({ ignoredPaths, only = [], tolerance }: FormatSettings): Selection {
   return new Selection(ignoredPaths.map(ruleOf), only.map(ruleOf), tolerance);
 }
 
@@ -50,7 +50,7 @@ export function selectionOf({ ignoredPaths, only = [], tolerance }: NamedParts):
  */
 export function mustCompareAsText(
   text: FormatDiff | null,
-  { ignoredPaths, only = [] }: NamedParts,
+  { ignoredPaths, only = [] }: FormatSettings,
 ): boolean {
   const namesLines = [...ignoredPaths, ...only].some((name) => /^line(\[|$)/.test(name));
   return text !== null && (text.isSame || namesLines);
@@ -87,18 +87,18 @@ export function isUnappliedName({ why }: FormatNote): boolean {
 }
 
 /** One run of the differ. */
-export interface Pass {
+export interface DiffPass {
   readonly diff: Diff;
   readonly values: WrongValues;
   /** null unless the format has lines. */
-  readonly places: LinePlaces | null;
+  readonly places: LineTracker | null;
 }
 
 /**
  * How two files differ in their format. A difference's `offsets` refer to the original files; all other offsets to the decoded
  * `contents`.
  */
-export interface FormatDiff extends Pass {
+export interface FormatDiff extends DiffPass {
   /** The name in the table of formats. */
   readonly format: string;
   readonly contents: Contents;
@@ -114,14 +114,14 @@ export interface FormatDiff extends Pass {
   /** Whether the text encodings differ and aren't ignored. */
   readonly hasOtherEncoding: boolean;
   /** The ignored names whose values differ. */
-  readonly ignored: readonly Pick<Ignored, "name" | "reason">[];
+  readonly ignored: readonly Pick<IgnoredDifference, "name" | "reason">[];
   readonly notes: readonly FormatNote[];
   /** For excerpts: the lines and bytes that precede them; null for whole files. Counts then cover only the excerpts. */
-  readonly start: NonNullable<NamedParts["start"]> | null;
+  readonly start: NonNullable<FormatSettings["start"]> | null;
 }
 
 /** A limit ended a comparison before it saw a difference. The bytes differ, but the options may allow that, so there is no verdict. */
-export class CutShort extends Problem {
+export class LimitReached extends Problem {
   readonly limit: string;
 
   constructor(limit: string) {

@@ -1,13 +1,13 @@
-import type { TwoTrees } from "../../formats/format.ts";
+import type { TreePair } from "../../formats/format.ts";
 import { NONE, type Tree } from "../../formats/tree.ts";
 import { type Change, ChangeList } from "../align/edit_script.ts";
-import type { Found } from "../difference.ts";
+import type { DiffEvent } from "../difference.ts";
 
 /** A report shows no more changes than this, and each takes some hundred bytes. */
 const MAX_CHANGES = 1000;
 
 /** The position of a difference. Offsets refer to the trees' bytes. */
-export interface LinePlace extends Pick<Found, "what" | "offsets"> {
+export interface LineDifference extends Pick<DiffEvent, "what" | "offsets"> {
   /** Whether the difference is in a table cell rather than a whole line. */
   readonly isCell?: boolean;
 }
@@ -21,10 +21,10 @@ export interface MovedLines {
 }
 
 /** Tracks where two line-based files differ. The differ ranks its results by importance, which loses the file order. */
-export class LinePlaces {
+export class LineTracker {
   /** The earliest difference that isn't ignored, and the earliest outside the `grouped` parts. */
-  first: LinePlace | null = null;
-  firstOther: LinePlace | null = null;
+  first: LineDifference | null = null;
+  firstOther: LineDifference | null = null;
   moved: MovedLines | null = null;
   /** Parts of lines, such as timestamps, whose differences are reported as one group but not ignored. */
   readonly grouped: readonly string[];
@@ -32,13 +32,13 @@ export class LinePlaces {
   readonly counts = new Map<string, number>();
   varying = 0;
   private lastVarying = NONE;
-  private readonly trees: TwoTrees;
+  private readonly trees: TreePair;
   private list: ChangeList | null;
   /** Where the changes so far end in the actual file. */
   private done = 0;
 
   /** Byte changes are only collected if the nodes are whole lines (`areLines`). */
-  constructor(trees: TwoTrees, grouped: readonly string[], areLines: boolean) {
+  constructor(trees: TreePair, grouped: readonly string[], areLines: boolean) {
     this.trees = trees;
     this.grouped = grouped;
     this.list = areLines ? new ChangeList(0, 0) : null;
@@ -49,7 +49,7 @@ export class LinePlaces {
     return this.list?.list ?? null;
   }
 
-  take(found: Found): void {
+  take(found: DiffEvent): void {
     const { what, form, actual, ignoredBy } = found;
     if (what === "moved" && form === null) this.takeOrder(found);
     // Ignored lines shift the bytes after them too.
@@ -57,7 +57,8 @@ export class LinePlaces {
     if (ignoredBy !== null) return;
     const start = what === "moved" && form === null ? this.moved?.start : undefined;
     const offsets = start === undefined ? found.offsets : ([start, start] as const);
-    const isBefore = (known: LinePlace | null) => known === null || offsets[1] < known.offsets[1];
+    const isBefore = (known: LineDifference | null) =>
+      known === null || offsets[1] < known.offsets[1];
     const place = () => ({ what, offsets, isCell: "name" in (found.path().at(-1) ?? {}) });
     if (isBefore(this.first)) this.first = place();
     if (form !== null && this.grouped.includes(form)) {
@@ -67,7 +68,7 @@ export class LinePlaces {
     } else if (isBefore(this.firstOther)) this.firstOther = place();
   }
 
-  private takeOrder({ expected, actual, partners, from }: Found): void {
+  private takeOrder({ expected, actual, partners, from }: DiffEvent): void {
     if (partners === null) return;
     const [inExpected, inActual] = [this.trees[0].parts(expected), this.trees[1].parts(actual)];
     const more = inActual.length - inExpected.length;
@@ -79,7 +80,7 @@ export class LinePlaces {
     this.list = null;
   }
 
-  private change(list: ChangeList, { expected, actual, offsets: [, start] }: Found): void {
+  private change(list: ChangeList, { expected, actual, offsets: [, start] }: DiffEvent): void {
     // A line may differ in several forms.
     if (start < this.done) return;
     const [inExpected, inActual] = [

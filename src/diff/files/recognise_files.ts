@@ -1,7 +1,7 @@
 import type { RunContext } from "../../base/run_context.ts";
-import { detectFormats, type Kind } from "../../formats/index.ts";
+import { type DetectedFormats, detectFormats } from "../../formats/index.ts";
 import type { TwoFiles } from "./files_findings.ts";
-import type { NamedParts } from "./format_diff.ts";
+import type { FormatSettings } from "./format_diff.ts";
 
 /**
  * The kind of two files. Small binary files often have no control bytes and look like text, so their magic or name comes first. If
@@ -9,9 +9,9 @@ import type { NamedParts } from "./format_diff.ts";
  */
 export async function recogniseFiles(
   files: TwoFiles,
-  settings: Pick<NamedParts, "as" | "fileNames" | "start">,
+  settings: Pick<FormatSettings, "as" | "fileNames" | "start">,
   runContext?: RunContext,
-): Promise<Kind> {
+): Promise<DetectedFormats> {
   const kind = detectFormats(files, settings);
   const { contents, binary } = kind;
   const [first] = binary;

@@ -4,7 +4,7 @@ import type { Work } from "../../base/work.ts";
 import { keyValuePairsIn, LineMask } from "../../formats/lines/line_mask.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
 import type { Diff } from "../difference.ts";
-import type { Pass } from "./format_diff.ts";
+import type { DiffPass } from "./format_diff.ts";
 
 /** A word counts as varying if it differs in this share of the lines, and in at least MIN_LINES. */
 const MIN_VARYING_SHARE = 0.8;
@@ -16,10 +16,10 @@ const MAX_WORDS = 4;
  * grouped, and uses that result unless it has more differences.
  */
 export function* groupVaryingParts(
-  compare: (grouped: readonly string[]) => Work<Pass>,
+  compare: (grouped: readonly string[]) => Work<DiffPass>,
   ignored: readonly string[],
   lineCount: () => number,
-): Work<Pass> {
+): Work<DiffPass> {
   const plain = yield* compare([]);
   // Each round compares all lines again, and a word can't vary in nearly all of them if few differ.
   const mayVary = (name: string) =>

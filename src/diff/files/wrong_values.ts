@@ -1,6 +1,6 @@
 import { pathText, wildcardPath } from "../../formats/path.ts";
 import { NONE, type Tree } from "../../formats/tree.ts";
-import type { Found } from "../difference.ts";
+import type { DiffEvent } from "../difference.ts";
 
 /** A value in both files, as it is written. Its text is empty if a file lacks it, or if it can't be a number. */
 export interface WrongValue {
@@ -33,7 +33,7 @@ export class WrongValues {
   }
 
   /** Returns a callback for the differ that collects wrong values or, with `areLines`, the wrong words in them. */
-  collector(inExpected: Tree, inActual: Tree, areLines = false): (found: Found) => void {
+  collector(inExpected: Tree, inActual: Tree, areLines = false): (found: DiffEvent) => void {
     const textOf = (tree: Tree, node: number) =>
       node !== NONE && tree.shape(node) === "value" ? tree.show(node) : "";
     return ({ what, expected, actual, ignoredBy, path }) => {

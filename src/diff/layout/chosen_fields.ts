@@ -1,15 +1,15 @@
 import type { Work } from "../../base/work.ts";
 import { ANYWHERE, type FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { readPath, wildcardPath } from "../../formats/path.ts";
 import { covers, type Rule, type Selection } from "../../formats/selection.ts";
 import { NothingCompared } from "../files/format_diff.ts";
 
-type Both = readonly [expected: ReadFields, actual: ReadFields];
+type BothDumps = readonly [expected: ParsedDump, actual: ParsedDump];
 
 /** The names given to `--only` that compare nothing in two dumps. */
-export function* findUncomparedNames(both: Both, selection: Selection): Work<string[]> {
+export function* findUncomparedNames(both: BothDumps, selection: Selection): Work<string[]> {
   if (selection.only.length === 0) return [];
   const trees = both.map((fields) => new LayoutTree(fields));
   const absent = yield* selection.uncompared(trees);
@@ -28,7 +28,7 @@ function isComparedBy(rule: Rule, { leaf, ignored, path }: FieldKind): boolean {
 
 /** Throws {@link NothingCompared} if the dumps only agree in the chosen fields because those weren't found. */
 export function throwIfNothingCompared(
-  both: Both,
+  both: BothDumps,
   selection: Selection,
   uncompared: readonly string[],
 ): void {

@@ -4,12 +4,12 @@ import type { Work } from "../../base/work.ts";
 import { isText } from "../../formats/contents.ts";
 import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Alignment, NoAlignment } from "../align/align.ts";
 import type { AlignmentLimits } from "../align/edit_script.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../files/files_findings.ts";
-import { CutShort, selectionOf } from "../files/format_diff.ts";
+import { LimitReached, selectionOf } from "../files/format_diff.ts";
 import type { Comparison } from "../stream/comparator.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
 import { findUncomparedNames, throwIfNothingCompared } from "./chosen_fields.ts";
@@ -29,7 +29,9 @@ import { describeWrongField } from "./wrong_field.ts";
 import { findWrongInstance } from "./wrong_instance.ts";
 
 /** The findings without the files themselves. */
-type Found = Omit<FilesFindings, "expected" | "actual"> & { readonly layout: LayoutFindings };
+type LayoutComparison = Omit<FilesFindings, "expected" | "actual"> & {
+  readonly layout: LayoutFindings;
+};
 
 /**
  * Compares two dumps field by field, as their layout reads them. `given` is the actual dump as the user gave it.
@@ -42,7 +44,7 @@ export function* compareByLayout(
   settings: CompareSettings,
   limits: AlignmentLimits,
   blockBytes = BLOCK_BYTES,
-): Work<Found> {
+): Work<LayoutComparison> {
   const selection = selectionOf(settings);
   const kinds = new FieldKinds(layout, selection);
   const read = yield* readAndCompare(kinds, [expected, actual], blockBytes);
@@ -87,7 +89,7 @@ export function* compareByLayout(
   const counted =
     (explained.widths ?? resized)?.differences ??
     (isFit ? differences : yield* recompareAtExpectedOffsets(differences, explained.cause));
-  const found: Found = {
+  const found: LayoutComparison = {
     read_as: "layout",
     base: 0,
     left_out: 0,
@@ -134,13 +136,13 @@ function throwIfLimitReached(
   { expected, actual }: LayoutDifferences,
   first: FirstDifference | null,
 ): void {
-  const isBeyondLimit = (fields: ReadFields, offset = Infinity) =>
+  const isBeyondLimit = (fields: ParsedDump, offset = Infinity) =>
     fields.isCutShort && offset >= fields.start(fields.unread) >>> 3;
   const offsets = [first?.expected_offset, first?.actual_offset];
   const cut = [expected, actual].find((fields, i) => isBeyondLimit(fields, offsets[i]));
   if (cut === undefined || (first === null && haveSameUnread(expected, actual))) return;
   for (const fields of [expected, actual]) fields.release();
-  throw new CutShort(cut.parseError as string);
+  throw new LimitReached(cut.parseError as string);
 }
 
 /** An extra or missing end may begin with ignored fields. Their bytes count as extra or missing too. */
@@ -217,7 +219,7 @@ function comparisonOf(
   };
 }
 
-function parseResultOf(fields: ReadFields): LayoutParseResult {
+function parseResultOf(fields: ParsedDump): LayoutParseResult {
   const { shortness, parseError, unread, violations } = fields;
   return {
     shortness,
@@ -235,10 +237,10 @@ function isShifted(alignment: Alignment | NoAlignment): boolean {
   return /^inserted-beside$|missing$/.test(what) && what !== "part-missing";
 }
 
-type Read = readonly [fields: ReadFields, dump: Uint8Array];
+type FieldsAndDump = readonly [fields: ParsedDump, dump: Uint8Array];
 
 /** The first fields whose bytes differ after the terminator, where the layout ignores those bytes. */
-function differingLeftovers(one: Read, other: Read): IgnoredField[] {
+function differingLeftovers(one: FieldsAndDump, other: FieldsAndDump): IgnoredField[] {
   const [expected, actual] = [leftoversOf(one), leftoversOf(other)];
   const reasons = new Map<string, string>();
   for (const [all, others, fields] of [
@@ -256,6 +258,6 @@ function differingLeftovers(one: Read, other: Read): IgnoredField[] {
   return [...reasons].map(([path, reason]) => ({ path, reason }));
 }
 
-function leftoversOf([fields, dump]: Read) {
+function leftoversOf([fields, dump]: FieldsAndDump) {
   return fields.leftovers.map(({ at, start, end }) => ({ at, bytes: dump.subarray(start, end) }));
 }

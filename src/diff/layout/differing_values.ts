@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import {
   areBlocks,
   differingRuns,
@@ -88,7 +88,7 @@ function* valuesIn(
 }
 
 /** The compared leaf fields in a range of siblings, nested ones included. */
-function* fieldsIn(fields: ReadFields, [from, until]: FieldRange, around: readonly number[]) {
+function* fieldsIn(fields: ParsedDump, [from, until]: FieldRange, around: readonly number[]) {
   const inside = [...around];
   for (let at = from; at < until; ) {
     while (inside.length > around.length && fields.next(inside.at(-1) as number) <= at)

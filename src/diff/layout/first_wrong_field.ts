@@ -1,6 +1,6 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Verdict } from "../stream/comparator.ts";
 import { type LayoutDifferences, rowsOf } from "./layout_differences.ts";
 
@@ -49,7 +49,7 @@ export function findFirstDifference(found: LayoutDifferences): FirstDifference |
 }
 
 /** The first compared field at or after `from`, or its outermost enclosing structure that starts at or after `from`. */
-function nextCompared(fields: ReadFields, from: number): number {
+function nextCompared(fields: ParsedDump, from: number): number {
   const leaf = fields.firstCompared(from);
   let at = from;
   while (at < leaf && fields.next(at) <= leaf) at = fields.next(at);
@@ -58,7 +58,7 @@ function nextCompared(fields: ReadFields, from: number): number {
 
 function locateDifference(values: BothDumps, found: FieldPair): FirstDifference {
   const { expected, actual } = values;
-  const isUnread = (fields: ReadFields, at: number) =>
+  const isUnread = (fields: ParsedDump, at: number) =>
     fields.isUnread(at < fields.size ? firstLeaf(fields, at) : at);
   const i = isUnread(expected, found.expected) ? expected.unread : found.expected;
   const j = isUnread(actual, found.actual) ? actual.unread : found.actual;
@@ -93,7 +93,7 @@ function locateDifference(values: BothDumps, found: FieldPair): FirstDifference 
   return { ...first, verdict: isResized ? "mismatch" : verdictOf(expected, actual, first) };
 }
 
-function hasSize(fields: ReadFields, at: number): boolean {
+function hasSize(fields: ParsedDump, at: number): boolean {
   const { type } = fields.kind(at);
   return "extent" in type && type.extent.size !== null;
 }
@@ -103,9 +103,9 @@ function hasSize(fields: ReadFields, at: number): boolean {
  * ignored fields before `next` may also follow `lacking` in the layout.
  */
 function insertionRow(
-  fields: ReadFields,
+  fields: ParsedDump,
   next: number,
-  others: ReadFields,
+  others: ParsedDump,
   lacking: number,
 ): number {
   if (!isLayoutField(others, lacking)) return next;
@@ -124,13 +124,13 @@ function insertionRow(
 }
 
 /** Whether a row is a field of the layout, rather than unnamed bytes or the end of the dump. */
-function isLayoutField(fields: ReadFields, at: number): boolean {
+function isLayoutField(fields: ParsedDump, at: number): boolean {
   return at < fields.size && fields.kind(at).field !== null;
 }
 
 function verdictOf(
-  expected: ReadFields,
-  actual: ReadFields,
+  expected: ParsedDump,
+  actual: ParsedDump,
   { expected_offset, actual_offset }: Omit<FirstDifference, "verdict">,
 ): FirstDifference["verdict"] {
   const [size, otherSize] = [expected.dump.length, actual.dump.length];
@@ -166,7 +166,7 @@ function unreadDifference({ expected, actual }: BothDumps, at: FieldPair): First
 }
 
 /** The leaf inside field `from` that holds byte `offset`, or else its last leaf; null if no case of its switch matches. */
-function leafAt(fields: ReadFields, from: number, offset: number): number | null {
+function leafAt(fields: ParsedDump, from: number, offset: number): number | null {
   let at = from;
   while (fields.kind(at).leaf === null) at++;
   while (at + 1 < fields.next(from) && fields.start(at + 1) >>> 3 <= offset) at++;
@@ -175,9 +175,9 @@ function leafAt(fields: ReadFields, from: number, offset: number): number | null
 
 /** Which field comes first in the layout: negative if the expected one does, 0 if both are at the same place. */
 function compareLayoutOrder(
-  expected: ReadFields,
+  expected: ParsedDump,
   i: number,
-  actual: ReadFields,
+  actual: ParsedDump,
   j: number,
 ): number {
   if (i === expected.size) return 1;
@@ -196,9 +196,9 @@ function compareLayoutOrder(
 
 /** Like {@link compareLayoutOrder}, for direct children of two corresponding structures. */
 function compareSiblingOrder(
-  expected: ReadFields,
+  expected: ParsedDump,
   i: number,
-  actual: ReadFields,
+  actual: ParsedDump,
   j: number,
 ): number {
   const places = expected.kind(i).place - actual.kind(j).place;
@@ -206,12 +206,12 @@ function compareSiblingOrder(
 }
 
 /** The first field in a structure that is compared, or the field itself. */
-function firstLeaf(fields: ReadFields, from: number): number {
+function firstLeaf(fields: ParsedDump, from: number): number {
   return fields.kind(from).leaf === null ? fields.firstCompared(from) : from;
 }
 
 /** How many bytes at the beginning of two fields are equal. */
-function equalBytes(expected: ReadFields, i: number, actual: ReadFields, j: number): number {
+function equalBytes(expected: ParsedDump, i: number, actual: ParsedDump, j: number): number {
   const [start, other] = [expected.start(i), actual.start(j)];
   const [end, otherEnd] = [expected.start(i + 1), actual.start(j + 1)];
   if (((start | other | end | otherEnd) & 7) === 0) {

@@ -1,7 +1,7 @@
 import { firstDifference } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { excerptValues } from "../stream/block_parts.ts";
 import { keyedElementsIn, pathByKeys } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
@@ -100,7 +100,7 @@ function sideOf(what: LayoutDifference["what"]): "expected" | "actual" {
   return what === "added" ? "actual" : "expected";
 }
 
-function element(what: LayoutDifference["what"], fields: ReadFields, at: number) {
+function element(what: LayoutDifference["what"], fields: ParsedDump, at: number) {
   const bytes = { start: fields.start(at) >>> 3, end: fields.start(fields.next(at)) >>> 3 };
   return { what, bytes, expected: null, actual: null };
 }

@@ -3,12 +3,12 @@ import { type Work, YieldCounter } from "../../base/work.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
 import type { SkippedRun } from "../../formats/kaitai/walk/quick_elements.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { type Alignment, alignFields, type NoAlignment } from "../align/align.ts";
 import { type AlignmentLimits, type Change, endOf } from "../align/edit_script.ts";
-import { type Edit, patternsOf, recurringPatterns, type Site } from "../align/edits.ts";
-import { pathOf, type Step } from "./field_paths.ts";
+import { type Edit, type EditSite, patternsOf, recurringPatterns } from "../align/edits.ts";
+import { type Ancestor, pathOf } from "./field_paths.ts";
 import { byteChanges, byteRangeOf, countChangedBytes } from "./layout_changes.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
 import { reorderingsIn } from "./layout_orders.ts";
@@ -160,8 +160,8 @@ function describeDifference(
 
 /** Locates an insertion relative to the next element of the same list, or else to its previous sibling. */
 function describeInsertion(
-  expected: ReadFields,
-  actual: ReadFields,
+  expected: ParsedDump,
+  actual: ParsedDump,
   { ancestors, expected: [at], actual: [from, until], before }: LayoutDifference,
 ): Pick<Edit, "site" | "detail"> {
   const end = expected.next(ancestors.at(-1)?.expected ?? 0);
@@ -182,7 +182,7 @@ function describeInsertion(
   };
 }
 
-function isCopy(expected: ReadFields, one: number, actual: ReadFields, other: number): boolean {
+function isCopy(expected: ParsedDump, one: number, actual: ParsedDump, other: number): boolean {
   const [kind, copied] = [expected.kind(one), actual.kind(other)];
   return (
     kind.origin === copied.origin &&
@@ -191,7 +191,7 @@ function isCopy(expected: ReadFields, one: number, actual: ReadFields, other: nu
   );
 }
 
-function siteOf(expected: ReadFields, ancestors: readonly Step[], at: number): Site {
+function siteOf(expected: ParsedDump, ancestors: readonly Ancestor[], at: number): EditSite {
   const kind = expected.kind(at);
   const path = pathOf(expected, ancestors, at);
   return {

@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { type Change, ChangeList } from "../align/edit_script.ts";
 import type { Edit } from "../align/edits.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
@@ -12,7 +12,7 @@ type Range = readonly [from: number, until: number];
  * (`isUnmatched`), the first byte belongs to the field before it.
  */
 export function byteRangeOf(
-  fields: ReadFields,
+  fields: ParsedDump,
   [from, until]: FieldRange,
   isUnmatched = false,
 ): Range {
@@ -32,7 +32,7 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
     (a, b) => a.expected[0] - b.expected[0] || a.actual[0] - b.actual[0],
   );
   const changes: Change[] = [];
-  const between = new EqualParts(expected, actual, areAllStored ? changes : null);
+  const between = new EqualRangeChecker(expected, actual, areAllStored ? changes : null);
   for (const span of spans) {
     const isUnmatched = span.expected[0] === span.expected[1] || span.actual[0] === span.actual[1];
     const [from, until] = byteRangeOf(expected, span.expected, isUnmatched);
@@ -53,16 +53,16 @@ export function byteChanges(differences: LayoutDifferences): Change[] | null {
 }
 
 /** Goes through two dumps from change to change, and checks that they are equal in between. */
-class EqualParts {
+class EqualRangeChecker {
   at = 0;
   other = 0;
-  private readonly expected: ReadFields;
-  private readonly actual: ReadFields;
+  private readonly expected: ParsedDump;
+  private readonly actual: ParsedDump;
   private readonly changes: Change[] | null;
   private field = 0;
 
   /** `changes` takes the bytes that differ in between: one dump may have a bit field where the other has unused bits. */
-  constructor(expected: ReadFields, actual: ReadFields, changes: Change[] | null) {
+  constructor(expected: ParsedDump, actual: ParsedDump, changes: Change[] | null) {
     this.changes = changes;
     this.expected = expected;
     this.actual = actual;

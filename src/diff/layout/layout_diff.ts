@@ -3,13 +3,13 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { NO_MATCHING_CASE } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
-import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
-import type { Found } from "../difference.ts";
+import type { DiffEvent } from "../difference.ts";
 import type { TreePosition } from "../walk/place.ts";
-import { findChildField, type Step } from "./field_paths.ts";
+import { type Ancestor, findChildField } from "./field_paths.ts";
 import {
   type LayoutDifference,
   LayoutDifferences,
@@ -18,7 +18,7 @@ import {
 } from "./layout_differences.ts";
 
 /** Compares two dumps of one layout. */
-export function* compareFields(expected: ReadFields, actual: ReadFields): Work<LayoutDifferences> {
+export function* compareFields(expected: ParsedDump, actual: ParsedDump): Work<LayoutDifferences> {
   return yield* new LayoutDiff(expected, actual, []).run(false);
 }
 
@@ -27,8 +27,8 @@ export function* compareFields(expected: ReadFields, actual: ReadFields): Work<L
  * differ.
  */
 export function* findExcusedElements(
-  expected: ReadFields,
-  actual: ReadFields,
+  expected: ParsedDump,
+  actual: ParsedDump,
 ): Work<LayoutDifference[]> {
   return (yield* new LayoutDiff(expected, actual, []).run(false, true)).excused;
 }
@@ -38,15 +38,15 @@ export function* findExcusedElements(
  * only complete for matching dumps.
  */
 export function* compareByIndex(
-  expected: ReadFields,
-  actual: ReadFields,
+  expected: ParsedDump,
+  actual: ParsedDump,
   excused: readonly LayoutDifference[] = [],
 ): Work<LayoutDifferences> {
   return yield* new LayoutDiff(expected, actual, excused).run(true);
 }
 
 /** Fields that only one dump has. */
-type Unmatched = LayoutDifference & { readonly list: TreePosition | null };
+type UnmatchedRun = LayoutDifference & { readonly list: TreePosition | null };
 
 /** Runs the differ on two dumps, and translates its nodes into their fields. */
 class LayoutDiff {
@@ -55,13 +55,13 @@ class LayoutDiff {
   private readonly namesElements: boolean;
   private readonly found: LayoutDifferences;
   /** The pending run of missing or added elements, which the next difference may extend. */
-  private unmatched: Unmatched | null = null;
+  private unmatched: UnmatchedRun | null = null;
   /** The lists in another order, by their places. */
   private readonly moved = new Map<TreePosition, MovedList>();
   /** The last structure that differs or is ignored as a whole. Differences inside it aren't reported. */
   private replaced: TreePosition | null = null;
 
-  constructor(expected: ReadFields, actual: ReadFields, excused: readonly LayoutDifference[]) {
+  constructor(expected: ParsedDump, actual: ParsedDump, excused: readonly LayoutDifference[]) {
     const hidden = rowsOf(excused);
     this.expected = new LayoutTree(expected, hidden[0]);
     this.actual = new LayoutTree(actual, hidden[1]);
@@ -93,7 +93,7 @@ class LayoutDiff {
     return found;
   }
 
-  private take(found: Found): void {
+  private take(found: DiffEvent): void {
     const { what, place, expected, actual, ignoredBy } = found;
     if (this.replaced !== null && isInside(place, this.replaced)) return;
     const isUnmatched = expected === NONE || actual === NONE;
@@ -175,7 +175,7 @@ class LayoutDiff {
     this.add({ ...both, what: "added", expected: [expected[0], expected[0]], actual }, place);
   }
 
-  private takeUnmatched({ place, expected, actual, beside: [before, after] }: Found): void {
+  private takeUnmatched({ place, expected, actual, beside: [before, after] }: DiffEvent): void {
     const isMissing = actual === NONE;
     const above = place.above as TreePosition;
     const [tree, node] = isMissing ? [this.expected, expected] : [this.actual, actual];
@@ -222,7 +222,7 @@ class LayoutDiff {
     this.add(difference, list);
   }
 
-  private takeOrder({ place, expected, actual, partners, from, key }: Found): void {
+  private takeOrder({ place, expected, actual, partners, from, key }: DiffEvent): void {
     const [expectedRows, actualRows] = [this.expected.rows(expected), this.actual.rows(actual)];
     const order = new Uint32Array(partners?.length ?? 0);
     partners?.forEach((j, i) => {
@@ -283,8 +283,8 @@ class LayoutDiff {
   }
 
   /** The structures around a place, the outermost first. */
-  private ancestorsOf(place: TreePosition): Step[] {
-    const ancestors: Step[] = [];
+  private ancestorsOf(place: TreePosition): Ancestor[] {
+    const ancestors: Ancestor[] = [];
     for (let at = place.above; at !== null; at = at.above) {
       if (at.one >= 0) ancestors.push({ expected: at.one, actual: at.other, key: this.keyOf(at) });
     }
@@ -315,12 +315,12 @@ function isInside(place: TreePosition, outer: TreePosition): boolean {
 }
 
 /** Whether any of these fields must be equal. */
-function hasComparedField(fields: ReadFields, [from, until]: FieldRange): boolean {
+function hasComparedField(fields: ParsedDump, [from, until]: FieldRange): boolean {
   return fields.firstCompared(from, until) < until;
 }
 
 /** Whether there are only unused bits, or a field without bytes: no case of its switch matches. */
-function isNothing(fields: ReadFields, [from, until]: FieldRange): boolean {
+function isNothing(fields: ParsedDump, [from, until]: FieldRange): boolean {
   if (from + 1 !== until) return false;
   const { ignored, isUnused } = fields.kind(from);
   return isUnused || ignored === NO_MATCHING_CASE;

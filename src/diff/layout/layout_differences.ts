@@ -2,17 +2,17 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { differingBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Diff } from "../difference.ts";
 import { areBlocks, differingRuns } from "../stream/block_parts.ts";
-import { keyedElementsIn, type Step } from "./field_paths.ts";
+import { type Ancestor, keyedElementsIn } from "./field_paths.ts";
 
 /** One difference between two dumps of a layout. A dump that lacks the fields has an empty range where they belong. */
 export interface LayoutDifference {
   readonly what: "different" | "missing" | "added";
   /** The enclosing structures, beginning with the whole dump. */
-  readonly ancestors: readonly Step[];
+  readonly ancestors: readonly Ancestor[];
   readonly expected: FieldRange;
   readonly actual: FieldRange;
   /** The field that names these elements if they are in a keyed list. */
@@ -23,7 +23,7 @@ export interface LayoutDifference {
 
 /** A list whose elements are in another order. */
 export interface MovedList {
-  readonly ancestors: readonly Step[];
+  readonly ancestors: readonly Ancestor[];
   readonly expected: FieldRange;
   readonly actual: FieldRange;
   /** The field by which the elements were paired; null if by their whole values. */
@@ -58,8 +58,8 @@ const MAX_SHIFTS = 100_000;
 
 /** The differences of two dumps, in the order of the layout. */
 export class LayoutDifferences {
-  readonly expected: ReadFields;
-  readonly actual: ReadFields;
+  readonly expected: ParsedDump;
+  readonly actual: ParsedDump;
   readonly stored: LayoutDifference[] = [];
   total = 0;
   /** The first difference, even if it follows a place that can't be read. */
@@ -90,7 +90,7 @@ export class LayoutDifferences {
   hasSkipped = false;
   private lastKeyed = -1;
 
-  constructor(expected: ReadFields, actual: ReadFields) {
+  constructor(expected: ParsedDump, actual: ParsedDump) {
     this.expected = expected;
     this.actual = actual;
   }
@@ -115,7 +115,7 @@ export class LayoutDifferences {
   }
 
   ignore(
-    ancestors: readonly Step[],
+    ancestors: readonly Ancestor[],
     expected: FieldRange,
     actual: FieldRange,
     reason?: string,
@@ -151,14 +151,14 @@ export class LayoutDifferences {
     this.count(expected, i, differingBytes(expected, i, actual, j), fields);
   }
 
-  private countAll(fields: ReadFields, [from, until]: FieldRange): void {
+  private countAll(fields: ParsedDump, [from, until]: FieldRange): void {
     for (let at = from; at < until; at++) {
       this.hasSkipped ||= fields.kind(at).isSkipped;
       if (isComparedLeaf(fields.kind(at))) this.count(fields, at, fields.bytes(at).length);
     }
   }
 
-  private count(of: ReadFields, at: number, bytes: number, fields = 1): void {
+  private count(of: ParsedDump, at: number, bytes: number, fields = 1): void {
     this.fields += fields;
     this.bytes += bytes;
     const kind = of.kinds.first(of.kind(at));
@@ -176,6 +176,6 @@ export function rowsOf(unmatched: readonly LayoutDifference[]): [Set<number>, Se
   return [rows("expected"), rows("actual")];
 }
 
-function sizeOf(fields: ReadFields, range: FieldRange): number {
+function sizeOf(fields: ParsedDump, range: FieldRange): number {
   return fields.start(range[1]) - fields.start(range[0]);
 }

@@ -1,7 +1,7 @@
 import type { Diff } from "../difference.ts";
 import type { ReportedFields } from "./reported_fields.ts";
 import type { ResizedField } from "./resized_field.ts";
-import type { WrittenOtherwise } from "./written_otherwise.ts";
+import type { FilesExplanation } from "./written_otherwise.ts";
 import type { WrongField } from "./wrong_field.ts";
 
 /** The result of reading a dump with a layout. */
@@ -17,7 +17,7 @@ export interface LayoutParseResult {
 }
 
 /** The findings that need a layout. With `widths`, the comparison lists only what differs apart from them. */
-export interface LayoutFindings extends Omit<WrittenOtherwise, "moved"> {
+export interface LayoutFindings extends Omit<FilesExplanation, "moved"> {
   /** The first wrong field as the layout reads it; null where no field has a name. */
   readonly wrong: WrongField | null;
   /** The fields or elements that the layout reads after the expected end; null if those bytes may be other output. */

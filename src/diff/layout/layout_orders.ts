@@ -5,10 +5,15 @@ import { YieldCounter } from "../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
-import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import type { ElementNames, Reordering } from "../align/order_findings.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
-import { type ElementKey, keyOf, type OrderName, OrderTest } from "./causes/named_orders.ts";
+import {
+  type ElementKey,
+  keyOf,
+  type OrderName,
+  SortOrderDetector,
+} from "./causes/named_orders.ts";
 import { findChildField, pathOf } from "./field_paths.ts";
 import type { LayoutDifferences, MovedList } from "./layout_differences.ts";
 
@@ -51,7 +56,7 @@ export function* explainReorderings(
 /** null unless the first difference is a reordering. `known` is the list's sort order, if already computed. */
 function* findReordered(
   differences: LayoutDifferences,
-  known: SortedBy | null,
+  known: SortInfo | null,
 ): Work<ReorderedList | null> {
   const { expected, moved } = differences;
   const [first] = moved.toSorted((a, b) => a.expected[0] - b.expected[0]);
@@ -84,12 +89,12 @@ function* findWrongSortKey(
   return null;
 }
 
-function isElement(fields: ReadFields, at: number, list: MovedList): boolean {
+function isElement(fields: ParsedDump, at: number, list: MovedList): boolean {
   return fields.kind(at).field === fieldOf(fields, list);
 }
 
 /** 1 if the elements of a list rise by a field, -1 if they fall, and otherwise 0. */
-function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string): Work<number> {
+function* directionOf(fields: ParsedDump, [from, until]: FieldRange, id: string): Work<number> {
   const counter = new YieldCounter();
   let [direction, last] = [0, null as ElementKey | null];
   for (let at = from; at < until; at = fields.next(at)) {
@@ -109,7 +114,7 @@ function* directionOf(fields: ReadFields, [from, until]: FieldRange, id: string)
 function* findOrderCause(
   { actual: actualFields }: LayoutDifferences,
   field: LayoutField,
-  { key, orders, longest }: SortedBy,
+  { key, orders, longest }: SortInfo,
 ): Work<FilesCause> {
   const isSignificant = field.key !== null || longest >= MIN_SORTED_ELEMENTS;
   const [order = null] = isSignificant ? orders : [];
@@ -119,7 +124,7 @@ function* findOrderCause(
   return { kind: "element-order", fields: [field.id], key, expected: order, actual };
 }
 
-interface SortedBy {
+interface SortInfo {
   readonly key: string | null;
   readonly orders: readonly OrderName[];
   readonly longest: number;
@@ -127,15 +132,15 @@ interface SortedBy {
 
 /** The key that sorts the elements of lists; else the first that tells them apart. */
 function* findSortKey(
-  fields: ReadFields,
+  fields: ParsedDump,
   list: LayoutField,
   span: FieldRange,
   given: string | null,
-): Work<SortedBy> {
+): Work<SortInfo> {
   const { type } = fields.kind(firstElement(fields, list, span));
   const keys = given !== null ? [given] : list.key !== null ? [list.key] : candidateKeys(type);
   if (keys.length === 0) return yield* detectSortOrders(fields, list, span, null);
-  let other: SortedBy | null = null;
+  let other: SortInfo | null = null;
   for (const key of keys) {
     const found = yield* detectSortOrders(fields, list, span, key);
     if (found.orders.length > 0) return found;
@@ -156,7 +161,7 @@ function candidateKeys(type: FieldKind["type"]): string[] {
     .slice(0, MAX_KEYS);
 }
 
-function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange) {
+function firstElement(fields: ParsedDump, list: LayoutField, [from]: FieldRange) {
   let at = from;
   while (fields.kind(at).field !== list) at++;
   return at;
@@ -164,13 +169,13 @@ function firstElement(fields: ReadFields, list: LayoutField, [from]: FieldRange)
 
 /** How `key` sorts the elements of all lists of a kind, or how they are sorted by their own values. */
 function* detectSortOrders(
-  fields: ReadFields,
+  fields: ParsedDump,
   list: LayoutField,
   [from, until]: FieldRange,
   key: string | null,
-): Work<SortedBy & { readonly isUnique: boolean }> {
+): Work<SortInfo & { readonly isUnique: boolean }> {
   const counter = new YieldCounter();
-  const test = new OrderTest();
+  const test = new SortOrderDetector();
   const seen = new Set<unknown>();
   let [longest, index, next] = [0, 0, -1];
   for (let at = from; at < until; at++) {
@@ -218,7 +223,7 @@ export function reorderingsIn({ expected, moved }: LayoutDifferences): Reorderin
 }
 
 /** The first field with a different value in each element. */
-function namesOf(fields: ReadFields, elements: readonly number[]): ElementNames | null {
+function namesOf(fields: ParsedDump, elements: readonly number[]): ElementNames | null {
   for (const key of candidateKeys(fields.kind(elements[0] as number).type)) {
     const parts = elements.map((element) => findChildField(fields, element, key));
     if (parts.includes(-1)) continue;
@@ -229,10 +234,10 @@ function namesOf(fields: ReadFields, elements: readonly number[]): ElementNames 
   return null;
 }
 
-function fieldOf(fields: ReadFields, { expected: [from] }: MovedList): LayoutField {
+function fieldOf(fields: ParsedDump, { expected: [from] }: MovedList): LayoutField {
   return fields.kind(from).field as LayoutField;
 }
 
-function pathOfList(fields: ReadFields, { ancestors, expected: [from] }: MovedList): string {
+function pathOfList(fields: ParsedDump, { ancestors, expected: [from] }: MovedList): string {
   return pathOf(fields, ancestors, from).replace(/\[\d+\]$/, "");
 }

@@ -3,7 +3,7 @@ import { finished, type Work } from "../../base/work.ts";
 import { FieldKinds } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { readDumpInSlices } from "../../formats/kaitai/read_dump.ts";
-import { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { haveSameUnread } from "../../formats/kaitai/walk/same_fields.ts";
 import { isSpecificElement } from "../../formats/path.ts";
 import type { Span } from "../../formats/tree.ts";
@@ -14,7 +14,7 @@ import { compareByIndex, compareFields, findExcusedElements } from "./layout_dif
 import type { LayoutDifferences } from "./layout_differences.ts";
 import { needsAllFields } from "./written_otherwise.ts";
 
-interface ReadBoth {
+interface ComparisonPass {
   /** null if the dumps agree. */
   readonly difference: FirstDifference | null;
   readonly differences: LayoutDifferences;
@@ -30,7 +30,7 @@ export function* readAndCompare(
   kinds: FieldKinds,
   files: TwoFiles,
   blockBytes: number,
-): Work<ReadBoth> {
+): Work<ComparisonPass> {
   // A server's step limit covers one parse, so it can't risk a second.
   const isServed = kinds.layout.max_steps !== undefined;
   // The element that --only names must be found.
@@ -89,7 +89,7 @@ function areSkippedRunsAligned(
 }
 
 /** Whether the layout names the fields of both dumps. Otherwise, bytes may have been inserted or lost. */
-function layoutFitsBoth(expected: ReadFields, actual: ReadFields): boolean {
+function layoutFitsBoth(expected: ParsedDump, actual: ParsedDump): boolean {
   // Two unreadable parts of the same size hide no inserted or lost bytes.
   const areCut = expected.parseError !== null && actual.parseError !== null;
   if (areCut)
@@ -105,7 +105,7 @@ function layoutFitsBoth(expected: ReadFields, actual: ReadFields): boolean {
 /** Whether two dumps are equal, apart from what the layout lets differ. */
 export function haveSameValues(layout: LayoutFile, one: Uint8Array, other: Uint8Array): boolean {
   const kinds = new FieldKinds(layout);
-  const read = (dump: Uint8Array) => finished(ReadFields.of(kinds, dump)).withoutLeftovers();
+  const read = (dump: Uint8Array) => finished(ParsedDump.of(kinds, dump)).withoutLeftovers();
   const [expected, actual] = [read(one), read(other)];
   return (
     finished(compareByIndex(expected, actual)).first === null && haveSameUnread(expected, actual)

@@ -1,7 +1,7 @@
 import { derivedFieldTest } from "../../formats/kaitai/layout/following_fields.ts";
-import type { FieldRange, ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Path } from "../../formats/path.ts";
-import type { Difference, Side } from "../difference.ts";
+import type { Difference, DifferenceSide } from "../difference.ts";
 import { excerptValues } from "../stream/block_parts.ts";
 import { keyStep } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";
@@ -73,7 +73,7 @@ function differenceOf(
 }
 
 /** The first of some fields; null if there are none. */
-function sideOf(fields: ReadFields, [node, until]: FieldRange): Side | null {
+function sideOf(fields: ParsedDump, [node, until]: FieldRange): DifferenceSide | null {
   if (node === until) return null;
   const { type, leaf } = fields.kind(node);
   const shown = fields.shownValues([node, fields.next(node)]);
@@ -84,7 +84,7 @@ function sideOf(fields: ReadFields, [node, until]: FieldRange): Side | null {
   return { node, start: fields.start(node) / 8, end: fields.start(fields.next(node)) / 8, text };
 }
 
-function stepsTo(fields: ReadFields, at: number, key: string | null): Path {
+function stepsTo(fields: ParsedDump, at: number, key: string | null): Path {
   const { field } = fields.kind(at);
   const [name, index] = [field?.id ?? fields.name(at), fields.index(at)];
   return index < 0 ? [{ name }] : [{ name }, keyStep(fields, at, key) ?? { index }];

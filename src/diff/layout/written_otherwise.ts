@@ -1,23 +1,23 @@
 import type { Work } from "../../base/work.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import {
-  type CountedLengths,
   findCharacterCountCause,
+  type MiscountedLengths,
   mayBeMiscounted,
   readByCharacters,
 } from "./causes/counted_characters.ts";
 import { countTypes } from "./causes/counted_types.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
 import { candidateWidths } from "./causes/guess_numbers.ts";
-import { findWidthCorrections, type OtherWidths } from "./causes/other_widths.ts";
+import { findWidthCorrections, type WidthCorrection } from "./causes/other_widths.ts";
 import { findByteOrder, findEncodingMistake } from "./causes/other_writing.ts";
 import { type KeyedDifferences, keyedDifferences } from "./keyed_differences.ts";
 import { compareFields } from "./layout_diff.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";
 import { explainReorderings, type ReorderedList } from "./layout_orders.ts";
 
-export interface WrittenOtherwise {
+export interface FilesExplanation {
   /** A single mistake that explains all compared bytes of the actual file. */
   readonly cause: FilesCause | null;
   /** The differing elements of keyed lists; null if there are none, or if a cause other than their order explains them. */
@@ -25,16 +25,16 @@ export interface WrittenOtherwise {
   /** The list at the first difference if its elements are in another order. */
   readonly moved: ReorderedList | null;
   /** Lengths in the actual file that don't count bytes, if other fields also differ; otherwise null. */
-  readonly counted: CountedLengths | null;
+  readonly counted: MiscountedLengths | null;
   /** Numbers of another width in the actual file, with the fields that differ apart from that; null if there are none. */
   readonly widths: DifferentWidths | null;
 }
 
-export interface DifferentWidths extends OtherWidths {
+export interface DifferentWidths extends WidthCorrection {
   readonly differences: LayoutDifferences;
 }
 
-const NO_EXPLANATION: WrittenOtherwise = {
+const NO_EXPLANATION: FilesExplanation = {
   cause: null,
   keyed: null,
   moved: null,
@@ -67,7 +67,7 @@ function* findWidths({
 
 /** Whether all numbers of that path and type have the other width. The cases of a switch may share a path, and only one may have it. */
 function appliesToAllNumbers(
-  { fields, expected, actual, corrected }: OtherWidths,
+  { fields, expected, actual, corrected }: WidthCorrection,
   size: number,
 ): boolean {
   const count = corrected.kinds.all
@@ -81,7 +81,7 @@ function appliesToAllNumbers(
  * Whether a padded struct is inside a structure with a declared size. The guess leaves that size as it is, but a program would
  * change it.
  */
-function isPaddingInSubstream({ kind, fields }: FilesCause, { kinds }: ReadFields): boolean {
+function isPaddingInSubstream({ kind, fields }: FilesCause, { kinds }: ParsedDump): boolean {
   const isInSubstream = (at: FieldKind | null): boolean =>
     at !== null &&
     ((at.field?.type.kind === "own" && at.field.type.extent !== null) || isInSubstream(at.outer));
@@ -110,7 +110,7 @@ export function* needsAllFields(differences: LayoutDifferences): Work<boolean> {
 export function* explainFiles(
   differences: LayoutDifferences,
   isFit: boolean,
-): Work<WrittenOtherwise> {
+): Work<FilesExplanation> {
   const { expected: expectedFields, actual: actualFields, total, moved } = differences;
   if (isFit && total + moved.length === 0) return NO_EXPLANATION;
   const actual = isFit ? actualFields.dump : actualFields.written;

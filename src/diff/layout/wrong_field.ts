@@ -2,7 +2,7 @@ import { hex } from "../../base/hex.ts";
 import { unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import {
   areBlocks,
   type DifferingRun,
@@ -32,7 +32,7 @@ export interface WrongField {
 /** How many bytes without a name are shown. */
 const SHOWN_BYTES = 16;
 
-type Described = { readonly first: Divergence; readonly wrong: WrongField | null };
+type FieldDivergence = { readonly first: Divergence; readonly wrong: WrongField | null };
 
 /** Describes the first difference of two dumps. The field is null where none has a name. */
 export function describeWrongField(
@@ -41,7 +41,7 @@ export function describeWrongField(
     actual: actualFields,
   }: Pick<LayoutDifferences, "expected" | "actual">,
   found: FirstDifference,
-): Described {
+): FieldDivergence {
   const { expected_offset, actual_offset } = found;
   const isInPlace = expected_offset === actual_offset;
   const around = {
@@ -111,7 +111,7 @@ function describeWrongBlock(
   run: DifferingRun,
   blocks: readonly [Uint8Array, Uint8Array],
   about: Pick<WrongField, "kind" | "doc" | "culprit">,
-): Described {
+): FieldDivergence {
   const { leaf, path, field_offset } = place;
   const [expected, actual] = blocks.map((one) => one.subarray(run.from, run.until)) as [
     Uint8Array,
@@ -129,7 +129,7 @@ function describeWrongBlock(
 }
 
 /** A field in one of the dumps. */
-function sideOf(fields: ReadFields, at: number | null) {
+function sideOf(fields: ParsedDump, at: number | null) {
   if (at === null) {
     const nothing = { leaf: null, value: () => null, bytes: new Uint8Array(0), isUnread: false };
     return { ...nothing, fields, at: 0, start: 0 };
@@ -145,7 +145,7 @@ function sideOf(fields: ReadFields, at: number | null) {
 }
 
 /** The path of the last field before `at` that is compared. */
-function pathBefore(fields: ReadFields, at: number): string | null {
+function pathBefore(fields: ParsedDump, at: number): string | null {
   for (let before = at - 1; before > 0; before--) {
     if (isComparedLeaf(fields.kind(before))) return fields.path(before);
   }

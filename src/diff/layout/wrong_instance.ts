@@ -2,7 +2,7 @@ import type { Work } from "../../base/work.ts";
 import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
 import { formatParsedField } from "../../formats/kaitai/naming/shown_field.ts";
-import type { FoundField } from "../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../formats/kaitai/walk/found_field.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import type { Divergence } from "../stream/comparator.ts";
@@ -27,14 +27,14 @@ export function* findWrongInstance(
   );
   if (inExpected === null || inExpected.field === null) return null;
   const path = inExpected.path();
-  const isSame = ({ field, index }: FoundField) =>
+  const isSame = ({ field, index }: ParsedField) =>
     field === inExpected.field && index === inExpected.index;
   const inActual = yield* findInstanceField(
     layout,
     actual,
     (found) => isSame(found) && found.path() === path,
   );
-  const bytes = (dump: Uint8Array, found: FoundField | null) =>
+  const bytes = (dump: Uint8Array, found: ParsedField | null) =>
     dump.subarray(found?.start ?? 0, found?.end ?? 0);
   const { doc, culprit } = inExpected.field;
   return {
@@ -57,8 +57,8 @@ export function* findWrongInstance(
 export function* findInstanceField(
   layout: LayoutFile,
   dump: Uint8Array,
-  isWanted: (found: FoundField) => boolean,
-): Work<FoundField | null> {
+  isWanted: (found: ParsedField) => boolean,
+): Work<ParsedField | null> {
   if (!layout.hasPlaced) return null;
   const walk = new DumpWalk(layout, dump).withInstances().withValues();
   try {

@@ -1,6 +1,6 @@
 import type { TwoFiles } from "../files/files_findings.ts";
 import { lineAt } from "../stream/raw_fields.ts";
-import type { Digests } from "./observation.ts";
+import type { DigestPair } from "./observation.ts";
 
 /** MD5, SHA-1, and the sizes of SHA-2. */
 export const DIGEST_BYTES = [16, 20, 28, 32, 48, 64];
@@ -10,7 +10,7 @@ const DIGEST_LINE = /^(?:[\w-]* ?\(.*\) ?= |(?:sha|md)\d+:|0x)?((?:[\da-f]{2})+)
 const MIN_DISTINCT_PERCENT = 70;
 
 /** Checks whether the lines that begin at `offsets` both hold a hex digest. */
-export function findDigestLines(files: TwoFiles, offsets: readonly number[]): Digests | null {
+export function findDigestLines(files: TwoFiles, offsets: readonly number[]): DigestPair | null {
   const digestIn = (side: 0 | 1) => {
     const line = new TextDecoder().decode(lineAt(files[side], offsets[side] ?? 0));
     const pairs = DIGEST_LINE.exec(line.trim())?.[1]?.match(/../g) ?? [];
@@ -22,7 +22,7 @@ export function findDigestLines(files: TwoFiles, offsets: readonly number[]): Di
 }
 
 /** Two digests look random, and so does their difference. Other data of the same size rarely does. */
-export function findDigests([expected, actual]: TwoFiles): Digests | null {
+export function findDigests([expected, actual]: TwoFiles): DigestPair | null {
   const { length } = expected;
   if (actual.length !== length || !DIGEST_BYTES.includes(length)) return null;
   const flipped = expected.map((byte, i) => byte ^ (actual[i] as number));

@@ -4,7 +4,7 @@ import type { Change } from "../align/edit_script.ts";
 const MAX_STORED = 10_000;
 
 /** Counts the places where bytes were inserted or lost. */
-export class Gaps {
+export class GapCounter {
   count = 0;
   added = 0;
   lost = 0;

@@ -1,7 +1,7 @@
 import { equalAfter, viewOf } from "../../base/bytes.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
-import { Gaps } from "./gaps.ts";
+import { GapCounter } from "./gaps.ts";
 import type { LengthPrefixes, Prefix } from "./observation.ts";
 
 /** Beyond the end of the bytes, the length is NaN. */
@@ -68,7 +68,7 @@ function* matchPrefixes(
   const isAdded = actual.length > expected.length;
   const [long, short] = isAdded ? [actual, expected] : [expected, actual];
   const [longView, shortView] = [viewOf(long), viewOf(short)];
-  const gaps = new Gaps();
+  const gaps = new GapCounter();
   let first: Prefix | null = null;
   let maxLength = 0;
   // Offsets are those of the longer file. The shorter one has the same byte `shift` bytes earlier.

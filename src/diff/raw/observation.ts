@@ -4,7 +4,7 @@ import type { Change } from "../align/edit_script.ts";
  * A pattern that explains every differing byte of two files without a format. There are only three on purpose: value boundaries are
  * unknown, so further patterns would match by chance as often as correctly.
  */
-export type RawObservation = ByteOrder | LengthPrefixes | Zeros;
+export type RawObservation = ByteOrder | LengthPrefixes | ZeroGaps;
 
 export interface ByteOrder {
   readonly kind: "byte-order";
@@ -12,7 +12,7 @@ export interface ByteOrder {
   readonly width: number | null;
 }
 
-export interface Zeros {
+export interface ZeroGaps {
   readonly kind: "zeros";
   readonly added: number;
   readonly lost: number;
@@ -40,7 +40,7 @@ export interface Prefix {
 }
 
 /** The differing data looks like two digests, so the offset of the first difference means nothing. */
-export interface Digests {
+export interface DigestPair {
   readonly kind: "digests";
   readonly bits: number;
 }

@@ -1,9 +1,9 @@
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { equalEnds } from "../align/edit_script.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
-import { Gaps } from "./gaps.ts";
+import { GapCounter } from "./gaps.ts";
 import { findLengthPrefixes } from "./length_prefixes.ts";
-import type { ByteOrder, RawObservation, Zeros } from "./observation.ts";
+import type { ByteOrder, RawObservation, ZeroGaps } from "./observation.ts";
 
 const WIDTHS = [2, 4, 8, 16, 32];
 /** How many bytes a loop reads before checking whether to yield. */
@@ -74,8 +74,8 @@ function* findZeros(
   [expected, actual]: TwoFiles,
   from: number,
   counter: YieldCounter,
-): Work<Zeros | null> {
-  const gaps = new Gaps();
+): Work<ZeroGaps | null> {
+  const gaps = new GapCounter();
   let [i, j] = [from, from];
   for (let step = 1; i < expected.length || j < actual.length; step++) {
     if (step % CHUNK_BYTES === 0 && counter.shouldYieldAfter(CHUNK_BYTES >>> 4)) yield;

@@ -1,7 +1,7 @@
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { Leaf } from "../../formats/dump/field_map.ts";
-import type { FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
+import type { FieldIterator, FieldSource } from "../../formats/dump/field_source.ts";
 import { decodeValue, type FieldValue } from "../../formats/dump/value.ts";
 
 /** How a submitted dump relates to the expected one. */
@@ -88,7 +88,7 @@ interface OpenField {
 export class Comparator {
   private readonly map: FieldSource;
   private readonly expected: Uint8Array;
-  private readonly cursor: FieldSteps;
+  private readonly cursor: FieldIterator;
   private readonly leafCount: number;
   private readonly groups = new Map<number, DifferenceGroup>();
   private position = 0;

@@ -1,10 +1,10 @@
 import { hexOffset } from "../../base/hex.ts";
-import { type FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
+import { FieldIterator, type FieldSource } from "../../formats/dump/field_source.ts";
 import { isUnnamed, rowEnd } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { formatRun, MAX_UNDIVIDED_BYTES } from "./block_parts.ts";
 
-interface KnownBytes {
+interface BlockDifferences {
   /** Whether the byte at an offset of the dump differs. */
   isWrong(offset: number): boolean;
   /** Whether the block with this number stays whole, because the other dump has none of its size. */
@@ -18,17 +18,17 @@ interface KnownBytes {
 export class DividedBlocks implements FieldSource {
   readonly leaves: readonly Leaf[];
   private readonly source: FieldSource;
-  private readonly known: KnownBytes;
+  private readonly known: BlockDifferences;
 
-  constructor(source: FieldSource, known: KnownBytes) {
+  constructor(source: FieldSource, known: BlockDifferences) {
     this.source = source;
     this.known = known;
     const { length } = source.leaves;
     this.leaves = [...source.leaves, ...source.leaves.map((leaf) => partOf(leaf, length))];
   }
 
-  cursor(dump: Uint8Array): DividedSteps {
-    return new DividedSteps(this.source.cursor(dump), this.leaves, this.known);
+  cursor(dump: Uint8Array): DividedCursor {
+    return new DividedCursor(this.source.cursor(dump), this.leaves, this.known);
   }
 
   /** Converts an array indexed by undivided field into one indexed by divided field. Parts of blocks get -1. */
@@ -52,14 +52,14 @@ function partOf(whole: Leaf, count: number): Leaf {
   };
 }
 
-class DividedSteps extends FieldSteps {
-  private readonly inner: FieldSteps;
+class DividedCursor extends FieldIterator {
+  private readonly inner: FieldIterator;
   private readonly leaves: readonly Leaf[];
-  private readonly known: KnownBytes;
+  private readonly known: BlockDifferences;
   /** The number of the undivided field. */
   field = -1;
 
-  constructor(inner: FieldSteps, leaves: readonly Leaf[], known: KnownBytes) {
+  constructor(inner: FieldIterator, leaves: readonly Leaf[], known: BlockDifferences) {
     super();
     this.inner = inner;
     this.leaves = leaves;

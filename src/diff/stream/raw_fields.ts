@@ -1,5 +1,5 @@
 import { countLines } from "../../base/text/given_text.ts";
-import { type FieldSource, FieldSteps } from "../../formats/dump/field_source.ts";
+import { FieldIterator, type FieldSource } from "../../formats/dump/field_source.ts";
 import { rowEnd, unnamedLeaf } from "../../formats/dump/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../formats/dump/walk.ts";
 
@@ -34,8 +34,8 @@ export class RawFields implements FieldSource {
     ];
   }
 
-  cursor(dump: Uint8Array): FieldSteps {
-    return new RawSteps(this.leaves[0], dump, (start) =>
+  cursor(dump: Uint8Array): FieldIterator {
+    return new RawCursor(this.leaves[0], dump, (start) =>
       this.isText ? lineEnd(dump, start) : runEnd(dump, this.actual, start),
     );
   }
@@ -61,7 +61,7 @@ function runEnd(expected: Uint8Array, actual: Uint8Array, start: number): number
   return end;
 }
 
-class RawSteps extends FieldSteps {
+class RawCursor extends FieldIterator {
   private readonly only: Leaf;
   private readonly dump: Uint8Array;
   private readonly endOf: (start: number) => number;

@@ -5,7 +5,7 @@ import type { EqualBytes } from "./equal_bytes.ts";
 import type { NodeHashes } from "./node_hashes.ts";
 
 /** The elements of a list that may differ: `size` of them, from index `from` on. */
-export interface Elements {
+export interface ListSlice {
   readonly tree: Tree;
   readonly hashes: NodeHashes;
   readonly list: number;
@@ -19,13 +19,13 @@ export interface Elements {
   readonly spare: number;
 }
 
-export type TwoLists = readonly [expected: Elements, actual: Elements];
+export type TwoLists = readonly [expected: ListSlice, actual: ListSlice];
 
-export function elementAt({ parts, from }: Elements, i: number): number {
+export function elementAt({ parts, from }: ListSlice, i: number): number {
   return parts[from + i] as number;
 }
 
-export function scopeAt(list: Elements, i: number, around: Scope): Scope {
+export function scopeAt(list: ListSlice, i: number, around: Scope): Scope {
   const index = list.indexes?.[list.from + i] ?? list.from + i;
   return around.element(list.tree, list.list, index, elementAt(list, i));
 }
@@ -38,8 +38,8 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
   const [expected, actual] = lists;
   const shorter = Math.min(expected.size, actual.size);
   if (shorter === 0) return lists;
-  const startOf = (list: Elements, i: number) => list.tree.start(elementAt(list, i));
-  const endOf = (list: Elements, i: number) => list.tree.end(elementAt(list, i));
+  const startOf = (list: ListSlice, i: number) => list.tree.start(elementAt(list, i));
+  const endOf = (list: ListSlice, i: number) => list.tree.end(elementAt(list, i));
   const [start, otherStart] = [startOf(expected, 0), startOf(actual, 0)];
   const [end, otherEnd] = [endOf(expected, expected.size - 1), endOf(actual, actual.size - 1)];
   if (![start, otherStart, end, otherEnd].every(Number.isInteger)) return lists;
@@ -67,6 +67,11 @@ export function withoutEqualEnds(lists: TwoLists, bytes: EqualBytes, isByIndex: 
   const spare = Math.min(first, margin) + Math.min(last, margin);
   first = Math.max(0, first - margin);
   last = Math.max(0, last - margin);
-  const cut = (list: Elements) => ({ ...list, from: first, size: list.size - first - last, spare });
+  const cut = (list: ListSlice) => ({
+    ...list,
+    from: first,
+    size: list.size - first - last,
+    spare,
+  });
   return [cut(expected), cut(actual)];
 }

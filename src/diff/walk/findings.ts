@@ -6,22 +6,22 @@ import type { Distance } from "../../formats/tolerance.ts";
 import { NONE, type Span, type Tree } from "../../formats/tree.ts";
 import {
   type Diff,
+  type DiffEvent,
   type Difference,
+  type DifferenceKind,
+  type DifferenceSide,
   type DiffOptions,
   type FloatSummary,
-  type Found,
-  type Ignored,
+  type IgnoredDifference,
   mapPaths,
-  type Order,
-  type Side,
-  type What,
+  type OrderDifference,
 } from "../difference.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
 import { pathOf, type TreePosition } from "./place.ts";
 
 /** One occurrence of a difference, before grouping. */
 export interface Finding {
-  readonly what: What;
+  readonly what: DifferenceKind;
   readonly place: TreePosition;
   /** The expected and the actual node; NONE if that file lacks it. */
   readonly one: number;
@@ -29,7 +29,7 @@ export interface Finding {
   /** The offset at which the node belongs in the file that lacks it. */
   readonly at?: number;
   readonly holder?: number | null;
-  readonly beside?: Found["beside"];
+  readonly beside?: DiffEvent["beside"];
   readonly form?: string;
   /** The bytes that differ, if they aren't the whole nodes. */
   readonly spans?: readonly [expected: Span, actual: Span];
@@ -38,7 +38,7 @@ export interface Finding {
   readonly partners?: Int32Array;
   readonly from?: number;
   readonly key?: string | null;
-  readonly order?: () => Order;
+  readonly order?: () => OrderDifference;
 }
 
 type Writable<T> = { -readonly [name in keyof T]: T[name] };
@@ -48,7 +48,7 @@ type Group = (Writable<Difference> & { readonly others: Path[] }) | null;
 const RANKS = { wrong: 0, addedMember: 1, follows: 2, spelling: 3, memberOrder: 4 } as const;
 
 /** Groups, counts and ranks the differ's findings. Paths and texts are only built for the listed ones. */
-export class Findings {
+export class FindingCollector {
   /** The number of places with a wrong, missing or added value. */
   wrong = 0;
   isGivenUp = false;
@@ -56,7 +56,7 @@ export class Findings {
   private total = 0;
   private orderOrFormCount = 0;
   private readonly ranked: Difference[][] = Object.values(RANKS).map(() => []);
-  private readonly ignored = new Map<unknown, Writable<Ignored>>();
+  private readonly ignored = new Map<unknown, Writable<IgnoredDifference>>();
   private readonly floats: Record<"floats" | "tolerated", Writable<FloatSummary> | null> = {
     floats: null,
     tolerated: null,
@@ -187,7 +187,7 @@ export class Findings {
   }
 
   /** A node with its text. */
-  sideOf(tree: Tree, node: number, from = 0): Side {
+  sideOf(tree: Tree, node: number, from = 0): DifferenceSide {
     return { node, start: tree.start(node), end: tree.end(node), text: tree.show(node, from) };
   }
 
@@ -242,7 +242,13 @@ export class Findings {
     return group;
   }
 
-  private stylesOf({ one, other, spans, region, form }: Finding): readonly [Side, Side] {
+  private stylesOf({
+    one,
+    other,
+    spans,
+    region,
+    form,
+  }: Finding): readonly [DifferenceSide, DifferenceSide] {
     const spelled = (tree: Tree, node: number, span?: Span) => ({
       node,
       ...(span ?? { start: tree.start(node), end: tree.end(node) }),
@@ -265,7 +271,7 @@ export class Findings {
     ];
   }
 
-  private sidesOf(finding: Finding): readonly [Side | null, Side | null] {
+  private sidesOf(finding: Finding): readonly [DifferenceSide | null, DifferenceSide | null] {
     const { one, other, spans } = finding;
     const { expected, actual } = this;
     if (one === NONE) return [null, this.sideOf(actual, other)];
@@ -303,7 +309,12 @@ export class Findings {
 
   /** Whether a later place has the same two values as the first. */
   private hasSameBytes({ expected, actual }: Difference, { one, other, spans }: Finding): boolean {
-    const isSame = (tree: Tree, first: Side | null, node: number, span?: Span): boolean => {
+    const isSame = (
+      tree: Tree,
+      first: DifferenceSide | null,
+      node: number,
+      span?: Span,
+    ): boolean => {
       const { start, end } = span ?? { start: tree.start(node), end: tree.end(node) };
       if (first === null || end - start !== first.end - first.start) return false;
       if (!Number.isInteger(start) || !Number.isInteger(end)) return tree.show(node) === first.text;

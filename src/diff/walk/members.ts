@@ -19,7 +19,7 @@ const IDENTITY_PAIRINGS = Array.from({ length: MAX_LINEAR_SEARCH + 1 }, (_, size
 export class Members {
   readonly tree: Tree;
   readonly parts: ArrayLike<number>;
-  private repeats: Repeats | null = null;
+  private repeats: DuplicateCounter | null = null;
 
   constructor(tree: Tree, node: number) {
     this.tree = tree;
@@ -38,7 +38,7 @@ export class Members {
       for (let before = 0; before < i; before++) if (this.name(before) === name) count++;
       return count;
     }
-    this.repeats ??= new Repeats(this.parts.length);
+    this.repeats ??= new DuplicateCounter(this.parts.length);
     // This can't pause, so it reads no more names than it needs.
     while (this.repeats.size <= i) this.repeats.add(this.name(this.repeats.size));
     return this.repeats.before[i] as number;
@@ -124,7 +124,7 @@ export class Members {
 }
 
 /** For the first `size` members of a record, how often the same name came before. */
-class Repeats {
+class DuplicateCounter {
   size = 0;
   readonly before: Int32Array;
   /** Occurrences so far, indexed by the name's number in `numbering`. */

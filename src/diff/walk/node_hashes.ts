@@ -68,7 +68,7 @@ export class Hash implements ValueSink {
 }
 
 /** A record or list that is being hashed. */
-interface Open {
+interface StackFrame {
   readonly node: number;
   readonly isRecord: boolean;
   readonly parts: ArrayLike<number>;
@@ -82,10 +82,10 @@ interface Open {
   low: number;
 }
 
-type Hashed = Pick<Open, "node" | "scope" | "high" | "low">;
+type CachedHash = Pick<StackFrame, "node" | "scope" | "high" | "low">;
 
 /** Selects which direct members of a record are hashed. */
-export type IsCounted = (name: string) => boolean;
+export type MemberFilter = (name: string) => boolean;
 
 /** Hashes the compared parts of a node. Spellings, member order and floats with a tolerance don't affect the hash. */
 export class NodeHashes {
@@ -96,10 +96,10 @@ export class NodeHashes {
   private readonly hasTolerance: boolean;
   private readonly counter: YieldCounter;
   private readonly hash = new Hash();
-  private readonly open: Open[] = [];
-  private readonly cache = new Map<number, Hashed>();
-  private readonly recent = new Map<number, Hashed>();
-  private isCounted: IsCounted | null = null;
+  private readonly open: StackFrame[] = [];
+  private readonly cache = new Map<number, CachedHash>();
+  private readonly recent = new Map<number, CachedHash>();
+  private isCounted: MemberFilter | null = null;
 
   constructor(tree: Tree, hasTolerance: boolean, counter: YieldCounter) {
     this.tree = tree;
@@ -111,7 +111,7 @@ export class NodeHashes {
    * Starts hashing a node. Returns true if it is time to yield; the caller must then run {@link finish}. Most nodes are small, and a
    * generator for each would be slow.
    */
-  begin(node: number, scope: Scope, isCounted: IsCounted | null = null): boolean {
+  begin(node: number, scope: Scope, isCounted: MemberFilter | null = null): boolean {
     this.isCounted = isCounted;
     if (this.isLeftOut(node, scope)) this.setHash(1, 1);
     else if (this.enter(node, scope)) return this.run();
@@ -191,7 +191,7 @@ export class NodeHashes {
     return true;
   }
 
-  private close(top: Open): void {
+  private close(top: StackFrame): void {
     const { node, scope } = top;
     const { tree, open } = this;
     open.pop();
@@ -214,7 +214,7 @@ export class NodeHashes {
   }
 
   /** Adds the last hash to that of its record or list. */
-  private addPart(whole: Open): void {
+  private addPart(whole: StackFrame): void {
     if (!whole.isRecord) {
       whole.high = Math.imul(rotateLeft(whole.high) ^ this.high, 0x85ebca6b);
       whole.low = Math.imul(rotateLeft(whole.low) ^ this.low, 0xc2b2ae35);

@@ -2,8 +2,8 @@ import { releaseLarge } from "../../base/memory.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import { FULL_SCOPE, memberOf, type Scope } from "../../formats/selection.ts";
 import { NONE } from "../../formats/tree.ts";
-import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
-import { Hash, type IsCounted, ignoreReason } from "./node_hashes.ts";
+import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
+import { Hash, ignoreReason, type MemberFilter } from "./node_hashes.ts";
 import { Numbering } from "./numbering.ts";
 import { isIncreasing, type Pairing, pairItems } from "./pairing.ts";
 
@@ -16,7 +16,7 @@ export interface ListPairing extends Pairing {
 }
 
 /** Two lists with each element replaced by a number below `distinct`. Elements with equal hashes share a number. */
-interface Numbered {
+interface NumberedLists {
   readonly numbers: readonly [expected: Int32Array, actual: Int32Array];
   readonly distinct: number;
 }
@@ -43,13 +43,13 @@ export function* areKeysAbsent(
   counter: YieldCounter,
 ): Work<boolean> {
   const hash = new Hash();
-  const keyOf = ({ tree }: Elements, element: number) => {
+  const keyOf = ({ tree }: ListSlice, element: number) => {
     const part = memberOf(tree, element, key);
     if (part === NONE || tree.shape(part) !== "value") return null;
     hash.hashValue(tree, part, false);
     return hash.high * 2 ** 20 + (hash.low >>> 12);
   };
-  function* lacks(other: Elements, list: Elements, isUnmatched: (i: number) => boolean) {
+  function* lacks(other: ListSlice, list: ListSlice, isUnmatched: (i: number) => boolean) {
     const keys = new Set<number | null>();
     for (let i = 0; i < list.size && keys.size < SAMPLE_SIZE; i++) {
       if (!isUnmatched(i)) continue;
@@ -79,7 +79,7 @@ export class ListPairer {
   private readonly counter: YieldCounter;
   /** The members that are hashed; null for all. */
   private agreeing: ReadonlySet<string> | null = null;
-  private byContent: Numbered | null = null;
+  private byContent: NumberedLists | null = null;
 
   constructor(lists: TwoLists, scope: Scope, hasTolerance: boolean, counter: YieldCounter) {
     this.lists = lists;
@@ -140,7 +140,7 @@ export class ListPairer {
     const [expected, actual] = this.lists;
     if (expected.size !== actual.size) return false;
     const [one, other, seen] = [new Hash(true), new Hash(true), new Set<number>()];
-    const read = (list: Elements, i: number, hash: Hash): boolean => {
+    const read = (list: ListSlice, i: number, hash: Hash): boolean => {
       const { tree } = list;
       const part = memberOf(tree, elementAt(list, i), name);
       if (part === NONE || tree.shape(part) !== "value") return false;
@@ -160,7 +160,7 @@ export class ListPairer {
    * Numbers the values of a candidate key; null if an element lacks it, if a list has a value twice, or if it is a float with a
    * tolerance.
    */
-  private *keysOf(name: string, mayHaveParts = false): Work<Numbered | null> {
+  private *keysOf(name: string, mayHaveParts = false): Work<NumberedLists | null> {
     const [numbering, hash] = [new Numbering(), new Hash(true)];
     const numbers = this.allocateNumbers();
     const seenIn = new Uint8Array(numbers[0].length + numbers[1].length);
@@ -186,7 +186,7 @@ export class ListPairer {
   }
 
   /** Whether pairing by key matches more elements than pairing by index, which means that some were moved, inserted or removed. */
-  private *isBetterThanByIndex(keys: Numbered, isCompared: boolean): Work<boolean> {
+  private *isBetterThanByIndex(keys: NumberedLists, isCompared: boolean): Work<boolean> {
     const partners = partnersOf(keys);
     const i = partners.findIndex((j, at) => j >= 0 && j !== at);
     if (i < 0) return false;
@@ -204,7 +204,7 @@ export class ListPairer {
     return gain > 0 || (gain === 0 && isLikely);
   }
 
-  private *pairByKey(key: string, keys: Numbered): Work<ListPairing> {
+  private *pairByKey(key: string, keys: NumberedLists): Work<ListPairing> {
     const partners = partnersOf(keys);
     releaseLarge(...keys.numbers);
     yield* this.pairChangedKeys(partners, key);
@@ -238,7 +238,7 @@ export class ListPairer {
    * Numbers the elements by content. If few records are equal, it hashes only the members that agree somewhere: one program may
    * write extra members, or write some as text.
    */
-  private *numberByContent(areRecords: boolean): Work<Numbered> {
+  private *numberByContent(areRecords: boolean): Work<NumberedLists> {
     if (this.byContent !== null) return this.byContent;
     this.byContent = yield* this.numberElements(null);
     if (!areRecords || haveMuchInCommon(this.byContent)) return this.byContent;
@@ -250,7 +250,7 @@ export class ListPairer {
     return this.byContent;
   }
 
-  private *numberElements(isCounted: IsCounted | null): Work<Numbered> {
+  private *numberElements(isCounted: MemberFilter | null): Work<NumberedLists> {
     const [numbering, numbers] = [new Numbering(), this.allocateNumbers()];
     for (const [side, list] of this.lists.entries()) {
       const { hashes, size } = list;
@@ -281,24 +281,24 @@ export class ListPairer {
     return names;
   }
 
-  private *areAlike(i: number, j: number, isCounted: IsCounted | null): Work<boolean> {
+  private *areAlike(i: number, j: number, isCounted: MemberFilter | null): Work<boolean> {
     const [expected, actual] = this.lists;
     if (this.hash(expected, i, isCounted)) yield* expected.hashes.finish();
     if (this.hash(actual, j, isCounted)) yield* actual.hashes.finish();
     return expected.hashes.high === actual.hashes.high;
   }
 
-  private hash(list: Elements, i: number, isCounted: IsCounted | null): boolean {
+  private hash(list: ListSlice, i: number, isCounted: MemberFilter | null): boolean {
     return list.hashes.begin(elementAt(list, i), scopeAt(list, i, this.scope), isCounted);
   }
 
-  private allocateNumbers(): Numbered["numbers"] {
+  private allocateNumbers(): NumberedLists["numbers"] {
     return [new Int32Array(this.lists[0].size), new Int32Array(this.lists[1].size)];
   }
 }
 
 /** For each expected item, the index of the actual item with the same number; -1 if there is none. */
-function partnersOf({ numbers: [expected, actual], distinct }: Numbered): Int32Array {
+function partnersOf({ numbers: [expected, actual], distinct }: NumberedLists): Int32Array {
   const places = new Int32Array(distinct).fill(-1);
   for (let j = 0; j < actual.length; j++) places[actual[j] as number] = j;
   const partners = expected.map((number) => places[number] as number);
@@ -307,7 +307,7 @@ function partnersOf({ numbers: [expected, actual], distinct }: Numbered): Int32A
 }
 
 /** Whether half of the shorter list is in the other. */
-function haveMuchInCommon({ numbers: [expected, actual], distinct }: Numbered): boolean {
+function haveMuchInCommon({ numbers: [expected, actual], distinct }: NumberedLists): boolean {
   const seen = new Uint8Array(distinct);
   for (const number of expected) seen[number] = 1;
   const common = actual.reduce((sum, number) => sum + (seen[number] as number), 0);

@@ -2,7 +2,7 @@ import type { Work, YieldCounter } from "../../base/work.ts";
 import { ANY } from "../../formats/path.ts";
 import type { Scope } from "../../formats/selection.ts";
 import type { Tree } from "../../formats/tree.ts";
-import { type Elements, elementAt, scopeAt, type TwoLists } from "./elements.ts";
+import { elementAt, type ListSlice, scopeAt, type TwoLists } from "./elements.ts";
 import { ignoreReason } from "./node_hashes.ts";
 import type { ListPairing } from "./pair_lists.ts";
 import { isIncreasing } from "./pairing.ts";
@@ -27,7 +27,7 @@ export interface PairingTools {
 }
 
 /** A list, and which of its elements the other file may lack. */
-interface Marked extends Elements {
+interface MarkedList extends ListSlice {
   readonly isOptional: Uint8Array;
 }
 
@@ -67,7 +67,7 @@ export function* pairSelected(
   return { ...pairing, isMoved: !isIncreasing(partners), ordered };
 }
 
-function* markOptional(list: Elements, scope: Scope, counter: YieldCounter): Work<Marked> {
+function* markOptional(list: ListSlice, scope: Scope, counter: YieldCounter): Work<MarkedList> {
   const isOptional = new Uint8Array(list.size);
   for (let i = 0; i < list.size; i++) {
     if (counter.shouldYieldAfter(UNITS_PER_ELEMENT)) yield;
@@ -77,7 +77,11 @@ function* markOptional(list: Elements, scope: Scope, counter: YieldCounter): Wor
 }
 
 /** The likeliest pairing of the lists without their optional elements. */
-function* pairRequired(expected: Marked, actual: Marked, tools: PairingTools): Work<ListPairing> {
+function* pairRequired(
+  expected: MarkedList,
+  actual: MarkedList,
+  tools: PairingTools,
+): Work<ListPairing> {
   const [one, other] = [withoutOptional(expected), withoutOptional(actual)];
   const found = yield* tools.pair([one, other]);
   const partners = new Int32Array(expected.size).fill(-1);
@@ -89,7 +93,7 @@ function* pairRequired(expected: Marked, actual: Marked, tools: PairingTools): W
   return { ...found, partners };
 }
 
-function withoutOptional(list: Marked) {
+function withoutOptional(list: MarkedList) {
   const { from, size, isOptional } = list;
   const indexes = new Int32Array(size).map((_, i) => from + i).filter((_, i) => !isOptional[i]);
   const parts = indexes.map((index) => list.parts[index] as number);
@@ -103,12 +107,12 @@ function withoutOptional(list: Marked) {
  * index.
  */
 function* findMatchingPairing(
-  expected: Marked,
-  actual: Marked,
+  expected: MarkedList,
+  actual: MarkedList,
   scope: Scope,
   { agree, counter }: PairingTools,
 ): Work<Int32Array | null> {
-  const nextRequired = ({ isOptional, size }: Marked, from: number) => {
+  const nextRequired = ({ isOptional, size }: MarkedList, from: number) => {
     const at = isOptional.indexOf(0, from);
     return at < 0 ? size : at;
   };
@@ -125,7 +129,7 @@ function* findMatchingPairing(
     if (hasOne && hasOther) stack.push(one, other, i);
     return hasOne || hasOther;
   };
-  const isChosen = (list: Marked, i: number) =>
+  const isChosen = (list: MarkedList, i: number) =>
     !list.isOptional[i] || scopeAt(list, i, scope).isChosen;
   const partners = new Int32Array(expected.size).fill(-1);
   // Only pairs with an optional element are choices, so only those are remembered.
@@ -147,7 +151,7 @@ function* findMatchingPairing(
 }
 
 /** Pairs the optional elements that follow the same pair, so that equal ones aren't reported as ignored differences. */
-function pairOptional(partners: Int32Array, expected: Marked, actual: Marked): void {
+function pairOptional(partners: Int32Array, expected: MarkedList, actual: MarkedList): void {
   const isTaken = new Uint8Array(actual.size);
   for (const j of partners) if (j >= 0) isTaken[j] = 1;
   let next = 0;

@@ -53,7 +53,7 @@ export function* pairItems(
   if (counter.shouldYieldAfter(units)) yield;
   const edits = searchEdits(expected, actual, whole, MAX_EDITS);
   if (counter.shouldYieldAfter(units)) yield;
-  const found = new AroundGaps(expected, actual);
+  const found = new PairingBuilder(expected, actual);
   if (edits === null)
     yield* searchBetweenAnchors(expected, actual, whole, distinct, found, counter);
   else for (const gap of edits) found.add(gap);
@@ -71,7 +71,7 @@ function* searchBetweenAnchors(
   actual: Int32Array,
   whole: Gap,
   distinct: number,
-  found: AroundGaps,
+  found: PairingBuilder,
   counter: YieldCounter,
 ): Work<void> {
   let { from, start } = whole;
@@ -204,7 +204,7 @@ export function isIncreasing(partners: Int32Array): boolean {
  * Builds a pairing from gaps: it pairs the items between gaps, and by position within each. Gaps aren't stored, as there may be
  * millions.
  */
-class AroundGaps {
+class PairingBuilder {
   /** The sum of each gap's longer side, in items. */
   cost = 0;
   private readonly partners: Int32Array;
@@ -239,7 +239,7 @@ class AroundGaps {
 }
 
 function pairByPosition(expected: Int32Array, actual: Int32Array, gap: Gap): Pairing {
-  const around = new AroundGaps(expected, actual);
+  const around = new PairingBuilder(expected, actual);
   around.add(gap);
   return { partners: around.finish(), isMoved: false, isGivenUp: false };
 }

@@ -1,49 +1,49 @@
 import type { Path, Step } from "../../formats/path.ts";
 
 /** The number of paired elements in a list, and whether the actual list has others too. */
-export interface Among {
+export interface ListSize {
   readonly elements: number;
   readonly hasAdded: boolean;
 }
 
 /** Represents all paths that differ only in their indexes, such as `units[].hp`. */
-export class Kind {
-  readonly listSize: Among | null;
+export class PathPattern {
+  readonly listSize: ListSize | null;
   private readonly isInList: boolean;
   /** Created on demand, because most patterns have no members. */
-  private parts: Map<string, Kind> | null = null;
-  private elements: Kind | null = null;
+  private parts: Map<string, PathPattern> | null = null;
+  private elements: PathPattern | null = null;
   /** The groups of differences at these paths, which the differ's collector maintains. */
   groups: Map<string, unknown> | null = null;
 
-  constructor(listSize: Among | null = null, isInList = false) {
+  constructor(listSize: ListSize | null = null, isInList = false) {
     this.listSize = listSize;
     this.isInList = isInList;
   }
 
-  member(name: string, repeat: () => number): Kind {
+  member(name: string, repeat: () => number): PathPattern {
     // Outside lists, a path occurs only once and needn't be cached.
-    if (!this.isInList) return new Kind();
+    if (!this.isInList) return new PathPattern();
     const before = repeat();
     const key = before === 0 ? name : `${name}\n${before}`;
     this.parts ??= new Map();
     let kind = this.parts.get(key);
     if (kind === undefined) {
-      kind = new Kind(this.listSize, true);
+      kind = new PathPattern(this.listSize, true);
       this.parts.set(key, kind);
     }
     return kind;
   }
 
-  element(listSize: Among): Kind {
-    this.elements ??= new Kind(this.isInList ? null : listSize, true);
+  element(listSize: ListSize): PathPattern {
+    this.elements ??= new PathPattern(this.isInList ? null : listSize, true);
     return this.elements;
   }
 }
 
 /** The differ's position in both trees. The path is only built when it is shown. */
 export interface TreePosition {
-  readonly kind: Kind;
+  readonly kind: PathPattern;
   readonly above: TreePosition | null;
   readonly depth: number;
   readonly isElement: boolean;

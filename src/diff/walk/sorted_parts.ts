@@ -3,7 +3,7 @@ import { memberOf } from "../../formats/selection.ts";
 import { NONE, type Tree } from "../../formats/tree.ts";
 
 /** Whether key `a` may precede key `b`. */
-type Rule = (a: string, b: string) => boolean;
+type SortRule = (a: string, b: string) => boolean;
 
 /** How many parts are read on each side of the first moved one. */
 const MAX_NEIGHBOURS = 100;
@@ -18,7 +18,7 @@ function lettersOf(text: string): string {
     .toLowerCase();
 }
 
-const COMMON_RULES: readonly Rule[] = [
+const COMMON_RULES: readonly SortRule[] = [
   (a, b) => a <= b,
   (a, b) => byCodePoints(a, b) <= 0,
   (a, b) => Number(a) <= Number(b),
@@ -29,11 +29,11 @@ const COMMON_RULES: readonly Rule[] = [
   (a, b) => a.localeCompare(b, "en", { numeric: true }) <= 0,
 ];
 
-const ALL_RULES: readonly Rule[] = [
+const ALL_RULES: readonly SortRule[] = [
   ...COMMON_RULES,
   (a, b) => (a.length - b.length || byCodePoints(a, b)) <= 0,
   ...COMMON_RULES.map(
-    (rule): Rule =>
+    (rule): SortRule =>
       (a, b) =>
         rule(b, a),
   ),

@@ -8,7 +8,7 @@ const ESCAPE = 0xff;
 const NUMBER_MARKER = -2;
 
 /** Records what a value writes to its sink, so that two values can be compared. */
-class Meaning implements ValueSink {
+class ValueBuffer implements ValueSink {
   wantsNumbers = false;
   /** How many entries of `numbers` and `types` belong to this value. Clearing the arrays would take longer than reading a short value. */
   count = 0;
@@ -52,7 +52,7 @@ class Meaning implements ValueSink {
     this.types[this.count++] = type;
   }
 
-  hasSameUnits(other: Meaning): boolean {
+  hasSameUnits(other: ValueBuffer): boolean {
     if (this.size !== other.size) return false;
     for (let i = 0; i < this.size; i++) if (this.units[i] !== other.units[i]) return false;
     return true;
@@ -66,11 +66,11 @@ class Meaning implements ValueSink {
 }
 
 /** Compares values regardless of their spelling. */
-export class Values {
+export class ValueComparer {
   private readonly expected: Tree;
   private readonly actual: Tree;
-  private readonly one = new Meaning();
-  private readonly other = new Meaning();
+  private readonly one = new ValueBuffer();
+  private readonly other = new ValueBuffer();
 
   constructor(expected: Tree, actual: Tree) {
     this.expected = expected;

@@ -14,7 +14,7 @@ export const METADATA_TEXT: NodeType = { isMetadata: true, isText: true };
 export const UNITS_PER_ENTRY = 80;
 
 /** Adds the entries of one archive. */
-export class Entries {
+export class ArchiveBuilder {
   private readonly out: NodeTable;
   private readonly counts = new Map<string, number>();
 

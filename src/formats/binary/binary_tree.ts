@@ -5,12 +5,12 @@ import { losslessText } from "../../base/text/lossless_text.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { Work } from "../../base/work.ts";
 import { KEY_TYPES, MEMBER_ORDER, VALUE_SPELLING } from "../selection.ts";
-import type { About, ParseError, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import type { NodeInfo, NodeSpan, ParseError, Region, Shape, Tree, ValueSink } from "../tree.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken, TooLarge } from "./broken.ts";
+import { DecodeError, DecodeLimitError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
 import { NodeTable, TOP } from "./node_table.ts";
-import type { Packed, Value } from "./node_type.ts";
+import type { PackedFile, Value } from "./node_type.ts";
 
 /** Type tags, so that a literal, a text and a byte string never compare equal. */
 const [LITERAL_TAG, TEXT_TAG, BYTES_TAG] = [-3, -4, -5];
@@ -22,7 +22,7 @@ export interface BinaryParseError extends ParseError {
 }
 
 /** A file's nodes, up to its end or its parse error. */
-export interface ReadFile {
+export interface ParsedBinary {
   readonly table: NodeTable;
   readonly parseError: BinaryParseError | null;
 }
@@ -32,25 +32,25 @@ export function* parseBinary(
   bytes: Uint8Array,
   prepared: unknown,
   maxNodes: number,
-): Work<ReadFile> {
+): Work<ParsedBinary> {
   const table = new NodeTable(bytes, maxNodes);
   let parseError: BinaryParseError | null = null;
   try {
     yield* format.read(new Cursor(bytes), table, prepared) ?? [];
   } catch (error) {
-    if (!(error instanceof Broken)) throw error;
+    if (!(error instanceof DecodeError)) throw error;
     parseError = toParseError(error, error.offset);
   }
   table.finish(parseError?.offset ?? bytes.length);
   return { table, parseError };
 }
 
-export function toParseError(error: Broken, offset: number): BinaryParseError {
-  return { offset, message: error.message, isLimit: error instanceof TooLarge };
+export function toParseError(error: DecodeError, offset: number): BinaryParseError {
+  return { offset, message: error.message, isLimit: error instanceof DecodeLimitError };
 }
 
 /** If every file has exactly one top-level value, that value is the root. Otherwise the root is the list of top-level values. */
-export function treesOf(files: readonly ReadFile[]): BinaryTree[] {
+export function treesOf(files: readonly ParsedBinary[]): BinaryTree[] {
   const isSingle = files.every(({ table }) => table.parts(TOP, 2).length === 1);
   return files.map((file) => new BinaryTree(file, isSingle ? TOP + 1 : TOP));
 }
@@ -64,7 +64,7 @@ export class BinaryTree implements Tree {
   readonly hasFreeGaps = true;
   private readonly table: NodeTable;
 
-  constructor({ table, parseError }: ReadFile, root: number) {
+  constructor({ table, parseError }: ParsedBinary, root: number) {
     this.bytes = table.bytes;
     this.table = table;
     this.parseError = parseError;
@@ -87,7 +87,7 @@ export class BinaryTree implements Tree {
     return this.table.parts(node);
   }
 
-  about(node: number): About {
+  about(node: number): NodeInfo {
     return this.table.type(node);
   }
 
@@ -108,7 +108,7 @@ export class BinaryTree implements Tree {
   private wholeText(node: number): string {
     const { variant, isText, shape } = this.table.type(node);
     const before = variant === undefined ? "" : `${variant} `;
-    const value = this.table.valueOf(node) as Exclude<Value, Packed> | null;
+    const value = this.table.valueOf(node) as Exclude<Value, PackedFile> | null;
     if (value instanceof Uint8Array) {
       return before + (isText ? JSON.stringify(losslessText(value)) : hexText(value, 0, Infinity));
     }
@@ -122,7 +122,7 @@ export class BinaryTree implements Tree {
   }
 
   /** null unless the node is an embedded file. */
-  packed(node: number): Packed | null {
+  packed(node: number): PackedFile | null {
     const value = this.table.valueOf(node);
     return isPacked(value) ? value : null;
   }
@@ -174,7 +174,7 @@ export class BinaryTree implements Tree {
     return Object.is(value, otherValue);
   }
 
-  spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
+  spelling(region: Region, expected: NodeSpan, actual: NodeSpan): readonly string[] {
     // The style may be incomplete, because some of its bytes may come after the parse error.
     const isPartlyRead = this.isPacked(expected.node) || this.about(expected.node).isScattered;
     if (isPartlyRead && (this.parseError ?? actual.tree.parseError) !== null) return [];
@@ -185,8 +185,8 @@ export class BinaryTree implements Tree {
     return [one === other ? VALUE_SPELLING : KEY_TYPES];
   }
 
-  styles(region: Region, expected: Spelled, actual: Spelled, form?: string): [string, string] {
-    const both = (describe: (side: Spelled) => string): [string, string] => [
+  styles(region: Region, expected: NodeSpan, actual: NodeSpan, form?: string): [string, string] {
+    const both = (describe: (side: NodeSpan) => string): [string, string] => [
       describe(expected),
       describe(actual),
     ];
@@ -260,11 +260,11 @@ function keyOf(tree: Tree, part: number): number {
   return (tree as BinaryTree).keyOf(part);
 }
 
-function shownKey({ tree, node }: Spelled): string {
+function shownKey({ tree, node }: NodeSpan): string {
   return tree.show(keyOf(tree, node));
 }
 
-function isPacked(value: Value | null): value is Packed {
+function isPacked(value: Value | null): value is PackedFile {
   return typeof value === "object" && value !== null && "unpack" in value;
 }
 

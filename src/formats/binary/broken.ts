@@ -1,5 +1,5 @@
 /** The bytes don't fit the format, or exceed a limit. The message follows "can't be read from byte 12 on: ". */
-export class Broken extends Error {
+export class DecodeError extends Error {
   readonly offset: number;
 
   constructor(offset: number, message: string) {
@@ -9,4 +9,4 @@ export class Broken extends Error {
 }
 
 /** The bytes may well be valid, but a limit was reached. */
-export class TooLarge extends Broken {}
+export class DecodeLimitError extends DecodeError {}

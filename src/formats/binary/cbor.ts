@@ -1,7 +1,7 @@
 import { enlarged } from "../../base/memory.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import { type Cursor, toNumberIfSafe } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
@@ -110,8 +110,8 @@ function readArgument(input: Cursor, info: number, start: number): number | bigi
   return input.integer(2 ** (info - ONE_BYTE), false);
 }
 
-function invalidItemError({ bytes }: Cursor, start: number): Broken {
-  return new Broken(start, `no value begins with 0x${bytes[start]?.toString(16)}`);
+function invalidItemError({ bytes }: Cursor, start: number): DecodeError {
+  return new DecodeError(start, `no value begins with 0x${bytes[start]?.toString(16)}`);
 }
 
 function consumeBreak(input: Cursor): boolean {
@@ -126,7 +126,7 @@ function readChunks(input: Cursor, major: number): Uint8Array {
   while (!consumeBreak(input)) {
     const start = input.at;
     const first = input.byte();
-    if (first >> 5 !== major) throw new Broken(start, "a piece of a string has another type");
+    if (first >> 5 !== major) throw new DecodeError(start, "a piece of a string has another type");
     let at = input.skip(readArgument(input, first & 31, start));
     const needed = size + input.at - at;
     if (needed > joined.length) joined = enlarged(joined, 2 * needed);
@@ -166,7 +166,7 @@ function readSimple(input: Cursor, out: NodeTable, start: number, info: number):
   }
   const number = info === ONE_BYTE ? input.byte() : info;
   if (info === ONE_BYTE && number < 32)
-    throw new Broken(start, "a simple value below 32 has two bytes");
+    throw new DecodeError(start, "a simple value below 32 has two bytes");
   out.value(LITERAL, start, input.at, LITERALS[number - 20] ?? `simple(${number})`);
 }
 

@@ -1,6 +1,6 @@
 import { viewOf } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 
 /** Reads bytes sequentially. Reading past `end` throws {@link DecodeError}. */
 export class Cursor {
@@ -28,7 +28,7 @@ export class Cursor {
     if (size > left) {
       const holder = this.end === this.bytes.length ? "the file" : "the enclosing value";
       const needed = size === 1 ? "another byte is" : `${size} bytes are`;
-      throw new Broken(at, `${needed} needed, but ${holder} has ${plural(left, "byte")} left`);
+      throw new DecodeError(at, `${needed} needed, but ${holder} has ${plural(left, "byte")} left`);
     }
     this.at += Number(size);
     return at;

@@ -1,7 +1,7 @@
 import { concatenated } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken, TooLarge } from "./broken.ts";
+import { DecodeError, DecodeLimitError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
 import { TYPE_NAMES, valueOfType } from "./der_values.ts";
 import type { NodeTable } from "./node_table.ts";
@@ -15,7 +15,7 @@ export const DER: BinaryFormat<boolean> = {
   read(input, out, hasChunks) {
     // The dashes of PEM would be read as a tag and a length.
     if (input.bytes[0] === 0x2d && input.bytes[1] === 0x2d)
-      throw new Broken(0, "it begins like PEM");
+      throw new DecodeError(0, "it begins like PEM");
     do readItem(input, out, !hasChunks);
     while (!input.isAtEnd);
     out.evidence += FITTING_LENGTH;
@@ -44,7 +44,7 @@ interface Head {
 function readHead(input: Cursor): Head {
   const start = input.at;
   const first = input.byte();
-  if (first === 0) throw new Broken(start, "no value begins with 0x00");
+  if (first === 0) throw new DecodeError(start, "no value begins with 0x00");
   const number = (first & LONG_TAG) === LONG_TAG ? readLongTag(input, start) : first & LONG_TAG;
   const known = first >> 6 === 0 ? TYPE_NAMES[number] : undefined;
   const isConstructed = (first & CONSTRUCTED) !== 0;
@@ -52,12 +52,13 @@ function readHead(input: Cursor): Head {
   const length = input.byte();
   if (length < INDEFINITE) return { start, type, name, isConstructed, size: length, form: "" };
   if (length === INDEFINITE) {
-    if (!isConstructed) throw new Broken(start, "a primitive value has an indefinite length");
+    if (!isConstructed) throw new DecodeError(start, "a primitive value has an indefinite length");
     return { start, type, name, isConstructed, size: null, form: " of indefinite length" };
   }
   const digits = input.take(length - INDEFINITE);
   const size = digits.reduce((sum, byte) => 256 * sum + byte, 0);
-  if (!Number.isSafeInteger(size)) throw new Broken(start, "the length is larger than any file");
+  if (!Number.isSafeInteger(size))
+    throw new DecodeError(start, "the length is larger than any file");
   const isShortest = size >= INDEFINITE && digits[0] !== 0;
   const form = isShortest ? "" : ` with its length in ${1 + digits.length} bytes`;
   return { start, type, name, isConstructed, size, form };
@@ -68,9 +69,10 @@ function readLongTag(input: Cursor, start: number): number {
   for (let byte = 0x80; byte & 0x80; ) {
     byte = input.byte();
     number = 128 * number + (byte & 0x7f);
-    if (number === 0 || number > 2 ** 32) throw new Broken(start, "the tag is not a valid number");
+    if (number === 0 || number > 2 ** 32)
+      throw new DecodeError(start, "the tag is not a valid number");
   }
-  if (number < LONG_TAG) throw new Broken(start, "a small tag has several bytes");
+  if (number < LONG_TAG) throw new DecodeError(start, "a small tag has several bytes");
   return number;
 }
 
@@ -90,7 +92,7 @@ function hasChunkedString(bytes: Uint8Array): boolean {
       if (!head.isConstructed) input.skip(head.size as number);
     }
   } catch (error) {
-    if (!(error instanceof Broken)) throw error;
+    if (!(error instanceof DecodeError)) throw error;
   }
   return false;
 }
@@ -146,7 +148,8 @@ function readParts(input: Cursor, size: number | null, readPart: () => void): vo
   input.end = Math.min(end, at + size);
   while (!input.isAtEnd) readPart();
   const lacking = at + size - input.end;
-  if (lacking > 0) throw new Broken(input.at, `the file ends ${plural(lacking, "byte")} too early`);
+  if (lacking > 0)
+    throw new DecodeError(input.at, `the file ends ${plural(lacking, "byte")} too early`);
   input.end = end;
 }
 
@@ -163,9 +166,9 @@ function readChunks(input: Cursor, whole: Head): Uint8Array {
     const { start, type, isConstructed, size } = readHead(input);
     const isValid = (type === whole.type || (!isBits && type === OCTET_STRING)) && unused === 0;
     if (!isValid || (isBits && size === 0 && !isConstructed))
-      throw new Broken(start, "no piece of the string is there");
+      throw new DecodeError(start, "no piece of the string is there");
     if (depth > MAX_CHUNK_DEPTH)
-      throw new TooLarge(start, `pieces are nested more than ${MAX_CHUNK_DEPTH} deep`);
+      throw new DecodeLimitError(start, `pieces are nested more than ${MAX_CHUNK_DEPTH} deep`);
     if (isConstructed) return readParts(input, size, () => readChunk(depth + 1));
     if (isBits) unused = input.byte();
     chunks.push(input.take((size as number) - Number(isBits)));
@@ -211,7 +214,7 @@ function tryReadNested(outer: Cursor, out: NodeTable, head: Head, content: Uint8
     out.close(input.at);
     if (input.isAtEnd) return true;
   } catch (error) {
-    if (!(error instanceof Broken) || error instanceof TooLarge) throw error;
+    if (!(error instanceof DecodeError) || error instanceof DecodeLimitError) throw error;
   }
   rollBack();
   return false;

@@ -29,14 +29,14 @@ export const TYPE_NAMES: Readonly<Record<number, string>> = {
   30: "BMPString",
 };
 
-interface Meaning extends Pick<NodeType, "variant" | "isText"> {
+interface DecodedPrimitive extends Pick<NodeType, "variant" | "isText"> {
   readonly value: Value;
   /** Appended to the type's name in the node's style. */
   readonly spelling?: string;
 }
 
 /** Decoders by type name. Each returns null for invalid content. */
-const READERS: Readonly<Record<string, (content: Uint8Array) => Meaning | null>> = {
+const READERS: Readonly<Record<string, (content: Uint8Array) => DecodedPrimitive | null>> = {
   BOOLEAN: (content) => {
     const spelling = ` 0x${hex(content.subarray(0, 1))}`;
     return content.length === 1 ? { value: String(content[0] !== 0), spelling } : null;
@@ -61,7 +61,7 @@ const READERS: Readonly<Record<string, (content: Uint8Array) => Meaning | null>>
 };
 
 /** `type` is -1 for a tag whose type only a schema knows. Content that can't be decoded stays bytes, labelled with the type's name. */
-export function valueOfType(type: number, name: string, content: Uint8Array): Meaning {
+export function valueOfType(type: number, name: string, content: Uint8Array): DecodedPrimitive {
   const read = READERS[name];
   if (read === undefined && name.endsWith("String")) return { value: content, isText: true };
   const isText =
@@ -73,7 +73,7 @@ export function valueOfType(type: number, name: string, content: Uint8Array): Me
 /** A longer integer, such as a modulus, is shown in hex. */
 const MAX_DECIMAL_BYTES = 9;
 
-function integer(content: Uint8Array, variant?: string): Meaning | null {
+function integer(content: Uint8Array, variant?: string): DecodedPrimitive | null {
   if (content.length === 0) return null;
   const isNegative = (content[0] as number) >= 0x80;
   const isNeedless = (at: number) =>
@@ -96,7 +96,7 @@ function integer(content: Uint8Array, variant?: string): Meaning | null {
 /** Converting a longer object identifier to digits would take quadratic time. */
 const MAX_OID_BYTES = 256;
 
-function identifier(content: Uint8Array): Meaning | null {
+function identifier(content: Uint8Array): DecodedPrimitive | null {
   if (content.length > MAX_OID_BYTES || (content.at(-1) ?? 0x80) & 0x80) return null;
   const arcs: bigint[] = [];
   let arc = 0n;
@@ -118,7 +118,7 @@ const TIME = /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(?:(\d\d)(?:\.(\d+))?)?(Z|[+-]\d{4
 const MAX_TIME_BYTES = 64;
 
 /** In a UTCTime, the years 50 to 99 are those before 2000 (RFC 5280, 4.1.2.5.1). */
-function time(content: Uint8Array, isShort: boolean): Meaning | null {
+function time(content: Uint8Array, isShort: boolean): DecodedPrimitive | null {
   if (content.length > MAX_TIME_BYTES) return null;
   const text = String.fromCharCode(...content);
   const century = !isShort ? "" : text < "50" ? "20" : "19";
@@ -131,7 +131,7 @@ function time(content: Uint8Array, isShort: boolean): Meaning | null {
 }
 
 /** Converts characters of `size` bytes each to UTF-8. */
-function wideText(content: Uint8Array, size: number): Meaning | null {
+function wideText(content: Uint8Array, size: number): DecodedPrimitive | null {
   if (content.length % size !== 0) return null;
   let text = "";
   for (let at = 0; at < content.length; at += size) {

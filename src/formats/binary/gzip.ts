@@ -1,6 +1,6 @@
 import { METADATA, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
@@ -29,10 +29,10 @@ const GZIP_LEVELS: Readonly<Record<number, string>> = {
 
 export const GZIP: BinaryFormat = {
   read(input, out) {
-    if (input.uint(2) !== 0x1f8b) throw new Broken(0, "it doesn't begin with 1f 8b");
-    if (input.byte() !== DEFLATE) throw new Broken(2, "the method isn't deflate");
+    if (input.uint(2) !== 0x1f8b) throw new DecodeError(0, "it doesn't begin with 1f 8b");
+    if (input.byte() !== DEFLATE) throw new DecodeError(2, "the method isn't deflate");
     const flags = input.byte();
-    if (flags & RESERVED) throw new Broken(3, "a reserved flag is set");
+    if (flags & RESERVED) throw new DecodeError(3, "a reserved flag is set");
     out.open(RECORD, 0);
     const style = flags & HAS_CHECKSUM ? "a header with a checksum" : "a header without a checksum";
     out.member("gzip_header").open({ ...RECORD, style }, 0);
@@ -88,9 +88,9 @@ export const ZLIB: BinaryFormat = {
   read(input, out) {
     const [method, flags] = [input.byte(), input.byte()];
     if ((method & 0x8f) !== DEFLATE || (256 * method + flags) % 31 !== 0) {
-      throw new Broken(0, "the first two bytes are not a zlib header");
+      throw new DecodeError(0, "the first two bytes are not a zlib header");
     }
-    if (flags & HAS_DICTIONARY) throw new Broken(1, "it needs a dictionary");
+    if (flags & HAS_DICTIONARY) throw new DecodeError(1, "it needs a dictionary");
     out.open(RECORD, 0);
     const window = method === USUAL_METHOD ? "" : ` with a window of ${256 << (method >> 4)} bytes`;
     const style = `deflate at ${ZLIB_LEVELS[flags >> 6]} level${window}`;

@@ -1,7 +1,7 @@
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
-import { Broken, TooLarge } from "./broken.ts";
+import { DecodeError, DecodeLimitError } from "./broken.ts";
 import type { Inflate } from "./node_type.ts";
 
 /** Starting a decoder counts as this many bytes, so that empty files have a limit too. */
@@ -19,7 +19,7 @@ export function inflaterFor(runContext: RunContext | undefined): Inflate {
   const spend = async (bytes: number) => {
     left -= bytes;
     if (left < 0)
-      throw new TooLarge(
+      throw new DecodeLimitError(
         0,
         `unpacking has reached its limit of ${mib(maxTotal)} for one comparison, where each packed file adds ${OVERHEAD_BYTES_PER_FILE / 1024} KiB`,
       );
@@ -34,12 +34,12 @@ export function inflaterFor(runContext: RunContext | undefined): Inflate {
     let size = 0;
     for (const chunk of decompressor.push(bytes)) {
       size += chunk.length;
-      if (size > max) throw new TooLarge(0, `it unpacks to more than ${mib(max)}`);
+      if (size > max) throw new DecodeLimitError(0, `it unpacks to more than ${mib(max)}`);
       chunks.push(chunk.slice());
       await spend(chunk.length);
     }
     if (decompressor.isComplete) return concatenated(chunks);
-    throw new Broken(0, "the compressed data is damaged, cut off, or followed by other bytes");
+    throw new DecodeError(0, "the compressed data is damaged, cut off, or followed by other bytes");
   };
 }
 

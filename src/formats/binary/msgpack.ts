@@ -1,5 +1,5 @@
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
@@ -77,7 +77,7 @@ defineFixed("int", 0xe0, range(32, -32), "fixint");
 function readItem(input: Cursor, out: NodeTable): void {
   const start = input.at;
   const head = HEADS[input.byte()];
-  if (head === undefined) throw new Broken(start, "no value begins with 0xc1");
+  if (head === undefined) throw new DecodeError(start, "no value begins with 0xc1");
   const { family, size, held, type } = head;
   const number =
     size === 0

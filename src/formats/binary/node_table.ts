@@ -1,7 +1,7 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { Pool } from "../../base/pool.ts";
-import { TooLarge } from "./broken.ts";
+import { DecodeLimitError } from "./broken.ts";
 import type { NodeType, Value } from "./node_type.ts";
 
 /** Row 0 holds the values at the top of the file. */
@@ -99,7 +99,7 @@ export class NodeTable {
   /** Begins a record or list. The next nodes are its parts, until {@link close}. */
   open(type: NodeType, start: number): void {
     if (this.opened.length > LIMITS.nested_values) {
-      throw new TooLarge(start, `values are nested more than ${LIMITS.nested_values} deep`);
+      throw new DecodeLimitError(start, `values are nested more than ${LIMITS.nested_values} deep`);
     }
     this.opened.push(this.add(type, start, start, HAS_PARTS, this.size + 1));
   }
@@ -192,7 +192,8 @@ export class NodeTable {
 
   private add(type: NodeType, start: number, end: number, storage: number, content: number) {
     const row = this.size;
-    if (row > this.maxNodes) throw new TooLarge(start, `it has more than ${this.maxNodes} values`);
+    if (row > this.maxNodes)
+      throw new DecodeLimitError(start, `it has more than ${this.maxNodes} values`);
     const { rows } = this;
     rows.add();
     rows.set(row, START, start);

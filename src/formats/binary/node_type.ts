@@ -40,13 +40,13 @@ export interface NodeType {
 }
 
 /** A string is a literal that is shown unquoted: `null`, `0644`, `1.2.840`. Different meanings must give different strings. */
-export type Value = number | bigint | string | Uint8Array | Packed;
+export type Value = number | bigint | string | Uint8Array | PackedFile;
 
 /** Decompresses within the size limits. Throws DecodeError. */
 export type Inflate = (bytes: Uint8Array, method: Compression) => Promise<Uint8Array>;
 
 /** An embedded file, which is compared in its own format. Two with equal bytes aren't unpacked, unless they are scattered. */
-export interface Packed {
+export interface PackedFile {
   /** Used to detect the format. */
   readonly fileName: string;
   /** The format, if the outer file specifies it. */

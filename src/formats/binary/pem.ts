@@ -1,7 +1,7 @@
 import { TEXT_ENCODING } from "../contents.ts";
 import { joinPhrases, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 
@@ -22,7 +22,7 @@ export const PEM: BinaryFormat = {
     // One character for each byte.
     const text = new TextDecoder("latin1").decode(bytes);
     let [at, begin] = [0, find(BEGIN, text, 0)];
-    if (begin === null) throw new Broken(0, "no line begins with -----BEGIN");
+    if (begin === null) throw new DecodeError(0, "no line begins with -----BEGIN");
     while (begin !== null) {
       const hasMark = text.startsWith(BOM, at);
       out.open(hasMark ? BLOCK_WITH_BOM : BLOCK, at);
@@ -56,7 +56,7 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
   out.member("label").value({ isText: true }, labelEnd - label.length, labelEnd, labelBytes);
   const lastLine = `-----END ${label}-----`;
   const end = text.indexOf(lastLine, after);
-  if (end < 0) throw new Broken(after, `the block has no line ${lastLine}`);
+  if (end < 0) throw new DecodeError(after, `the block has no line ${lastLine}`);
   const hasHeaders = find(FIRST_HEADER, text, after) !== null;
   const start = hasHeaders ? Math.min(end, find(EMPTY_LINE, text, after)?.index ?? end) : after;
   addText(out, "headers", after, start);
@@ -82,12 +82,12 @@ function readBlock(text: string, begin: RegExpExecArray, out: NodeTable): number
 
 function decodeBase64(body: string, start: number): Uint8Array {
   const wrong = body.search(/[^A-Za-z\d+/= \t\r\n]/);
-  if (wrong >= 0) throw new Broken(start + wrong, "this character is not base64");
+  if (wrong >= 0) throw new DecodeError(start + wrong, "this character is not base64");
   let characters: string;
   try {
     characters = atob(body);
   } catch {
-    throw new Broken(start, "the base64 has a wrong length or padding");
+    throw new DecodeError(start, "the base64 has a wrong length or padding");
   }
   return new Uint8Array(characters.length).map((_, i) => characters.charCodeAt(i));
 }

@@ -1,17 +1,17 @@
 import { hex } from "../../base/hex.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken, TooLarge } from "./broken.ts";
+import { DecodeError, DecodeLimitError } from "./broken.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
-import { type Guess, guessSchema } from "./protobuf/guess_schema.ts";
+import { type GuessedSchema, guessSchema } from "./protobuf/guess_schema.ts";
 import { fieldOf, hasKeyTwice, type Member, membersOf } from "./protobuf/members.ts";
 import { type Field, type Message, PROTO_TYPES } from "./protobuf/schema.ts";
 import { LEN, VARINT, Wire, type WireParseError, type WireRecord } from "./protobuf/wire.ts";
 
-type Known = Guess & { readonly maxNodes: number };
+type PreparedSchema = GuessedSchema & { readonly maxNodes: number };
 
 /** The wire format of Protocol Buffers. Without a `declared` schema, one is guessed and fields are named by their numbers. */
-export function protobufFormat(declared?: Message): BinaryFormat<Known> {
+export function protobufFormat(declared?: Message): BinaryFormat<PreparedSchema> {
   return {
     prepare(files, maxNodes) {
       const schema = declared ? { message: declared, evidence: 0 } : guessSchema(files, maxNodes);
@@ -58,7 +58,7 @@ class Reader {
     for (const member of members) {
       const { field, fate, starts } = member;
       if (this.isSchemaPartial && !field.isGuessed) {
-        throw new TooLarge(starts[0] as number, `it has more than ${this.maxNodes} values`);
+        throw new DecodeLimitError(starts[0] as number, `it has more than ${this.maxNodes} values`);
       }
       this.out.member(fate === "overwritten" ? `overwritten-${field.name}` : field.name);
       if (field.isRepeated) this.readList(message, member);
@@ -116,7 +116,8 @@ class Reader {
     for (let from = first; from < limit; count++) {
       const { wireType } = field.kind;
       const until = this.wire.scalarEnd(wireType, from, limit);
-      if (until < 0) throw new Broken(from, `an element of ${field.name} is not a whole number`);
+      if (until < 0)
+        throw new DecodeError(from, `an element of ${field.name} is not a whole number`);
       const record = { tag: wireType, start: from, tagEnd: from, from, until, end: until };
       this.readRecord(field, record, "element");
       from = until;
@@ -204,6 +205,6 @@ class Reader {
   }
 }
 
-function errorOf({ offset, message, isLimit }: WireParseError): Broken {
-  return isLimit ? new TooLarge(offset, message) : new Broken(offset, message);
+function errorOf({ offset, message, isLimit }: WireParseError): DecodeError {
+  return isLimit ? new DecodeLimitError(offset, message) : new DecodeError(offset, message);
 }

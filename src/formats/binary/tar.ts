@@ -4,7 +4,7 @@ import { plural } from "../../base/text/plural.ts";
 import { YieldCounter } from "../../base/work.ts";
 import {
   ARCHIVE,
-  Entries,
+  ArchiveBuilder,
   escapeText,
   joinPhrases,
   METADATA,
@@ -14,12 +14,12 @@ import {
   UNITS_PER_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT } from "./node_type.ts";
 import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";
-import { BLOCK, type Header, isAtEnd, readData } from "./tar_header.ts";
+import { BLOCK, isAtEnd, readData, type TarHeader } from "./tar_header.ts";
 import { LinkTargets } from "./tar_links.ts";
 
 /** Most writers pad the file to a multiple of this size. */
@@ -30,7 +30,7 @@ export const TAR: BinaryFormat<boolean> = {
   prepare: (files) => files.every(({ length }) => length % RECORD === 0),
   *read(input, out, arePadded) {
     const { bytes } = input;
-    const entries = new Entries(out);
+    const entries = new ArchiveBuilder(out);
     const counter = new YieldCounter();
     const targets = new LinkTargets(bytes.length);
     let extended: ExtendedHeader | undefined;
@@ -68,13 +68,13 @@ function readEntry(
   input: Cursor,
   extended: ExtendedHeader,
   out: NodeTable,
-  entries: Entries,
+  entries: ArchiveBuilder,
   targets: LinkTargets,
 ): void {
   const { start, header, records } = extended;
   const size = extended.takeText("size");
   if (size !== undefined && !/^0*\d{1,15}$/.test(size))
-    throw new Broken(start, "the size is not a number");
+    throw new DecodeError(start, "the size is not a number");
   const hasData = !/[1-6]/.test(header.type);
   const { start: from, data, padding } = readData(input, hasData ? Number(size ?? header.size) : 0);
   const style = joinPhrases([
@@ -117,10 +117,10 @@ const STORED = { style: "stored" };
 const LINKED = { style: "a hard link" };
 
 /** Each member has its own style, so that ignoring the member also ignores its encoding. */
-type Written = readonly [value: string, style?: string];
+type StyledValue = readonly [value: string, style?: string];
 
 /** The name of each member, where the header has it, and how to read it. */
-const MEMBERS: readonly [string, number, (extended: ExtendedHeader) => Written][] = [
+const MEMBERS: readonly [string, number, (extended: ExtendedHeader) => StyledValue][] = [
   ["type", 156, ({ header: { type } }) => [TYPES[type] ?? JSON.stringify(type)]],
   ["mode", 100, modeOf],
   ["owner", 108, ownerOf],
@@ -137,7 +137,7 @@ function nameOf(extended: ExtendedHeader): [name: Uint8Array, style: string] {
   return [path ?? whole, joinPhrases([textStyle(path, whole), split])];
 }
 
-function linkOf(extended: ExtendedHeader): Written {
+function linkOf(extended: ExtendedHeader): StyledValue {
   const [path, { link }] = [extended.take("linkpath"), extended.header];
   return [path || link.length > 0 ? `"${escapeText(path ?? link)}"` : "", textStyle(path, link)];
 }
@@ -146,12 +146,12 @@ function textStyle(extension: Uint8Array | undefined, field: Uint8Array): string
   return extension ? `an extension to "${escapeText(field)}"` : "a field of the header";
 }
 
-function modeOf(extended: ExtendedHeader): Written {
-  const textOf = ({ mode }: Header) => modeText(mode);
+function modeOf(extended: ExtendedHeader): StyledValue {
+  const textOf = ({ mode }: TarHeader) => modeText(mode);
   return [textOf(extended.header), extended.styleOf(false, textOf, /^(0000|0644)$/)];
 }
 
-function ownerOf(extended: ExtendedHeader): Written {
+function ownerOf(extended: ExtendedHeader): StyledValue {
   const given = ["uid", "gid", "uname", "gname"].map((key) => extended.takeText(key));
   const isExtended = given.some((one) => one !== undefined);
   return [ownerText(extended.header, given), extended.styleOf(isExtended, ownerText, /^0:0$/)];
@@ -162,7 +162,7 @@ const TIME_LABELS = new Map([
   ["ctime", "changed"],
 ]);
 
-function timeOf(extended: ExtendedHeader): Written {
+function timeOf(extended: ExtendedHeader): StyledValue {
   const { header, keys } = extended;
   const mtime = extended.takeText("mtime");
   const others = extended.takeTimes().map(({ key, value }) => ({ key, text: escapeText(value) }));
@@ -183,7 +183,7 @@ function timeOf(extended: ExtendedHeader): Written {
 }
 
 /** Formats an owner as `1000:100 (ada:users)`. `given` overrides the header's fields. */
-function ownerText(header: Header, given: readonly (string | undefined)[] = []): string {
+function ownerText(header: TarHeader, given: readonly (string | undefined)[] = []): string {
   const own = [
     `${header.uid}`,
     `${header.gid}`,

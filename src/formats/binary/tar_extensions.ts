@@ -1,7 +1,7 @@
 import { escapeText, joinPhrases } from "./archive.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
-import { BLOCK, type Header, isAtEnd, readData, readHeader } from "./tar_header.ts";
+import { BLOCK, isAtEnd, readData, readHeader, type TarHeader } from "./tar_header.ts";
 
 /** The header types that extend the next header. GNU's long names are read as the equivalent PAX records. */
 const KINDS: Readonly<Record<string, { readonly kind: string; readonly key?: string }>> = {
@@ -21,7 +21,7 @@ export interface PaxRecord {
 }
 
 interface Extension {
-  readonly header: Header;
+  readonly header: TarHeader;
   readonly records: readonly PaxRecord[];
   /** Describes the bytes that its records and {@link ExtendedHeader.styleOf} leave out. */
   readonly style: string;
@@ -30,7 +30,7 @@ interface Extension {
 /** The header of an entry, with the extensions before it. */
 export class ExtendedHeader {
   readonly start: number;
-  readonly header: Header;
+  readonly header: TarHeader;
   /** The keys of all records, in their order. */
   readonly keys: readonly string[];
   /** Whether the entry inherits a global header from an earlier entry. */
@@ -87,7 +87,7 @@ export class ExtendedHeader {
   }
 
   /** Describes how a field is encoded. Some writers repeat it in the extensions' own headers; values that match `usual` aren't listed. */
-  styleOf(isExtended: boolean, textOf: (one: Header) => string, usual: RegExp): string {
+  styleOf(isExtended: boolean, textOf: (one: TarHeader) => string, usual: RegExp): string {
     const texts = this.extensions.map(({ header }) => textOf(header));
     return joinPhrases([
       isExtended ? `an extension to ${textOf(this.header)}` : "a field of the header",
@@ -104,7 +104,7 @@ export class ExtendedHeader {
   }
 }
 
-function readExtension(input: Cursor, header: Header): Extension {
+function readExtension(input: Cursor, header: TarHeader): Extension {
   const { kind, key } = KINDS[header.type] ?? {};
   const { start, data, padding } = readData(input, header.size);
   const hasEnd = data.at(-1) === 0;
@@ -143,7 +143,7 @@ function paxRecords(data: Uint8Array, start: number, scope: string): PaxRecord[]
     const record = data.subarray(at, at + Number(digits));
     const equals = record.indexOf(EQUALS);
     if (record.length < Number(digits) || equals < 0 || record.at(-1) !== LINE_FEED) {
-      throw new Broken(start + at, "no PAX record is there");
+      throw new DecodeError(start + at, "no PAX record is there");
     }
     const key = scope + escapeText(record.subarray(digits.length + 1, equals));
     records.push({ key, value: record.subarray(equals + 1, -1), at: start + at });

@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import { joinPhrases } from "./archive.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import { type Cursor, toNumberIfSafe } from "./cursor.ts";
 
 /** Parses the blocks of a tar file (POSIX's pax, "ustar Interchange Format") into numbers and texts. tar.ts interprets them. */
@@ -16,7 +16,7 @@ const [CHECKSUM_AT, SPACE] = [148, 0x20];
 /** In GNU sparse files: the offsets of the flag that says the map continues, in the header and in each further block. */
 const [IS_EXTENDED_AT, BLOCK_IS_EXTENDED_AT] = [482, 504];
 
-export type Header = ReturnType<typeof readHeader>;
+export type TarHeader = ReturnType<typeof readHeader>;
 
 /** The result's `style` describes every detail of the block that the other members omit. */
 export function readHeader(input: Cursor) {
@@ -34,7 +34,7 @@ export function readHeader(input: Cursor) {
   };
   const number = (name: string, at: number, size: number, usual = "00") => {
     const found = readNumber(block.subarray(at, at + size));
-    if (found === null) throw new Broken(start + at, `the header's ${name} is not a number`);
+    if (found === null) throw new DecodeError(start + at, `the header's ${name} is not a number`);
     if (found.ending !== usual)
       quirks.push(`${name} ${found.ending.replace(/^\d/, "ending in $&")}`);
     return found.value;
@@ -43,7 +43,7 @@ export function readHeader(input: Cursor) {
   if (checksum !== sumOf(block)) {
     // Old writers added signed bytes.
     if (checksum !== sumOf(new Int8Array(block)))
-      throw new Broken(start, "the header's checksum is wrong");
+      throw new DecodeError(start, "the header's checksum is wrong");
     quirks.push("a signed checksum");
   }
   const magic = hex(block.subarray(257, 265));
@@ -111,7 +111,7 @@ function isZero(bytes: Uint8Array): boolean {
 /** Takes the data after a header, and the padding of its last block. */
 export function readData(input: Cursor, size: number | bigint) {
   const start = input.at;
-  if (size < 0) throw new Broken(start, "the size is negative");
+  if (size < 0) throw new DecodeError(start, "the size is negative");
   const data = input.take(size);
   const padding = input.take(-data.length & (BLOCK - 1));
   return { start, data, padding: !isZero(padding) && `the padding 0x${hex(padding)}` };

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { TooLarge } from "./broken.ts";
+import { DecodeLimitError } from "./broken.ts";
 import type { SharedContent } from "./node_type.ts";
 
 /** The contents of an archive's entries so far. A hard link has the content of the earlier entry that it names. */
@@ -24,7 +24,7 @@ export class LinkTargets {
   /** Throws DecodeLimitError once the links have repeated too many bytes. */
   unpack({ bytes }: SharedContent): Uint8Array {
     this.bytesLeft -= bytes.length;
-    if (this.bytesLeft < 0) throw new TooLarge(0, "its hard links repeat too many bytes");
+    if (this.bytesLeft < 0) throw new DecodeLimitError(0, "its hard links repeat too many bytes");
     return bytes;
   }
 }

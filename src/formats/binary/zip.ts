@@ -4,33 +4,33 @@ import { plural } from "../../base/text/plural.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import {
   ARCHIVE,
-  Entries,
+  ArchiveBuilder,
   escapeText,
   joinPhrases,
   METADATA_TEXT,
   UNITS_PER_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
 import type { NodeTable } from "./node_table.ts";
-import { CONTENT, type NodeType, type Packed } from "./node_type.ts";
+import { CONTENT, type NodeType, type PackedFile } from "./node_type.ts";
 import { attributesOf, metadataOf } from "./zip_metadata.ts";
 import {
   CENTRAL,
   DESCRIPTOR,
   type Directory,
   findDirectory,
-  type Header,
   hasNumbers,
   LOCAL,
   readHeader,
+  type ZipHeader,
 } from "./zip_records.ts";
 
 /** zip, and with it jar, docx and the like. An entry has two headers: a local one before its content, and one in the central directory. */
 export const ZIP: BinaryFormat = {
   read(input, out) {
-    const entries = new Entries(out);
+    const entries = new ArchiveBuilder(out);
     const directory = findDirectory(input.bytes);
     return directory === null
       ? readWithoutDirectory(input, out, entries)
@@ -55,18 +55,18 @@ const METHODS: Readonly<Record<number, string>> = {
 const SYSTEMS: Readonly<Record<number, string>> = { 0: "FAT", 3: "Unix", 10: "NTFS", 19: "macOS" };
 
 /** Where the two headers of an entry are. Keeping all parsed headers takes too much memory, so each is read again when needed. */
-type Listed = Pick<Header, "start" | "offset">;
+type HeaderOffsets = Pick<ZipHeader, "start" | "offset">;
 
 function* readByDirectory(
   input: Cursor,
   out: NodeTable,
-  entries: Entries,
+  entries: ArchiveBuilder,
   directory: Directory,
 ): Work<void> {
   const { bytes } = input;
   const { start, end, count, shift, comment, commentEnd } = directory;
   const counter = new YieldCounter();
-  const listed: Listed[] = [];
+  const listed: HeaderOffsets[] = [];
   for (const list = new Cursor(bytes, start, end); !list.isAtEnd; ) {
     const header = readHeader(list, CENTRAL);
     listed.push({ start: header.start, offset: header.offset });
@@ -74,18 +74,22 @@ function* readByDirectory(
   }
   // Some writers let the count overflow.
   if (count !== listed.length && count !== listed.length % 0x10000) {
-    throw new Broken(end, `the end record counts ${count} entries, the directory ${listed.length}`);
+    throw new DecodeError(
+      end,
+      `the end record counts ${count} entries, the directory ${listed.length}`,
+    );
   }
   const sorted = listed.toSorted((one, other) => one.offset - other.offset);
-  const startOf = (header?: Listed) => (header === undefined ? start : shift + header.offset);
+  const startOf = (header?: HeaderOffsets) =>
+    header === undefined ? start : shift + header.offset;
   for (const [i, place] of sorted.entries()) {
     const central = readHeader(new Cursor(bytes, place.start, end), CENTRAL);
     // Entries that share their bytes could unpack to any size.
-    if (startOf(central) < input.at) throw new Broken(central.start, "two entries overlap");
+    if (startOf(central) < input.at) throw new DecodeError(central.start, "two entries overlap");
     input.at = startOf(central);
     addEntry(input, out, entries, readHeader(input, LOCAL), central);
     const { at } = input;
-    if (at > start) throw new Broken(central.start, "the entry overlaps the directory");
+    if (at > start) throw new DecodeError(central.start, "the entry overlaps the directory");
     if (i + 1 < sorted.length) {
       entries.addMetadata("bytes_after", at, bytes.subarray(at, startOf(sorted[i + 1])));
     }
@@ -108,7 +112,11 @@ function* readByDirectory(
 }
 
 /** Reads the local headers in sequence, which works even if the file is truncated. */
-function* readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries): Work<never> {
+function* readWithoutDirectory(
+  input: Cursor,
+  out: NodeTable,
+  entries: ArchiveBuilder,
+): Work<never> {
   const counter = new YieldCounter();
   while (hasNumbers(input.bytes, input.at, [LOCAL, 4])) {
     const local = readHeader(input, LOCAL);
@@ -117,11 +125,11 @@ function* readWithoutDirectory(input: Cursor, out: NodeTable, entries: Entries):
     out.close(input.at);
     if (counter.shouldYieldAfter(UNITS_PER_ENTRY)) yield;
   }
-  throw new Broken(input.at, "the central directory is missing, cut off or damaged");
+  throw new DecodeError(input.at, "the central directory is missing, cut off or damaged");
 }
 
 /** Finds the first data descriptor whose compressed size equals its distance from the cursor. */
-function findDescriptor({ bytes, at }: Cursor): Partial<Header> {
+function findDescriptor({ bytes, at }: Cursor): Partial<ZipHeader> {
   for (let end = bytes.indexOf(0x50, at); end >= 0; end = bytes.indexOf(0x50, end + 1)) {
     const packedSize = end - at;
     if (!hasNumbers(bytes, end, [DESCRIPTOR, 4]) || !hasNumbers(bytes, end + 8, [packedSize, 4]))
@@ -132,11 +140,17 @@ function findDescriptor({ bytes, at }: Cursor): Partial<Header> {
     const isWide = size === 0 && checksum !== 0;
     return { checksum, packedSize, size: isWide ? input.uint(4, true) : size };
   }
-  throw new Broken(at, "the content of an entry has no end");
+  throw new DecodeError(at, "the content of an entry has no end");
 }
 
 /** Leaves the entry open. Without a directory, `central` is the local header with the right sizes. */
-function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header, central: Header) {
+function addEntry(
+  input: Cursor,
+  out: NodeTable,
+  entries: ArchiveBuilder,
+  local: ZipHeader,
+  central: ZipHeader,
+) {
   const start = input.at;
   const data = input.take(central.packedSize);
   const end = input.at;
@@ -190,7 +204,7 @@ function addEntry(input: Cursor, out: NodeTable, entries: Entries, local: Header
 /** With a data descriptor, a local header may have 0 for each of these. */
 const DESCRIPTOR_FIELDS = ["checksum", "packedSize", "size"] as const;
 
-function describeLocalFields(local: Header): string {
+function describeLocalFields(local: ZipHeader): string {
   return `a local ${DESCRIPTOR_FIELDS.filter((one) => local[one] !== 0)
     .map(describeField)
     .join(" and ")}`;
@@ -201,7 +215,7 @@ function describeField(field: string): string {
 }
 
 /** Where the local header contradicts the directory. */
-function describeHeaderConflicts(local: Header, central: Header): string {
+function describeHeaderConflicts(local: ZipHeader, central: ZipHeader): string {
   const isLeftOut = (one: (typeof DESCRIPTOR_FIELDS)[number]) =>
     local.flags & HAS_DESCRIPTOR && !local[one];
   const fields = ["method", ...DESCRIPTOR_FIELDS.filter((one) => !isLeftOut(one))] as const;
@@ -217,7 +231,7 @@ function describeHeaderConflicts(local: Header, central: Header): string {
 }
 
 /** Skips the data descriptor (checksum and sizes) after the content, and describes which of four forms it has. */
-function readDescriptor(input: Cursor, { checksum, packedSize, size }: Header): string {
+function readDescriptor(input: Cursor, { checksum, packedSize, size }: ZipHeader): string {
   const { bytes, at } = input;
   for (const skipped of hasNumbers(bytes, at, [DESCRIPTOR, 4]) ? [4, 0] : [0]) {
     for (const width of [8, 4]) {
@@ -227,22 +241,26 @@ function readDescriptor(input: Cursor, { checksum, packedSize, size }: Header): 
       return `a data descriptor${width === 8 ? " of zip64" : ""}${skipped ? "" : " without a signature"}`;
     }
   }
-  throw new Broken(at, "the data descriptor has another checksum or size than the directory");
+  throw new DecodeError(at, "the data descriptor has another checksum or size than the directory");
 }
 
-function packed(fileName: string, data: Uint8Array, { method, checksum, size }: Header): Packed {
+function packed(
+  fileName: string,
+  data: Uint8Array,
+  { method, checksum, size }: ZipHeader,
+): PackedFile {
   return {
     fileName,
     check: `${checksum} ${size}`,
     async unpack(inflate) {
       const content = method === STORED ? data : await inflate(data, "deflate-raw");
       if (content.length !== size) {
-        throw new Broken(
+        throw new DecodeError(
           0,
           `it has ${plural(content.length, "byte")}, but its header says ${size}`,
         );
       }
-      if (crc32(content) !== checksum) throw new Broken(0, "its checksum is wrong");
+      if (crc32(content) !== checksum) throw new DecodeError(0, "its checksum is wrong");
       return content;
     },
   };

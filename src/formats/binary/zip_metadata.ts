@@ -1,7 +1,7 @@
 import { hex } from "../../base/hex.ts";
 import { joinPhrases, modeText, timeText, twoDigits } from "./archive.ts";
 import { Cursor } from "./cursor.ts";
-import { type ExtraField, type Header, ZIP64 } from "./zip_records.ts";
+import { type ExtraField, ZIP64, type ZipHeader } from "./zip_records.ts";
 
 /** Describes a zip entry's metadata as text. Different bytes give different text. Info-ZIP's extrafld.txt defines the extra fields. */
 
@@ -22,7 +22,7 @@ function topicOf({ id, data }: ExtraField): "time" | "owner" | "style" | "extra"
 const OLD_TIMES_BYTES = 8;
 
 /** Describes a header's metadata. `isShortened` limits a local header to the parts that the central directory usually repeats. */
-export function metadataOf(header: Header, isShortened = false) {
+export function metadataOf(header: ZipHeader, isShortened = false) {
   const found = { time: [dosTime(header.time)], owner: [], extra: [], style: [] } as Record<
     ReturnType<typeof topicOf>,
     string[]
@@ -112,7 +112,7 @@ const FILE_TYPES: Readonly<Record<number, string>> = { 4: "directory", 8: "file"
 const [READ_ONLY, IS_DIRECTORY, MAY_WRITE] = [0x01, 0x10, 0o200];
 
 /** Describes the external attributes. DOS attributes are omitted if the name and Unix mode imply them. */
-export function attributesOf({ mode, attributes, name }: Header) {
+export function attributesOf({ mode, attributes, name }: ZipHeader) {
   const isDirectory = name.at(-1) === 0x2f;
   const bits = mode >> 12;
   const type = bits || (isDirectory ? 4 : 8);

@@ -1,5 +1,5 @@
 import { joinPhrases } from "./archive.ts";
-import { Broken } from "./broken.ts";
+import { DecodeError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
 
 /** Parses the records of a zip file (PKWARE's APPNOTE 6.3, section 4.3). zip.ts interprets them. */
@@ -16,7 +16,7 @@ export interface ExtraField {
 }
 
 /** A local header, or an entry of the central directory. The members from `madeBy` on are 0 or empty in a local one. */
-export type Header = ReturnType<typeof readHeader>;
+export type ZipHeader = ReturnType<typeof readHeader>;
 
 export function readHeader(input: Cursor, signature: number) {
   const start = input.at;
@@ -24,7 +24,10 @@ export function readHeader(input: Cursor, signature: number) {
   const uint = (size: number) => input.uint(size, true);
   const central = (size: number) => (isCentral ? uint(size) : 0);
   if (uint(4) !== signature) {
-    throw new Broken(start, `no ${isCentral ? "entry of the directory" : "local header"} is there`);
+    throw new DecodeError(
+      start,
+      `no ${isCentral ? "entry of the directory" : "local header"} is there`,
+    );
   }
   const [madeBy, system] = [central(1), central(1)];
   const [version, flags, method, time, checksum] = [uint(2), uint(2), uint(2), uint(4), uint(4)];
@@ -47,7 +50,7 @@ export function readHeader(input: Cursor, signature: number) {
     packedSize: widen("packed size", packedSize),
     offset: widen("offset", offset),
   };
-  if (widen("disk", disk, 4) !== 0) throw new Broken(start, "the entry is on another disk");
+  if (widen("disk", disk, 4) !== 0) throw new DecodeError(start, "the entry is on another disk");
   return {
     start,
     version,

@@ -6,7 +6,7 @@ import {
   type Layout,
   type RepeatField,
 } from "./layout.ts";
-import { Lookup } from "./lookup.ts";
+import { FieldLookup } from "./lookup.ts";
 import { fitsInteger, INTEGERS, integerText, sizeOfNumber } from "./numbers.ts";
 
 /**
@@ -14,11 +14,11 @@ import { fitsInteger, INTEGERS, integerText, sizeOfNumber } from "./numbers.ts";
  * such field.
  */
 export function checkLayout(layout: Layout<never>): void {
-  checkFields(layout, { owner: "", inRepeat: false, keyed: null }, new Lookup());
+  checkFields(layout, { owner: "", inRepeat: false, keyed: null }, new FieldLookup());
 }
 
 /** Where the fields are in the layout. */
-interface Within {
+interface FieldContext {
   /** The path of the enclosing field; empty at the top level. */
   readonly owner: string;
   readonly inRepeat: boolean;
@@ -26,14 +26,18 @@ interface Within {
   readonly keyed: string | null;
 }
 
-type Earlier = Lookup<IntegerField<unknown>>;
+type EarlierFields = FieldLookup<IntegerField<unknown>>;
 
 function refuse(path: string, reason: string): never {
   throw new Error(`${path === "" ? "the layout" : path}: ${reason}`);
 }
 
 /** Checks fields and returns the fewest bytes that they can take together. */
-function checkFields(fields: readonly AnyField[], context: Within, earlier: Earlier): number {
+function checkFields(
+  fields: readonly AnyField[],
+  context: FieldContext,
+  earlier: EarlierFields,
+): number {
   const { owner } = context;
   if (fields.length === 0) refuse(owner, "it has no fields; expected at least one");
   const names = new Set<string>();
@@ -53,7 +57,12 @@ function checkFields(fields: readonly AnyField[], context: Within, earlier: Earl
 }
 
 /** Checks a field, makes it known to later ones, and returns the fewest bytes that it can take. */
-function checkField(field: AnyField, path: string, context: Within, earlier: Earlier): number {
+function checkField(
+  field: AnyField,
+  path: string,
+  context: FieldContext,
+  earlier: EarlierFields,
+): number {
   const inside = { ...context, owner: path };
   switch (field.kind) {
     case "integer":
@@ -72,7 +81,7 @@ function checkField(field: AnyField, path: string, context: Within, earlier: Ear
       return typeof field.length === "number" ? field.length : 0;
     case "optional":
       checkReference("flag", field.flag, path, earlier);
-      checkFields(field.fields, inside, new Lookup(earlier));
+      checkFields(field.fields, inside, new FieldLookup(earlier));
       earlier.add(field.name, null);
       return 0;
     case "repeat": {
@@ -99,14 +108,14 @@ function checkInteger({ type, names, none }: IntegerField<unknown>, path: string
 }
 
 /** Checks a length or a count: it is a constant, or an earlier integer holds it. */
-function checkNumber(what: string, given: Count, path: string, earlier: Earlier): void {
+function checkNumber(what: string, given: Count, path: string, earlier: EarlierFields): void {
   if (typeof given === "string") checkReference(what, given, path, earlier);
   else if (!Number.isSafeInteger(given) || given < 1) {
     refuse(path, `its ${what} is ${given}; expected a whole number from 1, or the name of a field`);
   }
 }
 
-function checkReference(what: string, name: string, path: string, earlier: Earlier): void {
+function checkReference(what: string, name: string, path: string, earlier: EarlierFields): void {
   const integer = earlier.find(name);
   if (integer === null) {
     refuse(path, `its ${what} is "${name}"; expected the name of an integer before it`);
@@ -123,8 +132,8 @@ function checkReference(what: string, name: string, path: string, earlier: Earli
 function checkRepeat(
   { count, fields, isNode, key }: RepeatField<unknown>,
   path: string,
-  { inRepeat, keyed }: Within,
-  earlier: Earlier,
+  { inRepeat, keyed }: FieldContext,
+  earlier: EarlierFields,
 ): number {
   if (keyed !== null) {
     refuse(path, `it is inside ${keyed}, whose elements have a key; expected no repeat there`);
@@ -134,7 +143,7 @@ function checkRepeat(
   }
   checkNumber("count", count, path, earlier);
   const inside = { owner: `${path}[]`, inRepeat: true, keyed: key === null ? null : path };
-  const min = checkFields(fields, inside, new Lookup(earlier));
+  const min = checkFields(fields, inside, new FieldLookup(earlier));
   if (key !== null && keyField(fields, key) === null) {
     refuse(path, `its key is "${key}"; expected a text, bytes or integer field of its elements`);
   }

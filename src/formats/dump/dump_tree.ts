@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
-import type { About, Shape, Tree, ValueSink } from "../tree.ts";
+import type { NodeInfo, Shape, Tree, ValueSink } from "../tree.ts";
 import { type FieldSource, UNITS_PER_FIELD } from "./field_source.ts";
 import { isUnnamed } from "./unnamed_bytes.ts";
 import type { Leaf } from "./walk.ts";
@@ -130,7 +130,7 @@ export class DumpTree implements Tree {
     return hex(this.bytes.subarray(this.start(node), this.end(node)));
   }
 
-  about(node: number): About {
+  about(node: number): NodeInfo {
     if (this.shape(node) !== "list") return NO_INFO;
     const { keyKind, repeats } = this.leaf(node);
     const isInnermost = repeats.length === this.elementsAround(node) + 1;
@@ -158,4 +158,4 @@ export class DumpTree implements Tree {
   }
 }
 
-const NO_INFO: About = {};
+const NO_INFO: NodeInfo = {};

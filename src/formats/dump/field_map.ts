@@ -1,7 +1,7 @@
-import { type FieldSource, FieldSteps } from "./field_source.ts";
+import { FieldIterator, type FieldSource } from "./field_source.ts";
 import type { Layout } from "./layout.ts";
 import { type IntegerType, readInteger } from "./numbers.ts";
-import { compileWalk, type Instruction, type Leaf, NO_REGISTER, type Walk } from "./walk.ts";
+import { compileWalk, type Instruction, type Leaf, NO_REGISTER, type WalkProgram } from "./walk.ts";
 
 export type { Leaf } from "./walk.ts";
 
@@ -9,12 +9,12 @@ export type { Leaf } from "./walk.ts";
 export class LayoutMismatch extends Error {}
 
 /** A field reaches beyond the dump: it was cut off, or a length in it is wrong. */
-export class EarlyEnd extends LayoutMismatch {}
+export class TruncatedDump extends LayoutMismatch {}
 
 /** A layout prepared for walking its dumps, with a cursor for each. */
 export class FieldMap implements FieldSource {
   readonly leaves: readonly Leaf[];
-  readonly walk: Walk;
+  readonly walk: WalkProgram;
 
   constructor(layout: Layout<never>) {
     this.walk = compileWalk(layout);
@@ -44,7 +44,7 @@ export function fieldMapOf(layout: Layout<never>): FieldMap {
 }
 
 /** Walks the fields of a valid dump in order. The fields cover the whole dump without gaps or overlaps. */
-export class FieldCursor extends FieldSteps {
+export class FieldCursor extends FieldIterator {
   private instruction = 0;
   private readonly program: readonly Instruction[];
   private readonly dump: Uint8Array;
@@ -53,7 +53,7 @@ export class FieldCursor extends FieldSteps {
   private readonly index: Int32Array;
   private readonly count: Float64Array;
 
-  constructor({ program, registers, depth }: Walk, dump: Uint8Array) {
+  constructor({ program, registers, depth }: WalkProgram, dump: Uint8Array) {
     super();
     this.program = program;
     this.dump = dump;
@@ -113,7 +113,7 @@ export class FieldCursor extends FieldSteps {
     const size = step.leaf.size ?? (this.registers[step.length] as number);
     if (size < 0) throw new LayoutMismatch(`${step.leaf.kind} at ${start} has ${size} bytes`);
     if (start + size > this.dump.length) {
-      throw new EarlyEnd(`${step.leaf.kind} at ${start} reaches beyond the dump`);
+      throw new TruncatedDump(`${step.leaf.kind} at ${start} reaches beyond the dump`);
     }
     this.offset = start;
     this.size = size;

@@ -8,11 +8,11 @@ export interface FieldSource {
   /** All kinds of fields that its dumps have. */
   readonly leaves: readonly Leaf[];
   /** A cursor before the first field of `dump`, which must be readable. */
-  cursor(dump: Uint8Array): FieldSteps;
+  cursor(dump: Uint8Array): FieldIterator;
 }
 
 /** Goes through the fields of a dump in order. They leave no gap and don't overlap. */
-export abstract class FieldSteps {
+export abstract class FieldIterator {
   /** The current field: its first byte, its size in bytes, and what it is. */
   offset = 0;
   size = 0;

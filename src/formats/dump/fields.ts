@@ -1,7 +1,7 @@
-import { EarlyEnd, type FieldMap, LayoutMismatch, type Leaf } from "./field_map.ts";
+import { type FieldMap, LayoutMismatch, type Leaf, TruncatedDump } from "./field_map.ts";
 
 /** A field with its bytes. */
-export interface ReadField {
+export interface FieldBytes {
   readonly path: string;
   readonly leaf: Leaf;
   readonly offset: number;
@@ -12,10 +12,10 @@ export interface ReadField {
  * The fields of `dump` in order, or null if it doesn't fit the layout. The dump may be untrusted: its own counts decide how much is
  * read, but each counted element takes bytes, so its size bounds the work.
  */
-export function fieldsOf(map: FieldMap, dump: Uint8Array): ReadField[] | null {
+export function fieldsOf(map: FieldMap, dump: Uint8Array): FieldBytes[] | null {
   if (!map.isReadable) return null;
   const cursor = map.cursor(dump);
-  const fields: ReadField[] = [];
+  const fields: FieldBytes[] = [];
   try {
     while (cursor.next()) {
       const { leaf, offset, size } = cursor;
@@ -42,7 +42,7 @@ export function dumpParseError(map: FieldMap, dump: Uint8Array): string | null {
 
 /** Whether a field reaches beyond the dump. */
 export function endsEarly(map: FieldMap, dump: Uint8Array): boolean {
-  return mismatchIn(map, dump) instanceof EarlyEnd;
+  return mismatchIn(map, dump) instanceof TruncatedDump;
 }
 
 function mismatchIn(map: FieldMap, dump: Uint8Array): LayoutMismatch | null {

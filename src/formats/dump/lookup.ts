@@ -3,12 +3,12 @@
  * the group or element that uses the name and goes outwards; `header.count` is the field `count` of the nearest `header`.
  * It doesn't enter repeats and optional parts, where a name may stand for several fields or none.
  */
-export class Lookup<Integer> {
-  private readonly outer: Lookup<Integer> | null;
+export class FieldLookup<Integer> {
+  private readonly outer: FieldLookup<Integer> | null;
   /** Integers and groups; null for every other field. */
-  private readonly members = new Map<string, Integer | Lookup<Integer> | null>();
+  private readonly members = new Map<string, Integer | FieldLookup<Integer> | null>();
 
-  constructor(outer: Lookup<Integer> | null = null) {
+  constructor(outer: FieldLookup<Integer> | null = null) {
     this.outer = outer;
   }
 
@@ -18,8 +18,8 @@ export class Lookup<Integer> {
   }
 
   /** Adds a group and returns its own lookup, to which the group's fields must be added. */
-  addGroup(name: string): Lookup<Integer> {
-    const group = new Lookup<Integer>(this);
+  addGroup(name: string): FieldLookup<Integer> {
+    const group = new FieldLookup<Integer>(this);
     this.members.set(name, group);
     return group;
   }
@@ -28,11 +28,11 @@ export class Lookup<Integer> {
   find(path: string): Integer | null {
     const names = path.split(".");
     if (!this.members.has(names[0] as string)) return this.outer?.find(path) ?? null;
-    let member: Integer | Lookup<Integer> | null = this;
+    let member: Integer | FieldLookup<Integer> | null = this;
     for (const name of names) {
-      if (!(member instanceof Lookup)) return null;
+      if (!(member instanceof FieldLookup)) return null;
       member = member.members.get(name) ?? null;
     }
-    return member instanceof Lookup ? null : member;
+    return member instanceof FieldLookup ? null : member;
   }
 }

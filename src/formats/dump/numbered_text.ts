@@ -2,14 +2,14 @@
  * ASCII text that ends in a decimal number, for example zab-7. If the numbers are in a column, the encoder writes long
  * sequences of them without making a string for each (encode_elements.ts).
  */
-export interface Numbered<T> {
+export interface NumberedText<T> {
   readonly prefix: string;
   /** From 0 to 2^31 - 1. Negative if the text has another form; `value` then returns it. */
   readonly number: (of: T) => number;
 }
 
 /** Maps a text field's getter to its prefix and number. */
-const numberedByGetter = new WeakMap<object, Numbered<never>>();
+const numberedByGetter = new WeakMap<object, NumberedText<never>>();
 
 /** Registers that the getter `value` returns `prefix` followed by `number`, whenever `number` isn't negative. */
 export function numberedText<T>(
@@ -21,8 +21,8 @@ export function numberedText<T>(
   return value;
 }
 
-export function numberedTextOf<T>(value: (of: T) => string): Numbered<T> | null {
-  return (numberedByGetter.get(value) as Numbered<T> | undefined) ?? null;
+export function numberedTextOf<T>(value: (of: T) => string): NumberedText<T> | null {
+  return (numberedByGetter.get(value) as NumberedText<T> | undefined) ?? null;
 }
 
 /** Maps a length field's getter to the getter of its text. */

@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import { fieldMapOf } from "./field_map.ts";
-import { fieldsOf, type ReadField } from "./fields.ts";
+import { type FieldBytes, fieldsOf } from "./fields.ts";
 import type { Field, Layout } from "./layout.ts";
 import { type FloatType, INTEGERS, isIntegerType, readInteger } from "./numbers.ts";
 import { utf8Text } from "./value.ts";
@@ -27,10 +27,10 @@ export function readDump(layout: Layout<never>, dump: Uint8Array): DumpObject | 
 
 /** Nests a dump's fields as the layout does. */
 class Reader {
-  private readonly fields: readonly ReadField[];
+  private readonly fields: readonly FieldBytes[];
   private at = 0;
 
-  constructor(fields: readonly ReadField[]) {
+  constructor(fields: readonly FieldBytes[]) {
     this.fields = fields;
   }
 
@@ -58,7 +58,7 @@ class Reader {
         return elements;
       }
       default:
-        return fieldValue(this.fields[this.at++] as ReadField);
+        return fieldValue(this.fields[this.at++] as FieldBytes);
     }
   }
 
@@ -68,7 +68,7 @@ class Reader {
   }
 }
 
-function fieldValue({ leaf: { type }, bytes }: ReadField): DumpValue {
+function fieldValue({ leaf: { type }, bytes }: FieldBytes): DumpValue {
   if (type === "utf8") return utf8Text(bytes);
   if (type === "hex") return hex(bytes);
   if (type === "bytes") return latin1(bytes);

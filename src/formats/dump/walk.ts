@@ -1,5 +1,5 @@
 import type { Count, Field, Layout, Length } from "./layout.ts";
-import { Lookup } from "./lookup.ts";
+import { FieldLookup } from "./lookup.ts";
 import { integerText, sizeOfNumber } from "./numbers.ts";
 
 /** A field without subfields. One leaf describes that field in every element of a repeat. */
@@ -75,7 +75,7 @@ type LeafInstruction = Extract<Instruction, { op: "leaf" }>;
 export const NO_REGISTER = -1;
 
 /** A layout prepared for walking its dumps: its leaves, and a flat list of instructions. */
-export interface Walk {
+export interface WalkProgram {
   readonly leaves: readonly Leaf[];
   readonly program: readonly Instruction[];
   readonly registers: number;
@@ -84,16 +84,16 @@ export interface Walk {
   readonly isReadable: boolean;
 }
 
-export function compileWalk(layout: Layout<never>): Walk {
+export function compileWalk(layout: Layout<never>): WalkProgram {
   const compiler = new Compiler();
   const context = { inNode: false, keyKind: null, repeats: [], optional: null };
-  compiler.fields(layout, "", context, new Lookup());
+  compiler.fields(layout, "", context, new FieldLookup());
   return compiler;
 }
 
-type Within = Pick<Leaf, "inNode" | "keyKind" | "repeats" | "optional">;
+type LeafContext = Pick<Leaf, "inNode" | "keyKind" | "repeats" | "optional">;
 
-class Compiler implements Walk {
+class Compiler implements WalkProgram {
   readonly leaves: Leaf[] = [];
   readonly program: Instruction[] = [];
   registers = 0;
@@ -103,8 +103,8 @@ class Compiler implements Walk {
   fields(
     fields: readonly Field<never>[],
     prefix: string,
-    context: Within,
-    earlier: Lookup<LeafInstruction>,
+    context: LeafContext,
+    earlier: FieldLookup<LeafInstruction>,
   ): void {
     for (const field of fields) {
       const kind = prefix + field.name;
@@ -143,8 +143,8 @@ class Compiler implements Walk {
   private sized(
     kind: string,
     field: Extract<Field<never>, { length: Length }>,
-    context: Within,
-    earlier: Lookup<LeafInstruction>,
+    context: LeafContext,
+    earlier: FieldLookup<LeafInstruction>,
   ): void {
     const { length } = field;
     const type = field.kind === "bytes" ? "hex" : field.type;
@@ -158,22 +158,22 @@ class Compiler implements Walk {
   private optional(
     kind: string,
     { flag, fields }: Extract<Field<never>, { kind: "optional" }>,
-    context: Within,
-    earlier: Lookup<LeafInstruction>,
+    context: LeafContext,
+    earlier: FieldLookup<LeafInstruction>,
   ): void {
     const register = this.register(flag, earlier);
     const optional = { op: "optional" as const, kind, register, end: 0 };
     this.program.push(optional);
     const inside = { ...context, optional: kind };
-    this.fields(fields as readonly Field<never>[], `${kind}.`, inside, new Lookup(earlier));
+    this.fields(fields as readonly Field<never>[], `${kind}.`, inside, new FieldLookup(earlier));
     optional.end = this.program.length;
   }
 
   private repeat(
     kind: string,
     { count, fields, isNode, key }: Extract<Field<never>, { kind: "repeat" }>,
-    context: Within,
-    earlier: Lookup<LeafInstruction>,
+    context: LeafContext,
+    earlier: FieldLookup<LeafInstruction>,
   ): void {
     const depth = context.repeats.length;
     this.depth = Math.max(this.depth, depth + 1);
@@ -189,7 +189,7 @@ class Compiler implements Walk {
       keyKind: key === null ? null : `${kind}[].${key}`,
       repeats: [...context.repeats, kind],
     };
-    this.fields(fields as readonly Field<never>[], `${kind}[].`, inside, new Lookup(earlier));
+    this.fields(fields as readonly Field<never>[], `${kind}[].`, inside, new FieldLookup(earlier));
     this.program.push({ op: "next", depth, body });
     begin.end = this.program.length;
   }
@@ -197,7 +197,7 @@ class Compiler implements Walk {
   private leaf(
     kind: string,
     { note }: { readonly note: string },
-    context: Within,
+    context: LeafContext,
     shape: Pick<Leaf, "type" | "size"> & Partial<Leaf>,
     length = NO_REGISTER,
   ): LeafInstruction {
@@ -209,7 +209,7 @@ class Compiler implements Walk {
   }
 
   /** The register of an earlier integer, allocated on first use so that the walk stores its value. */
-  private register(name: Exclude<Count, number>, earlier: Lookup<LeafInstruction>): number {
+  private register(name: Exclude<Count, number>, earlier: FieldLookup<LeafInstruction>): number {
     const integer = earlier.find(name);
     if (integer === null) {
       this.isReadable = false;

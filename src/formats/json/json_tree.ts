@@ -5,11 +5,11 @@ import { losslessText } from "../../base/text/lossless_text.ts";
 import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";
 import {
-  type About,
   NONE,
+  type NodeInfo,
+  type NodeSpan,
   type Region,
   type Shape,
-  type Spelled,
   type Tree,
   type ValueSink,
 } from "../tree.ts";
@@ -40,8 +40,8 @@ const TEXT = -3;
 /** Caches recent member names by a hash of their bytes. All trees share it, because long JSON lines files have a tree per line. */
 const NAME_CACHE: (Name | undefined)[] = new Array(256).fill(undefined);
 const CACHED_NAME_BYTES = 256;
-const LINES_INFO: About = { isNumbered: true };
-const VALUE_INFO: About = {};
+const LINES_INFO: NodeInfo = { isNumbered: true };
+const VALUE_INFO: NodeInfo = {};
 const NO_FORMS: readonly string[] = [];
 
 /** A file of JSON, read in place. A node is the offset of a value. */
@@ -151,7 +151,7 @@ export class JsonTree implements Tree {
     return text;
   }
 
-  about(node: number): About {
+  about(node: number): NodeInfo {
     return node === LINES ? LINES_INFO : VALUE_INFO;
   }
 
@@ -191,9 +191,9 @@ export class JsonTree implements Tree {
   }
 
   /** White space doesn't count, whether after a name or inside a value that is nested too deeply. */
-  spelling(region: Region, expected: Spelled, actual: Spelled): readonly string[] {
+  spelling(region: Region, expected: NodeSpan, actual: NodeSpan): readonly string[] {
     if (isOpening(this.bytes[expected.start])) return NO_FORMS;
-    const nameOf = ({ tree: { bytes }, start }: Spelled) =>
+    const nameOf = ({ tree: { bytes }, start }: NodeSpan) =>
       bytes.subarray(start, afterString(bytes, start));
     return region === "lead" && areEqual(nameOf(expected), nameOf(actual))
       ? NO_FORMS

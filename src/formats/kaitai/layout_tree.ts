@@ -1,8 +1,8 @@
 import { releaseLarge } from "../../base/memory.ts";
-import { type About, NONE, type Shape, type Tree, type ValueSink } from "../tree.ts";
+import { NONE, type NodeInfo, type Shape, type Tree, type ValueSink } from "../tree.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
 import type { PlainType } from "./walk/found_field.ts";
-import type { FieldRange, ReadFields } from "./walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "./walk/read_fields.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
 
 /** Converts the row of a list's first element to the list's node, and back. Nodes from 0 up are rows, and -1 is NONE. */
@@ -20,7 +20,7 @@ const LONG_LIST = 256;
  * elements, which are identical in the other dump.
  */
 export class LayoutTree implements Tree {
-  readonly fields: ReadFields;
+  readonly fields: ParsedDump;
   readonly bytes: Uint8Array;
   readonly root = 0;
   readonly parseError = null;
@@ -29,14 +29,14 @@ export class LayoutTree implements Tree {
   /** Maps the first row of each list visited so far to the row after that list. */
   private readonly listEnds: Uint32Array;
   /** Indexed by `FieldKind.id`. */
-  private readonly infoByKind: About[] = [];
+  private readonly infoByKind: NodeInfo[] = [];
   private readonly view: DataView;
   /** Caches the elements of long lists until `release`. */
   private readonly longLists = new Map<number, Uint32Array>();
   private readonly hidden: ReadonlySet<number>;
 
   /** Lists omit the elements whose rows are in `hidden`. */
-  constructor(fields: ReadFields, hidden: ReadonlySet<number> = new Set()) {
+  constructor(fields: ParsedDump, hidden: ReadonlySet<number> = new Set()) {
     const { dump } = fields;
     this.hidden = hidden;
     this.fields = fields;
@@ -147,11 +147,11 @@ export class LayoutTree implements Tree {
   }
 
   /** Disregards rules for specific elements, so that elements are paired as in the report from which the user took those paths. */
-  about(node: number): About {
+  about(node: number): NodeInfo {
     const kind = this.fields.kind(this.firstRow(node)).origin;
     if (node < 0) return listInfo(kind);
     this.infoByKind[kind.id] ??= kindInfo(kind);
-    return this.infoByKind[kind.id] as About;
+    return this.infoByKind[kind.id] as NodeInfo;
   }
 
   index(list: number, i: number): number {
@@ -190,7 +190,7 @@ export class LayoutTree implements Tree {
   }
 }
 
-function kindInfo({ leaf, field, ignored, isUnused }: FieldKind): About {
+function kindInfo({ leaf, field, ignored, isUnused }: FieldKind): NodeInfo {
   return {
     ...(leaf?.label !== undefined && { type: leaf.label }),
     ...(field?.doc != null && { doc: field.doc }),
@@ -201,7 +201,7 @@ function kindInfo({ leaf, field, ignored, isUnused }: FieldKind): About {
 }
 
 /** An ignored key isn't used to pair elements. */
-function listInfo({ field, inner }: FieldKind): About {
+function listInfo({ field, inner }: FieldKind): NodeInfo {
   const key = field?.key ?? null;
   if (key === null) return {};
   const kinds = [...inner].flatMap(([{ id }, all]) => (id === key ? all : []));

@@ -3,11 +3,11 @@ import { FULL_SCOPE, type Scope, type Selection } from "../selection.ts";
 import { excludingOption, FieldKinds } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import { LayoutTree } from "./layout_tree.ts";
-import type { EqualParts } from "./walk/quick_elements.ts";
-import { ReadFields } from "./walk/read_fields.ts";
+import type { EqualRanges } from "./walk/quick_elements.ts";
+import { ParsedDump } from "./walk/read_fields.ts";
 
 /** Reads a whole dump without pausing. */
-export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ReadFields {
+export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ParsedDump {
   return finished(readDumpInSlices(new FieldKinds(layout, selection), dump));
 }
 
@@ -15,9 +15,9 @@ export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selec
 export function* readDumpInSlices(
   kinds: FieldKinds,
   dump: Uint8Array,
-  equal?: EqualParts,
-): Work<ReadFields> {
-  const fields = yield* ReadFields.of(kinds, dump, equal);
+  equal?: EqualRanges,
+): Work<ParsedDump> {
+  const fields = yield* ParsedDump.of(kinds, dump, equal);
   const { root } = kinds.selection;
   if (!root.namesElements) return fields;
   const tree = new LayoutTree(fields);

@@ -27,13 +27,13 @@ export function keyValuePairsIn(line: string): Map<string, string> {
 export const PART_SIZE = 3;
 
 /** The masked parts of one text, from index `from` of a table. Other texts may share the table. */
-export interface Parts {
+export interface MaskedParts {
   readonly table: Int32Array;
   readonly from: number;
   readonly until: number;
 }
 
-export const NO_PARTS: Parts = { table: new Int32Array(0), from: 0, until: 0 };
+export const NO_PARTS: MaskedParts = { table: new Int32Array(0), from: 0, until: 0 };
 
 /** Masks the parts of lines that vary from run to run: timestamps, and the values of keys such as `pid=`. */
 export class LineMask {
@@ -59,7 +59,7 @@ export class LineMask {
   }
 
   /** A masked part never spans lines, so many lines can be searched at once. */
-  search(bytes: Uint8Array, start: number, end: number): Parts {
+  search(bytes: Uint8Array, start: number, end: number): MaskedParts {
     const { pattern, words } = this;
     const text = byteString(bytes, start, end);
     const table: number[] = [];

@@ -3,13 +3,13 @@ import { countLines } from "../../base/text/given_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, ParseOptions } from "../format.ts";
 import { asLinePath } from "../path.ts";
-import type { About, Region, Shape, Spelled, Tree, ValueSink } from "../tree.ts";
+import type { NodeInfo, NodeSpan, Region, Shape, Tree, ValueSink } from "../tree.ts";
 import { NO_PARTS } from "./line_mask.ts";
 import { MaskedLines } from "./masked_lines.ts";
 import { LINE_ENDS, LINE_FEED, type MaskedText, TextValues, textEnd } from "./text_value.ts";
 
 const [ROOT, LIST] = [-2, -3];
-const LINE_INFO: About = { mustBeThere: true, areDistinctive: true };
+const LINE_INFO: NodeInfo = { mustBeThere: true, areDistinctive: true };
 /** The search for line ends may pause after this many bytes. */
 const CHUNK_BYTES = 1 << 16;
 
@@ -100,7 +100,7 @@ class LineTree implements Tree {
     return "line";
   }
 
-  about(): About {
+  about(): NodeInfo {
     return LINE_INFO;
   }
 
@@ -118,7 +118,7 @@ class LineTree implements Tree {
     return this.values.show(this.bytes.subarray(start, end), from);
   }
 
-  spelling(_region: Region, inExpected: Spelled, inActual: Spelled): string[] {
+  spelling(_region: Region, inExpected: NodeSpan, inActual: NodeSpan): string[] {
     const expected = this.textOf(inExpected.node);
     const actual = (inActual.tree as LineTree).textOf(inActual.node);
     const forms = this.values.forms(expected, actual);

@@ -1,5 +1,5 @@
 import { binarySearch } from "../../base/search.ts";
-import { type LineMask, PART_SIZE, type Parts } from "./line_mask.ts";
+import { type LineMask, type MaskedParts, PART_SIZE } from "./line_mask.ts";
 import { LINE_FEED } from "./text_value.ts";
 
 const BLOCK_BYTES = 4096;
@@ -20,7 +20,7 @@ export class MaskedLines {
   }
 
   /** The parts of the line from `start` to `end`. */
-  partsIn(start: number, end: number): Parts {
+  partsIn(start: number, end: number): MaskedParts {
     const block = Math.floor(start / BLOCK_BYTES);
     const table = this.blocks[block] ?? this.search(block);
     const from =

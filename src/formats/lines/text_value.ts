@@ -5,7 +5,7 @@ import { quoted } from "../../base/text/quoted.ts";
 import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";
 import type { Span, ValueSink } from "../tree.ts";
-import { LineMask, NO_PARTS, PART_SIZE, type Parts } from "./line_mask.ts";
+import { LineMask, type MaskedParts, NO_PARTS, PART_SIZE } from "./line_mask.ts";
 
 /** The `--ignore` name that treats LF, CR LF and a missing final line end as equal. */
 export const LINE_ENDS = "line ends";
@@ -43,7 +43,7 @@ const MASKED_PART_TAG = -4;
 /** A line or a cell, with its masked parts. */
 export interface MaskedText extends Span {
   readonly bytes: Uint8Array;
-  readonly parts: Parts;
+  readonly parts: MaskedParts;
 }
 
 /** Gives the canonical value of a line or cell: masked parts are left out, and numbers are parsed if the sink wants them. */

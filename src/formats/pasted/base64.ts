@@ -1,10 +1,10 @@
 import {
+  type ByteNotation,
   blankOut,
-  type Form,
   headOf,
   isOneWord,
-  Misprint,
   matchesFraction,
+  NotationError,
   SPACE,
   skip,
   unexpected,
@@ -18,7 +18,7 @@ const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/
 const MIN_LENIENT_LENGTH = 16;
 
 /** Base64 of either alphabet (RFC 4648), with or without padding and line breaks. */
-export const BASE64: Form = {
+export const BASE64: ByteNotation = {
   name: "base64",
   encodings: ["base64"],
   fits(text) {
@@ -33,7 +33,7 @@ export const BASE64: Form = {
   read(given) {
     const text = blankOut(unquoted(given), BASE64_PREFIX);
     const pem = text.indexOf("-----BEGIN ");
-    if (pem >= 0) throw new Misprint(pem, "this is PEM; expected base64 alone, or --as pem");
+    if (pem >= 0) throw new NotationError(pem, "this is PEM; expected base64 alone, or --as pem");
     const end = skip(/[\w+/\s-]*/y, text, 0);
     const after = skip(SPACE, text, skip(/=?\s*=?/y, text, end));
     if (after < text.length) {
@@ -51,7 +51,7 @@ export const BASE64: Form = {
     const padding = text.slice(end).replace(/\s+/g, "");
     if (!endsOnByte(digits) || (padding !== "" && (digits.length + padding.length) % 4 !== 0)) {
       const last = Math.max(0, text.trimEnd().length - 1);
-      throw new Misprint(
+      throw new NotationError(
         last,
         "the base64 ends in the middle of a byte; a digit may be lost or wrong",
       );

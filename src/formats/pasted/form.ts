@@ -1,7 +1,7 @@
 import type { Encoding } from "./encodings.ts";
 
 /** One way in which programs print bytes. */
-export interface Form {
+export interface ByteNotation {
   /** The name in reports. */
   readonly name: string;
   /** The values of `--as` that select this notation, best match first. */
@@ -13,7 +13,7 @@ export interface Form {
 }
 
 /** A text can't be decoded. `at` is the index of the error in the text. */
-export class Misprint extends Error {
+export class NotationError extends Error {
   readonly at: number;
 
   constructor(at: number, message: string) {
@@ -35,15 +35,15 @@ export function headOf(text: string): string {
 }
 
 /** Creates the error for an unexpected character at `at`. */
-export function unexpected(text: string, at: number, expected: string): Misprint {
+export function unexpected(text: string, at: number, expected: string): NotationError {
   const [rest = ""] = text.slice(at, at + 24).split(/[\r\n>\]]/);
   if (rest.search(ELLIPSIS) === 0 || rest.search(ELLIPSIS) === 1) {
-    return new Misprint(at, `bytes are left out ("${rest.trim()}"); expected all of them`);
+    return new NotationError(at, `bytes are left out ("${rest.trim()}"); expected all of them`);
   }
   const code = text.codePointAt(at);
   const found =
     code === undefined ? "the text ends" : `found ${JSON.stringify(String.fromCodePoint(code))}`;
-  return new Misprint(at, `${found}; expected ${expected}`);
+  return new NotationError(at, `${found}; expected ${expected}`);
 }
 
 /** The match of a sticky pattern at an index. */

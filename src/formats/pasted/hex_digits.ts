@@ -1,12 +1,12 @@
 import { BASE64_PREFIX } from "./base64.ts";
 import {
+  type ByteNotation,
   blankOut,
-  type Form,
   headOf,
   isOneWord,
-  Misprint,
   matchAt,
   matchesFraction,
+  NotationError,
   skip,
   unexpected,
   unquoted,
@@ -17,7 +17,7 @@ const SEPARATORS = /[\s,:]*/y;
 const GROUP = /(0x|\\x)?([0-9a-f]+)/iy;
 
 /** Hex digits in groups of whole bytes: `0a0408`, `0A 04`, `0a:04`, `0A-04`, `0xa, 0x4`, `\x0a\x04`, `<Buffer 0a 04>`. */
-export const HEX_DIGITS: Form = {
+export const HEX_DIGITS: ByteNotation = {
   name: "hex",
   encodings: ["hex"],
   fits(text, named) {
@@ -39,7 +39,7 @@ export const HEX_DIGITS: Form = {
 };
 
 /** A Buffer as Node prints it. Node omits everything after the first 50 bytes. */
-export const BUFFER: Form = {
+export const BUFFER: ByteNotation = {
   name: "hex",
   encodings: ["hex", "numbers"],
   fits: (text) => NODE_BUFFER.test(text),
@@ -73,7 +73,10 @@ function readGroups(text: string): Uint8Array {
     const next = text[end] === "-" ? end + 1 : skip(SEPARATORS, text, end);
     if (nibbles % 2 === 1 && !(isWrapped && next < text.length && /\s/.test(text[end] ?? ""))) {
       if (next === end && end < text.length) throw unexpected(text, end, "a hex digit");
-      throw new Misprint(end - 1, "an odd number of hex digits ends here; expected two for a byte");
+      throw new NotationError(
+        end - 1,
+        "an odd number of hex digits ends here; expected two for a byte",
+      );
     }
     at = next;
   }

@@ -1,5 +1,5 @@
 import { bytesOfHex, hexOffset } from "../../base/hex.ts";
-import { type Form, Misprint, matchAt, SPACE, skip, unexpected } from "./form.ts";
+import { type ByteNotation, matchAt, NotationError, SPACE, skip, unexpected } from "./form.ts";
 
 /** How the first row of a hex dump begins. Plain groups of hex digits must not match, even if the first group is zero. */
 const FIRST_ROWS = [
@@ -14,7 +14,7 @@ const FIRST_ROWS = [
 ];
 
 /** Rows with an offset, bytes in hex, and mostly the same bytes as characters. A `*` stands for repeats of the row above. */
-export const HEX_DUMP: Form = {
+export const HEX_DUMP: ByteNotation = {
   name: "hex listing",
   encodings: ["hex"],
   fits(text) {
@@ -49,10 +49,10 @@ function readHexDump(text: string, maxBytes: number): Uint8Array {
     const isRepeated = star !== null && gap > 0 && gap % lastRow === 0;
     if (gap !== 0 && !isRepeated) {
       const what = gap > 0 ? "bytes are missing before this row" : "this row overlaps the last";
-      throw new Misprint(at, `${what}: its offset is ${digits}; expected ${hexOffset(size)}`);
+      throw new NotationError(at, `${what}: its offset is ${digits}; expected ${hexOffset(size)}`);
     }
     if (gap > 0 && offset > maxBytes) {
-      throw new Misprint(
+      throw new NotationError(
         at,
         `the * repeats a row up to byte ${offset}; expected at most ${maxBytes}`,
       );
@@ -67,7 +67,7 @@ function readHexDump(text: string, maxBytes: number): Uint8Array {
     [size, lastRow, star, at] = [size + row.bytes.length, row.bytes.length, null, row.end];
   }
   if (star !== null) {
-    throw new Misprint(
+    throw new NotationError(
       star,
       "the hex dump ends after a *; expected the offset at which the repeats end",
     );
@@ -83,7 +83,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
     const isMiddle = !isXxd && digits.length === ROW_BYTES && gap.length === 2;
     if (whole === undefined || (gap.length > 1 && at > from && !isMiddle)) break;
     if (!isXxd && group.length > 2) {
-      throw new Misprint(
+      throw new NotationError(
         at + gap.length,
         "these are words, whose bytes may be swapped; expected the output of hexdump -C or xxd",
       );
@@ -103,7 +103,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
     throw unexpected(text, start, "two hex digits for each byte of the row");
   }
   if (widest > 4 && !matchesCharacterColumn(bytes, characters)) {
-    throw new Misprint(
+    throw new NotationError(
       start,
       "the characters aren't those of the bytes; expected the output of xxd without -e",
     );

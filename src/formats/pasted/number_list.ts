@@ -1,5 +1,13 @@
 import type { Encoding } from "./encodings.ts";
-import { type Form, headOf, Misprint, matchAt, SPACE, skip, unexpected } from "./form.ts";
+import {
+  type ByteNotation,
+  headOf,
+  matchAt,
+  NotationError,
+  SPACE,
+  skip,
+  unexpected,
+} from "./form.ts";
 
 /** The prefixes that may come before a list's opening bracket. */
 const TYPES = [
@@ -44,7 +52,7 @@ function mayBeHex(inside: string): boolean {
 }
 
 /** Decimal numbers from -128 to 255, or hex ones with `0x`: `[10 4]`, `[10, -4]`, `[]byte{0xa, 0x4}`, `10, 4`. */
-export const NUMBERS: Form = {
+export const NUMBERS: ByteNotation = {
   name: "numbers",
   encodings: ["numbers"],
   fits(text, named) {
@@ -56,14 +64,14 @@ export const NUMBERS: Form = {
 };
 
 /** A list of numbers with the prefix `0x`. */
-export const PREFIXED_NUMBERS: Form = {
+export const PREFIXED_NUMBERS: ByteNotation = {
   ...NUMBERS,
   encodings: ["numbers", "hex"],
   fits: (text) => /^(\(byte\) ?|')?0x/i.test(listBodyOf(text) ?? ""),
 };
 
 /** `[a, 4]`, `[0a 04]`. A list with neither a letter nor a leading zero is decimal, unless the user names hex. */
-export const HEX_NUMBERS: Form = {
+export const HEX_NUMBERS: ByteNotation = {
   name: "hex numbers",
   encodings: ["hex", "numbers"],
   fits(text) {
@@ -86,15 +94,18 @@ function readList(text: string, radix: 10 | 16): Uint8Array {
     const shown = whole.slice(0, 24);
     const isDecimal = radix === 10 && prefix === undefined;
     if (isDecimal && !/^(0|[1-9]\d*)$/.test(digits)) {
-      throw new Misprint(at, `found ${shown}; expected a decimal number, or 0x before a hex one`);
+      throw new NotationError(
+        at,
+        `found ${shown}; expected a decimal number, or 0x before a hex one`,
+      );
     }
     const value = Number.parseInt(sign + digits, isDecimal ? 10 : 16);
     if (value < -128 || value > 255) {
-      throw new Misprint(at, `${shown} is not a byte; expected 0 to 255, or -128 to 127`);
+      throw new NotationError(at, `${shown} is not a byte; expected 0 to 255, or -128 to 127`);
     }
     if (isDecimal) [min, max] = [Math.min(min, value), Math.max(max, value)];
     if (min < 0 && max > 127) {
-      throw new Misprint(
+      throw new NotationError(
         at,
         `the list has both ${min} and ${max}; expected 0 to 255, or -128 to 127`,
       );
@@ -108,7 +119,7 @@ function readList(text: string, radix: 10 | 16): Uint8Array {
   const end = skip(/\s*[;,]?\s*/y, text, at + closing.length);
   if (end < text.length) throw unexpected(text, end, "the end, after the list");
   if (count !== undefined && Number(count) !== size) {
-    throw new Misprint(at, `the list ends after ${size} numbers; expected ${count}`);
+    throw new NotationError(at, `the list ends after ${size} numbers; expected ${count}`);
   }
   return bytes.slice(0, size);
 }

@@ -1,9 +1,9 @@
 import { hex } from "../../base/hex.ts";
-import { GivenText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/given_text.ts";
 import { contentsOf } from "../contents.ts";
 import { BASE64 } from "./base64.ts";
 import type { Encoding } from "./encodings.ts";
-import { type Form, Misprint } from "./form.ts";
+import { type ByteNotation, NotationError } from "./form.ts";
 import { BUFFER, HEX_DIGITS } from "./hex_digits.ts";
 import { HEX_DUMP } from "./hex_listing.ts";
 import { HEX_NUMBERS, NUMBERS, PREFIXED_NUMBERS } from "./number_list.ts";
@@ -12,7 +12,7 @@ import { STRING_LITERAL } from "./string_literal.ts";
 /** Bytes that were printed as text, as people paste them into bug reports. */
 
 /** In order of priority: the first notation that fits is used. */
-const NOTATIONS: readonly Form[] = [
+const NOTATIONS: readonly ByteNotation[] = [
   HEX_DUMP,
   BUFFER,
   STRING_LITERAL,
@@ -23,14 +23,14 @@ const NOTATIONS: readonly Form[] = [
   BASE64,
 ];
 
-const DEFAULT_NOTATIONS: Readonly<Record<Encoding, Form>> = {
+const DEFAULT_NOTATIONS: Readonly<Record<Encoding, ByteNotation>> = {
   hex: HEX_DIGITS,
   base64: BASE64,
   numbers: NUMBERS,
 };
 
 /** Detects the notation of a single text; null if none fits. */
-export function detectNotation(text: string, named?: Encoding): Form | null {
+export function detectNotation(text: string, named?: Encoding): ByteNotation | null {
   return NOTATIONS.find((notation) => notation.fits(text, named)) ?? null;
 }
 
@@ -38,7 +38,7 @@ export function detectNotation(text: string, named?: Encoding): Form | null {
 export function detectNotations(
   texts: readonly (string | null)[],
   named?: Encoding,
-): (Form | null)[] {
+): (ByteNotation | null)[] {
   const areHexLists =
     named === "hex" && texts.every((text) => text === null || HEX_NUMBERS.fits(text));
   const detected = texts.map((text) => {
@@ -55,8 +55,8 @@ export function detectNotations(
 
 /** Ambiguous texts: detected as `first`, but read as `second` if the other text clearly uses that notation. */
 const AMBIGUOUS_NOTATIONS: readonly {
-  first: Form;
-  second: Form;
+  first: ByteNotation;
+  second: ByteNotation;
   fits(text: string, other: string): boolean;
 }[] = [
   // `[10, 11]` beside `[a, b]`
@@ -83,9 +83,9 @@ const AMBIGUOUS_NOTATIONS: readonly {
 /** Two texts of the same shape were probably printed the same way, so read both in the same base. */
 function resolveAmbiguity(
   texts: readonly (string | null)[],
-  notations: readonly (Form | null)[],
+  notations: readonly (ByteNotation | null)[],
   named?: Encoding,
-): (Form | null)[] {
+): (ByteNotation | null)[] {
   return notations.map((notation, i) => {
     const shared = AMBIGUOUS_NOTATIONS.find(
       ({ first, second, fits }) =>
@@ -108,13 +108,13 @@ export interface PasteError {
 /** Decodes a text. A hex dump may repeat its rows up to `maxBytes`. */
 export function readPasted(
   text: string,
-  notation: Form,
+  notation: ByteNotation,
   maxBytes: number,
 ): Uint8Array | PasteError {
   try {
     return notation.read(text, maxBytes);
   } catch (error) {
-    if (!(error instanceof Misprint)) throw error;
+    if (!(error instanceof NotationError)) throw error;
     const before = text.slice(0, error.at);
     const line = before.length - before.replaceAll("\n", "").length + 1;
     return { line, column: error.at - before.lastIndexOf("\n"), message: error.message };
@@ -124,12 +124,12 @@ export function readPasted(
 /** The text of a file, however it was saved; null if the file is binary or empty. */
 export function textIn(bytes: Uint8Array): string | null {
   if (bytes.length === 0 || contentsOf([bytes, bytes])[0].encoding === null) return null;
-  const { text, isUnicode } = new GivenText(bytes);
+  const { text, isUnicode } = new InputText(bytes);
   return isUnicode ? text : null;
 }
 
 /** Rewrites a text as one line that decodes to the same `bytes` under the same `--as`, and can't be mistaken for a flag or file name. */
-export function inOneLine(text: string, notation: Form, bytes: Uint8Array): string {
+export function inOneLine(text: string, notation: ByteNotation, bytes: Uint8Array): string {
   const line = text.trim().replace(/\s+/g, " ");
   if (notation === BASE64)
     return `base64:${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`;

@@ -1,4 +1,12 @@
-import { type Form, headOf, Misprint, matchAt, SPACE, skip, unexpected } from "./form.ts";
+import {
+  type ByteNotation,
+  headOf,
+  matchAt,
+  NotationError,
+  SPACE,
+  skip,
+  unexpected,
+} from "./form.ts";
 
 const CALL = /^\s*(bytearray|bytes)?\(/;
 const OPENING = /(b?)(["'])/y;
@@ -6,7 +14,7 @@ const ESCAPE = /\\(?:x([0-9a-fA-F]{2})|([0-3][0-7]{2}|[0-7]{1,2}(?![0-7]))|([abf
 const CONTROLS: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13 };
 
 /** Characters and escapes, as Python prints bytes: `b'\n\x04'`, `bytearray(b'\n')`. Also without the `b`, or without quotes. */
-export const STRING_LITERAL: Form = {
+export const STRING_LITERAL: ByteNotation = {
   name: "string literal",
   encodings: ["numbers", "hex"],
   fits(text, named) {
@@ -55,13 +63,13 @@ function byteAt(text: string, at: number, opening: string): [byte: number, lengt
   if (text[at] !== "\\") return [code, 1];
   const [whole, hex, octal, letter = ""] = matchAt(ESCAPE, text, at) ?? [];
   if (whole === undefined) {
-    throw new Misprint(
+    throw new NotationError(
       at,
       `${text.slice(at, at + 4)} is not a byte; expected an escape such as \\x0a`,
     );
   }
   if (opening === 'b"' && /^0./.test(octal ?? "")) {
-    throw new Misprint(
+    throw new NotationError(
       at,
       `${whole} is octal in Python, but \\0 and digits in Rust; expected \\x and two hex digits`,
     );

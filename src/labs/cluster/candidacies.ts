@@ -1,10 +1,10 @@
 import { isMessage, type MessageArrival, type RunEvent } from "../parts/events.ts";
-import type { Episode, Rows } from "../parts/narration.ts";
+import type { Episode, NodeRows } from "../parts/narration.ts";
 import { compareDottedNumbers } from "../parts/narration.ts";
 import type { ElectionContext, ElectionListener } from "./cluster_narration.ts";
 import { type Candidacy, type CandidacyTexts, describeElections } from "./describe_elections.ts";
 
-type Row = Rows[number];
+type Row = NodeRows[number];
 
 interface VoteReply {
   readonly number: string;
@@ -12,7 +12,7 @@ interface VoteReply {
 }
 
 /** Reads candidacies from a lab's states and messages. An election's "number" is its term or ballot. */
-export interface CandidacyWords extends CandidacyTexts {
+export interface CandidacyAdapter extends CandidacyTexts {
   readonly leading: string;
   readonly candidateRole: string;
   /** The node's current number, for example `4` or `2.1`. */
@@ -29,7 +29,7 @@ export interface CandidacyWords extends CandidacyTexts {
 
 /** Collects candidacies in labs whose elections have numbers: the terms of Raft, the ballots of Paxos. */
 export class Candidacies implements ElectionListener {
-  private readonly adapter: CandidacyWords;
+  private readonly adapter: CandidacyAdapter;
   private readonly context: ElectionContext;
   private readonly all: Candidacy[] = [];
   /** By node: its current candidacy. */
@@ -37,12 +37,12 @@ export class Candidacies implements ElectionListener {
   /** By node, in the current step: the first number received that is higher than its own, or equal and from a leader. */
   private readonly reported = new Map<number, string>();
 
-  constructor(adapter: CandidacyWords, context: ElectionContext) {
+  constructor(adapter: CandidacyAdapter, context: ElectionContext) {
     this.adapter = adapter;
     this.context = context;
   }
 
-  event(event: RunEvent, rows: Rows): void {
+  event(event: RunEvent, rows: NodeRows): void {
     if (!isMessage(event)) return;
     const receiver = rows[event.to] ?? [];
     if (this.open.size > 0) {
@@ -83,7 +83,7 @@ export class Candidacies implements ElectionListener {
     }
   }
 
-  step(step: number, before: Rows, rows: Rows): void {
+  step(step: number, before: NodeRows, rows: NodeRows): void {
     const { leading, candidateRole } = this.adapter;
     for (const [node, row] of rows.entries()) {
       const role = row[0];

@@ -1,12 +1,12 @@
 import type { Link, Outage } from "../kernel/links.ts";
-import type { CutPlan, CutScenario, NewCut, Recut } from "../parts/cut_plan.ts";
+import type { CutPlan, CutScenario, EditedScenario, NewCut } from "../parts/cut_plan.ts";
 import {
   cutsOf,
   describeCut,
   linksBetween,
   linksOf,
-  type MadeCut,
-  type Unplugged,
+  type UnpluggedNode,
+  type UserCut,
 } from "./cuts.ts";
 
 interface Values {
@@ -81,12 +81,12 @@ export const clusterCuts: CutPlan = {
 };
 
 /** The cut with an earlier end; none if it would end before it begins. */
-function endedAt(cut: MadeCut, at: number): MadeCut[] {
+function endedAt(cut: UserCut, at: number): UserCut[] {
   return at <= cut.from ? [] : [{ ...cut, until: at, end: at }];
 }
 
 /** Reconnects `node` from tick `at` on. The cut's other unplugged nodes stay unplugged. */
-function reconnectNode(cut: MadeCut, node: number, at: number, nodes: number): MadeCut[] {
+function reconnectNode(cut: UserCut, node: number, at: number, nodes: number): UserCut[] {
   if (!cut.unplugged.includes(node)) return [cut];
   const others = cut.unplugged.filter((id) => id !== node);
   return [
@@ -96,7 +96,7 @@ function reconnectNode(cut: MadeCut, node: number, at: number, nodes: number): M
 }
 
 /** Restores the link between the two nodes in `ends` from tick `at` on. */
-function restoreLink(cut: MadeCut, ends: readonly number[], at: number): MadeCut[] {
+function restoreLink(cut: UserCut, ends: readonly number[], at: number): UserCut[] {
   const rest = cut.links.filter(({ src, dst }) => !ends.includes(src) || !ends.includes(dst));
   if (rest.length === cut.links.length) return [cut];
   const after = { ...cut, from: at, links: rest, unplugged: [] };
@@ -104,11 +104,11 @@ function restoreLink(cut: MadeCut, ends: readonly number[], at: number): MadeCut
 }
 
 /** Adds a cut. It absorbs cuts of the same links that lie within it or end exactly where it begins. */
-function addCut(userCuts: readonly MadeCut[], added: MadeCut): MadeCut[] {
+function addCut(userCuts: readonly UserCut[], added: UserCut): UserCut[] {
   const text = linksText(added.links);
   const same = userCuts.filter(({ links }) => linksText(links) === text);
   const before = same.find(({ end }) => end === added.from);
-  const isReplaced = (cut: MadeCut) =>
+  const isReplaced = (cut: UserCut) =>
     cut === before || (same.includes(cut) && cut.from >= added.from && cut.end <= added.end);
   const from = before?.from ?? added.from;
   return [...userCuts.filter((cut) => !isReplaced(cut)), { ...added, from }];
@@ -121,11 +121,11 @@ function linksText(links: readonly Link[]): string {
     .join();
 }
 
-function withCuts(scenario: CutScenario, userCuts: readonly MadeCut[]): Recut {
+function withCuts(scenario: CutScenario, userCuts: readonly UserCut[]): EditedScenario {
   const { nodes, partition = [], outage = [] } = scenario.values as Values;
   const isPartitioned = ({ src, dst }: Link) =>
     partition.some((one) => one.src === src && one.dst === dst);
-  const isWhole = ({ from, end }: MadeCut) => from === 0 && end >= scenario.steps;
+  const isWhole = ({ from, end }: UserCut) => from === 0 && end >= scenario.steps;
   const whole = userCuts.filter(isWhole).flatMap(({ links }) => links.filter(isPartitioned));
   // An outage after the end of this run is kept, in case the run gets longer.
   const later = outage.filter(({ from, until }) => from >= until || from >= scenario.steps);
@@ -149,7 +149,7 @@ function withCuts(scenario: CutScenario, userCuts: readonly MadeCut[]): Recut {
 }
 
 /** If simultaneous cuts cover every link, the links don't show which nodes were unplugged. Lists those as `tick,node,…`. */
-function unpluggedText(userCuts: readonly MadeCut[], nodes: number): string | null {
+function unpluggedText(userCuts: readonly UserCut[], nodes: number): string | null {
   const groups = Map.groupBy(userCuts, ({ from, end }) => `${from},${end}`);
   const reported = [...groups.values()].flatMap((cuts) => {
     const links = new Set(cuts.flatMap((cut) => cut.links.map(({ src, dst }) => `${src},${dst}`)));
@@ -161,12 +161,12 @@ function unpluggedText(userCuts: readonly MadeCut[], nodes: number): string | nu
   return reported.length === 0 ? null : reported.join();
 }
 
-function parseUnplugged(text: string): Unplugged[] {
+function parseUnplugged(text: string): UnpluggedNode[] {
   const numbers = text.split(",").map(Number);
   return numbers.flatMap((from, i) => (i % 2 === 0 ? [{ from, node: numbers[i + 1] ?? -1 }] : []));
 }
 
-function userCutsIn({ values, steps, unplugged }: CutScenario): MadeCut[] {
+function userCutsIn({ values, steps, unplugged }: CutScenario): UserCut[] {
   const { nodes, ...faults } = values as Values;
   return cutsOf(faults, steps, nodes, parseUnplugged(unplugged ?? ""));
 }

@@ -6,7 +6,7 @@ import {
   mapFieldValue,
   withType,
 } from "../../formats/dump/layout_bugs.ts";
-import type { BugWith } from "../parts/bug.ts";
+import type { BugDefinition } from "../parts/bug.ts";
 import { joinList } from "../parts/narration.ts";
 
 const MAGIC = "magic";
@@ -18,7 +18,7 @@ export function clusterEncodingBugs<C>(
   magic: string,
   roles: readonly [string, string, string],
 ) {
-  type EncodingBug = BugWith<Layout<C>>;
+  type EncodingBug = BugDefinition<Layout<C>>;
   const { changed, at } = layoutEditor(layout);
   const correctRoles = `${roles.map((role, i) => `${role} = ${i}`).join(", ")}.`;
   const rolesAs = ([first, second, third]: readonly number[]): string =>

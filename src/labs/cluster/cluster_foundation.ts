@@ -1,10 +1,10 @@
 import type { U64 } from "../../base/u64.ts";
 import type { NetworkRules } from "../kernel/message_queue.ts";
-import type { Arrived, FoundationDefect, FoundationWatch } from "../parts/events.ts";
+import type { ArrivedMessage, FoundationDefect, FoundationWatcher } from "../parts/events.ts";
 import {
-  type Drawing,
   findGeneratorDefect,
   PROBABILITY_SCALE,
+  type RandomSample,
   toBigInt,
 } from "../parts/generator.ts";
 import { EXPECTED_TIMING } from "./timing.ts";
@@ -18,23 +18,23 @@ const DELAYS = 3;
  */
 const DELAY_MATCH_PROBABILITY = 4_500;
 
-interface Sent {
+interface SentMessage {
   readonly tick: number;
   readonly from: number;
   readonly to: number;
 }
 
 /** Watches the delays of messages, the first election timers, and the order in which the messages of a tick arrive. */
-export class ClusterFoundation implements FoundationWatch {
+export class ClusterFoundation implements FoundationWatcher {
   private readonly seed: bigint;
   private readonly rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">;
-  private readonly samples: Drawing[] = [];
-  private readonly in_flight = new Map<number, Sent>();
+  private readonly samples: RandomSample[] = [];
+  private readonly in_flight = new Map<number, SentMessage>();
   /** By link: when its latest message arrived. */
   private readonly previous = new Map<string, number>();
   /** The nodes whose timer may have been set again. */
   private readonly reached = new Set<unknown>();
-  private latest: (Arrived & { readonly tick: number }) | null = null;
+  private latest: (ArrivedMessage & { readonly tick: number }) | null = null;
   private orderDefect: FoundationDefect | null = null;
 
   constructor(values: object, rules: Pick<NetworkRules, "delayKey" | "linksAreFifo">) {
@@ -45,10 +45,10 @@ export class ClusterFoundation implements FoundationWatch {
   take(event: Readonly<Record<string, unknown>>): void {
     const { kind } = event;
     if (kind === "sent") {
-      const { tick, from, to, seq } = event as unknown as Sent & Arrived;
+      const { tick, from, to, seq } = event as unknown as SentMessage & ArrivedMessage;
       this.in_flight.set(seq, { tick, from, to });
     } else if (kind === "delivered" || kind === "lost") {
-      this.arrive(event as unknown as Arrived & { tick: number });
+      this.arrive(event as unknown as ArrivedMessage & { tick: number });
       if (kind === "delivered") this.reached.add(event["to"]);
     } else if (kind === "timer") this.expire(event as unknown as { tick: number; node: number });
   }
@@ -58,7 +58,7 @@ export class ClusterFoundation implements FoundationWatch {
     return found === null ? this.orderDefect : { kind: "generator", ...found };
   }
 
-  private arrive(event: Arrived & { readonly tick: number }): void {
+  private arrive(event: ArrivedMessage & { readonly tick: number }): void {
     const { tick, from, to, seq, type } = event;
     const { latest } = this;
     const arrived = { tick, from, to, seq, type };
@@ -95,7 +95,7 @@ export class ClusterFoundation implements FoundationWatch {
     });
   }
 
-  private addSample(sample: Drawing): void {
+  private addSample(sample: RandomSample): void {
     if (this.samples.length < MAX_SAMPLES) this.samples.push(sample);
   }
 }

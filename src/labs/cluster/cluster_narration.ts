@@ -4,21 +4,21 @@ import {
   capitalise,
   describeStepRange,
   type Episode,
-  type Narrated,
+  type NarratedScenario,
   type Narration,
   type Narrator,
-  type Rows,
+  type NodeRows,
 } from "../parts/narration.ts";
 import { type Cut, cutsOf, describeCut, LinkCuts } from "./cuts.ts";
 
 /** Reads leaders and their proposals from a lab's states and events. */
-export interface LeaderWords {
+export interface LeaderAdapter {
   /** The role of a node that leads. */
   readonly leading: string;
   /** Names the term, epoch or ballot in a leader's row: `epoch 2`. */
-  reignOf(row: Rows[number]): string;
+  reignOf(row: NodeRows[number]): string;
   /** Whether a majority has accepted the leader's epoch. Absent if winning the election already implies that. */
-  isAccepted?(row: Rows[number]): boolean;
+  isAccepted?(row: NodeRows[number]): boolean;
   /** The command that an event proposes; null for other events. */
   commandIn(event: LabEvent): string | null;
 }
@@ -32,33 +32,36 @@ export interface ElectionContext {
 /** Collects the elections of a run, and returns them as episodes when the run ends. */
 export interface ElectionListener {
   /** `rows` are the states before the step. */
-  event?(event: RunEvent, rows: Rows): void;
-  step(step: number, before: Rows, rows: Rows): void;
+  event?(event: RunEvent, rows: NodeRows): void;
+  step(step: number, before: NodeRows, rows: NodeRows): void;
   end(steps: number): readonly Episode[];
 }
 
-type ListenTo = (context: ElectionContext, first: Rows) => ElectionListener;
+type ElectionListenerFactory = (context: ElectionContext, first: NodeRows) => ElectionListener;
 
 interface Leadership {
   readonly node: number;
   readonly from: number;
   /** The node's state in the last step in which it led. */
-  row: Rows[number];
+  row: NodeRows[number];
   /** The commands that it proposes. */
   readonly proposed: string[];
 }
 
 /** The narration of a lab in which nodes elect a leader over a simulated network. */
-export function clusterNarration(adapter: LeaderWords, createListener: ListenTo): Narration {
+export function clusterNarration(
+  adapter: LeaderAdapter,
+  createListener: ElectionListenerFactory,
+): Narration {
   return (scenario, first, emit) =>
     new ClusterNarrator(adapter, createListener, scenario, first, emit);
 }
 
 class ClusterNarrator implements Narrator {
-  private readonly adapter: LeaderWords;
+  private readonly adapter: LeaderAdapter;
   private readonly emit: (episode: Episode) => void;
   private readonly elections: ElectionListener;
-  private rows: Rows;
+  private rows: NodeRows;
   private stepsMade = 0;
   private readonly leaders = new Map<number, Leadership>();
   /** The commands of the current step. */
@@ -67,10 +70,10 @@ class ClusterNarrator implements Narrator {
   private readonly ended: Episode[] = [];
 
   constructor(
-    adapter: LeaderWords,
-    createListener: ListenTo,
-    { steps, values }: Narrated,
-    first: Rows,
+    adapter: LeaderAdapter,
+    createListener: ElectionListenerFactory,
+    { steps, values }: NarratedScenario,
+    first: NodeRows,
     emit: (episode: Episode) => void,
   ) {
     this.adapter = adapter;
@@ -91,7 +94,7 @@ class ClusterNarrator implements Narrator {
     this.elections.event?.(event, this.rows);
   }
 
-  step(step: number, rows: Rows): void {
+  step(step: number, rows: NodeRows): void {
     const { leaders } = this;
     // The role is the first column of these labs' scopes.
     const isLeading = (node: number) => rows[node]?.[0] === this.adapter.leading;

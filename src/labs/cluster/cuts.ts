@@ -9,7 +9,7 @@ export interface Cut {
 }
 
 /** A cut as a user would describe it: a node is unplugged, the cluster is split, or a link is cut. */
-export interface MadeCut extends Cut {
+export interface UserCut extends Cut {
   /** The nodes that it unplugs: nothing that they send or are sent arrives. Empty for a split or a single link. */
   readonly unplugged: readonly number[];
   /** The configured end, which may lie after the run. */
@@ -17,7 +17,7 @@ export interface MadeCut extends Cut {
 }
 
 /** A node that is unplugged from a tick on. */
-export interface Unplugged {
+export interface UnpluggedNode {
   readonly from: number;
   readonly node: number;
 }
@@ -35,9 +35,9 @@ export function cutsOf(
   { partition = [], outage = [] }: { partition?: readonly Link[]; outage?: readonly Outage[] },
   rounds: number,
   nodes: number,
-  chosen: readonly Unplugged[] = [],
-): MadeCut[] {
-  const groups = new Map<string, Omit<MadeCut, "links"> & { links: Map<string, Link> }>();
+  chosen: readonly UnpluggedNode[] = [],
+): UserCut[] {
+  const groups = new Map<string, Omit<UserCut, "links"> & { links: Map<string, Link> }>();
   const add = (from: number, end: number, { src, dst }: Link): void => {
     if (from >= end || from >= rounds) return;
     const key = `${from},${end}`;
@@ -79,7 +79,7 @@ export function linksBetween(side: readonly number[], others: readonly number[])
 }
 
 /** Whether a cut is redundant: each of its links touches a node that `other` unplugs for the whole time. */
-function isWithin({ from, until, links, unplugged }: MadeCut, other: MadeCut): boolean {
+function isWithin({ from, until, links, unplugged }: UserCut, other: UserCut): boolean {
   return (
     other.from <= from &&
     until <= other.until &&
@@ -90,11 +90,11 @@ function isWithin({ from, until, links, unplugged }: MadeCut, other: MadeCut): b
 
 /** Splits links with the same start and end into separate cuts. */
 function splitIntoUserCuts(
-  group: MadeCut,
+  group: UserCut,
   nodes: number,
-  chosen: readonly Unplugged[],
+  chosen: readonly UnpluggedNode[],
   all: LinkCuts,
-): MadeCut[] {
+): UserCut[] {
   const { links, from, until } = group;
   const counts = new Map<number, number>();
   for (const id of links.flatMap(({ src, dst }) => [src, dst])) {

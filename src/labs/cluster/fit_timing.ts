@@ -19,7 +19,7 @@ const SPARE_SAMPLES = 2;
 const MAX_SPAN = { times: 20, ticks: 100_000 };
 
 /** The constants of one timer that reproduce its samples. */
-type Fitted<K extends keyof Timing> = Pick<Timing, K> & {
+type FittedConstants<K extends keyof Timing> = Pick<Timing, K> & {
   readonly unknowns: number;
   /** The number of samples that contradict the expected constants. */
   readonly wrong: number;
@@ -59,7 +59,7 @@ function timerMisreading(page: string, id: string): TimerMisreading | null {
   return { id, constants, sentence: `${capitalise(describeConstants(constants))}.`, ...place };
 }
 
-function fitHeartbeat(samples: readonly TimerSample[]): Fitted<"heartbeat"> | null {
+function fitHeartbeat(samples: readonly TimerSample[]): FittedConstants<"heartbeat"> | null {
   const heartbeat = samples[0]?.ticks ?? EXPECTED_TIMING.heartbeat;
   if (samples.some(({ ticks }) => ticks !== heartbeat)) return null;
   return heartbeat === EXPECTED_TIMING.heartbeat
@@ -68,7 +68,10 @@ function fitHeartbeat(samples: readonly TimerSample[]): Fitted<"heartbeat"> | nu
 }
 
 /** For each span, the first sample gives the minimum, and the others test it. Fewer unknowns come first, then round numbers. */
-function fitElection(values: object, all: readonly TimerSample[]): Fitted<"min" | "span">[] {
+function fitElection(
+  values: object,
+  all: readonly TimerSample[],
+): FittedConstants<"min" | "span">[] {
   const [first] = all;
   const expected = { min: EXPECTED_TIMING.min, span: EXPECTED_TIMING.span };
   if (first === undefined) return [{ ...expected, unknowns: 0, wrong: 0 }];
@@ -78,7 +81,7 @@ function fitElection(values: object, all: readonly TimerSample[]): Fitted<"min" 
   // Timers that draw the same random number count once.
   const wrong = new Set(unexpected.map(({ node, start }) => node ^ start)).size;
   const longest = all.reduce((max, { ticks }) => Math.max(max, ticks), expected.span);
-  const fits: Fitted<"min" | "span">[] = [];
+  const fits: FittedConstants<"min" | "span">[] = [];
   for (let span = 1; span <= Math.min(MAX_SPAN.times * longest, MAX_SPAN.ticks); span++) {
     const min = minOf(first, span);
     if (min < 0 || all.some((one) => minOf(one, span) !== min)) continue;
@@ -86,7 +89,7 @@ function fitElection(values: object, all: readonly TimerSample[]): Fitted<"min" 
     // Two free values fit nearly any two samples.
     if (unknowns < 2 || wrong > 2) fits.push({ min, span, unknowns, wrong });
   }
-  const roundness = ({ min, span }: Fitted<"min" | "span">): number =>
+  const roundness = ({ min, span }: FittedConstants<"min" | "span">): number =>
     [10, 50].filter((unit) => min % unit === 0 && span % unit === 0).length;
   return fits.toSorted((a, b) => a.unknowns - b.unknowns || roundness(b) - roundness(a));
 }

@@ -45,7 +45,7 @@ export function applyNodeVariant(
 }
 
 /** Resets the receiver's timer for some types of messages, and then delivers the message. */
-export class HearingReceiver implements Receiver {
+export class TimerResettingReceiver implements Receiver {
   private readonly receiver: Receiver;
   private readonly nodes: readonly MisreadableNode[];
   private readonly types: readonly number[];

@@ -8,13 +8,13 @@ import { dumpInvariant, findInvariant, numberIn } from "../parts/dump_invariant.
 export function nodeInvariants<N extends { readonly id: number; readonly role: number }>(
   invariants: readonly Invariant[],
 ) {
-  type OfAll = (nodes: readonly N[]) => Iterable<string>;
-  type OfOne = (node: N, index: number) => Iterable<string>;
-  const acrossNodes = (id: string, statement: string, violations: OfAll): DumpInvariant =>
+  type ClusterCheck = (nodes: readonly N[]) => Iterable<string>;
+  type NodeCheck = (node: N, index: number) => Iterable<string>;
+  const acrossNodes = (id: string, statement: string, violations: ClusterCheck): DumpInvariant =>
     dumpInvariant<{ readonly nodes: readonly N[] }>({ id, statement }, ({ nodes }) =>
       violations(nodes),
     );
-  const perNode = (id: string, statement: string, violations: OfOne): DumpInvariant =>
+  const perNode = (id: string, statement: string, violations: NodeCheck): DumpInvariant =>
     acrossNodes(id, statement, function* (nodes) {
       for (const [index, node] of nodes.entries()) {
         for (const violation of violations(node, index)) yield `node ${index}: ${violation}`;
@@ -41,8 +41,8 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
     ],
     perNode,
     acrossNodes,
-    perNodeById: (id: string, violations: OfOne) => perNode(id, statementOf(id), violations),
-    acrossNodesById: (id: string, violations: OfAll) =>
+    perNodeById: (id: string, violations: NodeCheck) => perNode(id, statementOf(id), violations),
+    acrossNodesById: (id: string, violations: ClusterCheck) =>
       acrossNodes(id, statementOf(id), violations),
   };
 }

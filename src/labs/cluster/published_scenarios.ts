@@ -1,7 +1,7 @@
 import type { PublishedScenario } from "../parts/suite.ts";
 
 /** The size and hash of a scenario's dump as published by the lab. */
-type Published = readonly [size_bytes: number, sha256: string];
+type PublishedDump = readonly [size_bytes: number, sha256: string];
 
 const E = { seed: "42", nodes: "3", rounds: "1000", proposals: "3", partition: "0,1,0,2,1,0,2,0" };
 
@@ -22,7 +22,7 @@ type ScenarioId = keyof typeof SCENARIOS;
 
 /** `remarks` are appended to the titles of some scenarios. */
 export function publishedScenarios(
-  published: Readonly<Record<ScenarioId, Published>>,
+  published: Readonly<Record<ScenarioId, PublishedDump>>,
   remarks: Partial<Record<ScenarioId, string>> = {},
 ): readonly PublishedScenario[] {
   return (Object.keys(SCENARIOS) as ScenarioId[]).map((id) => {

@@ -4,12 +4,12 @@ import { NEVER } from "./election_deadline.ts";
 import type { MisreadableNode } from "./misread_nodes.ts";
 
 /** The nodes of all labs have `heartbeat_due`, though some keep it private. */
-type BeatingNode = MisreadableNode & { heartbeat_due: number };
+type HeartbeatNode = MisreadableNode & { heartbeat_due: number };
 
 /** Runs a cluster whose timers follow another rule. It works from outside, so that correct runs pay nothing for it. */
 export class RetimedLoop {
   private readonly cluster: ClusterParts & { step(): void };
-  private readonly nodes: readonly BeatingNode[];
+  private readonly nodes: readonly HeartbeatNode[];
   private readonly deadline: DeadlineRule;
   /** By node: the tick in which it last set its heartbeat timer. */
   private readonly starts = new Map<number, number>();
@@ -17,7 +17,7 @@ export class RetimedLoop {
   /** The cluster must not have run yet. */
   constructor(cluster: RetimedLoop["cluster"], deadline: DeadlineRule) {
     this.cluster = cluster;
-    this.nodes = cluster.nodes as readonly MisreadableNode[] as readonly BeatingNode[];
+    this.nodes = cluster.nodes as readonly MisreadableNode[] as readonly HeartbeatNode[];
     this.deadline = deadline;
     for (const node of this.nodes) {
       node.isTimerExpired = (now) => now >= deadline("election", node.id, node.timer_start, now);
@@ -37,7 +37,7 @@ export class RetimedLoop {
     }
   }
 
-  private heartbeatDue({ id }: BeatingNode, now: number): number {
+  private heartbeatDue({ id }: HeartbeatNode, now: number): number {
     const start = this.starts.get(id);
     return start === undefined ? 0 : this.deadline("heartbeat", id, start, now);
   }

@@ -1,6 +1,12 @@
 import { Problem } from "../../base/errors.ts";
 import { linksOf } from "../cluster/cuts.ts";
-import type { CutPlan, CutScenario, NewCut, PlannedCut, Recut } from "../parts/cut_plan.ts";
+import type {
+  CutPlan,
+  CutScenario,
+  EditedScenario,
+  NewCut,
+  PlannedCut,
+} from "../parts/cut_plan.ts";
 import { capitalise, describeStepRange, nounWithIds } from "../parts/narration.ts";
 import type { Values } from "../parts/parameter_types.ts";
 import { type declaration, REPLICAS, resolve } from "./parameters.ts";
@@ -54,7 +60,7 @@ export const cuts: CutPlan = {
   },
 };
 
-function withCut({ query }: CutScenario, cut: ReplicaCut | null): Recut {
+function withCut({ query }: CutScenario, cut: ReplicaCut | null): EditedScenario {
   const rest = Object.fromEntries(query.filter(([name]) => !REPLACED_PARAMETERS.includes(name)));
   const own: Record<string, string> =
     cut === null

@@ -8,7 +8,7 @@ import {
   u32le,
 } from "../../formats/dump/layout.ts";
 import { bigEndian, constantText, layoutEditor, withType } from "../../formats/dump/layout_bugs.ts";
-import type { BugWith } from "../parts/bug.ts";
+import type { BugDefinition } from "../parts/bug.ts";
 import { keyText } from "./key_slots.ts";
 import { allEntries, type Entry, layout, type Snapshot } from "./layout.ts";
 import { byInsertion, layoutWithEntries, numberOf } from "./map_orders.ts";
@@ -79,7 +79,7 @@ const VALUE_LEN = "entries[].value_len";
 const KEY_LEN = "entries[].key_len";
 
 /** Bugs of programs that simulate the cluster correctly but write a wrong snapshot. */
-export const encodingBugs: readonly BugWith<Layout<Snapshot>>[] = [
+export const encodingBugs: readonly BugDefinition<Layout<Snapshot>>[] = [
   {
     id: "magic-nul",
     title: "The magic is followed by a NUL",

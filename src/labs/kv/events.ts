@@ -1,9 +1,14 @@
-import type { EventKind, EventRules, FoundationDefect, FoundationWatch } from "../parts/events.ts";
+import type {
+  EventKind,
+  EventRules,
+  FoundationDefect,
+  FoundationWatcher,
+} from "../parts/events.ts";
 import {
-  type Drawing,
   findGeneratorDefect,
   GAMMA,
   PROBABILITY_SCALE,
+  type RandomSample,
   randomOf,
   toBigInt,
 } from "../parts/generator.ts";
@@ -16,10 +21,10 @@ const MAX_OPERATIONS = 60;
 const DRAWS_PER_OPERATION = 3;
 
 /** Checks the random numbers behind a program's first operations. */
-class WorkloadFoundation implements FoundationWatch {
+class WorkloadFoundation implements FoundationWatcher {
   private readonly seed: bigint;
   private readonly keys: bigint;
-  private readonly samples: Drawing[] = [];
+  private readonly samples: RandomSample[] = [];
   private readonly values: bigint[] = [];
   private operations = 0;
 
@@ -56,7 +61,7 @@ class WorkloadFoundation implements FoundationWatch {
     return found === null || this.isOnlyUsageWrong() ? null : { kind: "generator", ...found };
   }
 
-  private addSample(use: string, at: number, fits: Drawing["fits"], chance: number): void {
+  private addSample(use: string, at: number, fits: RandomSample["fits"], chance: number): void {
     this.samples.push({ use, x: this.argument(at), fits, chance });
   }
 

@@ -16,13 +16,13 @@ export function layoutWithEntries(
 export const numberOf = ({ key }: Entry): number => Number(key.slice(1));
 
 /** The slots of the live keys in order of insertion, and the largest number of keys so far. */
-interface Appearances {
+interface InsertionOrder {
   readonly slots: Iterable<number>;
   readonly max: number;
 }
 
 /** A key that is deleted and put again moves to the end. */
-function insertionOrderOf({ state, log }: Snapshot): Appearances {
+function insertionOrderOf({ state, log }: Snapshot): InsertionOrder {
   const live = new Set<number>();
   let max = 0;
   for (let entry = 0; entry < state.applied; entry++) {

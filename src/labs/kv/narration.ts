@@ -5,8 +5,8 @@ import {
   type Episode,
   type Narration,
   type Narrator,
+  type NodeRows,
   nounWithIds,
-  type Rows,
 } from "../parts/narration.ts";
 
 const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
@@ -14,7 +14,7 @@ const [NETWORK, LOG_LENGTH, COMMIT_INDEX] = [0, 1, 2] as const;
 /** Describes ranges of committed and uncommitted operations: docs/specification/kv.md, "Workload". */
 export const narration: Narration = (_, first, emit) => new KvNarrator(first, emit);
 
-interface Stretch {
+interface OperationRange {
   readonly from: number;
   readonly committed: boolean;
   readonly cut: readonly number[];
@@ -23,13 +23,13 @@ interface Stretch {
 
 class KvNarrator implements Narrator {
   private readonly emit: (episode: Episode) => void;
-  private rows: Rows;
-  private range: Stretch | null = null;
+  private rows: NodeRows;
+  private range: OperationRange | null = null;
   private committed = false;
   private cutFrom = -1;
   private stepsMade = 0;
 
-  constructor(first: Rows, emit: (episode: Episode) => void) {
+  constructor(first: NodeRows, emit: (episode: Episode) => void) {
     this.rows = first;
     this.emit = emit;
   }
@@ -39,7 +39,7 @@ class KvNarrator implements Narrator {
       this.committed = (event as { committed?: unknown }).committed === true;
   }
 
-  step(step: number, rows: Rows): void {
+  step(step: number, rows: NodeRows): void {
     const before = this.rows;
     this.rows = rows;
     this.stepsMade = step + 1;
@@ -78,7 +78,7 @@ class KvNarrator implements Narrator {
   }
 
   /** `rows` are the states after the range's last operation. */
-  private endRange(rows: Rows): void {
+  private endRange(rows: NodeRows): void {
     if (this.range === null) return;
     const { from, committed, cut, count } = this.range;
     const connected = rows.length - cut.length;
@@ -115,7 +115,7 @@ class KvNarrator implements Narrator {
   }
 }
 
-function cutOff(rows: Rows): number[] {
+function cutOff(rows: NodeRows): number[] {
   return rows.flatMap((row, id) => (row[NETWORK] === "cut off" ? [id] : []));
 }
 

@@ -1,11 +1,11 @@
 import { VIGNA_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
-import { type BugWith, STAYS_SAFE, withChanges } from "../parts/bug.ts";
+import { type BugDefinition, STAYS_SAFE, withChanges } from "../parts/bug.ts";
 import { RIGHT, type Rules } from "./rules.ts";
 
 const correctExcept = withChanges(RIGHT);
 
 /** Known bugs that each break a rule of docs/specification/kv.md. */
-export const protocolBugs: readonly BugWith<Rules>[] = [
+export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "vigna-constant",
     title: "splitmix64 has Vigna's multiplier, not the labs' own",

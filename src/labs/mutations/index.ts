@@ -4,7 +4,7 @@ import type { BugVariant } from "../parts/bug.ts";
 import type { BrokenRule } from "../parts/places.ts";
 import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
 import { joinSentence, readColumns, sumsOf } from "./mutation_columns.ts";
-import { INSTRUMENTED_SLOWDOWN, MAX_FUEL, MutantEnded, MutantRun } from "./run.ts";
+import { INSTRUMENTED_SLOWDOWN, MAX_FUEL, MutantAborted, MutantRun } from "./run.ts";
 
 /** One small change to a lab's simulation, described in words. */
 export interface Mutation {
@@ -27,7 +27,7 @@ export interface Mutation {
 }
 
 /** The mutations that can affect a correct run, and the cost of that run. */
-export interface Reach {
+export interface MutationCoverage {
   /** The mutations whose code the run executes. The others can't change the run. */
   readonly mutations: ReadonlySet<number>;
   /** The run's work in units of {@link MutantOptions.fuel}. */
@@ -131,12 +131,12 @@ export class Mutations {
   }
 
   /** Runs the correct simulation as far as the scenario asks for, and records which mutations' code it executes. */
-  reach(scenario: Scenario, options: RunOptions = {}): Reach {
+  reach(scenario: Scenario, options: RunOptions = {}): MutationCoverage {
     return finished(this.reachInSlices(scenario, options));
   }
 
   /** Like {@link reach}, with pauses in which other runs may take place. */
-  *reachInSlices(scenario: Scenario, options: RunOptions = {}): Work<Reach> {
+  *reachInSlices(scenario: Scenario, options: RunOptions = {}): Work<MutationCoverage> {
     const { $ } = this.simulation;
     $.forget();
     $.watch(true);
@@ -190,7 +190,7 @@ export class Mutations {
       run.digestInput();
     } catch (error) {
       // Code that ran before the mutant aborted still counts.
-      if (!(error instanceof MutantEnded)) throw error;
+      if (!(error instanceof MutantAborted)) throw error;
     } finally {
       $.watch(false);
     }

@@ -14,11 +14,11 @@ export const MAX_FUEL = 1 << 24;
 export const INSTRUMENTED_SLOWDOWN = 4;
 
 /** Why a mutant stopped early: it used up its fuel, or it crashed. */
-export type Ending = "endless" | "crash";
+export type AbortReason = "endless" | "crash";
 
 /** Thrown by a mutant's run when it can't go on. */
-export class MutantEnded extends Error {
-  readonly ending: Ending;
+export class MutantAborted extends Error {
+  readonly ending: AbortReason;
 
   constructor(cause: unknown) {
     super(cause instanceof Error ? cause.message : String(cause), { cause });
@@ -29,8 +29,8 @@ export class MutantEnded extends Error {
 }
 
 /** Whether an error means that a run with a mutation or bug has crashed or would never end. */
-export function isRunAborted(error: unknown): error is MutantEnded | WorkLimitError {
-  return error instanceof MutantEnded || error instanceof WorkLimitError;
+export function isRunAborted(error: unknown): error is MutantAborted | WorkLimitError {
+  return error instanceof MutantAborted || error instanceof WorkLimitError;
 }
 
 /** A run with some mutations. It switches them on, and all others off, before each call. */
@@ -94,7 +94,7 @@ export class MutantRun implements Run {
       // A mutant that doesn't count its steps would never end.
       if (run.step_index !== before + 1) throw new OutOfFuel();
     } catch (error) {
-      throw new MutantEnded(error);
+      throw new MutantAborted(error);
     } finally {
       this.fuel = $.f;
     }
@@ -129,7 +129,7 @@ export class MutantRun implements Run {
       if (done) return;
       yield value;
     }
-    throw new MutantEnded(new OutOfFuel());
+    throw new MutantAborted(new OutOfFuel());
   }
 
   /** Always empty: checking invariants has no fuel limit and relies on a correct history. */
@@ -144,7 +144,7 @@ export class MutantRun implements Run {
     try {
       return work();
     } catch (error) {
-      throw new MutantEnded(error);
+      throw new MutantAborted(error);
     }
   }
 }

@@ -57,7 +57,7 @@ export function variantsOf({ id, variants }: Bug): BugVariant[] {
 }
 
 /** A bug with a wrong set of rules or a wrong layout for each variant. */
-export type BugWith<R> = Omit<BugText, "effect"> &
+export type BugDefinition<R> = Omit<BugText, "effect"> &
   ({ readonly effect: string } | { readonly unsafe: string }) & {
     readonly variants: readonly [R, ...R[]];
     /** Default: true. */
@@ -67,7 +67,7 @@ export type BugWith<R> = Omit<BugText, "effect"> &
 /** Turns a declared bug into a row of the catalogue. */
 export function toCatalogueEntry<R>(
   kind: BugKind,
-  { variants, is_observable = true, ...text }: BugWith<R>,
+  { variants, is_observable = true, ...text }: BugDefinition<R>,
 ): Bug {
   const effect = "effect" in text ? text.effect : `Unsafe: ${text.unsafe}`;
   return { ...text, effect, kind, variants: variants.length, is_observable };
@@ -75,8 +75,8 @@ export function toCatalogueEntry<R>(
 
 /** The catalogue of a lab's own bugs. */
 export function knownBugs<R, T>(
-  protocol: readonly BugWith<R>[],
-  encoding: readonly BugWith<Layout<T>>[],
+  protocol: readonly BugDefinition<R>[],
+  encoding: readonly BugDefinition<Layout<T>>[],
 ) {
   return {
     bugs: [
@@ -96,7 +96,10 @@ export function withChanges<R extends object>(correctRules: R) {
 }
 
 /** The rules or layout of a variant. Throws an Error if it doesn't exist, since ids come from the catalogue. */
-export function resolveVariant<R>(bugs: readonly BugWith<R>[], { bug, variant }: BugVariant): R {
+export function resolveVariant<R>(
+  bugs: readonly BugDefinition<R>[],
+  { bug, variant }: BugVariant,
+): R {
   const bugVariant = bugs.find(({ id }) => id === bug)?.variants[variant];
   if (bugVariant === undefined) throw new Error(`${bug} has no reading ${variant} here`);
   return bugVariant;
@@ -105,7 +108,7 @@ export function resolveVariant<R>(bugs: readonly BugWith<R>[], { bug, variant }:
 /** The rules of a program that has several bugs. If two change the same rule, the later one wins. */
 export function rulesWith<R extends object>(
   correctRules: R,
-  bugs: readonly BugWith<R>[],
+  bugs: readonly BugDefinition<R>[],
   variants: readonly BugVariant[],
 ): R {
   const changes = variants.map((variant) =>
@@ -124,7 +127,7 @@ export type Encoding = BugVariant | ByteChange;
 /** The layout for a wrong encoding, or the correct layout if `encoding` is undefined. */
 export function layoutOf<T>(
   layout: Layout<T>,
-  bugs: readonly BugWith<Layout<T>>[],
+  bugs: readonly BugDefinition<Layout<T>>[],
   encoding: Encoding | undefined,
 ): Layout<T> {
   if (encoding === undefined) return layout;

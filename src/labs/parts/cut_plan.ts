@@ -54,7 +54,7 @@ export type CutSwitch =
   | { readonly place: number; readonly at: number };
 
 /** A scenario after its cuts were edited. */
-export interface Recut {
+export interface EditedScenario {
   /** Its parameters as text. */
   readonly parameters: Readonly<Record<string, string>>;
   /** The unplugged nodes, where the parameters can't tell which they are; else null. */
@@ -70,6 +70,6 @@ export interface CutPlan {
   /** The scenario's cuts in order of their beginning. */
   cutsIn(scenario: CutScenario): readonly PlannedCut[];
   /** The scenario with only the cuts whose indexes are in `retained`, plus `added` if given. */
-  changed(scenario: CutScenario, retained: readonly number[], added: NewCut | null): Recut;
-  switched(scenario: CutScenario, change: CutSwitch): Recut;
+  changed(scenario: CutScenario, retained: readonly number[], added: NewCut | null): EditedScenario;
+  switched(scenario: CutScenario, change: CutSwitch): EditedScenario;
 }

@@ -91,7 +91,7 @@ export interface EventRules {
   /** What a node does in each tick without a message. */
   readonly tick: string;
   /** Checks a program's events for wrong random numbers or delivery order. `values` are the scenario's parameters. */
-  foundation?(values: object): FoundationWatch;
+  foundation?(values: object): FoundationWatcher;
   /** Names the procedure that changes the dumped node in `step` without an event. `values` are the scenario's parameters. */
   silentProcedure?(values: object, step: number): string | null;
 }
@@ -147,12 +147,12 @@ export type FoundationDefect =
   | {
       readonly kind: "order";
       readonly tick: number;
-      readonly first: Arrived;
-      readonly second: Arrived;
+      readonly first: ArrivedMessage;
+      readonly second: ArrivedMessage;
     };
 
 /** A message that arrives. */
-export interface Arrived {
+export interface ArrivedMessage {
   readonly type: string;
   readonly from: number;
   readonly to: number;
@@ -160,7 +160,7 @@ export interface Arrived {
 }
 
 /** Watches a program's events, in order, for a {@link FoundationDefect}. */
-export interface FoundationWatch {
+export interface FoundationWatcher {
   take(event: Readonly<Record<string, unknown>>): void;
   /** The worst defect so far; null if there is none. */
   defect(): FoundationDefect | null;

@@ -92,7 +92,7 @@ const VARIANTS: readonly GeneratorVariant[] = [
 ];
 
 /** An observed use of a random number by a program. */
-export interface Drawing {
+export interface RandomSample {
   /** What the number was used for. Each use has its own rule, which may be wrong although the number is correct. */
   readonly use: string;
   /** The argument of splitmix64. */
@@ -125,10 +125,13 @@ const LARGE_SEED = 1n << 31n;
  * Detects a wrong random generator: for every use, the correct generator fits no more samples than chance would. Returns null if the
  * generator is correct, or if there are too few samples to tell.
  */
-export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): GeneratorDefect | null {
-  const isCorrect = ({ x, fits }: Drawing): boolean => fits(correctMix(x));
+export function findGeneratorDefect(
+  all: readonly RandomSample[],
+  seed: bigint,
+): GeneratorDefect | null {
+  const isCorrect = ({ x, fits }: RandomSample): boolean => fits(correctMix(x));
   const uses = [...Map.groupBy(all, ({ use }) => use).values()];
-  const isByChance = (own: readonly Drawing[]): boolean =>
+  const isByChance = (own: readonly RandomSample[]): boolean =>
     !isBeyondChance(own.filter(isCorrect).length, own, MIN_DEVIATIONS);
   if (uses.length === 0 || !uses.every(isByChance)) return null;
   const odds = all.reduce(
@@ -151,7 +154,7 @@ export function findGeneratorDefect(all: readonly Drawing[], seed: bigint): Gene
 }
 
 /** Whether `count` fitting samples exceed what chance would give by more than `deviations` standard deviations. */
-function isBeyondChance(count: number, all: readonly Drawing[], deviations: number): boolean {
+function isBeyondChance(count: number, all: readonly RandomSample[], deviations: number): boolean {
   const mean = all.reduce((sum, { chance }) => sum + chance, 0);
   const variance = all.reduce((sum, { chance }) => sum + chance * (PROBABILITY_SCALE - chance), 0);
   const beyond = PROBABILITY_SCALE * count - mean;

@@ -16,10 +16,10 @@ export interface Episode {
 }
 
 /** By row of the lab's scope: the values of its columns. */
-export type Rows = readonly (readonly (number | string)[])[];
+export type NodeRows = readonly (readonly (number | string)[])[];
 
 /** The scenario of a run: its number of steps and its parsed parameters. */
-export interface Narrated {
+export interface NarratedScenario {
   readonly steps: number;
   readonly values: object;
 }
@@ -28,15 +28,15 @@ export interface Narrated {
 export interface Narrator {
   event(event: RunEvent): void;
   /** Called after each step. */
-  step(step: number, rows: Rows): void;
+  step(step: number, rows: NodeRows): void;
   /** Called when the run ends. Emits the unfinished episodes. */
   end(): void;
 }
 
 /** Creates the narrator for a run of `scenario` whose initial state is `first`. */
 export type Narration = (
-  scenario: Narrated,
-  first: Rows,
+  scenario: NarratedScenario,
+  first: NodeRows,
   emit: (episode: Episode) => void,
 ) => Narrator;
 

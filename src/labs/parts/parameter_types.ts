@@ -45,7 +45,7 @@ export interface Parameter<T> {
   readonly is_opt_in?: boolean;
 }
 
-export type Declaration = Readonly<Record<string, Parameter<unknown>>>;
+export type ParameterDeclarations = Readonly<Record<string, Parameter<unknown>>>;
 
 /** The parsed values of a declaration. Missing optional parameters are undefined. */
 export type Values<D> = {
@@ -168,7 +168,7 @@ export function tuples<const Name extends string>(
 }
 
 /** Parses parameters. Throws a Problem that lists all unknown, missing and invalid ones. */
-export function readParameters<D extends Declaration>(
+export function readParameters<D extends ParameterDeclarations>(
   declaration: D,
   given: ReadonlyMap<string, string>,
 ): Values<D> {
@@ -198,7 +198,7 @@ export function readParameters<D extends Declaration>(
   return values as Values<D>;
 }
 
-function unknownParameter(declaration: Declaration, name: string): ProblemItem {
+function unknownParameter(declaration: ParameterDeclarations, name: string): ProblemItem {
   const known = Object.keys(declaration).join(", ");
   return {
     parameter: name,

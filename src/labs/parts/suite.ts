@@ -171,12 +171,12 @@ function failingByVariant(suite: Suite, bug: string): readonly string[][] {
 }
 
 /** The scenarios that detect all variants of a bug, and those that detect only some. */
-export interface Failing {
+export interface FailingScenarios {
   readonly always: readonly string[];
   readonly sometimes: readonly string[];
 }
 
-export function failingScenariosOf(suite: Suite, bug: string): Failing {
+export function failingScenariosOf(suite: Suite, bug: string): FailingScenarios {
   const rows = rowsOf(suite, bug);
   const [always, sometimes]: [string[], string[]] = [[], []];
   suite.scenarios.forEach(({ id }, column) => {

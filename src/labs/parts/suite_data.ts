@@ -4,19 +4,19 @@ import type { Kills, MutationScore, PublishedScenario, Suite, SuiteScenario } fr
 export interface SuiteData {
   /** The `digests_sha256` of each published scenario, by id. */
   readonly listings: Readonly<Record<string, string>>;
-  readonly catalogue: FoundData;
+  readonly catalogue: GeneratedSuiteData;
   /** The suite also contains the published scenarios and those of `catalogue`, which aren't repeated here. */
-  readonly thorough: FoundData;
+  readonly thorough: GeneratedSuiteData;
   /** {@link Kills} for all scenarios in the order of the suites, with spaces between the variants of a bug. */
   readonly kills: Readonly<Record<string, string>>;
   /** {@link Suite.ambiguous} for all suites, with spaces between the ids. */
   readonly ambiguous: string;
   /** Null until `node scripts/mutants.ts classify` has tried the mutations. */
-  readonly mutation: MutationData | null;
+  readonly mutation: MutationScoreData | null;
 }
 
 /** A generated suite. */
-export interface FoundData {
+export interface GeneratedSuiteData {
   readonly version: string;
   /** How many of these scenarios each earlier version had. Users have saved them. */
   readonly earlier?: Readonly<Record<string, number>>;
@@ -38,7 +38,7 @@ export const EMPTY_SUITE_DATA: SuiteData = {
 };
 
 /** The {@link MutationScore} of each suite. */
-export interface MutationData {
+export interface MutationScoreData {
   readonly tried: number;
   readonly seen: number;
   readonly random: number;
@@ -129,7 +129,7 @@ function columnsOf(kills: SuiteData["kills"], from: number, until: number): Kill
 
 /** Null if the suite is newer than the results. */
 function scoreOf(
-  { tried, seen, shown, random, by_scenario }: MutationData,
+  { tried, seen, shown, random, by_scenario }: MutationScoreData,
   { id, scenarios }: Pick<Suite, "id" | "scenarios">,
 ): MutationScore | null {
   const [by_dump, by_listing] = shown[id]?.split(" ").map(Number) ?? [];

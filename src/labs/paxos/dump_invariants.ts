@@ -108,7 +108,7 @@ function* findBallotsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
 }
 
 /** The value accepted for a slot and ballot, and the nodes that accepted it. */
-interface Accepted {
+interface AcceptedValue {
   readonly slot: bigint;
   readonly ballot: Ballot;
   readonly value: string;
@@ -116,8 +116,8 @@ interface Accepted {
 }
 
 /** The accepts of all nodes by slot and ballot. If they contradict each other, the value of the first node counts. */
-function acceptedOf(nodes: readonly Node[]): Map<string, Accepted> {
-  const accepted = new Map<string, Accepted>();
+function acceptedOf(nodes: readonly Node[]): Map<string, AcceptedValue> {
+  const accepted = new Map<string, AcceptedValue>();
   for (const [index, { accepts }] of nodes.entries()) {
     for (const { slot, ballot, value } of accepts) {
       const key = `${slot}:${formatBallot(ballot)}`;
@@ -143,7 +143,7 @@ function* findConflictingAccepts(nodes: readonly Node[]): Iterable<string> {
 
 function* findReplacedChoices(nodes: readonly Node[]): Iterable<string> {
   const quorum = quorumOf(nodes);
-  const chosen = new Map<bigint, Accepted>();
+  const chosen = new Map<bigint, AcceptedValue>();
   for (const one of acceptedOf(nodes).values()) {
     const other = chosen.get(one.slot);
     if (one.by.size < quorum) continue;

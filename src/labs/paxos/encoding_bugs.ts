@@ -14,7 +14,7 @@ import {
   withType,
 } from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
-import type { BugWith } from "../parts/bug.ts";
+import type { BugDefinition } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
 import { layout, type SlotView, slotNumberOf, valueNumberOf } from "./layout.ts";
 import { ROLE_NAMES } from "./node.ts";
@@ -62,7 +62,7 @@ function successor(value: string): string {
 }
 
 /** Bugs of programs that run the protocol correctly but write a wrong dump. */
-export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
+export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
   common.magicDigit("DSEPAX02"),
   common.magicNul,
   common.rolesBackwards(

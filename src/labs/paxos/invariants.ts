@@ -41,7 +41,7 @@ export const invariants: readonly Invariant[] = [
   },
 ];
 
-interface Seen {
+interface PreviousState {
   promised: number;
   my_ballot: number;
   /** By slot. */
@@ -55,7 +55,7 @@ interface Seen {
 export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly quorum: number;
-  private readonly previous: Seen[];
+  private readonly previous: PreviousState[];
   /** By slot and ballot: the value, and the nodes that ever accepted it. */
   private readonly accepted = new Map<number, Map<number, { value: number; by: Set<number> }>>();
   /** By slot, the first value that was learned for it. */
@@ -66,7 +66,7 @@ export class InvariantChecker {
     this.cluster = cluster;
     this.quorum = Math.floor(cluster.nodes.length / 2) + 1;
     this.previous = cluster.nodes.map(({ accepts: watched }) => {
-      const accepts: Seen["accepts"] = [];
+      const accepts: PreviousState["accepts"] = [];
       watched.watcher = (...change) => accepts.push(change);
       return {
         promised: ZERO,
@@ -91,7 +91,7 @@ export class InvariantChecker {
 
   private checkBallots(node: Node, found: BrokenInvariant[]): void {
     const { id, promised, my_ballot, role } = node;
-    const before = this.previous[id] as Seen;
+    const before = this.previous[id] as PreviousState;
     if (promised < before.promised || my_ballot < before.my_ballot) {
       const name = promised < before.promised ? "promised" : "my_ballot";
       found.push([
@@ -123,7 +123,7 @@ export class InvariantChecker {
 
   private checkAccepts({ promised, id }: Node, found: BrokenInvariant[]): void {
     const { pvalues } = this.cluster;
-    const { accepts } = this.previous[id] as Seen;
+    const { accepts } = this.previous[id] as PreviousState;
     for (const [slot, before, pvalue] of accepts.splice(0)) {
       const ballot = pvalues.ballot(pvalue);
       const value = pvalues.value(pvalue);
@@ -161,7 +161,7 @@ export class InvariantChecker {
 
   private checkLearned({ id, learned }: Node, found: BrokenInvariant[]): void {
     const { pvalues, scheduled } = this.cluster;
-    const before = this.previous[id] as Seen;
+    const before = this.previous[id] as PreviousState;
     if (learned.changes === before.learned_changes) return;
     before.learned_changes = learned.changes;
     const now = new Int32Array(Math.max(learned.end, before.learned.length));

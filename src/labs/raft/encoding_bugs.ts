@@ -6,7 +6,7 @@ import {
   withType,
 } from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
-import type { BugWith } from "../parts/bug.ts";
+import type { BugDefinition } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
 import { layout, logOf, type NodeView } from "./layout.ts";
 import { NONE, ROLE_NAMES } from "./node.ts";
@@ -37,7 +37,7 @@ function committed({ node, cluster }: NodeView): Int32Array {
 }
 
 /** Bugs of programs that run the protocol correctly but write a wrong dump. */
-export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
+export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
   common.magicDigit("DSERAFT2"),
   common.magicShort("DSERAFT", "digit"),
   common.magicNul,

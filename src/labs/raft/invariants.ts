@@ -40,7 +40,7 @@ export const invariants: readonly Invariant[] = [
 const MONOTONIC_FIELDS = ["current_term", "commit_index"] as const;
 
 /** A node's state after the previous tick. */
-interface Seen {
+interface PreviousState {
   current_term: number;
   voted_for: number;
   role: number;
@@ -56,7 +56,7 @@ export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly logs: LogTree;
   private readonly leaderOf = new Map<number, number>();
-  private readonly previous: Seen[];
+  private readonly previous: PreviousState[];
   /** By term and index, an entry that was already checked. */
   private readonly entryOf = new Map<number, EntryId>();
   private readonly known = new Set<EntryId>([ROOT]);
@@ -119,7 +119,7 @@ export class InvariantChecker {
   }
 
   private checkAgainstPreviousTick(node: Node, found: BrokenInvariant[]): void {
-    const before = this.previous[node.id] as Seen;
+    const before = this.previous[node.id] as PreviousState;
     const { current_term, voted_for, role, commit_index, last_entry } = node;
     for (const name of MONOTONIC_FIELDS) {
       if (node[name] >= before[name]) continue;

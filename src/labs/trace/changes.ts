@@ -29,8 +29,8 @@ export function changesBetween(
   for (const [i, { prefix, dump }] of after.entries()) {
     const earlier = (before[i] as DigestPart).dump;
     merge(
-      new Records(map.cursor(earlier), earlier),
-      new Records(map.cursor(dump), dump),
+      new RecordReader(map.cursor(earlier), earlier),
+      new RecordReader(map.cursor(dump), dump),
       (a, b) => {
         total++;
         if (listed.length === cap) return;
@@ -55,7 +55,7 @@ interface RecordField {
  * Reads a dump as records. A record is a single field, or all fields of a keyed element. Elements are paired by key, so an insertion
  * doesn't make all later ones differ.
  */
-class Records {
+class RecordReader {
   /** The fields of the current record; empty at the end. */
   readonly leaves: Leaf[] = [];
   readonly offsets: number[] = [];
@@ -134,7 +134,7 @@ class Records {
   }
 
   /** Compares the positions of two records in the layout. Negative if this one comes first. */
-  compare(other: Records): number {
+  compare(other: RecordReader): number {
     const [own, others] = [this.leaves[0] as Leaf, other.leaves[0] as Leaf];
     const shared = sharedRepeats(own, others);
     const isKeyed = own.keyKind !== null && own.keyKind === others.keyKind;
@@ -150,7 +150,7 @@ class Records {
   }
 
   /** Compares the bytes of a field with those of another reader's field. */
-  compareBytes(place: number, other: Records, otherPlace: number): number {
+  compareBytes(place: number, other: RecordReader, otherPlace: number): number {
     const [from, otherFrom] = [this.offsets[place] as number, other.offsets[otherPlace] as number];
     const [size, otherSize] = [this.sizes[place] as number, other.sizes[otherPlace] as number];
     const shorter = Math.min(size, otherSize);
@@ -163,8 +163,8 @@ class Records {
 }
 
 function merge(
-  before: Records,
-  after: Records,
+  before: RecordReader,
+  after: RecordReader,
   onChange: (before: RecordField | null, after: RecordField | null) => void,
 ): void {
   while (!before.isEnded || !after.isEnded) {
@@ -190,7 +190,7 @@ function merge(
 }
 
 /** Compares the current records. A side that has ended comes last. */
-function orderOf(before: Records, after: Records): number {
+function orderOf(before: RecordReader, after: RecordReader): number {
   if (before.isEnded) return 1;
   return after.isEnded ? -1 : before.compare(after);
 }

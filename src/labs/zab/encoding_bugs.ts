@@ -12,7 +12,7 @@ import {
   swapFields,
 } from "../../formats/dump/layout_bugs.ts";
 import { clusterEncodingBugs } from "../cluster/cluster_encoding_bugs.ts";
-import type { BugWith } from "../parts/bug.ts";
+import type { BugDefinition } from "../parts/bug.ts";
 import type { Cluster } from "./cluster.ts";
 import { historyOf, layout, type NodeView, type Transaction } from "./layout.ts";
 import { ROLE_NAMES } from "./node.ts";
@@ -32,7 +32,7 @@ function committed({ node, histories }: NodeView): Int32Array {
 }
 
 /** Bugs of programs that run the protocol correctly but write a wrong dump. */
-export const encodingBugs: readonly BugWith<Layout<Cluster>>[] = [
+export const encodingBugs: readonly BugDefinition<Layout<Cluster>>[] = [
   common.magicDigit("DSEZAB02"),
   common.magicShort("DSEZAB1", "zero"),
   common.magicNul,

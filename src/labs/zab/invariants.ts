@@ -24,7 +24,7 @@ export const invariants: readonly Invariant[] = [
   },
 ];
 
-interface Seen {
+interface PreviousState {
   current_epoch: number;
   accepted_epoch: number;
   last_committed: TransactionId;
@@ -35,7 +35,7 @@ export class InvariantChecker {
   private readonly cluster: Cluster;
   private readonly histories: HistoryTree;
   private readonly leaderOf = new Map<number, number>();
-  private readonly previous: Seen[];
+  private readonly previous: PreviousState[];
   /** Transactions that are known to come after their parent. */
   private readonly inOrder = new Set<TransactionId>([ROOT]);
   /** The last transaction of the longest committed prefix so far. */
@@ -147,7 +147,7 @@ export class InvariantChecker {
   }
 
   private checkMonotonicity(node: Node, found: BrokenInvariant[]): void {
-    const before = this.previous[node.id] as Seen;
+    const before = this.previous[node.id] as PreviousState;
     const isLower =
       node.current_epoch < before.current_epoch ||
       node.accepted_epoch < before.accepted_epoch ||

@@ -1,5 +1,5 @@
 import type { ElectionListener } from "../cluster/cluster_narration.ts";
-import { capitalise, type Episode, nounWithIdsOrCount, type Rows } from "../parts/narration.ts";
+import { capitalise, type Episode, type NodeRows, nounWithIdsOrCount } from "../parts/narration.ts";
 
 /** A node looks for a leader in the ticks from <= tick < until. */
 interface Search {
@@ -31,11 +31,11 @@ export class LeaderSearches implements ElectionListener {
   private readonly open = new Map<number, Search>();
   private readonly leading = new Map<number, Victory>();
 
-  constructor(first: Rows) {
+  constructor(first: NodeRows) {
     for (const node of first.keys()) this.begin(node, 0);
   }
 
-  step(step: number, before: Rows, rows: Rows): void {
+  step(step: number, before: NodeRows, rows: NodeRows): void {
     for (const [node, [role, current_epoch, accepted_epoch]] of rows.entries()) {
       const was = before[node]?.[0];
       if (role === LOOKING && was !== LOOKING) this.begin(node, step);

@@ -4,7 +4,7 @@ import { withoutFullStop } from "../../labs/parts/narration.ts";
 import type { BrokenRule } from "../../labs/parts/places.ts";
 
 /** Describes a mutation that isn't a known bug, in the specification's terms. */
-export interface ChangeDescription {
+export interface MutationText {
   /** What goes wrong. Mutations that break the same rule share a title. */
   readonly title: string;
   /** What the program does differently, without referring to Assay's source code. */
@@ -15,7 +15,7 @@ export interface ChangeDescription {
   readonly fix: string;
 }
 
-export function describeMutation(lab: Lab, change: MutationDescription): ChangeDescription {
+export function describeMutation(lab: Lab, change: MutationDescription): MutationText {
   const { rule, sentence, where } = change;
   if (rule === null) {
     const title = withoutFullStop(sentence);

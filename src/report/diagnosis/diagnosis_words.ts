@@ -1,11 +1,16 @@
 import { hexOffset } from "../../base/hex.ts";
-import type { LeftOut, Part, Reason } from "../../diagnose/budget.ts";
+import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/budget.ts";
 import { fixOf } from "../../diagnose/corruption_bugs.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
-import type { Diagnosis, Finding, NextObservation, Support } from "../../diagnose/findings.ts";
+import type {
+  Diagnosis,
+  Finding,
+  FindingEvidence,
+  NextObservation,
+} from "../../diagnose/findings.ts";
 import { REQUIRED_PREDICTIONS } from "../../diagnose/findings.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses.ts";
-import type { Explanation } from "../../diagnose/weigh.ts";
+import type { PartialMatch } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
@@ -99,7 +104,7 @@ export function changeDocument({ rule: _, ...change }: MutationDescription): Cha
 }
 
 /** How much of a submission a cause reproduces; null if it was recognised without a run. */
-function reproducedExtent(support: Support): FindingDocument["gives"] {
+function reproducedExtent(support: FindingEvidence): FindingDocument["gives"] {
   switch (support.kind) {
     case "same-bytes":
       return "dump";
@@ -116,14 +121,14 @@ function reproducedExtent(support: Support): FindingDocument["gives"] {
   }
 }
 
-type FindingWords = Pick<FindingDocument, "kind" | "title" | "explanation" | "fix"> &
+type FindingText = Pick<FindingDocument, "kind" | "title" | "explanation" | "fix"> &
   Partial<Pick<FindingDocument, "detail">>;
 
 function describeFinding(
   lab: Lab,
   { bugs, changes, support }: Finding,
   program?: string,
-): FindingWords {
+): FindingText {
   if (support.kind === "runbook") {
     return {
       kind: null,
@@ -156,7 +161,7 @@ export function describeBugsOrMutations(
   lab: Lab,
   { bugs, changes }: Pick<Finding, "bugs" | "changes">,
   program?: string,
-): FindingWords {
+): FindingText {
   const [own] = changes;
   if (bugs.length > 0 || own === undefined) {
     const of = (text: (bug: Bug) => string, between = " Also: "): string =>
@@ -178,7 +183,7 @@ export function describeBugsOrMutations(
   };
 }
 
-function describeShape(shape: DifferenceShape): Omit<FindingWords, "kind"> & Partial<FindingWords> {
+function describeShape(shape: DifferenceShape): Omit<FindingText, "kind"> & Partial<FindingText> {
   switch (shape.kind) {
     case "other-order": {
       const { list, count, key, isAll } = shape;
@@ -256,7 +261,7 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
  * The evidence for a finding. For a simulated bug or mutation it begins with a verb: `gives exactly your dump`. Otherwise it is a
  * sentence without a full stop.
  */
-function describeSupport(lab: Lab, support: Support): string {
+function describeSupport(lab: Lab, support: FindingEvidence): string {
   switch (support.kind) {
     case "same-bytes":
       return `gives exactly your dump${support.isIntact ? ", which is otherwise correct" : ""}`;
@@ -303,7 +308,7 @@ function describeSupport(lab: Lab, support: Support): string {
   }
 }
 
-type EvidenceSupport = Extract<Support, { readonly kind: "evidence" }>;
+type EvidenceSupport = Extract<FindingEvidence, { readonly kind: "evidence" }>;
 
 /** `gives everything your program printed in 6 scenarios, 5 of them failing` */
 function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): string {
@@ -320,7 +325,7 @@ function describeExtent({ extent, seen }: EvidenceSupport, stepName: string): st
 }
 
 /** How far a bug explains a dump. */
-function describeExplanation({ differing, first }: Explanation): string {
+function describeExplanation({ differing, first }: PartialMatch): string {
   if (first === null) return "gives all bytes of your dump, and more after them";
   return differing === 1
     ? `explains every wrong field but ${first}`
@@ -342,7 +347,7 @@ function describeSteps(found: readonly number[], name: string, total: number): s
   return parts.join(" and ");
 }
 
-const PARTS: Readonly<Record<Extract<Part, string>, string>> = {
+const PARTS: Readonly<Record<Extract<SearchPart, string>, string>> = {
   "every-bug": "known bugs",
   pairs: "pairs of two bugs",
   states: "the other states of the run",
@@ -364,7 +369,7 @@ const PARTS: Readonly<Record<Extract<Part, string>, string>> = {
   effects: "the effect and the harm of the cause",
 };
 
-const REASONS: Readonly<Record<Reason, string>> = {
+const REASONS: Readonly<Record<SkipReason, string>> = {
   "work-spent": "the limit of work was reached",
   "bytes-spent": "the limit of bytes was reached",
   "beyond-limit": "they need too much work or memory",
@@ -380,11 +385,11 @@ const REASONS: Readonly<Record<Reason, string>> = {
   ended: "it was stopped early",
 };
 
-export function leftOutDocument({ what, why }: LeftOut): { what: string; why: string } {
+export function leftOutDocument({ what, why }: SkippedSearch): { what: string; why: string } {
   return { what: describePart(what), why: REASONS[why] };
 }
 
-function describePart(part: Part): string {
+function describePart(part: SearchPart): string {
   if (typeof part === "string") return PARTS[part];
   if ("scenario" in part) return part.scenario;
   const bugs = part.bugs.join(" with ");

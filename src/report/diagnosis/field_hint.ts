@@ -14,10 +14,10 @@ export function isOnlyHint(culprit: Culprit): boolean {
   return culprit !== null && !sharedRows.some(({ id }) => id === culprit.id);
 }
 
-type Placed = Pick<Report, "first_divergence" | "files" | "versions" | "alignment">;
+type HintSource = Pick<Report, "first_divergence" | "files" | "versions" | "alignment">;
 
 /** Whether the files are from the user's own program. A built-in lab's report has `files` too, if bytes were ignored. */
-export function comparesUserFiles({ files, versions }: Placed): boolean {
+export function comparesUserFiles({ files, versions }: HintSource): boolean {
   return files !== undefined && versions.specification === "layout";
 }
 
@@ -25,7 +25,7 @@ export function comparesUserFiles({ files, versions }: Placed): boolean {
  * A line for each runbook row that covers the first wrong byte, the published row first. The rows are only named, on one line, with
  * `isBrief` or if the bytes already show the cause, since their advice would then mislead.
  */
-export function describeRunbook(report: Placed, isBrief = false): string[] {
+export function describeRunbook(report: HintSource, isBrief = false): string[] {
   const first = report.first_divergence;
   if (first === null || comparesUserFiles(report)) return [];
   const { culprit, published_row: published } = first;
@@ -45,7 +45,7 @@ export function describeRunbook(report: Placed, isBrief = false): string[] {
 }
 
 /** {@link describeRunbook} as at most one labelled line, for formats that don't include the whole report. */
-export function runbookNote(report: Placed, isBrief = false): string[] {
+export function runbookNote(report: HintSource, isBrief = false): string[] {
   const lines = describeRunbook(report, isBrief);
   return lines.length === 0 ? [] : [`runbook: ${lines.join(" ")}`];
 }

@@ -26,13 +26,16 @@ const SECTION_LINES = 16;
 const WIDTH = 84;
 
 /** A known bug, or else the mutations that it consists of. */
-export interface RuledCause {
+export interface QuotableCause {
   readonly bug: string | null;
   readonly changes: readonly { readonly section: string | null; readonly word: string }[];
 }
 
 /** The rule that a cause breaks: the rule linked to the known bug, or else the rule that its mutation names. */
-export function pathOfCause(lab: string, { bug, changes: [change] }: RuledCause): RulePath | null {
+export function pathOfCause(
+  lab: string,
+  { bug, changes: [change] }: QuotableCause,
+): RulePath | null {
   const marked = bug === null ? [] : stepsOfBug(lab, bug);
   const steps =
     marked.length > 0 ? marked : stepsOfChange(lab, change?.section ?? "", change?.word ?? "");
@@ -40,7 +43,7 @@ export function pathOfCause(lab: string, { bug, changes: [change] }: RuledCause)
   return pathOf(own)[0] ?? null;
 }
 
-export function quoteOfCause(lab: string, cause: RuledCause): QuotedRule | null {
+export function quoteOfCause(lab: string, cause: QuotableCause): QuotedRule | null {
   return quoteOf(pathOfCause(lab, cause), CAUSE_LINES);
 }
 

@@ -6,9 +6,9 @@ import type { Report } from "../schema.ts";
 
 /** Describes inserted or lost bytes in a lab's dump. They shift the first wrong field, so its decoded value is meaningless. */
 
-type Located = Pick<Report, "first_divergence"> & Partial<Pick<Report, "alignment" | "files">>;
+type ShiftSource = Pick<Report, "first_divergence"> & Partial<Pick<Report, "alignment" | "files">>;
 
-interface Wording {
+interface WordingOptions {
   /** Describes the shift from the expected dump's side: inserted bytes are called missing, and vice versa. */
   readonly isReversed?: boolean;
   /** `nodes[0].last_zxid` instead of `last_zxid`. */
@@ -16,7 +16,7 @@ interface Wording {
 }
 
 /** `4 bytes were inserted before last_zxid, in each node`; null if the first difference is something else. */
-export function describeShift(report: Located, wording: Wording = {}): string | null {
+export function describeShift(report: ShiftSource, wording: WordingOptions = {}): string | null {
   const shift = report.first_divergence?.shift;
   const [place, ...others] = shift?.places ?? [];
   if (shift === undefined || place === undefined) return null;
@@ -66,7 +66,7 @@ export function describeShiftCause(shift: Shift) {
 }
 
 /** The first wrong field if it has another width. */
-export function wrongWidthIn({ first_divergence: first, alignment }: Located) {
+export function wrongWidthIn({ first_divergence: first, alignment }: ShiftSource) {
   const width = (field: string, node: number | null, actual: number, expected: number) => ({
     field,
     node,
@@ -90,7 +90,7 @@ export function wrongWidthIn({ first_divergence: first, alignment }: Located) {
 }
 
 /** Whether the first wrong byte lies in a field that has only moved, or that is lost. */
-export function hasMoved(report: Located): boolean {
+export function hasMoved(report: ShiftSource): boolean {
   const { first_divergence: first, files } = report;
   if (first === null || files !== undefined) return false;
   return first.shift !== undefined || (wrongWidthIn(report) ?? first).field !== first.field;

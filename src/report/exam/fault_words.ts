@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { EventRecord } from "../../diagnose/events/event_lines.ts";
-import type { Interval } from "../../diagnose/events/node_actions.ts";
+import type { SendInterval } from "../../diagnose/events/node_actions.ts";
 import type { StateCause } from "../../diagnose/events/state_cause.ts";
 import type { StateTimer } from "../../diagnose/events/state_timer.ts";
 import { isTooEarly, wrongEvent } from "../../diagnose/events/wrong_event.ts";
@@ -11,7 +11,7 @@ import {
   settersIn,
 } from "../../diagnose/rules/event_rule.ts";
 import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/rules/field_rule.ts";
-import type { Suspect } from "../../diagnose/rules/suspect.ts";
+import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
@@ -36,7 +36,7 @@ export interface DivergenceDescription {
   /** The section of the specification with the event's rule; null for a wrong state. */
   readonly section: string | null;
   /** The rule to quote. */
-  readonly rule: Suspect;
+  readonly rule: SuspectedRules;
   /** The expected and actual event or value. */
   readonly lines: readonly string[];
   /** Context: the node's state and the preceding events. */
@@ -58,7 +58,7 @@ export function eventDivergence(
   lab: Lab,
   first: EventDifferenceDocument,
   areStatesRight = false,
-  interval: Interval | null = null,
+  interval: SendInterval | null = null,
 ): DivergenceDescription {
   const rows = wrongEventBlocks(lab, first);
   const { kind, cause, timer, foundation } = first;
@@ -108,7 +108,7 @@ function storedLines(blocks: readonly Block[]): string[] {
   return blocks.flatMap(({ label, lines }) => labelled(label, ...lines));
 }
 
-function entryRules({ paths }: Suspect): string[] {
+function entryRules({ paths }: SuspectedRules): string[] {
   return paths.map(({ rules }) => rules[0] as string);
 }
 
@@ -116,7 +116,7 @@ function entryRules({ paths }: Suspect): string[] {
 function describeUnexpectedChange(
   lab: Lab,
   first: EventDifferenceDocument,
-  interval: Interval | null,
+  interval: SendInterval | null,
 ): string {
   const own = contentRuleOf(lab, first);
   if (!own || interval?.since == null || settersIn(interval, own).length > 0) return "";
@@ -125,7 +125,7 @@ function describeUnexpectedChange(
 
 /** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */
 export function describeWhyQuoted(
-  { changed }: Suspect,
+  { changed }: SuspectedRules,
   quoted: QuotedRule | null,
   scenarios: number,
 ): string {
@@ -198,7 +198,7 @@ function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
 }
 
 /** What the node did in the step with the wrong state. `timer` is null unless a timer expired in the wrong tick. */
-export interface BehindState {
+export interface StateContext {
   readonly causes: readonly StateCause[];
   readonly timer: StateTimer | null;
   /** The procedure that changed the node without an event. */
@@ -209,14 +209,14 @@ export interface BehindState {
   readonly role?: string | undefined;
 }
 
-const NO_CONTEXT: BehindState = { causes: [], timer: null, silentProcedure: null, before: null };
+const NO_CONTEXT: StateContext = { causes: [], timer: null, silentProcedure: null, before: null };
 
 /** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
 export function stateDivergence(
   lab: Lab,
   report: Report,
   place: string = "",
-  { causes, timer, silentProcedure, before, role }: BehindState = NO_CONTEXT,
+  { causes, timer, silentProcedure, before, role }: StateContext = NO_CONTEXT,
 ): DivergenceDescription | null {
   const { first_divergence: first, after, alignment } = report;
   if (first === null) return null;

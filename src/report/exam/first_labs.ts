@@ -4,7 +4,7 @@ import type { Labs } from "../../labs/lab_entry.ts";
 import { DEFAULT_EXAMPLE } from "../../labs/registry.ts";
 
 /** The lab data for the web UI's first screen. It is embedded in the HTML, so that screen needs no further request. */
-export interface FirstLab {
+export interface LabPreview {
   readonly id: string;
   readonly name: string;
   readonly program: string;
@@ -12,17 +12,17 @@ export interface FirstLab {
   /** The example's scenario in the lab that a newcomer sees; null for other labs. */
   readonly example: string | null;
   /** Only the published scenarios; the others need the engine. */
-  readonly scenarios: readonly FirstScenario[];
+  readonly scenarios: readonly ScenarioPreview[];
 }
 
-export interface FirstScenario {
+export interface ScenarioPreview {
   readonly id: string;
   readonly title: string;
   readonly flags: string;
   readonly sha256: string;
 }
 
-export function labPreviews(labs: Labs): FirstLab[] {
+export function labPreviews(labs: Labs): LabPreview[] {
   return labs.map((lab) => ({
     id: lab.id,
     name: lab.name,

@@ -2,11 +2,11 @@ import { plural } from "../../base/text/plural.ts";
 import { withoutFullStop } from "../../labs/parts/narration.ts";
 import { ruleOfSection } from "../../labs/parts/rule_id.ts";
 import { type Cause, EMPTY_SUMMARY, type ReportSummary } from "../answer.ts";
-import type { ExplainAnswer, ExplainedChange, ExplainReport } from "./explain_schema.ts";
+import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_schema.ts";
 
 /** Summarizes the result of `explain`. `report` is null for the API, which doesn't run the program. */
 export function summarizeExplanation(
-  found: ExplainAnswer,
+  found: ExplainResponse,
   report: ExplainReport | null,
 ): ReportSummary {
   const { status, explanations, explanations_total, closest, seen } = found;

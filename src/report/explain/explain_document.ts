@@ -1,10 +1,14 @@
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
-import type { FirstWrong, ProgramExplanation, Question } from "../../diagnose/explain/explain.ts";
+import type {
+  FirstWrongStep,
+  ProgramExplanation,
+  RunRequest,
+} from "../../diagnose/explain/explain.ts";
 import type { Finding } from "../../diagnose/findings.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
 import type { Hypothesis } from "../../diagnose/hypotheses.ts";
-import type { Closest } from "../../diagnose/several.ts";
+import type { ClosestSet } from "../../diagnose/several.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
 import {
@@ -16,16 +20,16 @@ import {
 } from "../diagnosis/diagnosis_words.ts";
 import { EMPTY_STATE, fragmentOf, subjectOf } from "../page_url.ts";
 import { stepSummaryDocument } from "../runs/trace_schema.ts";
-import type { ExplainAnswer, ExplainedChange } from "./explain_schema.ts";
+import type { ExplainedChange, ExplainResponse } from "./explain_schema.ts";
 
-type Answered = ExplainAnswer["explanations"][number];
+type ExplanationDocument = ExplainResponse["explanations"][number];
 
 /** Builds the response of `explain`. `origin` is the oracle's address; null for a local run. */
 export function explainResponse(
   found: ProgramExplanation,
   versions: Versions,
   origin: string | null,
-): ExplainAnswer {
+): ExplainResponse {
   const { lab, extent, first_wrong, diagnosis, several, next } = found;
   const explanations = explanationsOf(found);
   const similar = similarDocument(found);
@@ -61,8 +65,8 @@ export function explainResponse(
 }
 
 function messageOf(
-  status: ExplainAnswer["status"],
-  explanations: readonly Answered[],
+  status: ExplainResponse["status"],
+  explanations: readonly ExplanationDocument[],
   { extent, lab, diagnosis }: ProgramExplanation,
   isSimilar: boolean,
 ): string {
@@ -98,7 +102,7 @@ function firstWrongDocument({
   step,
   account,
   rules,
-}: FirstWrong): NonNullable<ExplainAnswer["first_wrong"]> {
+}: FirstWrongStep): NonNullable<ExplainResponse["first_wrong"]> {
   const { lab, listed } = scenario;
   const name = listed === null ? "The smallest failing scenario" : `Scenario ${listed.id}`;
   return {
@@ -117,13 +121,13 @@ function firstWrongDocument({
 }
 
 /** The single bugs and mutations that reproduce all output, followed by the combinations that do. */
-function explanationsOf(found: ProgramExplanation): Answered[] {
+function explanationsOf(found: ProgramExplanation): ExplanationDocument[] {
   const predicted = found.diagnosis?.foretold ?? null;
   const singles = (found.diagnosis?.findings ?? []).flatMap((finding, index) =>
     isReproducing(finding)
       ? [
           {
-            certainty: finding.certainty as Answered["certainty"],
+            certainty: finding.certainty as ExplanationDocument["certainty"],
             foretold: index === 0 && predicted !== null ? { ...predicted } : { runs: 0, wrong: 0 },
             changes: [explainedChange(found, finding)],
             ...(finding.effects && effectsDocument(found.lab, finding.effects)),
@@ -134,7 +138,7 @@ function explanationsOf(found: ProgramExplanation): Answered[] {
   const sets = (found.several?.sets ?? [])
     .filter(isReproducing)
     .map(({ certainty, foretold, members }) => ({
-      certainty: certainty as Answered["certainty"],
+      certainty: certainty as ExplanationDocument["certainty"],
       foretold: { ...foretold },
       changes: members.map((one) => explainedChange(found, one)),
     }));
@@ -160,7 +164,7 @@ function explainedChange(
 }
 
 /** Known bugs that give every state of the program, but other messages; null if there are none. */
-function similarDocument(found: ProgramExplanation): ExplainAnswer["closest"] {
+function similarDocument(found: ProgramExplanation): ExplainResponse["closest"] {
   const finding = found.diagnosis?.findings.find((one) => !isReproducing(one));
   const set = found.several?.sets.find((one) => !isReproducing(one));
   const isExplained = explanationsOf(found).length > 0;
@@ -177,8 +181,8 @@ function similarDocument(found: ProgramExplanation): ExplainAnswer["closest"] {
 
 function closestDocument(
   found: ProgramExplanation,
-  { members, scenario, agreement, given, of }: Closest,
-): NonNullable<ExplainAnswer["closest"]> {
+  { members, scenario, agreement, given, of }: ClosestSet,
+): NonNullable<ExplainResponse["closest"]> {
   const { step_name } = scenario.lab;
   const name = scenario.listed === null ? scenario.flags : `scenario ${scenario.listed.id}`;
   const { step, agreeing, total } = agreement;
@@ -193,7 +197,11 @@ function closestDocument(
   };
 }
 
-function questionDocument({ kind, scenarios, why }: Question): NonNullable<ExplainAnswer["next"]> {
+function questionDocument({
+  kind,
+  scenarios,
+  why,
+}: RunRequest): NonNullable<ExplainResponse["next"]> {
   return { ask: kind, scenarios: scenarios.map(requestedScenario), why: describeReason(why) };
 }
 
@@ -206,7 +214,7 @@ function requestedScenario(scenario: Scenario) {
   };
 }
 
-function describeReason(why: Question["why"]): string {
+function describeReason(why: RunRequest["why"]): string {
   switch (why.kind) {
     case "suite":
       return `all scenarios of the suite ${why.id}`;
@@ -219,7 +227,7 @@ function describeReason(why: Question["why"]): string {
   }
 }
 
-function pageOf(origin: string, { scenario, step }: FirstWrong): string {
+function pageOf(origin: string, { scenario, step }: FirstWrongStep): string {
   const fragment = fragmentOf({
     ...EMPTY_STATE,
     tab: "explore",

@@ -3,7 +3,7 @@ import { fenced } from "../formats/markdown.ts";
 import { linesOf } from "../words/block.ts";
 import { paragraphs } from "../words/labelled.ts";
 import { visible } from "../words/visible.ts";
-import type { ExplainAnswer, ExplainReport } from "./explain_schema.ts";
+import type { ExplainReport, ExplainResponse } from "./explain_schema.ts";
 import { explainScreen, responseScreen, type Screen } from "./explain_text.ts";
 
 /** The report of `assay explain` as GitHub-flavoured Markdown: for a job summary. */
@@ -14,7 +14,7 @@ export function renderExplainMarkdown(lab: Lab, report: ExplainReport, isDetaile
 /** The API's `explain` response as Markdown. */
 export function renderResponseMarkdown(
   lab: Lab,
-  answer: ExplainAnswer,
+  answer: ExplainResponse,
   isDetailed = false,
 ): string {
   return markdown(responseScreen(lab, answer), isDetailed);

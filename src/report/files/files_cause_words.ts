@@ -1,6 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { FilesFindings } from "../../diff/files/files_findings.ts";
-import type { CountedLengths } from "../../diff/layout/causes/counted_characters.ts";
+import type { MiscountedLengths } from "../../diff/layout/causes/counted_characters.ts";
 import type { FilesCause } from "../../diff/layout/causes/files_cause.ts";
 import type { OrderName } from "../../diff/layout/causes/named_orders.ts";
 import type { KeyedDifference } from "../../diff/layout/keyed_differences.ts";
@@ -65,7 +65,7 @@ function subjectOf(cause: FilesCause, fields: string): string {
 }
 
 /** `units[].len_name counts characters instead of bytes in 10 elements` */
-export function describeLengthUnits({ unit, counts }: CountedLengths): string[] {
+export function describeLengthUnits({ unit, counts }: MiscountedLengths): string[] {
   return [...counts].map(([field, count]) => {
     const often = field.includes("[]") ? ` in ${plural(count, "element")}` : "";
     return `${field} counts ${unit} instead of bytes${often}`;

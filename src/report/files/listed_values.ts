@@ -4,7 +4,7 @@ import { plural } from "../../base/text/plural.ts";
 import { wrappedContentKind } from "../../diff/binary/inner_names.ts";
 import type { OpenedFile } from "../../diff/binary/opened_file.ts";
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
-import { Broken } from "../../formats/binary/broken.ts";
+import { DecodeError } from "../../formats/binary/broken.ts";
 import { CONTENT } from "../../formats/binary/node_type.ts";
 import { isText } from "../../formats/contents.ts";
 import { FieldLines } from "../../formats/dump/annotate.ts";
@@ -65,7 +65,7 @@ function* rowsOfNode(
   const [shape, parts, { style }] = [tree.shape(node), tree.parts(node), tree.about(node)];
   const row = { file, inside, start: tree.lead(node), end: tree.end(node), path, style };
   const packed = file.packed.get(node);
-  if (packed instanceof Broken) {
+  if (packed instanceof DecodeError) {
     yield { ...row, end: row.start, kind: "fault", value: `can't be unpacked: ${packed.message}` };
   } else if (packed !== undefined) {
     const value = `${plural(packed.bytes.length, "byte")}, unpacked`;
@@ -156,7 +156,7 @@ export function* valuesAsJson(file: OpenedFile): Generator<string> {
 export function listParseErrors(file: OpenedFile): string[] {
   const hasParseError = ({ read, packed }: OpenedFile): boolean =>
     read?.tree.parseError != null ||
-    [...packed.values()].some((one) => one instanceof Broken || hasParseError(one));
+    [...packed.values()].some((one) => one instanceof DecodeError || hasParseError(one));
   const parseErrors: string[] = [];
   for (const row of hasParseError(file) ? rowsOf(file) : [])
     if (row.kind === "fault") parseErrors.push(describeRow(row));

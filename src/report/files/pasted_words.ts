@@ -11,7 +11,7 @@ export function describeDamage({ title, description, cause, fix }: Bug): string 
 }
 
 /** The result of comparing the decoded bytes. */
-export type BytesShown =
+export type DecodedComparison =
   | { readonly kind: "same"; readonly size: number }
   | { readonly kind: "damage"; readonly damage: Bug }
   | { readonly kind: "format"; readonly format: string; readonly report: Report }
@@ -21,7 +21,7 @@ export type BytesShown =
 export function describePastedHint(
   forms: readonly string[],
   as: string,
-  shown: BytesShown,
+  shown: DecodedComparison,
 ): string {
   const looks = [...new Set(forms)].join(" and ");
   switch (shown.kind) {

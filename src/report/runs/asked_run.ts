@@ -1,7 +1,7 @@
 import { plural } from "../../base/text/plural.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
-import type { Recognised } from "../../diagnose/recognise.ts";
-import type { ShownValue } from "../../diagnose/shown_parameters.ts";
+import type { Recognition } from "../../diagnose/recognise.ts";
+import type { InferredParameter } from "../../diagnose/shown_parameters.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { describeStepRange, joinList, nounWithIds } from "../../labs/parts/narration.ts";
 import { WRONG_STEP } from "../diagnosis/findings.ts";
@@ -9,7 +9,7 @@ import type { GuessedScenario } from "../page_url.ts";
 import type { Report } from "../schema.ts";
 
 /** `5 nodes and at least 30 proposals` */
-export function describeShownParameters(shown: readonly ShownValue[]): string {
+export function describeShownParameters(shown: readonly InferredParameter[]): string {
   return shown
     .map(({ name, value, is_lower_bound: is_least }) => {
       const noun = value === 1 ? name.replace(/s$/, "") : name;
@@ -29,7 +29,7 @@ export function describeAmbiguity(id: string): string {
 }
 
 /** The member that marks a report whose scenario was recognised. */
-export function guessOf({ others = [] }: Recognised): NonNullable<Report["guess"]> {
+export function guessOf({ others = [] }: Recognition): NonNullable<Report["guess"]> {
   return { others: others.map(({ id }) => id) };
 }
 
@@ -39,7 +39,7 @@ export function describeGuess({ id, others }: GuessedScenario): string {
 }
 
 /** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
-export function shownFlags({ lab, shown }: Pick<Recognised, "lab" | "shown">): string {
+export function shownFlags({ lab, shown }: Pick<Recognition, "lab" | "shown">): string {
   return Object.entries(lab.parameters)
     .filter(([, { required }]) => required)
     .map(([name, { flag }]) => {

@@ -88,14 +88,14 @@ export const bisectResponseSchema = z
   })
   .meta({ id: "BisectAnswer" });
 
-export type BisectAnswer = z.infer<typeof bisectResponseSchema>;
+export type BisectResponse = z.infer<typeof bisectResponseSchema>;
 
 /** Builds the response to one round of a bisection. `origin` is the oracle's address. */
 export function bisectResponse(
   { scenario, of, checked, finding, divergent, diagnosis }: BisectionFindings,
   versions: Versions,
   origin: string | null,
-): BisectAnswer {
+): BisectResponse {
   const found = finding.kind === "divergence" ? finding : null;
   return {
     schema_version: SCHEMA_VERSION,
@@ -171,7 +171,7 @@ function describeFinding(
 /** Renders the response as text that ends with a newline. */
 export function renderBisectResponse(
   { lab }: Scenario,
-  found: BisectAnswer,
+  found: BisectResponse,
   isDetailed = false,
 ): string {
   const { status, message, known, next, diagnosis, account, reproduce } = found;

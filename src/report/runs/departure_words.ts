@@ -1,4 +1,4 @@
-import type { Departure } from "../../diagnose/events/departure.ts";
+import type { RunDivergence } from "../../diagnose/events/departure.ts";
 import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { DifferingField } from "../../diagnose/events/step_difference.ts";
 import type { Harm } from "../../diagnose/harm.ts";
@@ -8,7 +8,7 @@ import { describeEventBriefly } from "./event_words.ts";
 /** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
 export function describeBugDivergence(
   lab: Lab,
-  divergence: Departure,
+  divergence: RunDivergence,
   scenario: string | null,
 ): string[] {
   const { step, is_lasting, cause, right, wrong, fields } = divergence;

@@ -1,6 +1,6 @@
 import {
   type EventRecord,
-  type ListedEvent,
+  type LoggedEvent,
   MESSAGE_EVENT_KINDS,
 } from "../../diagnose/events/event_lines.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -9,11 +9,11 @@ import { capitalise } from "../../labs/parts/narration.ts";
 
 /** Describes events for the terminal, the API and the web UI. They come from a simulation or from a program's event log. */
 
-type Words = Pick<Lab, "events" | "scope" | "messages">;
-type AnyEvent = EventRecord | ListedEvent;
+type LabVocabulary = Pick<Lab, "events" | "scope" | "messages">;
+type AnyEvent = EventRecord | LoggedEvent;
 
 /** What happens, as a clause: `node 1 sends RequestVote to node 0`. */
-export function describeEventBriefly({ events, scope }: Words, event: AnyEvent): string {
+export function describeEventBriefly({ events, scope }: LabVocabulary, event: AnyEvent): string {
   const record = event as EventRecord;
   const { kind, type, timer } = record;
   const [from, to, node] = ["from", "to", "node"].map((of) => `${scope.row_name} ${record[of]}`);
@@ -25,7 +25,7 @@ export function describeEventBriefly({ events, scope }: Words, event: AnyEvent):
 }
 
 /** The event's sentence: `Node 0 gets RequestVote from node 1, which asks for a vote in term 1.` */
-export function describeEvent(lab: Words, event: AnyEvent): string {
+export function describeEvent(lab: LabVocabulary, event: AnyEvent): string {
   const { kind, type, contents } = event as EventRecord;
   const clause = capitalise(describeEventBriefly(lab, event));
   const form = lab.messages?.find(({ name }) => name === type);
@@ -34,7 +34,7 @@ export function describeEvent(lab: Words, event: AnyEvent): string {
 }
 
 /** The event with all its values, for comparing it with another one. */
-export function eventAsRow(lab: Words, event: AnyEvent): string {
+export function eventAsRow(lab: LabVocabulary, event: AnyEvent): string {
   const { kind, from, to, type, contents, seq, sent } = event as EventRecord;
   if (!MESSAGE_EVENT_KINDS.includes(kind)) return describeEventBriefly(lab, event);
   const origin = sent === undefined ? "" : `, sent in ${sent}`;

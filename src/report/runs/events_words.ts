@@ -3,13 +3,17 @@ import type { EventRecord } from "../../diagnose/events/event_lines.ts";
 import type { TimerCause } from "../../diagnose/events/timer_cause.ts";
 import type { ValueClue } from "../../diagnose/events/value_clues.ts";
 import type { Lab } from "../../labs/lab.ts";
-import type { Arrived, FoundationDefect } from "../../labs/parts/events.ts";
+import type { ArrivedMessage, FoundationDefect } from "../../labs/parts/events.ts";
 import { describeConstants } from "../../labs/parts/timer_constants.ts";
 import { describeEventBriefly } from "./event_words.ts";
 
-type Words = Pick<Lab, "events" | "scope" | "step_name">;
+type LabVocabulary = Pick<Lab, "events" | "scope" | "step_name">;
 
-export function describeEventCause(lab: Words, { by, event }: EventCause, of: EventRecord): string {
+export function describeEventCause(
+  lab: LabVocabulary,
+  { by, event }: EventCause,
+  of: EventRecord,
+): string {
   if (event !== null) return describeEventBriefly(lab, event);
   if (by === "arrival")
     return "the network decides whether, when and in which order messages arrive";
@@ -21,7 +25,7 @@ export function describeEventCause(lab: Words, { by, event }: EventCause, of: Ev
 
 /** Why a timer runs out in a wrong tick. */
 export function describeTimer(
-  lab: Words,
+  lab: LabVocabulary,
   { kind, tick, cause, is_certain, constants }: TimerCause,
 ): string {
   const { step_name } = lab;
@@ -43,7 +47,7 @@ export function describeTimer(
 
 /** The facts about a wrong value, each as a sentence without a full stop. `when` is the moment of the node's state. */
 export function describeClues(
-  { scope }: Words,
+  { scope }: LabVocabulary,
   { cause, members }: { cause: EventCause; members: readonly { member: string }[] },
   clues: readonly ValueClue[],
   when: string,
@@ -80,7 +84,7 @@ export function describeFoundation({ step_name, scope }: Lab, defect: Foundation
       : `the random numbers are wrong: splitmix64 ${does}`;
   }
   const { tick, first, second } = defect;
-  const describe = ({ type, from, to, seq }: Arrived): string =>
+  const describe = ({ type, from, to, seq }: ArrivedMessage): string =>
     `${type} of ${scope.row_name} ${from} to ${scope.row_name} ${to} (seq ${seq})`;
   return `in ${step_name} ${tick}, ${describe(first)} is handled before ${describe(second)}; the right order is by sender, then by seq`;
 }

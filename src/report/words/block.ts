@@ -13,7 +13,7 @@ export interface Block {
   readonly painted?: readonly [line: number, tone: Parameters<Paint>[0]];
 }
 
-export interface Look {
+export interface RenderOptions {
   readonly paint?: Paint;
   readonly isDetailed?: boolean | undefined;
 }
@@ -48,7 +48,7 @@ export function shownBlocks(blocks: readonly Block[], isDetailed = false): Block
 /** Blocks as lines of text. They may quote a user's program, so control characters are made visible. */
 export function linesOf(
   blocks: readonly Block[],
-  { paint = UNPAINTED, isDetailed }: Look = {},
+  { paint = UNPAINTED, isDetailed }: RenderOptions = {},
 ): string[] {
   return shownBlocks(blocks, isDetailed).flatMap(({ label, lines, painted }) =>
     labelled(label, ...lines.map(visible)).map((line, i) =>
@@ -58,6 +58,6 @@ export function linesOf(
 }
 
 /** Groups of blocks as the indented paragraphs below a verdict. */
-export function textOf(groups: readonly (readonly Block[])[], look: Look = {}): string {
+export function textOf(groups: readonly (readonly Block[])[], look: RenderOptions = {}): string {
   return paragraphs(groups.map((blocks) => linesOf(blocks, look).map((line) => `  ${line}`)));
 }

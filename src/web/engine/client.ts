@@ -1,12 +1,12 @@
 import type { HANDLERS } from "./engine.ts";
-import type { JobAnswer, JobError, ProgressCallback } from "./protocol.ts";
+import type { JobError, JobResponse, ProgressCallback } from "./protocol.ts";
 import { isModuleLoadError, reloadOnce } from "./renewal.ts";
 
 type Handlers = typeof HANDLERS;
 
 export type JobName = keyof Handlers;
-export type Given<N extends JobName> = Parameters<Handlers[N]>[0];
-export type Result<N extends JobName> = Awaited<ReturnType<Handlers[N]>>;
+export type JobInput<N extends JobName> = Parameters<Handlers[N]>[0];
+export type JobResult<N extends JobName> = Awaited<ReturnType<Handlers[N]>>;
 
 /** A job failed. */
 export class EngineError extends Error {
@@ -18,22 +18,22 @@ export class EngineError extends Error {
   }
 }
 
-interface Waiting {
+interface PendingJob {
   resolve(result: never): void;
   reject(error: EngineError): void;
   readonly onProgress: ProgressCallback | undefined;
 }
 
-const pendingJobs = new Map<number, Waiting>();
+const pendingJobs = new Map<number, PendingJob>();
 let thread: Worker | null = null;
 let nextJobId = 0;
 
 /** Runs a job in the engine's thread. Rejects with an EngineError. */
 export function runJob<N extends JobName>(
   name: N,
-  input: Given<N>,
+  input: JobInput<N>,
   onProgress?: ProgressCallback,
-): Promise<Result<N>> {
+): Promise<JobResult<N>> {
   thread ??= start();
   const id = nextJobId++;
   thread.postMessage({ id, name, input });
@@ -51,7 +51,7 @@ export function cancelJobs(): void {
 function start(): Worker {
   let isStarted = false;
   const worker = new Worker(new URL("./thread.ts", import.meta.url), { type: "module" });
-  worker.addEventListener("message", ({ data }: MessageEvent<JobAnswer>) => {
+  worker.addEventListener("message", ({ data }: MessageEvent<JobResponse>) => {
     const job = pendingJobs.get(data.id);
     if ("percent" in data) return job?.onProgress?.(data.percent);
     pendingJobs.delete(data.id);

@@ -2,15 +2,15 @@ import { LIMITS } from "../../base/limits.ts";
 import { defaultWindow, windowOf } from "../../labs/trace/window.ts";
 import type { PageState } from "../../report/page_url.ts";
 import { diagram } from "../../report/runs/diagram.ts";
-import type { About } from "./protocol.ts";
+import type { RunInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
-interface Marked extends About, Pick<PageState, "from" | "until"> {
+interface DiagramInput extends RunInput, Pick<PageState, "from" | "until"> {
   readonly mark: number;
 }
 
 /** Draws the steps around `mark` as SVG. Uses the link's range (`from`, `until`) if it contains `mark` and isn't too wide. */
-export async function diagramAround({ subject, mark, from, until }: Marked) {
+export async function diagramAround({ subject, mark, from, until }: DiagramInput) {
   const scenario = await scenarioOfSubject(subject);
   const isLinked =
     from !== null &&

@@ -1,14 +1,14 @@
 import { sha256Hex } from "../../base/sha256.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
-import type { GivenFile, SetDump } from "./protocol.ts";
+import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
 import { labOf } from "./subject.ts";
 
 /** Finds the scenario of each file. Null unless they are dumps of one program in different scenarios of the lab. */
 export async function recogniseDumpSet(input: {
   readonly lab: string;
-  readonly files: readonly GivenFile[];
+  readonly files: readonly InputFile[];
 }): Promise<SetDump[] | null> {
   const lab = await labOf(input.lab);
   const listed = listedScenarios(lab);

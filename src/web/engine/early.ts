@@ -2,7 +2,7 @@
  * Files and clicks from before the web UI was ready. An inline script collects them, because modules load too late. After that, it
  * still buffers files that are dropped while no view accepts any.
  */
-interface Early {
+interface EarlyInput {
   readonly files: File[];
   /** Whether a view accepts dropped files. */
   isTaken: boolean;
@@ -12,7 +12,7 @@ interface Early {
   readonly clicked: HTMLElement | null;
 }
 
-const early = (globalThis as unknown as { readonly early: Early }).early;
+const early = (globalThis as unknown as { readonly early: EarlyInput }).early;
 
 /** Marks the web UI as ready, and replays the last early click. */
 export function markReady(): void {

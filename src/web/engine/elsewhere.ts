@@ -8,7 +8,7 @@ import { REGISTRY } from "../../labs/registry.ts";
 import { defaultSubject, type Subject, subjectOf } from "../../report/page_url.ts";
 
 /** Another scenario or step for which the submission would be correct. */
-export interface Elsewhere {
+export interface OtherMatch {
   readonly subject: Subject;
   readonly title: string;
   /** Pass this as `bug` to show that run beside the correct run. Null if it is the same run, or belongs to another lab. */
@@ -22,7 +22,7 @@ export interface Elsewhere {
 export async function findOtherMatches(
   { expected, diagnosis }: Findings,
   dump: Uint8Array | null,
-): Promise<Elsewhere[]> {
+): Promise<OtherMatch[]> {
   const { scenario } = expected;
   const findings = diagnosis?.findings ?? [];
   // If the top finding is a mutation, that is likelier than a wrong scenario.
@@ -44,12 +44,12 @@ function listedMatch(
   { id, name }: Lab,
   scenario: SuiteScenario | null,
   bug: string | null,
-): Elsewhere {
+): OtherMatch {
   const title = scenario === null ? name : `${name}, scenario ${scenario.id}`;
   return { subject: { ...defaultSubject(id), scenario: scenario?.id ?? null }, title, bug };
 }
 
-function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): Elsewhere[] {
+function matchesOfFinding(scenario: Scenario, { certainty, support }: Finding): OtherMatch[] {
   if (support.kind === "other-magic") return [listedMatch(support.lab, support.scenario, null)];
   if (certainty !== "proven" && certainty !== "reproduces") return [];
   switch (support.kind) {

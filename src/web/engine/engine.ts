@@ -3,30 +3,30 @@ import type { Findings, Stage } from "../../diagnose/check/check_submission.ts";
 import { expected as expectedDump } from "../../front_door/expected.ts";
 import { type Expected, runOf } from "../../labs/expected.ts";
 import type { Lab, RunOptions, Scenario } from "../../labs/lab.ts";
-import type { CutSwitch, NewCut, Recut } from "../../labs/parts/cut_plan.ts";
+import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_plan.ts";
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { DEFAULT_EXAMPLE, REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
 import { describeRun } from "../../report/runs/asked_run.ts";
 import type { Report } from "../../report/schema.ts";
 import type {
-  About,
-  Explained,
+  BugRunInput,
+  DumpOrHash,
+  ExplainResult,
   ProgressCallback,
-  Submitted,
-  Suspected,
-  Verified,
+  RunInput,
+  VerifyResult,
 } from "./protocol.ts";
 import { labOf, scenarioOfRun, scenarioOfSubject } from "./subject.ts";
 import { labSummary, suiteSummary } from "./summaries.ts";
 
-interface Checked extends About {
-  readonly submission: Submitted;
+interface VerifyInput extends RunInput {
+  readonly submission: DumpOrHash;
   /** The oracle's URL, for commands and links; null on localhost. */
   readonly origin: string | null;
 }
 
-type WithCuts = About & { readonly unplugged: string | null };
+type CutsInput = RunInput & { readonly unplugged: string | null };
 
 /** The last simulated scenario. The diagnosis needs it again after the verdict. */
 let lastExpected: { readonly key: string; readonly expected: Expected } | null = null;
@@ -45,7 +45,7 @@ async function expectedOf(subject: Subject): Promise<Expected> {
 let lastFindings: Findings | null = null;
 
 async function verifyUntil(
-  { subject, submission: { dump, sha256 }, origin }: Checked,
+  { subject, submission: { dump, sha256 }, origin }: VerifyInput,
   until: Stage,
 ) {
   const { verifyWithFindings } = await import("../../front_door/verify.ts");
@@ -79,7 +79,7 @@ export const HANDLERS = {
   dump_set: lazyHandler(async () => (await import("./dump_set.ts")).recogniseDumpSet),
 
   /** The report without its diagnosis, which takes longer. */
-  async verify(input: Checked): Promise<Verified> {
+  async verify(input: VerifyInput): Promise<VerifyResult> {
     const [{ report, findings }, { sidesOf }] = await Promise.all([
       verifyUntil(input, "alignment"),
       import("./sides.ts"),
@@ -92,7 +92,7 @@ export const HANDLERS = {
   },
 
   /** The report with its diagnosis. `beside` lists the other dumps of the same submission, encoded as in a link. */
-  async explain(input: Checked & { readonly beside?: string | null }): Promise<Explained> {
+  async explain(input: VerifyInput & { readonly beside?: string | null }): Promise<ExplainResult> {
     let exam = null;
     if (input.beside) {
       const { diagnoseDumpSet: examOfSet } = await import("./exam_of_set.ts");
@@ -123,7 +123,7 @@ export const HANDLERS = {
   ),
 
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
-  async example({ subject }: About) {
+  async example({ subject }: RunInput) {
     const { scenario, dump } = await expectedOf(subject);
     const run = (options: RunOptions) => runOf(scenario, options).dump();
     const { lab, example, bug } = DEFAULT_EXAMPLE;
@@ -135,7 +135,7 @@ export const HANDLERS = {
 
   group: lazyHandler(async () => (await import("./group_files.ts")).groupFiles),
 
-  async timeline(input: Suspected) {
+  async timeline(input: BugRunInput) {
     const { timelineOf } = await import("../model/timeline.ts");
     return timelineOf(await scenarioOfRun(input, "simulated"));
   },
@@ -147,7 +147,7 @@ export const HANDLERS = {
   diagram: lazyHandler(async () => (await import("./diagram.ts")).diagramAround),
 
   /** A scenario's network cuts, whether nodes or links can be cut, the recipients of client requests, and its command line. */
-  async cuts({ subject, unplugged }: WithCuts) {
+  async cuts({ subject, unplugged }: CutsInput) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
     return {
@@ -161,7 +161,7 @@ export const HANDLERS = {
 
   /** Edits the network cuts of a scenario: keeps the cuts at the indexes in `retained`, and appends `added`. */
   async recut(
-    input: WithCuts & { readonly retained: readonly number[]; readonly added: NewCut | null },
+    input: CutsInput & { readonly retained: readonly number[]; readonly added: NewCut | null },
   ) {
     const { subject, unplugged, retained, added } = input;
     const scenario = await scenarioOfSubject(subject);
@@ -170,26 +170,26 @@ export const HANDLERS = {
   },
 
   /** Switches a node or link off or on. */
-  async switched({ subject, unplugged, change }: WithCuts & { readonly change: CutSwitch }) {
+  async switched({ subject, unplugged, change }: CutsInput & { readonly change: CutSwitch }) {
     const scenario = await scenarioOfSubject(subject);
     const { cuts } = scenario.lab;
     return validateRecut(scenario, cuts?.switched({ ...scenario, unplugged }, change));
   },
 
   /** Describes the run's events, starting at step `from`. */
-  async story({ subject, from }: About & { readonly from: number }) {
+  async story({ subject, from }: RunInput & { readonly from: number }) {
     const { storyOf } = await import("./story.ts");
     return storyOf(await scenarioOfSubject(subject), from);
   },
 
-  async episodes({ subject }: About) {
+  async episodes({ subject }: RunInput) {
     const scenario = await scenarioOfSubject(subject);
     const { episodesOf } = await import("../../labs/trace/episodes.ts");
     return episodesOf(scenario);
   },
 
   /** The expected dump beside the dump of a program with a bug. `sides` is null if they are too large to show. */
-  async dumps({ subject, bug }: Suspected) {
+  async dumps({ subject, bug }: BugRunInput) {
     const expected = await expectedOf(subject);
     const other = runOf(await scenarioOfRun({ subject, bug }, "scenario")).dump();
     const { verifyWithFindings } = await import("../../front_door/verify.ts");
@@ -206,7 +206,7 @@ export const HANDLERS = {
 };
 
 /** Validates a scenario with edited cuts, and normalises its parameters. Throws if the lab rejects them. */
-function validateRecut({ lab }: Scenario, recut: Recut | undefined): Recut {
+function validateRecut({ lab }: Scenario, recut: EditedScenario | undefined): EditedScenario {
   if (recut === undefined) throw new Error(`nothing can be cut off in ${lab.id}`);
   const { query } = lab.scenario(new Map(Object.entries(recut.parameters)));
   return { ...recut, parameters: Object.fromEntries(query) };

@@ -5,7 +5,7 @@ import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
 
-export interface ExamOfSet {
+export interface SetDiagnosis {
   /** How many dumps were diagnosed together. */
   readonly dumps: number;
   /** The causes that reproduce all the dumps; null if none does, or if the search was incomplete. */
@@ -13,7 +13,7 @@ export interface ExamOfSet {
 }
 
 /** Cached, so that switching between the dumps of a set doesn't repeat the search. */
-let last: { readonly key: string; readonly exam: ExamOfSet } | null = null;
+let last: { readonly key: string; readonly exam: SetDiagnosis } | null = null;
 
 /**
  * Diagnoses a wrong dump together with the same program's dumps of other scenarios, like `assay exam`. `beside` lists those dumps as
@@ -23,7 +23,7 @@ export async function diagnoseDumpSet(
   own: Scenario,
   sha256: string,
   beside: string,
-): Promise<ExamOfSet | null> {
+): Promise<SetDiagnosis | null> {
   const { lab } = own;
   const hashes = new Map(
     beside.split(",").map((one) => one.split(":") as [string, string | undefined]),

@@ -9,11 +9,11 @@ import { groupOutputs } from "../../front_door/group_outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { describeCross, sidesOfDifference } from "../../report/exam/cross_words.ts";
 import type { FileSet } from "../model/packed_files.ts";
-import type { GivenFile, GroupedFiles } from "./protocol.ts";
+import type { GroupedFiles, InputFile } from "./protocol.ts";
 
 /** Compares more than two files as `assay diff A B C` does. */
 export async function groupFiles(
-  input: Omit<FileSet, "files"> & { readonly files: readonly GivenFile[] },
+  input: Omit<FileSet, "files"> & { readonly files: readonly InputFile[] },
 ): Promise<GroupedFiles> {
   const peers = namePeers(input.files);
   const context = { registry: REGISTRY, arePeers: true, isLenient: true };

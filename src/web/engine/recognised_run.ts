@@ -1,20 +1,20 @@
-import { type Recognised, recognise, recogniseHash } from "../../diagnose/recognise.ts";
+import { type Recognition, recognise, recogniseHash } from "../../diagnose/recognise.ts";
 import { fitsParameters } from "../../diagnose/shown_parameters.ts";
 import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
-import type { RecognisedSubject, RunLogFile, Submitted } from "./protocol.ts";
+import type { DumpOrHash, RecognisedSubject, RunLogFile } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
-interface Given extends Submitted {
+interface RecogniseInput extends DumpOrHash {
   readonly runLog: Pick<RunLogFile, "of" | "runLog"> | null;
   /** The run shown before, because digests and event logs are often from the same run. */
   readonly likely: Subject | null;
 }
 
 /** The lab and the likeliest scenario of a submission; null if it fits no lab. */
-export async function recogniseRun(input: Given): Promise<RecognisedSubject | null> {
+export async function recogniseRun(input: RecogniseInput): Promise<RecognisedSubject | null> {
   const found = await recogniseSubmission(input);
   if (found === null) return null;
   const { lab, scenario, others = [], ...rest } = found;
@@ -34,7 +34,7 @@ async function recogniseSubmission({
   sha256,
   runLog,
   likely,
-}: Given): Promise<Recognised | null> {
+}: RecogniseInput): Promise<Recognition | null> {
   if (runLog !== null) {
     const { recogniseRunLog: recogniseDigests } = await import(
       "../../diagnose/check/recognise_digests.ts"

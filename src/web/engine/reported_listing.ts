@@ -16,13 +16,13 @@ import {
   renderEventsReport,
 } from "../../report/runs/events_report.ts";
 import { shownRule } from "../model/shown_rule.ts";
-import type { About, RunLogReport } from "./protocol.ts";
+import type { RunInput, RunLogReport } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
 /** The files are on the user's own machine, so their size is the only limit. */
 const UNBOUNDED = Number.POSITIVE_INFINITY;
 
-interface Listed extends About {
+interface RunLogInput extends RunInput {
   readonly runLog: Uint8Array;
   /** Whether to search for the cause, which takes longer. */
   readonly diagnoses: boolean;
@@ -32,7 +32,7 @@ export async function reportEventLog({
   subject,
   runLog,
   diagnoses,
-}: Listed): Promise<RunLogReport> {
+}: RunLogInput): Promise<RunLogReport> {
   const scenario = await scenarioOfSubject(subject);
   const options = { maxLines: UNBOUNDED, diagnoses };
   const report = await verifyEvents(scenario, wholeRun(scenario), (push) => push(runLog), options);
@@ -56,7 +56,11 @@ export async function reportEventLog({
   };
 }
 
-export async function reportDigests({ subject, runLog, diagnoses }: Listed): Promise<RunLogReport> {
+export async function reportDigests({
+  subject,
+  runLog,
+  diagnoses,
+}: RunLogInput): Promise<RunLogReport> {
   const scenario = await scenarioOfSubject(subject);
   const options = { limits: { lines: UNBOUNDED, hashed_bytes: UNBOUNDED }, diagnoses };
   const report = await verifyDigests(scenario, wholeRun(scenario), (push) => push(runLog), options);
@@ -78,7 +82,7 @@ export async function reportDigests({ subject, runLog, diagnoses }: Listed): Pro
 export async function areEventsCorrect({
   subject,
   runLog,
-}: About & { readonly runLog: Uint8Array }) {
+}: RunInput & { readonly runLog: Uint8Array }) {
   const run = await scenarioOfSubject(subject);
   return eventsMatch(run, wholeRun(run), (push) => push(runLog), { maxLines: UNBOUNDED });
 }

@@ -3,12 +3,12 @@ import { finished } from "../../base/work.ts";
 import type { Findings } from "../../diagnose/check/check_submission.ts";
 import type { Alignment } from "../../diff/align/align.ts";
 import { withEqualRanges } from "../../diff/align/edit_script.ts";
-import { type NamedDump, pairFields } from "../../diff/align/field_partners.ts";
+import { type DumpWithFields, pairFields } from "../../diff/align/field_partners.ts";
 import { DividedBlocks } from "../../diff/stream/divided_blocks.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import { bitFieldsOf } from "../model/bit_fields.ts";
 import { cellOf, columnsByOffset, columnsOf, sliceColumns, wrongBytes } from "../model/columns.ts";
 import { differencesOf } from "../model/differences.ts";
@@ -18,7 +18,7 @@ import { fieldsByLayout, sidesWithoutLayout } from "../model/own_fields.ts";
 import type { Sides } from "./protocol.ts";
 
 type Changes = Alignment["changes"];
-type Shown = readonly [expected: Uint8Array, actual: Uint8Array | null, changes: Changes];
+type AlignedDumps = readonly [expected: Uint8Array, actual: Uint8Array | null, changes: Changes];
 
 /** Prepares two dumps of a lab for display, or one; null if they are too large. */
 export function sidesOf(
@@ -40,8 +40,8 @@ export function sidesOf(
 
 /** Prepares any other files for display, with the fields of their layout if there is one. `ignored` holds field paths. */
 export function sidesOfFiles(
-  [expected, actual, changes]: Shown,
-  [read, other]: readonly (ReadFields | null)[],
+  [expected, actual, changes]: AlignedDumps,
+  [read, other]: readonly (ParsedDump | null)[],
   options = { ignored: new Set<string>(), hasKeys: false },
 ): Sides | null {
   if (isTooLarge(expected, actual)) return null;
@@ -76,7 +76,7 @@ export function sidesOfFiles(
 const [EXCERPT_LEAD_CELLS, EXCERPT_CELLS] = [64, 64 * 1024];
 
 /** An excerpt of large files around `offset` in the actual file, or around the gap before that byte. It has no field names. */
-export function sidesAround(offset: number, ...shown: Shown): Sides {
+export function sidesAround(offset: number, ...shown: AlignedDumps): Sides {
   const all = alignColumns(...shown);
   const cell = cellOf(all, "actual", offset - 1) ?? 0;
   const from = Math.max(0, cell - (cell % 16) - EXCERPT_LEAD_CELLS);
@@ -95,12 +95,12 @@ function isTooLarge(expected: Uint8Array, actual: Uint8Array | null): boolean {
 }
 
 /** Puts inserted and lost bytes beside gaps. Without changes, bytes are compared by offset. */
-function alignColumns(...[expected, actual, changes]: Shown) {
+function alignColumns(...[expected, actual, changes]: AlignedDumps) {
   if (changes !== null) return columnsOf(withEqualRanges(changes, expected.length));
   return columnsByOffset(expected.length, (actual ?? expected).length);
 }
 
 /** Pairs the corresponding fields of two dumps. Gaps can't show reordering, so reordered elements are paired by index. */
-function pairDumpFields(expected: NamedDump, actual: NamedDump, changes: Changes) {
+function pairDumpFields(expected: DumpWithFields, actual: DumpWithFields, changes: Changes) {
   return finished(pairFields(expected, actual, changes ?? "index"));
 }

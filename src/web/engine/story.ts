@@ -30,7 +30,7 @@ export function storyOf(scenario: Scenario, from: number): Story {
   const { lab } = scenario;
   const run = scenario.start();
   const events: StoryEvent[] = [];
-  const logs = new LogEnds(run, lab);
+  const logs = new LogTailRecorder(run, lab);
   const lastSteps = new Map<string, number>();
   /** Records a reaction's sentence, and returns it. Returns null if the reaction isn't worth showing. */
   const sentenceIfNew = (reaction: Reaction, isChanging: boolean): string | null => {
@@ -96,7 +96,7 @@ function drawnEventOf(lab: Lab, reaction: Reaction): Omit<StoryEvent, "sentence"
 }
 
 /** Records the tail of each node's log whenever it changes. */
-class LogEnds {
+class LogTailRecorder {
   readonly changes: LogChange[] = [];
   private readonly latest: string[] = [];
   private readonly run: Run;

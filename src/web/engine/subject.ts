@@ -3,7 +3,7 @@ import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn } from "../../labs/lab_entry.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
-import type { Suspected } from "./protocol.ts";
+import type { BugRunInput } from "./protocol.ts";
 
 /** Loads a lab by its id. For an unknown id, throws a Problem that lists the labs. */
 export async function labOf(id: string): Promise<Lab> {
@@ -23,7 +23,7 @@ export async function scenarioOfSubject(subject: Subject): Promise<Scenario> {
 
 /** The scenario of a subject, run by a program with a bug if one is given. For `form`, see ChangedScenario. */
 export async function scenarioOfRun(
-  { subject, bug }: Suspected,
+  { subject, bug }: BugRunInput,
   form: "scenario" | "simulated",
 ): Promise<Scenario> {
   const scenario = await scenarioOfSubject(subject);

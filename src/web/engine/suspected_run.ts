@@ -10,17 +10,17 @@ import { describeMutation } from "../../report/diagnosis/change_words.ts";
 import { defaultSubject, type Subject } from "../../report/page_url.ts";
 import { describeHarm } from "../../report/runs/departure_words.ts";
 import { compareRunsAt } from "./compared_step.ts";
-import type { About, ComparedStep, Departure } from "./protocol.ts";
+import type { BugComparison, ComparedStep, RunInput } from "./protocol.ts";
 import { scenarioOfSubject } from "./subject.ts";
 
-interface WithBug extends About {
+interface BugInput extends RunInput {
   readonly bug: string;
   /** The hash of the wrong dump, if known. It selects the bug's variant. */
   readonly sha256: string | null;
 }
 
 /** Finds where the run with a bug diverges from the correct run. */
-export async function compareWithBug({ subject, bug, sha256 }: WithBug): Promise<Departure> {
+export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promise<BugComparison> {
   const scenario = await scenarioOfSubject(subject);
   const { lab } = scenario;
   // No limit: nobody else waits for this thread, and a search that gave up would be reported as a correct run.
@@ -47,7 +47,7 @@ export async function compareWithBug({ subject, bug, sha256 }: WithBug): Promise
   };
 }
 
-function shownHarm(lab: Lab, own: Subject, harm: Harm): Departure["harm"] {
+function shownHarm(lab: Lab, own: Subject, harm: Harm): BugComparison["harm"] {
   const { scenario, query, isHere, step } = harm;
   const parameters = scenario === null ? Object.fromEntries(query) : {};
   const subject = isHere
@@ -76,7 +76,7 @@ async function describeBug({ name, title, explanation, scenario: { lab } }: Chan
 
 /** Both runs after a step. */
 export async function compareStep(
-  input: Omit<WithBug, "sha256"> & { readonly step: number },
+  input: Omit<BugInput, "sha256"> & { readonly step: number },
 ): Promise<ComparedStep> {
   const { subject, bug, step } = input;
   const correct = await scenarioOfSubject(subject);

@@ -1,5 +1,5 @@
 import { leafAtBit } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { actualBytesBeside } from "./columns.ts";
 import { type BitField, endOf, fieldAt } from "./dump_fields.ts";
@@ -9,7 +9,7 @@ const MAX_BIT_FIELDS = 50_000;
 
 /** Maps each field whose bytes hold several bit fields to those bit fields. `differing` holds the fields that differ. */
 export function bitFieldsOf(
-  read: ReadFields,
+  read: ParsedDump,
   { fields, columns, actual }: Sides,
   differing: ReadonlySet<number | null>,
 ): ReadonlyMap<number, readonly BitField[]> {

@@ -9,7 +9,7 @@ import { lastWhere } from "./last_where.ts";
  * megabyte has hundreds of thousands of fields.
  */
 export interface Fields {
-  readonly leaves: readonly SentLeaf[];
+  readonly leaves: readonly CloneableLeaf[];
   /** The start of each field, followed by the end of the dump. */
   readonly starts: Int32Array;
   readonly leaf_indexes: Uint16Array;
@@ -23,7 +23,7 @@ export interface Fields {
 }
 
 /** A Leaf without its functions, which can't be sent between threads. `doc` comes from the user's layout. */
-export type SentLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
+export type CloneableLeaf = Omit<Leaf, "place" | "shown" | "whole"> & {
   /** Whether the field is a slice of a large block. Its last index is then a byte offset. */
   readonly is_part?: boolean;
   readonly doc?: string | null;
@@ -90,8 +90,8 @@ export function sizeOfField(fields: Fields, field: number): number {
   return endOf(fields, field) - startOf(fields, field);
 }
 
-export function leafOf({ leaves, leaf_indexes }: Fields, field: number): SentLeaf {
-  return leaves[leaf_indexes[field] as number] as SentLeaf;
+export function leafOf({ leaves, leaf_indexes }: Fields, field: number): CloneableLeaf {
+  return leaves[leaf_indexes[field] as number] as CloneableLeaf;
 }
 
 /** The index of a field's element in the list at depth `at`. */

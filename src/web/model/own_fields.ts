@@ -2,21 +2,24 @@ import { keyInPath } from "../../diff/layout/field_paths.ts";
 import type { FieldSource } from "../../formats/dump/field_source.ts";
 import { rowEnd, unnamedLeaf } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
-import type { ReadFields } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
 import type { Sides } from "../engine/protocol.ts";
 import { type Columns, spanOf, wrongBytes } from "./columns.ts";
-import { type Fields, fieldsOfDump, pathOf, type SentLeaf } from "./dump_fields.ts";
+import { type CloneableLeaf, type Fields, fieldsOfDump, pathOf } from "./dump_fields.ts";
 
 /** Leaves out the functions, which can't be sent between threads. */
-function toCloneableLeaf({ whole, ...leaf }: Leaf): SentLeaf {
+function toCloneableLeaf({ whole, ...leaf }: Leaf): CloneableLeaf {
   const sent = Object.entries(leaf).filter(([, value]) => typeof value !== "function");
-  return { ...(Object.fromEntries(sent) as unknown as SentLeaf), is_part: whole !== undefined };
+  return {
+    ...(Object.fromEntries(sent) as unknown as CloneableLeaf),
+    is_part: whole !== undefined,
+  };
 }
 
 /** Collects the fields parsed with a user's layout. `ignored` holds the paths of fields whose differences don't count. */
 export function fieldsByLayout(
   source: FieldSource,
-  read: ReadFields,
+  read: ParsedDump,
   options: { readonly ignored: ReadonlySet<string>; readonly hasKeys: boolean },
 ): Fields {
   const fields = fieldsOfDump(source, read.dump);
@@ -33,7 +36,7 @@ export function fieldsByLayout(
 }
 
 /** Builds the `keys` of {@link Fields}. */
-function keysOf(read: ReadFields): Map<string, string> {
+function keysOf(read: ParsedDump): Map<string, string> {
   const keys = new Map<string, string>();
   const ancestors: number[] = [];
   for (let at = 0; at < read.size; at++) {

@@ -9,7 +9,7 @@ import {
   optionsFrom,
 } from "../../front_door/compare_options.ts";
 import { fromBase64Url, toBase64Url } from "../../report/page_url.ts";
-import type { GivenFile, GivenLayout } from "../engine/protocol.ts";
+import type { InputFile, InputLayout } from "../engine/protocol.ts";
 
 /** The options stored in a link's header. The layout isn't one: it has its own editor, and its bytes follow the files. */
 type LinkedOptions = Omit<CompareOptions, "layout">;
@@ -19,14 +19,14 @@ export const LINKED_OPTIONS = COMPARE_OPTIONS.filter(
 
 /** Two files to compare (null until chosen), their layout with its imports, and the other options. */
 export interface FileSet extends LinkedOptions {
-  readonly files: readonly [GivenFile | null, GivenFile | null];
-  readonly layouts: readonly GivenLayout[];
+  readonly files: readonly [InputFile | null, InputFile | null];
+  readonly layouts: readonly InputLayout[];
 }
 
 export const NO_FILES: FileSet = { files: [null, null], layouts: [] };
 
 /** The header before the bytes: JSON on one line. */
-interface Head extends LinkedOptions {
+interface LinkHeader extends LinkedOptions {
   /** The version of this format. */
   readonly assay: 1;
   readonly files: readonly (readonly [name: string, size: number] | null)[];
@@ -42,11 +42,11 @@ export async function packFiles({ files, layouts, ...rules }: FileSet): Promise<
   const [a, b] = files;
   if ((a?.bytes.length ?? 0) + (b?.bytes.length ?? 0) > LIMITS.shown_dump_bytes) return null;
   const texts = layouts.map(({ name, text }) => ({ name, bytes: utf8Bytes(text) }));
-  const sized = ({ name, bytes }: GivenFile) => [name, bytes.length] as const;
+  const sized = ({ name, bytes }: InputFile) => [name, bytes.length] as const;
   const pasted = files.map((file) => file?.isPasted === true);
   const packed = await Promise.all(
     [true, false].map(async (is_second_xored) => {
-      const head: Head = {
+      const head: LinkHeader = {
         assay: 1,
         files: files.map((file) => file && sized(file)),
         ...(pasted.includes(true) && { pasted }),
@@ -72,10 +72,10 @@ export async function unpackFiles(text: string): Promise<FileSet> {
   if (packed === null) throw new Error("no base64url");
   const all = await transformBytes(new DecompressionStream("deflate-raw"), packed);
   const end = all.indexOf(0x0a);
-  const head: Head = JSON.parse(new TextDecoder().decode(all.subarray(0, end)));
+  const head: LinkHeader = JSON.parse(new TextDecoder().decode(all.subarray(0, end)));
   if (head.assay !== 1) throw new Error("another version");
   let at = end + 1;
-  const take = ([name, size]: readonly [string, number]): GivenFile => {
+  const take = ([name, size]: readonly [string, number]): InputFile => {
     const bytes = all.slice(at, at + size);
     if (bytes.length !== size) throw new Error("cut");
     at += size;
@@ -101,7 +101,7 @@ function coerceOption(kind: CompareOption["kind"], value: unknown): OptionValue 
   if (kind === "flag") return value === true;
   if (kind === "text") return String(value);
   if (kind === "list") return (value as unknown[]).map(String);
-  return (value as GivenLayout[]).map(({ name, text }) => ({ name: `${name}`, text: `${text}` }));
+  return (value as InputLayout[]).map(({ name, text }) => ({ name: `${name}`, text: `${text}` }));
 }
 
 function xored(bytes: Uint8Array, other: Uint8Array = new Uint8Array()): Uint8Array {

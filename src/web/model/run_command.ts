@@ -2,7 +2,7 @@ import { didYouMean } from "../../base/text/near_names.ts";
 import type { LabSummary, ParameterSummary } from "../engine/protocol.ts";
 
 /** The run that a program's flags name: a listed scenario, or parameters. */
-interface NamedRun {
+interface ParsedCommand {
   readonly scenario: string | null;
   readonly parameters: Readonly<Record<string, string>>;
   readonly after: string | null;
@@ -10,7 +10,7 @@ interface NamedRun {
   readonly errors: readonly string[];
 }
 
-interface Flagged extends Pick<LabSummary, "id" | "program"> {
+interface LabFlags extends Pick<LabSummary, "id" | "program"> {
   readonly scenarios: readonly { readonly id: string }[];
   readonly parameters: readonly Pick<ParameterSummary, "name" | "flag">[];
 }
@@ -27,7 +27,7 @@ const AFTER_FLAG = "--dump-after";
 const SCENARIO_FLAG = "--scenario";
 
 /** Reads the flags of the command that ran a program, which may be anywhere in the text. Returns null if the text has no flags. */
-export function parseRunCommand(text: string, lab: Flagged): NamedRun | null {
+export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | null {
   const { program, parameters } = lab;
   const names = new Map([
     ...parameters.map(({ flag, name }) => [flag, name] as const),

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { SavedDumps } from "../../report/formats/html.ts";
-import type { GivenFile, Sides } from "../engine/protocol.ts";
+import type { InputFile, Sides } from "../engine/protocol.ts";
 import { cellsOf } from "./columns.ts";
 import { differencesOf, type MarkedDifference } from "./differences.ts";
 import { hasNames } from "./dump_fields.ts";
@@ -13,7 +13,7 @@ const MAX_ROWS = 1_000;
 
 /** Both files for a saved report, and the rows around their differences if the web UI shows any. Very large files are left out. */
 export function savedDumps(
-  files: readonly GivenFile[],
+  files: readonly InputFile[],
   sides: Sides | null,
   notes: SavedDumps["notes"] = [],
 ): SavedDumps {

@@ -1,5 +1,5 @@
 /** The layout of hex panes, which depends on the available width. In pixels at the default text size. */
-export interface Shape {
+export interface PaneShape {
   /** Bytes in a row of each dump. */
   readonly bytes: 8 | 16;
   /** Whether the actual bytes are below the expected ones instead of beside them. */
@@ -18,7 +18,7 @@ const ROW_PADDING = 16;
 
 /** The width of one dump's part of a row, in characters. Equal for all rows, even the last. */
 export function widthOf(
-  { bytes, has_text }: Pick<Shape, "bytes" | "has_text">,
+  { bytes, has_text }: Pick<PaneShape, "bytes" | "has_text">,
   digits: number,
 ): number {
   return digits + 1.2 + bytes * 3 + (has_text ? bytes + 1.5 : 0);
@@ -28,9 +28,9 @@ export function widthOf(
  * Chooses the best layout that fits. `digits` is the width of the offsets. Side by side beats stacked, and text beats 16 bytes a
  * row.
  */
-export function choosePaneShape(width: number, isPair: boolean, digits: number): Shape {
+export function choosePaneShape(width: number, isPair: boolean, digits: number): PaneShape {
   const sides = isPair ? 2 : 1;
-  const fits = (bytes: Shape["bytes"], hasText: boolean, count: number): boolean =>
+  const fits = (bytes: PaneShape["bytes"], hasText: boolean, count: number): boolean =>
     (count * widthOf({ bytes, has_text: hasText }, digits) + (count - 1) * GAP) * CHARACTER_WIDTH +
       ROW_PADDING <=
     width;

@@ -4,7 +4,7 @@ import type { RuleId } from "../../labs/parts/rule_id.ts";
 import {
   oneLine,
   pathOfCause,
-  type RuledCause,
+  type QuotableCause,
   shownSteps,
 } from "../../report/diagnosis/rule_quote.ts";
 
@@ -36,7 +36,7 @@ export function shownRule(path: RulePath): ShownRule | null {
   return { id, section: rule.section, lead: rule.lead, paragraphs };
 }
 
-export function shownRuleOfCause(lab: string, cause: RuledCause): ShownRule | null {
+export function shownRuleOfCause(lab: string, cause: QuotableCause): ShownRule | null {
   const path = pathOfCause(lab, cause);
   return path && shownRule(path);
 }

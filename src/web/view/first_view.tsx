@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from "preact";
-import type { FirstLab } from "../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../report/exam/first_labs.ts";
 import { Frame } from "./frame.tsx";
 import { initialSubject, Welcome } from "./verify/welcome.tsx";
 
@@ -9,7 +9,7 @@ const noop = (): void => {};
 const DEFAULT_ORIGIN = "http://127.0.0.1:8787";
 
 /** The first screen, which the build writes into the HTML. `App` renders the same with working buttons. */
-export function firstScreen(labs: readonly FirstLab[]): VNode {
+export function firstScreen(labs: readonly LabPreview[]): VNode {
   const subject = initialSubject(labs);
   return (
     <Frame tab="verify" sharedState={{ subject }} theme={<Button>Theme: auto</Button>}>

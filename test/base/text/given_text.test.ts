@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
-import { GivenText } from "../../../src/base/text/given_text.ts";
+import { InputText } from "../../../src/base/text/given_text.ts";
 import { SubmittedLines } from "../../../src/base/text/submitted_lines.ts";
 
 /** The ways in which Windows, editors and PowerShell save a text. */
@@ -41,7 +41,7 @@ describe.each(SAVED)("a text saved as %s", (_, save) => {
   ];
 
   test("has the same lines", () => {
-    const given = new GivenText(save(TEXT));
+    const given = new InputText(save(TEXT));
     expect(given.isUnicode).toBe(true);
     expect(given.text.replaceAll("\r", "")).toBe(TEXT);
     expect([...given.lines()]).toEqual(expected);
@@ -78,15 +78,15 @@ test("a body with too many empty lines is rejected early", async () => {
 
 test("a short text may end its lines with CR alone; for a long one that is an error", async () => {
   const saved = utf8(TEXT.replaceAll("\n", "\r"));
-  expect([...new GivenText(saved).lines()]).toHaveLength(3);
+  expect([...new InputText(saved).lines()]).toHaveLength(3);
   const lines = new SubmittedLines(20, "a line", async () => {});
   await expect(lines.push(saved)).rejects.toThrow("the lines end with CR alone");
 });
 
 test("a text in another encoding is read as windows-1252, and marked as such", () => {
-  const given = new GivenText(Uint8Array.of(0x41, 0x20, 0xfc));
+  const given = new InputText(Uint8Array.of(0x41, 0x20, 0xfc));
   expect([given.text, given.isUnicode]).toEqual(["A ü", false]);
-  expect(new GivenText(Uint8Array.of(0xff, 0xfe, 0x41)).isUnicode).toBe(false);
+  expect(new InputText(Uint8Array.of(0xff, 0xfe, 0x41)).isUnicode).toBe(false);
 });
 
 test("an empty text and one of a single byte are valid", async () => {
@@ -96,6 +96,6 @@ test("an empty text and one of a single byte are valid", async () => {
     await lines.push(bytes);
     await lines.finish();
     expect(found).toEqual(bytes.length === 0 ? [] : [1]);
-    expect([...new GivenText(bytes).lines()]).toHaveLength(bytes.length);
+    expect([...new InputText(bytes).lines()]).toHaveLength(bytes.length);
   }
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { eventLine, type ListedEvent } from "../../../src/diagnose/events/event_lines.ts";
+import { eventLine, type LoggedEvent } from "../../../src/diagnose/events/event_lines.ts";
 import { observeAll, streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import type { Scenario } from "../../../src/labs/lab.ts";
@@ -42,13 +42,13 @@ describe.each([...LABS, ring])("the events of $id", (lab) => {
         const { until } = few(scenario);
         const trace: RunEvent[] = [];
         const run = scenario.start({ observer: (event) => trace.push(event) });
-        const all: ListedEvent[] = [];
+        const all: LoggedEvent[] = [];
         const watched = scenario.start();
         observeAll(watched, (event) => all.push(event));
         for (const one of [run, watched]) while (one.step_index < until) one.step();
         expect(all.filter(({ kind }) => kind !== "sent")).toEqual(trace);
         if (watched.observeSends === undefined) return;
-        const sent = new Map<unknown, ListedEvent>();
+        const sent = new Map<unknown, LoggedEvent>();
         for (const event of all) {
           if (event.kind === "sent") sent.set(event["seq"], event);
           else if (event.kind === "delivered" || event.kind === "lost") {

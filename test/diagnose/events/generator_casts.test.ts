@@ -1,10 +1,14 @@
 import { expect, test } from "vitest";
-import { type Drawing, findGeneratorDefect, randomOf } from "../../../src/labs/parts/generator.ts";
+import {
+  findGeneratorDefect,
+  type RandomSample,
+  randomOf,
+} from "../../../src/labs/parts/generator.ts";
 
 const cut = (random: bigint): bigint => BigInt.asUintN(32, random);
 
 /** Three random draws below 10 000 by a program that converts each generator output with `take`. */
-function drawings(use: string, first: bigint, take: (random: bigint) => bigint): Drawing[] {
+function drawings(use: string, first: bigint, take: (random: bigint) => bigint): RandomSample[] {
   return [first, first + 1n, first + 2n].map((x) => ({
     use,
     x,

@@ -12,7 +12,7 @@ import type { Lab } from "../../../src/labs/lab.ts";
 import { zab } from "../../../src/labs/zab/index.ts";
 import { alignmentDocument } from "../../../src/report/files/alignment_words.ts";
 import { sampled } from "../../support/deep.ts";
-import { rewrite, type Written, writtenFields } from "../../support/rewrite.ts";
+import { rewrite, type WrittenField, writtenFields } from "../../support/rewrite.ts";
 import { published, runToEnd } from "../../support/scenarios.ts";
 
 const aligned = (...given: Parameters<typeof align.alignFields>) =>
@@ -52,7 +52,7 @@ test("if both dumps parse, only whole elements are reported as missing or extra"
   }
 });
 
-type Rule = (field: Written, index: number, all: readonly Written[]) => Iterable<number>;
+type Rule = (field: WrittenField, index: number, all: readonly WrittenField[]) => Iterable<number>;
 
 /** The alignment with the dump of a program that writes some fields differently. */
 function alignRewritten(lab: Lab, id: string, rule: Rule): Alignment | null {
@@ -62,14 +62,15 @@ function alignRewritten(lab: Lab, id: string, rule: Rule): Alignment | null {
 
 const without =
   (prefix: string) =>
-  ({ path, bytes }: Written) =>
+  ({ path, bytes }: WrittenField) =>
     path === prefix || path.startsWith(`${prefix}.`) ? [] : bytes;
 const zerosAfter =
   (kinds: RegExp, size: number) =>
-  ({ kind, bytes }: Written) =>
+  ({ kind, bytes }: WrittenField) =>
     kinds.test(kind) ? [...bytes, ...new Array<number>(size).fill(0)] : bytes;
 const u32 = (value: number) => new Uint8Array(Uint32Array.of(value).buffer);
-const bigEndian = ({ type, bytes }: Written) => (type === "bytes" ? bytes : bytes.toReversed());
+const bigEndian = ({ type, bytes }: WrittenField) =>
+  type === "bytes" ? bytes : bytes.toReversed();
 
 /** The descriptions as a report lists them: one for each pattern, change of order and other edit. */
 function lines(alignment: Alignment | null): string[] {
@@ -233,7 +234,7 @@ describe("describes in terms of fields:", () => {
 
   test("every integer as u64", () => {
     for (const { lab, id } of FIRSTS) {
-      const wide = ({ type, bytes }: Written) =>
+      const wide = ({ type, bytes }: WrittenField) =>
         type === "bytes" ? bytes : [...bytes, ...new Uint8Array(8 - bytes.length)];
       const { edits_total, patterns, root_fields } = alignRewritten(lab, id, wide) as Alignment;
       const dump = simulate(published(lab, id));
@@ -293,10 +294,10 @@ describe("recognises a different order:", () => {
     const fields = writtenFields(kv.field_map, dump);
     const [head, rest] = [fields.slice(0, 4), fields.slice(4)];
     const entries = Map.groupBy(rest, ({ path }) => path.split(".")[0] as string);
-    const number = (entry: Written[]) =>
+    const number = (entry: WrittenField[]) =>
       Number(new TextDecoder().decode(entry[1]?.bytes).slice("k".length));
     const sorted = [...entries.values()].sort((a, b) => number(a) - number(b));
-    const bytes = (of: Written[]) => of.flatMap((field) => [...field.bytes]);
+    const bytes = (of: WrittenField[]) => of.flatMap((field) => [...field.bytes]);
     return [bytes(head), bytes(sorted.flat())];
   }
 
@@ -327,7 +328,7 @@ describe("recognises a different order:", () => {
   });
 
   test("reversed histories in every node", () => {
-    const reversed = ({ path }: Written, i: number, all: readonly Written[]) => {
+    const reversed = ({ path }: WrittenField, i: number, all: readonly WrittenField[]) => {
       const match = /^(.*\.history\[)(\d)\](.*)$/.exec(path);
       if (match === null) return all[i]?.bytes ?? [];
       const [, before, index, after] = match;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
-import type { Stretch } from "../../../src/diff/align/edit_script.ts";
+import type { AlignedRange } from "../../../src/diff/align/edit_script.ts";
 import {
   alignBytesInSlices,
   costByOffset,
@@ -46,7 +46,7 @@ function distance(a: Uint8Array, b: Uint8Array, { substitution, gap }: Costs): n
 }
 
 function apply(
-  stretches: readonly Stretch[],
+  stretches: readonly AlignedRange[],
   expected: Uint8Array,
   actual: Uint8Array,
 ): Uint8Array {
@@ -67,7 +67,7 @@ function apply(
 
 /** Checks that the ranges cover both dumps without gaps, and that each range's bytes fit its kind. */
 function expectTiling(
-  stretches: readonly Stretch[],
+  stretches: readonly AlignedRange[],
   expected: Uint8Array,
   actual: Uint8Array,
 ): void {
@@ -127,7 +127,7 @@ describe("an edit script", () => {
           if (change.kind === "replaced" || change.kind === before.kind) continue;
           expect(before.expected_offset + before.expected_size).not.toBe(change.expected_offset);
         }
-        const sum = (of: (stretch: Stretch) => number) =>
+        const sum = (of: (stretch: AlignedRange) => number) =>
           changes.reduce((all, stretch) => all + of(stretch), 0);
         const grown =
           sum(({ actual_size }) => actual_size) - sum((stretch) => stretch.expected_size);

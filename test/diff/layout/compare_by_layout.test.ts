@@ -7,7 +7,7 @@ import { compareFields } from "../../../src/diff/layout/layout_diff.ts";
 import { haveSameValues } from "../../../src/diff/layout/read_both.ts";
 import { FieldKinds } from "../../../src/formats/kaitai/layout/field_kinds.ts";
 import { readLayout, readLayoutInSlices } from "../../../src/formats/kaitai/layout/read_layout.ts";
-import { ReadFields } from "../../../src/formats/kaitai/walk/read_fields.ts";
+import { ParsedDump } from "../../../src/formats/kaitai/walk/read_fields.ts";
 import { Selection } from "../../../src/formats/selection.ts";
 import { filesSentence } from "../../../src/report/exam/verdict_text.ts";
 import { reportOfFiles } from "../../../src/report/files/files_report.ts";
@@ -322,7 +322,7 @@ test("comparing structures with many fields that differ pauses in between", () =
   const layout = readLayout("t.ksy", text, () => null);
   const kinds = new FieldKinds(layout, new Selection());
   const [expected, actual] = [0, 1].map((byte) =>
-    finished(ReadFields.of(kinds, new Uint8Array(20_000).fill(byte))),
+    finished(ParsedDump.of(kinds, new Uint8Array(20_000).fill(byte))),
   );
   expect([...compareFields(expected, actual)].length).toBeGreaterThan(10);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
-import { NamedChanges } from "../../../src/diagnose/named_changes.ts";
+import { EncodingBugMatcher } from "../../../src/diagnose/named_changes.ts";
 import { byteChangesOf } from "../../../src/formats/dump/byte_changes.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import {
@@ -130,7 +130,7 @@ test.each(LABS)("the changes of $id have unique ids and sentences", (lab) => {
 });
 
 test.each(LABS)("changes of $id that are known bugs have the bugs' names", (lab) => {
-  const names = new NamedChanges(lab);
+  const names = new EncodingBugMatcher(lab);
   const bugs = byteChangesOf(lab.layout).map((change) => [change.id, names.bugOf(change)?.id]);
   expect(Object.fromEntries(bugs)).toMatchObject({
     "all:big-endian": "big-endian",

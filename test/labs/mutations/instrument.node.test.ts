@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parse } from "../../../src/build/ast.ts";
 import { instrumentLab, publishedSources } from "../../../src/build/build_mutants.ts";
 import {
-  type Found,
+  type InstrumentationState,
   type InstrumentedMutation,
   Instrumenter,
   rulesOf,
@@ -20,7 +20,7 @@ function instrumented(text: string): { mutations: readonly InstrumentedMutation[
   const source = parse("labs/some/node.ts", text);
   const signatures = new Map<string, (string | null)[][]>();
   for (const [name, types] of signaturesOf(source)) signatures.set(name, [types]);
-  const found: Found = {
+  const found: InstrumentationState = {
     specification: new Specification([{ name: "some.md", text: PAGE }]),
     except: new Set(["NONE"]),
     beside: new Set(["observer"]),

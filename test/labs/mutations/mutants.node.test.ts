@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { scoresOf } from "../../../scripts/support/classify.ts";
-import { Examined } from "../../../scripts/support/mutant_runs.ts";
+import { MutationRunner } from "../../../scripts/support/mutant_runs.ts";
 import { areEqual } from "../../../src/base/bytes.ts";
 import { hex } from "../../../src/base/hex.ts";
 import { readTable } from "../../../src/build/build_mutants.ts";
@@ -14,7 +14,7 @@ import { runOf } from "../../../src/labs/expected.ts";
 import { findLab, LABS } from "../../../src/labs/index.ts";
 import type { Lab, Run, Scenario } from "../../../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
-import { MutantEnded } from "../../../src/labs/mutations/run.ts";
+import { MutantAborted } from "../../../src/labs/mutations/run.ts";
 import { keyOf, type MutationTable } from "../../../src/labs/parts/mutation_table.ts";
 
 async function ofLab(lab: Lab): Promise<Mutations> {
@@ -27,7 +27,7 @@ function ended(start: () => Run): string {
     while (run.step_index < run.steps) run.step();
     return hex(run.dump());
   } catch (error) {
-    if (error instanceof MutantEnded) return error.ending;
+    if (error instanceof MutantAborted) return error.ending;
     throw error;
   }
 }
@@ -169,7 +169,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const mutations = await ofLab(lab);
     const id = listedScenarios(lab).at(-1)?.id as string;
     const scenario = scenarioById(lab, id);
-    const examined = new Examined(scenario, mutations);
+    const examined = new MutationRunner(scenario, mutations);
     const classes = (await mutations.classes()).filter(({ outcomeIn }) => outcomeIn(id));
     const letters = { same: ".", dump: "d", listing: "l", endless: "e", crash: "c" };
     for (const { number, outcomeIn } of classes.filter((_, i) => i % 100 === 0)) {

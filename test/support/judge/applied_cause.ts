@@ -1,6 +1,6 @@
 import type { FilesCause } from "../../../src/diff/layout/causes/files_cause.ts";
 import { isOrderCauseTrue } from "./applied_order.ts";
-import type { Pair } from "./file_check.ts";
+import type { DumpPair } from "./file_check.ts";
 import { typeName } from "./model.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
 import { encodeFloat, encodeInteger, NO_QUIRKS, writePattern } from "./write_values.ts";
@@ -11,7 +11,7 @@ type FieldCause = Exclude<FilesCause, { kind: "padding" | "element-order" }>;
 /** Whether applying the reported cause to the expected file gives the actual file. */
 export function isCausedBy(
   cause: FilesCause,
-  { layout, values, files: [expected, actual] }: Pair,
+  { layout, values, files: [expected, actual] }: DumpPair,
   parsedFiles: readonly [ParseResult, ParseResult],
 ): boolean {
   if (cause.kind === "element-order") return isOrderCauseTrue(cause, parsedFiles);

@@ -4,25 +4,25 @@ import type { Choices } from "./choices.ts";
 import { makeElement, makeValue } from "./make_values.ts";
 import {
   type Field,
+  type IntegerKind,
   type Kind,
   type Layout,
   type Structure,
   typeName,
   type Value,
   type Values,
-  type WholeKind,
 } from "./model.ts";
-import { type Habits, NO_QUIRKS, writeValues } from "./write_values.ts";
+import { NO_QUIRKS, type WriterQuirks, writeValues } from "./write_values.ts";
 
-type Changed = Record<string, Value>;
+type MutableValues = Record<string, Value>;
 
 /** A field in a structure of the state. */
 interface Slot {
   readonly field: Field;
-  readonly values: Changed;
+  readonly values: MutableValues;
 }
 
-const STRING_QUIRKS: readonly Habits[] = [
+const STRING_QUIRKS: readonly WriterQuirks[] = [
   { ...NO_QUIRKS, countsCharacters: true },
   { ...NO_QUIRKS, zeros: 1 },
   { ...NO_QUIRKS, zeros: 1, areCounted: true },
@@ -32,9 +32,9 @@ const ORDERS: readonly OrderName[] = ["descending", "text", "little-endian bytes
 
 /** Generates the actual file: mostly the same state with a few changes, sometimes with an encoding bug or damaged bytes. */
 export function makeActualFile(choices: Choices, layout: Layout, values: Values): Uint8Array {
-  const changed = structuredClone(values) as Changed;
+  const changed = structuredClone(values) as MutableValues;
   let written = layout;
-  let quirks: Habits | undefined;
+  let quirks: WriterQuirks | undefined;
   let damages = 0;
   const changes = 1 + (choices.rarely(3) ? 1 + choices.below(2) : 0);
   choices.changes += changes;
@@ -54,7 +54,7 @@ export function makeActualFile(choices: Choices, layout: Layout, values: Values)
 }
 
 /** The fields that are present and can be changed. */
-function slotsOf({ fields }: Structure, values: Changed): Slot[] {
+function slotsOf({ fields }: Structure, values: MutableValues): Slot[] {
   return fields.flatMap((field): Slot[] => {
     const value = values[field.id];
     const isThere = field.onlyIf === null || values[field.onlyIf] === 1n;
@@ -62,11 +62,13 @@ function slotsOf({ fields }: Structure, values: Changed): Slot[] {
     const elements = field.repeat === null ? [value] : (value as readonly Value[]);
     const { kind } = field;
     const inner = elements.flatMap((one) => {
-      if (kind.is === "structure") return slotsOf(kind.type, one as Changed);
+      if (kind.is === "structure") return slotsOf(kind.type, one as MutableValues);
       if (kind.is !== "switch") return [];
       const chosen = Number(values[kind.on]);
       const type = kind.cases[chosen] ?? null;
-      return type === null ? [] : slotsOf(type, (one as readonly Changed[])[chosen] as Changed);
+      return type === null
+        ? []
+        : slotsOf(type, (one as readonly MutableValues[])[chosen] as MutableValues);
     });
     const isHolder = kind.is === "structure" || kind.is === "switch";
     return field.repeat === null && isHolder ? inner : [{ field, values }, ...inner];
@@ -179,7 +181,7 @@ function changeIntegerEncoding(choices: Choices, layout: Layout): Layout {
   const fields = numbersIn(layout.main);
   if (fields.length === 0) return layout;
   const field = choices.pick(fields);
-  const kind = field.kind as WholeKind;
+  const kind = field.kind as IntegerKind;
   const isWider = choices.below(2) === 0;
   const bytes = isWider ? choices.pick([4, 8, 2, 1] as const) : kind.bytes;
   const isLittle = isWider ? kind.isLittle : !kind.isLittle;

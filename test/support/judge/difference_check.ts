@@ -1,8 +1,8 @@
 import type { Report } from "../../../src/report/schema.ts";
 import { kindPath } from "./applied_cause.ts";
-import type { Doubts, TwoFiles } from "./examined.ts";
+import type { StatementChecker, TwoFiles } from "./examined.ts";
 import type { Leaf, ParseResult } from "./read_values.ts";
-import type { RightAnswer } from "./right_answer.ts";
+import type { CorrectAnswer } from "./right_answer.ts";
 import { isShownAs } from "./shown_value.ts";
 
 /**
@@ -11,9 +11,9 @@ import { isShownAs } from "./shown_value.ts";
  */
 export function checkDifferences(
   { differences, verdict, files: about }: Report,
-  { expected, actual }: RightAnswer,
+  { expected, actual }: CorrectAnswer,
   files: TwoFiles,
-  checker: Doubts,
+  checker: StatementChecker,
 ): void {
   // Skip files with unnamed bytes, which the report splits into several entries.
   const areRead = [expected, actual].every(
@@ -37,7 +37,10 @@ export function checkDifferences(
     );
     return;
   }
-  const [inExpected, inActual] = [expected, actual].map(fieldsByKind) as [Kinds, Kinds];
+  const [inExpected, inActual] = [expected, actual].map(fieldsByKind) as [
+    LeavesByKind,
+    LeavesByKind,
+  ];
   const listed = new Map(groups.map((group) => [group.kind, group.fields]));
   const hasUnmatched = [...listed.values()].flat().some((one) => one.actual_value === null);
   for (const kind of new Set([...inExpected.keys(), ...inActual.keys(), ...listed.keys()])) {
@@ -80,9 +83,9 @@ function differingInPlace(
     .map(({ path }) => path);
 }
 
-type Kinds = ReadonlyMap<string, readonly Leaf[]>;
+type LeavesByKind = ReadonlyMap<string, readonly Leaf[]>;
 
-function fieldsByKind({ leaves }: ParseResult): Kinds {
+function fieldsByKind({ leaves }: ParseResult): LeavesByKind {
   return Map.groupBy(
     leaves.filter(({ ignored }) => ignored === null),
     kindPath,

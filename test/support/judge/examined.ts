@@ -8,7 +8,7 @@ import type { Report } from "../../../src/report/schema.ts";
 export type TwoFiles = readonly [expected: Uint8Array, actual: Uint8Array];
 
 /** Assay's findings and report for two files. */
-export interface Examined {
+export interface AssayOutput {
   readonly findings: FilesFindings;
   readonly report: Report;
   /** The first line of the text report. */
@@ -19,22 +19,22 @@ export async function runAssay(
   files: TwoFiles,
   layout: LayoutFile | null = null,
   ignored: readonly string[] = [],
-): Promise<Examined> {
+): Promise<AssayOutput> {
   const findings = await compareFiles(files, layout, { ignoredPaths: ignored, spans: [] });
   const report = reportOfFiles(findings, { expected: "a.bin", actual: "b.bin", layout: null }, "");
   return { findings, report, line: renderVerdict(report).trimEnd() };
 }
 
 /** A false statement in a report. `kind` groups statements that probably have the same cause. */
-export interface Falsehood {
+export interface FalseStatement {
   readonly kind: string;
   readonly said: string;
   readonly right: string;
 }
 
 /** Collects the false statements of one report. */
-export class Doubts {
-  readonly wrong: Falsehood[] = [];
+export class StatementChecker {
+  readonly wrong: FalseStatement[] = [];
   private readonly line: string;
   private readonly right: string;
 

@@ -9,7 +9,7 @@ import { isCausedBy, matchesPattern } from "./applied_cause.ts";
 import { withType } from "./change_values.ts";
 import { checkDifferences } from "./difference_check.ts";
 import { isAtSite } from "./edit_check.ts";
-import { Doubts, type Falsehood, runAssay, type TwoFiles } from "./examined.ts";
+import { type FalseStatement, runAssay, StatementChecker, type TwoFiles } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 import { type Layout, layoutText, type Values } from "./model.ts";
 import {
@@ -27,12 +27,17 @@ import {
   readValues,
   withoutLeftovers,
 } from "./read_values.ts";
-import { findCorrectAnswer, isWithin, type RightAnswer, type WrongField } from "./right_answer.ts";
+import {
+  type CorrectAnswer,
+  findCorrectAnswer,
+  isWithin,
+  type WrongField,
+} from "./right_answer.ts";
 import { haveSameValue, isShownAs } from "./shown_value.ts";
 import { isDivergenceOffset, isLonger, isStatementTrue } from "./true_statement.ts";
 
 /** Two files, their layout, and the ignored paths. */
-export interface Pair {
+export interface DumpPair {
   readonly layout: Layout;
   /** The state that the expected file has. */
   readonly values: Values;
@@ -50,13 +55,13 @@ export function layoutFile(layout: Layout): LayoutFile {
 }
 
 /** Compares two files, and checks the report against their values. Returns the false statements. */
-export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
+export async function checkFiles(pair: DumpPair): Promise<FalseStatement[]> {
   const { layout, files, ignored } = pair;
   const answer = findCorrectAnswer(layout, files, ignored);
   const { findings, report, line } = await runAssay(files, layoutFile(layout), ignored);
   // Whether a list differs if only its ignored count does is a matter of taste.
   if (report.verdict === "match" && answer.isSameElsewhere) return [];
-  const checker = new Doubts(line, describeAnswer(answer));
+  const checker = new StatementChecker(line, describeAnswer(answer));
   const { first } = answer;
   checker.check("verdict", (first === null) === (report.verdict === "match"));
   const listed = report.files?.ignored.map(({ field }) => field) ?? [];
@@ -107,8 +112,8 @@ export async function checkFiles(pair: Pair): Promise<Falsehood[]> {
 function checkLead(
   { files, first_divergence }: Report,
   lead: NonNullable<ReturnType<typeof leadingDifference>>,
-  { expected, actual, first }: RightAnswer,
-  checker: Doubts,
+  { expected, actual, first }: CorrectAnswer,
+  checker: StatementChecker,
 ): void {
   const at = ({ leaves }: ParseResult, offset: number) =>
     leaves.filter(({ start }) => start === offset);
@@ -127,9 +132,9 @@ function checkLead(
 
 function checkField(
   reported: NonNullable<Report["first_divergence"]>,
-  answer: RightAnswer,
+  answer: CorrectAnswer,
   file: Uint8Array,
-  checker: Doubts,
+  checker: StatementChecker,
 ): void {
   const { path, expected, actual, isUnnamed } = answer.first as WrongField;
   const { field, expected_value, actual_value } = reported;
@@ -165,9 +170,9 @@ function checkField(
 /** Applies the findings to the expected file, which must give the actual file. */
 function checkFindings(
   { alignment, layout, comparison }: FilesFindings,
-  { expected, actual }: RightAnswer,
-  pair: Pair,
-  checker: Doubts,
+  { expected, actual }: CorrectAnswer,
+  pair: DumpPair,
+  checker: StatementChecker,
 ): void {
   const { cause = null, keyed, counted = null, widths = null } = layout ?? {};
   // Names in --ignore may hide padding, and single elements that were moved.
@@ -291,7 +296,7 @@ function isAtEndOfFile(leaf: Leaf | null, file: Uint8Array): boolean {
   return leaf === null || leaf.start === file.length;
 }
 
-function describeAnswer({ first, ignored }: RightAnswer): string {
+function describeAnswer({ first, ignored }: CorrectAnswer): string {
   const more = ignored.all.length === 0 ? "" : `; ignored: ${ignored.all.join(", ")}`;
   if (first === null) return `match${more}`;
   const { expected, actual, offset } = first;
@@ -316,7 +321,7 @@ function withoutIndexes(path: string | null): string {
  */
 function areIgnored(
   listed: readonly string[],
-  { ignored, expected, actual }: RightAnswer,
+  { ignored, expected, actual }: CorrectAnswer,
 ): boolean {
   const leaves = [...expected.leaves, ...actual.leaves];
   const vary = (path: string) =>

@@ -1,5 +1,5 @@
 /** The statement in the first line of a report, parsed from its text. */
-export type Said =
+export type Statement =
   | { readonly what: "nothing" | "space" | "line" | "recurring" }
   | {
       readonly what: "value";
@@ -18,10 +18,13 @@ export type Said =
 export interface FirstLine {
   readonly verdict: string;
   readonly byte: number | null;
-  readonly said: Said;
+  readonly said: Statement;
 }
 
-type Reader = readonly [form: RegExp, read: (groups: Readonly<Record<string, string>>) => Said];
+type Reader = readonly [
+  form: RegExp,
+  read: (groups: Readonly<Record<string, string>>) => Statement,
+];
 
 const FORMS: readonly Reader[] = [
   [

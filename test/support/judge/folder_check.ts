@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { run } from "../../../src/cli/commands/diff.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, type Falsehood } from "./examined.ts";
+import { type FalseStatement, StatementChecker } from "./examined.ts";
 
 /** The dump of each step in two folders; null where a folder has none. */
 export type FolderPair = readonly {
@@ -30,7 +30,7 @@ export function makeFolders(choices: Choices): FolderPair {
 }
 
 /** Compares two folders with the command line, and checks its exit code and what it names. */
-export async function checkFolders(steps: FolderPair): Promise<Falsehood[]> {
+export async function checkFolders(steps: FolderPair): Promise<FalseStatement[]> {
   const folder = mkdtempSync(join(tmpdir(), "assay-judge-"));
   const [a, b, output] = ["a", "b", "report.txt"].map((name) => join(folder, name)) as [
     string,
@@ -58,7 +58,7 @@ export async function checkFolders(steps: FolderPair): Promise<Falsehood[]> {
     ...(wrong === null ? [] : [`${wrong} differs first`]),
     ...only.map(({ name }) => `${name} is only in one`),
   ].join("; ");
-  const checker = new Doubts(text, correctAnswer);
+  const checker = new StatementChecker(text, correctAnswer);
   checker.check("exit code", code === (wrong === null && only.length === 0 ? 0 : 1), code);
   const [line = ""] = text.split("\n");
   const isNamed = wrong === null || line.includes(join(b, wrong));

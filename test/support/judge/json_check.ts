@@ -1,14 +1,14 @@
 import type { Diff } from "../../../src/diff/difference.ts";
 import { pathText } from "../../../src/formats/path.ts";
-import { Doubts, type Falsehood, runAssay } from "./examined.ts";
-import { readFirstLine, type Said } from "./first_line.ts";
+import { type FalseStatement, runAssay, StatementChecker } from "./examined.ts";
+import { readFirstLine, type Statement } from "./first_line.ts";
 import { compactJson, type Json, type JsonFile, type Member } from "./json_model.ts";
 
 /** Two JSON values and their serialised texts. */
 export interface JsonPair {
   /** Whether the files are JSON Lines: one element of the root list per line. */
   readonly areLines: boolean;
-  readonly values: Two;
+  readonly values: ValuePair;
   readonly files: readonly [expected: JsonFile, actual: JsonFile];
 }
 
@@ -27,10 +27,10 @@ interface JsonDifferences {
   readonly total: number;
 }
 
-type Two = readonly [expected: Json, actual: Json];
+type ValuePair = readonly [expected: Json, actual: Json];
 
 /** Compares two JSON texts, and checks the findings against their values. */
-export async function checkJson({ areLines, values, files }: JsonPair): Promise<Falsehood[]> {
+export async function checkJson({ areLines, values, files }: JsonPair): Promise<FalseStatement[]> {
   const texts = files.map(({ text }) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await runAssay(texts);
   // Changed values are reported first, then members that only the actual file has, then spellings, then the order of members.
@@ -38,7 +38,7 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
     normalizeSpelling(values[0]),
     normalizeSpelling(values[1]),
   ];
-  const stages: Two[] = [
+  const stages: ValuePair[] = [
     [normalExpected, withoutExtra(normalActual, normalExpected)],
     [normalExpected, normalActual],
     values,
@@ -49,7 +49,10 @@ export async function checkJson({ areLines, values, files }: JsonPair): Promise<
     firstDifferingPath(expected, actual, ""),
     firstDifferingPath(actual, expected, ""),
   ];
-  const checker = new Doubts(line, `the first value that differs: ${firsts.join(" or ")}`);
+  const checker = new StatementChecker(
+    line,
+    `the first value that differs: ${firsts.join(" or ")}`,
+  );
   checker.check("verdict", (files[0].text === files[1].text) === (report.verdict === "match"));
   const json = findings.text?.format === "json" ? findings.text.diff : null;
   const found = json && toModelDifferences(json, areLines);
@@ -202,7 +205,7 @@ function isSpelled(value: Json | null, text: string): boolean {
 /** Whether the files have the reported values. The path refers to the actual file, or to the expected file for a missing element. */
 function isDifferenceTrue(
   { what, path, expected, actual }: JsonDifference,
-  [inExpected, inActual]: Two,
+  [inExpected, inActual]: ValuePair,
 ): boolean {
   const value = valueAt(inActual, path);
   if (what === "spelling") {
@@ -223,7 +226,7 @@ function isLostMember(actual: Json, path: string): boolean {
 }
 
 /** Whether undoing all reported differences turns the actual value into the expected value. */
-function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: Two): boolean {
+function isRestSame({ differences }: JsonDifferences, [inExpected, inActual]: ValuePair): boolean {
   const values = differences.filter(({ what }) => what === "value" || what === "spelling");
   const changes = new Map<Json, string | null>();
   const lost = new Set<Json>();
@@ -275,7 +278,7 @@ function sorted(text: string): string {
 
 /** Whether the first line names the first difference, or the list or object that contains it. */
 function namesFirstDifference(
-  statement: Said,
+  statement: Statement,
   firsts: readonly (string | null)[],
   startOf: (path: string) => number,
   { differences }: JsonDifferences,

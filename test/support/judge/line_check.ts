@@ -1,6 +1,6 @@
 import type { Difference } from "../../../src/diff/difference.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, type Falsehood, runAssay } from "./examined.ts";
+import { type FalseStatement, runAssay, StatementChecker } from "./examined.ts";
 import { readFirstLine } from "./first_line.ts";
 
 /** Two texts, their encodings, and the values of `--ignore`. */
@@ -109,7 +109,11 @@ type Lines = readonly [expected: readonly Line[], actual: readonly Line[]];
 const maskTimes = (text = "") => text.replaceAll(/\d\d:\d\d:\d\d/g, "@");
 
 /** Compares two texts, and checks the findings against their lines. */
-export async function checkText({ texts, encodings, ignored }: TextPair): Promise<Falsehood[]> {
+export async function checkText({
+  texts,
+  encodings,
+  ignored,
+}: TextPair): Promise<FalseStatement[]> {
   const files = [encodeText(texts[0], encodings[0]), encodeText(texts[1], encodings[1])] as const;
   const { findings, report, line } = await runAssay(files, null, ignored);
   const lines = texts.map(linesIn) as [Line[], Line[]];
@@ -120,7 +124,10 @@ export async function checkText({ texts, encodings, ignored }: TextPair): Promis
   const at = lines[0].findIndex((one, i) => comparedText(one) !== comparedText(lines[1][i]));
   const first = at < 0 ? lines[0].length : at;
   const [expected, actual] = lines.map((all) => JSON.stringify(all[first]?.text ?? null));
-  const checker = new Doubts(line, `line ${first + 1} is ${actual}, expected ${expected}`);
+  const checker = new StatementChecker(
+    line,
+    `line ${first + 1} is ${actual}, expected ${expected}`,
+  );
   const isSavedAlike = encodings[0] === encodings[1] || ignored.includes("text encoding");
   const isSame = isSavedAlike && at < 0 && lines[0].length === lines[1].length;
   checker.check("verdict", isSame === (report.verdict === "match"));

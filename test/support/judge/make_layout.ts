@@ -1,5 +1,5 @@
 import type { Choices } from "./choices.ts";
-import type { Encoding, Extent, Field, Kind, Layout, Structure, WholeKind } from "./model.ts";
+import type { Encoding, Extent, Field, IntegerKind, Kind, Layout, Structure } from "./model.ts";
 
 const ENCODINGS: readonly Encoding[] = ["ASCII", "UTF-8", "UTF-16LE", "UTF-16BE"];
 const MAX_LEVELS = 2;
@@ -7,10 +7,10 @@ const MAX_LEVELS = 2;
 /** A random, realistic layout: counts and lengths precede the fields that they describe. */
 export function makeLayout(choices: Choices): Layout {
   const areBitsLittle = choices.rarely(4);
-  return { main: new Making(choices).structure("t", 0, true), areBitsLittle };
+  return { main: new LayoutGenerator(choices).structure("t", 0, true), areBitsLittle };
 }
 
-class Making {
+class LayoutGenerator {
   private readonly choices: Choices;
   private types = 0;
 
@@ -135,7 +135,7 @@ class Making {
       : this.structure(name, level + 1, hasEnd);
   }
 
-  private whole(): WholeKind {
+  private whole(): IntegerKind {
     const bytes = this.choices.pick([1, 2, 4, 8] as const);
     const isLittle = !this.choices.rarely(3);
     return {
@@ -148,7 +148,7 @@ class Making {
     };
   }
 
-  private counting(id: string): WholeKind {
+  private counting(id: string): IntegerKind {
     const kind = this.whole();
     return { ...kind, bytes: kind.bytes === 8 ? 4 : kind.bytes, isSigned: false, counts: id };
   }

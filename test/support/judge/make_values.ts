@@ -1,5 +1,5 @@
 import type { Choices } from "./choices.ts";
-import type { Extent, Field, Kind, Structure, Value, Values, WholeKind } from "./model.ts";
+import type { Extent, Field, IntegerKind, Kind, Structure, Value, Values } from "./model.ts";
 
 const LETTERS = ["a", "b", "c", " ", "O", "x"];
 const NON_ASCII_LETTERS = ["é", "日", "ü"];
@@ -69,7 +69,7 @@ function maxTextLength(extent: Extent): number {
   return extent.by === "size" ? Math.floor((extent.size - 1) / 3) : 9;
 }
 
-function makeInteger(choices: Choices, { bytes, isSigned, below }: WholeKind): bigint {
+function makeInteger(choices: Choices, { bytes, isSigned, below }: IntegerKind): bigint {
   if (below !== null) return BigInt(choices.below(below));
   const bits = BigInt(8 * bytes);
   const small = BigInt(choices.below(6));

@@ -32,7 +32,7 @@ export type Extent =
 export type Encoding = "ASCII" | "UTF-8" | "UTF-16LE" | "UTF-16BE";
 
 export type Kind =
-  | WholeKind
+  | IntegerKind
   | { readonly is: "float"; readonly bytes: 4 | 8; readonly isLittle: boolean }
   | { readonly is: "text"; readonly extent: Extent; readonly encoding: Encoding }
   | { readonly is: "bytes"; readonly extent: Extent }
@@ -41,7 +41,7 @@ export type Kind =
   | { readonly is: "structure"; readonly type: Structure; readonly size: string | null }
   | { readonly is: "switch"; readonly on: string; readonly cases: readonly (Structure | null)[] };
 
-export interface WholeKind {
+export interface IntegerKind {
   readonly is: "whole";
   readonly bytes: 1 | 2 | 4 | 8;
   readonly isSigned: boolean;

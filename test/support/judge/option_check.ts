@@ -1,7 +1,7 @@
 import { compareFiles } from "../../../src/diff/files/compare_files.ts";
 import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, type Falsehood } from "./examined.ts";
+import { type FalseStatement, StatementChecker } from "./examined.ts";
 import type { JsonPair } from "./json_check.ts";
 import type { Json } from "./json_model.ts";
 
@@ -9,7 +9,7 @@ import type { Json } from "./json_model.ts";
 type Steps = readonly (string | number | null)[];
 
 /** Two JSON texts and the options to compare them with. */
-export interface ChosenPair extends JsonPair {
+export interface PairWithOptions extends JsonPair {
   readonly ignored: readonly Steps[];
   readonly only: readonly Steps[];
   readonly forms: readonly string[];
@@ -17,7 +17,7 @@ export interface ChosenPair extends JsonPair {
   readonly tolerance: number | null;
 }
 
-export function chooseOptions(choices: Choices, pair: JsonPair): ChosenPair {
+export function chooseOptions(choices: Choices, pair: JsonPair): PairWithOptions {
   const paths = pair.values.flatMap((value) => memberPaths(value, []));
   const some = (max: number) =>
     paths.length === 0
@@ -46,7 +46,7 @@ function memberPaths(value: Json, at: Steps): Steps[] {
 }
 
 /** The options as the comparison takes them. */
-export function optionsOf({ areLines, ignored, only, forms, tolerance }: ChosenPair) {
+export function optionsOf({ areLines, ignored, only, forms, tolerance }: PairWithOptions) {
   const textOf = (steps: Steps) =>
     (areLines ? "line" : "") +
     steps
@@ -61,7 +61,7 @@ export function optionsOf({ areLines, ignored, only, forms, tolerance }: ChosenP
 }
 
 /** Checks the verdict against a naive comparison of the values, index by index. */
-export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
+export async function checkOptions(pair: PairWithOptions): Promise<FalseStatement[]> {
   const options = optionsOf(pair);
   const [one, other] = pair.files.map(({ text }) => new TextEncoder().encode(text));
   const verdict = await compareFiles([one, other] as never, null, { ...options, spans: [] }).then(
@@ -69,12 +69,12 @@ export async function checkOptions(pair: ChosenPair): Promise<Falsehood[]> {
     (error) => (error instanceof NothingCompared ? "nothing" : Promise.reject(error)),
   );
   const expected = expectedVerdict(pair);
-  const checker = new Doubts(verdict, expected);
+  const checker = new StatementChecker(verdict, expected);
   checker.check(`${verdict} with options`, verdict === expected);
   return checker.wrong;
 }
 
-function expectedVerdict(pair: ChosenPair): string {
+function expectedVerdict(pair: PairWithOptions): string {
   const { files, values, ignored, only, forms, tolerance } = pair;
   if (files[0].text === files[1].text) return "match";
   if (ignored.length + only.length + forms.length === 0 && tolerance === null) return "mismatch";
@@ -93,7 +93,7 @@ function covers(path: Steps, at: Steps): boolean {
 }
 
 function agree(
-  pair: ChosenPair,
+  pair: PairWithOptions,
   one: Json | undefined,
   other: Json | undefined,
   at: Steps,
@@ -129,7 +129,7 @@ function agree(
 }
 
 /** `1.0` and `1` are the only two spellings of one value in the model. */
-function areAlike({ forms, tolerance }: ChosenPair, ...texts: [string, string]): boolean {
+function areAlike({ forms, tolerance }: PairWithOptions, ...texts: [string, string]): boolean {
   if (texts[0] === texts[1]) return true;
   if (forms.includes("value spelling") && `${texts.toSorted()}` === "1,1.0") return true;
   const hasFloat = texts.some((text) => text === "1.0" || text === "1e3");

@@ -3,19 +3,19 @@ import { NothingCompared } from "../../../src/diff/files/format_diff.ts";
 import { describeUnknownField } from "../../../src/formats/kaitai/naming/named_field.ts";
 import type { Report } from "../../../src/report/schema.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, type Falsehood, runAssay } from "./examined.ts";
-import { layoutFile, type Pair } from "./file_check.ts";
+import { type FalseStatement, runAssay, StatementChecker } from "./examined.ts";
+import { type DumpPair, layoutFile } from "./file_check.ts";
 import { resolvePath } from "./named_elements.ts";
 import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 import { findCorrectAnswer, isWithin } from "./right_answer.ts";
 
 /** Two dumps, and a path that names an element by its key. */
-export interface KeyedPair extends Pair {
+export interface KeyedPair extends DumpPair {
   /** null if the dumps have no list of structures with an integer field. */
   readonly path: string | null;
 }
 
-export function choosePath(choices: Choices, pair: Pair): KeyedPair {
+export function choosePath(choices: Choices, pair: DumpPair): KeyedPair {
   const { leaves } = readValues(pair.layout, choices.pick(pair.files));
   const keys = leaves.filter(
     ({ kind, path, ignored }) =>
@@ -34,11 +34,11 @@ export function choosePath(choices: Choices, pair: Pair): KeyedPair {
 }
 
 /** Checks that a report's paths work as `--ignore` values, and that a keyed path in `--ignore` or `--only` gives the correct verdict. */
-export async function checkPaths(pair: KeyedPair): Promise<Falsehood[]> {
+export async function checkPaths(pair: KeyedPair): Promise<FalseStatement[]> {
   const { files, path } = pair;
   const layout = layoutFile(pair.layout);
   const { report, line } = await runAssay(files, layout);
-  const checker = new Doubts(line, "a path stands for its fields");
+  const checker = new StatementChecker(line, "a path stands for its fields");
   const printed = reportedPaths(report);
   for (const one of printed)
     checker.check("refused path", describeUnknownField(layout, one) === null, one);

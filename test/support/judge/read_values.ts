@@ -49,7 +49,7 @@ export function withoutLeftovers({ leaves }: ParseResult, file: Uint8Array): Uin
 }
 
 /** A structure's integer fields by id, for later counts, lengths and conditions. */
-type Known = Map<string, number>;
+type IntegerFields = Map<string, number>;
 
 class ParseError extends Error {
   readonly place: FieldPosition;
@@ -107,7 +107,7 @@ class Reader {
   }
 
   structure({ name, fields }: Structure, outer: FieldPosition): void {
-    const known: Known = new Map();
+    const known: IntegerFields = new Map();
     for (const [i, field] of fields.entries()) {
       const { id, kind, onlyIf, repeat } = field;
       if (onlyIf !== null && known.get(onlyIf) !== 1) continue;
@@ -127,7 +127,7 @@ class Reader {
     kind: Kind,
     repeat: NonNullable<Field["repeat"]>,
     list: FieldPosition,
-    known: Known,
+    known: IntegerFields,
   ): void {
     const isOver = (i: number): boolean => {
       if (repeat.by === "end") return this.at === this.end && this.bits.length === 0;
@@ -139,7 +139,7 @@ class Reader {
     }
   }
 
-  private value(kind: Kind, place: FieldPosition, known: Known): void {
+  private value(kind: Kind, place: FieldPosition, known: IntegerFields): void {
     if (kind.is !== "bits") this.skipBits();
     switch (kind.is) {
       case "whole": {
@@ -219,7 +219,7 @@ class Reader {
     extent: Extent,
     unit: 0 | 1 | 2,
     place: FieldPosition,
-    known: Known,
+    known: IntegerFields,
   ): [start: number, end: number] {
     const start = this.at;
     const zeroBefore = (until: number): number => {

@@ -2,7 +2,7 @@ import type { Layout } from "./model.ts";
 import { type Leaf, type ParseResult, readValues } from "./read_values.ts";
 
 /** The result of the naive comparison, against which reports are checked. */
-export interface RightAnswer {
+export interface CorrectAnswer {
   readonly expected: ParseResult;
   readonly actual: ParseResult;
   /** The first field that differs; null if only ignored fields do. */
@@ -31,7 +31,7 @@ export function findCorrectAnswer(
   layout: Layout,
   [expected, actual]: readonly [Uint8Array, Uint8Array],
   names: readonly string[] = [],
-): RightAnswer {
+): CorrectAnswer {
   const parsedFiles = [expected, actual].map((file) =>
     markIgnored(readValues(layout, file), names),
   ) as [ParseResult, ParseResult];

@@ -1,9 +1,9 @@
 import { Choices, shrink } from "./choices.ts";
-import type { Falsehood } from "./examined.ts";
+import type { FalseStatement } from "./examined.ts";
 import type { Subject } from "./subjects.ts";
 
 /** False statements of one kind. */
-export interface Group {
+export interface FailureGroup {
   readonly kind: string;
   count: number;
   /** `made` has the choices of the shortest failing sample, and `sample` is the number of the first. */
@@ -16,7 +16,7 @@ export class Judged {
   changes = 0;
   /** The number of samples with a false statement. */
   failed = 0;
-  readonly groups = new Map<string, Group>();
+  readonly groups = new Map<string, FailureGroup>();
 
   add(kind: string, made: readonly number[], sample: number): void {
     const group = this.groups.get(kind);
@@ -50,7 +50,7 @@ export async function judgeSamples<Sample>(
 export async function findFalseStatements<Sample>(
   subject: Subject<Sample>,
   choices: Choices,
-): Promise<readonly Falsehood[]> {
+): Promise<readonly FalseStatement[]> {
   const sample = subject.make(choices);
   try {
     return await subject.check(sample);
@@ -63,7 +63,7 @@ export async function findFalseStatements<Sample>(
 /** The smallest sample found that gives the same kind of false statement, as text. */
 export async function describeSmallestSample<Sample>(
   subject: Subject<Sample>,
-  { kind, made }: Pick<Group, "kind" | "made">,
+  { kind, made }: Pick<FailureGroup, "kind" | "made">,
 ): Promise<string> {
   const found = async (choices: Choices) =>
     (await findFalseStatements(subject, choices)).find((one) => one.kind === kind);

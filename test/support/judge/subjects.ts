@@ -1,7 +1,7 @@
 import { makeActualFile } from "./change_values.ts";
 import type { Choices } from "./choices.ts";
-import type { Falsehood } from "./examined.ts";
-import { checkFiles, type Pair } from "./file_check.ts";
+import type { FalseStatement } from "./examined.ts";
+import { checkFiles, type DumpPair } from "./file_check.ts";
 import { checkFolders, type FolderPair, makeFolders } from "./folder_check.ts";
 import { checkJson, type JsonPair } from "./json_check.ts";
 import {
@@ -16,7 +16,7 @@ import { checkText, makeTexts, type TextPair } from "./line_check.ts";
 import { makeLayout } from "./make_layout.ts";
 import { makeValues } from "./make_values.ts";
 import { type Layout, layoutText } from "./model.ts";
-import { type ChosenPair, checkOptions, chooseOptions, optionsOf } from "./option_check.ts";
+import { checkOptions, chooseOptions, optionsOf, type PairWithOptions } from "./option_check.ts";
 import { checkPaths, choosePath, type KeyedPair } from "./path_check.ts";
 import { readValues } from "./read_values.ts";
 import { checkTables, makeTables, type TablePair } from "./table_check.ts";
@@ -29,7 +29,7 @@ export interface Subject<Sample> {
   readonly share: number;
   readonly make: (choices: Choices) => Sample;
   /** Returns the false statements in the report. */
-  readonly check: (sample: Sample) => Promise<readonly Falsehood[]>;
+  readonly check: (sample: Sample) => Promise<readonly FalseStatement[]>;
   /** Formats the sample so that a reader can reproduce it. */
   readonly shown: (sample: Sample) => string;
 }
@@ -44,7 +44,7 @@ function pickIgnoredPaths(choices: Choices, layout: Layout, file: Uint8Array): s
   return [name.replace(/\[\d*\]$/, "")];
 }
 
-const DUMPS: Subject<Pair> = {
+const DUMPS: Subject<DumpPair> = {
   name: "dumps",
   share: 0.52,
   make(choices) {
@@ -116,7 +116,7 @@ const JSON_TEXTS: Subject<JsonPair> = {
   shown: ({ files: [a, b] }) => `a.json ${a.text}b.json ${b.text}`,
 };
 
-const JSON_OPTIONS: Subject<ChosenPair> = {
+const JSON_OPTIONS: Subject<PairWithOptions> = {
   name: "options",
   share: 0.08,
   make: (choices) => chooseOptions(choices, JSON_TEXTS.make(choices)),

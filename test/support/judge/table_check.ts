@@ -1,6 +1,6 @@
 import type { Difference } from "../../../src/diff/difference.ts";
 import type { Choices } from "./choices.ts";
-import { Doubts, type Falsehood, runAssay } from "./examined.ts";
+import { type FalseStatement, runAssay, StatementChecker } from "./examined.ts";
 
 /** The header, then the rows. */
 type Table = readonly (readonly string[])[];
@@ -57,11 +57,11 @@ function writeCsv(table: Table, { separator, end, quotesAll }: Style): string {
 }
 
 /** Compares two tables, and checks the findings against their cells. */
-export async function checkTables(pair: TablePair): Promise<Falsehood[]> {
+export async function checkTables(pair: TablePair): Promise<FalseStatement[]> {
   const { tables, styles, texts, ignored } = pair;
   const files = texts.map((text) => new TextEncoder().encode(text)) as [Uint8Array, Uint8Array];
   const { findings, report, line } = await runAssay(files, null, ignored);
-  const checker = new Doubts(line, JSON.stringify(tables));
+  const checker = new StatementChecker(line, JSON.stringify(tables));
   const isCompared = (_: string, column: number) => !ignored.includes(HEADER[column] as string);
   const [one, other] = tables.map((all) =>
     JSON.stringify(all.map((row) => row.filter(isCompared))),

@@ -1,4 +1,4 @@
-import type { Said } from "./first_line.ts";
+import type { Statement } from "./first_line.ts";
 import {
   countOf,
   elementsOf,
@@ -8,13 +8,13 @@ import {
   resolvePath,
 } from "./named_elements.ts";
 import type { Leaf } from "./read_values.ts";
-import { haveSameBytes, IGNORED_BY_OPTION, isWithin, type RightAnswer } from "./right_answer.ts";
+import { type CorrectAnswer, haveSameBytes, IGNORED_BY_OPTION, isWithin } from "./right_answer.ts";
 import { haveSameValue, isShownAs } from "./shown_value.ts";
 
 /** Whether a statement is true and describes the first difference. */
 export function isStatementTrue(
-  statement: Said,
-  answer: RightAnswer,
+  statement: Statement,
+  answer: CorrectAnswer,
   files: readonly [Uint8Array, Uint8Array],
 ): boolean {
   const { first, expected, actual } = answer;
@@ -68,7 +68,7 @@ function isQuoted(leaf: Leaf | null, text: string): boolean {
   );
 }
 
-function isReordered({ expected, actual }: RightAnswer, list: string, isSame: boolean): boolean {
+function isReordered({ expected, actual }: CorrectAnswer, list: string, isSame: boolean): boolean {
   // If elements were moved, `--ignore list[0].hp` applies to a different element in each file.
   const views = [
     () => true,
@@ -90,7 +90,7 @@ function isReordered({ expected, actual }: RightAnswer, list: string, isSame: bo
  */
 export function isDivergenceOffset(
   offset: number,
-  { first, actual: { leaves } }: RightAnswer,
+  { first, actual: { leaves } }: CorrectAnswer,
   file: Uint8Array,
 ): boolean {
   if (first === null) return false;
@@ -119,7 +119,7 @@ export function isDivergenceOffset(
 }
 
 /** Whether the expected file ends, and the actual one goes on. */
-export function isLonger({ first }: RightAnswer, expected: Uint8Array): boolean {
+export function isLonger({ first }: CorrectAnswer, expected: Uint8Array): boolean {
   if (first === null) return false;
   const { raw = "", end = expected.length } = first.expected ?? {};
   return end === expected.length && (first.actual?.raw.startsWith(raw) ?? false);

@@ -3,16 +3,16 @@ import type {
   Encoding,
   Extent,
   Field,
+  IntegerKind,
   Kind,
   Layout,
   Structure,
   Value,
   Values,
-  WholeKind,
 } from "./model.ts";
 
 /** Encoding mistakes that a program makes throughout its dump. */
-export interface Habits {
+export interface WriterQuirks {
   /** How many zeros follow a text whose length is given, and whether the length counts them. */
   readonly zeros: 0 | 1;
   readonly areCounted: boolean;
@@ -22,7 +22,7 @@ export interface Habits {
   readonly padded: readonly string[];
 }
 
-export const NO_QUIRKS: Habits = {
+export const NO_QUIRKS: WriterQuirks = {
   zeros: 0,
   areCounted: false,
   countsCharacters: false,
@@ -38,7 +38,7 @@ export function writeValues(layout: Layout, values: Values, quirks = NO_QUIRKS):
 export function writePattern(
   layout: Layout,
   values: Values,
-  quirks: Habits,
+  quirks: WriterQuirks,
   areHidden = false,
 ): (number | null)[] {
   const writer = new Writer(layout.areBitsLittle, quirks, areHidden);
@@ -56,11 +56,11 @@ class Writer {
   /** Bits that don't fill a byte yet, in the order in which they were written. */
   private bits: (number | null)[] = [];
 
-  private readonly quirks: Habits;
+  private readonly quirks: WriterQuirks;
   /** Where the outermost C struct around the current field begins; null outside of C structs. */
   private base: number | null = null;
 
-  constructor(areBitsLittle: boolean, quirks: Habits, areHidden: boolean) {
+  constructor(areBitsLittle: boolean, quirks: WriterQuirks, areHidden: boolean) {
     this.areBitsLittle = areBitsLittle;
     this.quirks = quirks;
     this.areHidden = areHidden;
@@ -81,7 +81,7 @@ class Writer {
       if (i === members) this.endStruct(structure, isOutermost);
       this.align(alignmentOf(field) ?? 1);
       if (onlyIf !== null && written.get(onlyIf) !== 1n) continue;
-      const value = values[id] ?? this.counted(fields, values, kind as WholeKind);
+      const value = values[id] ?? this.counted(fields, values, kind as IntegerKind);
       if (kind.is === "whole" && repeat === null) written.set(id, value as bigint);
       const all = repeat === null ? [value] : (value as readonly Value[]);
       const wasHidden = this.isHidden;
@@ -110,7 +110,7 @@ class Writer {
   }
 
   /** The correct value of a count or length field. */
-  private counted(fields: readonly Field[], values: Values, { counts }: WholeKind): bigint {
+  private counted(fields: readonly Field[], values: Values, { counts }: IntegerKind): bigint {
     const field = fields.find(({ id }) => id === counts) as Field;
     const value = values[field.id] as Value;
     if (field.repeat !== null) return BigInt((value as readonly Value[]).length);

@@ -1,6 +1,6 @@
 import { editLayout, type Layout } from "../../../src/formats/dump/layout.ts";
 import { bigEndian } from "../../../src/formats/dump/layout_bugs.ts";
-import type { BugWith } from "../../../src/labs/parts/bug.ts";
+import type { BugDefinition } from "../../../src/labs/parts/bug.ts";
 import { layout } from "./layout.ts";
 import { RIGHT, type Ring, type Rules } from "./ring.ts";
 
@@ -11,7 +11,7 @@ import { RIGHT, type Ring, type Rules } from "./ring.ts";
  * A lab may also list misreadings of its specification that no mutation equals, such as two swapped steps (cluster_misreadings.ts).
  */
 
-export const protocolBugs: readonly BugWith<Rules>[] = [
+export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "value-kept",
     title: "The value keeps its sign",
@@ -47,7 +47,7 @@ export const protocolBugs: readonly BugWith<Rules>[] = [
   },
 ];
 
-export const encodingBugs: readonly BugWith<Layout<Ring>>[] = [
+export const encodingBugs: readonly BugDefinition<Layout<Ring>>[] = [
   {
     id: "big-endian",
     title: "Integers are big-endian",

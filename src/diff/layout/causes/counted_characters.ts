@@ -1,7 +1,7 @@
 import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
-import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
+import type { ParsedStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import {
   COUNTED_UNITS,
   type CountedUnit,
@@ -10,8 +10,8 @@ import {
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../../formats/kaitai/layout/field_type.ts";
 import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
-import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
-import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import type { LayoutDifferences } from "../layout_differences.ts";
 import { countTypes } from "./counted_types.ts";
@@ -22,7 +22,7 @@ import type { FilesCause } from "./files_cause.ts";
  * every byte.
  */
 export function* findCharacterCountCause(
-  fields: ReadFields,
+  fields: ParsedDump,
   actual: Uint8Array,
 ): Work<FilesCause | null> {
   if (fields.dump.length !== actual.length || !hasLengths(fields)) return null;
@@ -54,7 +54,7 @@ export function mayBeMiscounted({ expected, stored, total, kinds }: LayoutDiffer
 }
 
 /** Whether a text has one byte per character, checked without decoding it. */
-function isAscii(fields: ReadFields, at: number, encoding: string): boolean {
+function isAscii(fields: ParsedDump, at: number, encoding: string): boolean {
   if (encoding !== "UTF-8" && encoding !== "ASCII") return false;
   for (let i = fields.start(at) >>> 3, end = fields.start(at + 1) >>> 3; i < end; i++) {
     if ((fields.dump[i] as number) > 0x7f) return false;
@@ -63,7 +63,7 @@ function isAscii(fields: ReadFields, at: number, encoding: string): boolean {
 }
 
 /** Whether a field gives the size of a text. */
-function hasLengths(fields: ReadFields): boolean {
+function hasLengths(fields: ParsedDump): boolean {
   return countTypes(fields).some(
     ({ type }) => type.kind === "text" && type.extent.size?.kind === "name",
   );
@@ -71,7 +71,7 @@ function hasLengths(fields: ReadFields): boolean {
 
 /** The length fields that count `unit`; null if any other byte differs. */
 function* findMiscountedLengths(
-  fields: ReadFields,
+  fields: ParsedDump,
   actual: Uint8Array,
   unit: CountedUnit,
 ): Work<string[] | null> {
@@ -108,7 +108,7 @@ function* findMiscountedLengths(
 
 /** Whether integer field `at`, read from `actual`, equals `count`. */
 function hasActualValue(
-  fields: ReadFields,
+  fields: ParsedDump,
   at: number,
   actual: Uint8Array,
   count: number,
@@ -119,12 +119,12 @@ function hasActualValue(
 }
 
 /** A dump that can only be read if its text lengths are taken as counts of characters. */
-export interface CountedLengths {
+export interface MiscountedLengths {
   readonly unit: CountedUnit;
   /** How many lengths are wrong, by field: `units[].len_name`. */
   readonly counts: ReadonlyMap<string, number>;
   /** The dump with its lengths changed to bytes. */
-  readonly corrected: ReadFields;
+  readonly corrected: ParsedDump;
 }
 
 /**
@@ -132,9 +132,9 @@ export interface CountedLengths {
  * that the expected dump lacks.
  */
 export function* readByCharacters(
-  expected: ReadFields,
-  { kinds, written: dump }: ReadFields,
-): Work<CountedLengths | null> {
+  expected: ParsedDump,
+  { kinds, written: dump }: ParsedDump,
+): Work<MiscountedLengths | null> {
   const counter = new YieldCounter();
   if (!hasLengths(expected)) return null;
   for (const unit of COUNTED_UNITS) {
@@ -168,7 +168,7 @@ export function* readByCharacters(
 }
 
 /** Whether a dump has all `texts`. Each is a length field and its text: `units[].len_name Ada`. */
-function* hasTexts({ kinds, dump }: ReadFields, texts: ReadonlySet<string>): Work<boolean> {
+function* hasTexts({ kinds, dump }: ParsedDump, texts: ReadonlySet<string>): Work<boolean> {
   const counter = new YieldCounter();
   const missing = new Set(texts);
   const lengths = new TextLengths();
@@ -183,9 +183,9 @@ function* hasTexts({ kinds, dump }: ReadFields, texts: ReadonlySet<string>): Wor
 }
 
 /** A length field, remembered until its text comes. */
-interface ReadLength {
+interface PendingLength {
   readonly field: LayoutField;
-  readonly holder: ReadStruct;
+  readonly holder: ParsedStruct;
   readonly start: number;
   readonly end: number;
   readonly isLittleEndian: boolean;
@@ -193,10 +193,10 @@ interface ReadLength {
 
 /** Finds the length field of each text. Must be given every field, in the order of the dump. */
 class TextLengths {
-  private readonly lengths = new Map<string, ReadLength>();
+  private readonly lengths = new Map<string, PendingLength>();
 
   /** The field that gives the size of a text, in the same structure; null if there is none. */
-  of({ type, field, holder, start, end }: FoundField): ReadLength | null {
+  of({ type, field, holder, start, end }: ParsedField): PendingLength | null {
     if (field === null || holder === null) return null;
     if (type.kind === "integer") {
       const { isLittleEndian } = type;
@@ -210,7 +210,7 @@ class TextLengths {
 
 function writeLength(
   dump: Uint8Array,
-  { start, end, isLittleEndian }: ReadLength,
+  { start, end, isLittleEndian }: PendingLength,
   count: number,
 ): void {
   let rest = count;
@@ -221,7 +221,7 @@ function writeLength(
 }
 
 /** The path of a text's length field without indexes: `birds[].len_name`. */
-function lengthPath(text: FoundField, { id }: LayoutField): string {
+function lengthPath(text: ParsedField, { id }: LayoutField): string {
   const path = text.path().replaceAll(/\[\d+\]/g, "[]");
   return path.replace(/[^.]*$/, id);
 }

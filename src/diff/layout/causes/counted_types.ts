@@ -1,6 +1,6 @@
 import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
-import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/read_fields.ts";
 
 /** A leaf field of the layout, and how often it occurs in a dump. */
 export interface CountedType {
@@ -12,7 +12,7 @@ export interface CountedType {
   readonly kinds: string[];
 }
 
-export function countTypes(fields: ReadFields): CountedType[] {
+export function countTypes(fields: ParsedDump): CountedType[] {
   const types = new Map<PlainType, CountedType>();
   for (const kind of fields.kinds.all) {
     const { field, type, outer, path } = kind;

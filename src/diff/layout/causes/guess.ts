@@ -1,4 +1,4 @@
-import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { FilesCause } from "./files_cause.ts";
 
 /**
@@ -9,13 +9,13 @@ export interface Guess {
   /** The cause to report if every byte matches; null if too few fields support it. */
   readonly cause: () => FilesCause | null;
   /** The field's bytes with the mistake; null if the mistake doesn't change them. */
-  readonly written?: (found: FoundField, bytes: Uint8Array) => Uint8Array | null;
+  readonly written?: (found: ParsedField, bytes: Uint8Array) => Uint8Array | null;
   /** Bytes of padding before the field, or at the end of the dump for null. `at` is the offset in the actual dump. */
-  readonly padding?: (found: FoundField | null, at: number) => number;
+  readonly padding?: (found: ParsedField | null, at: number) => number;
 }
 
 /** Checks a guess against the actual dump field by field, tracking the offset in that dump. */
-export class GuessedDump {
+export class GuessChecker {
   private readonly guess: Guess;
   private readonly expected: Uint8Array;
   private readonly actual: Uint8Array;
@@ -38,7 +38,7 @@ export class GuessedDump {
   }
 
   /** Whether the actual dump continues with the field, as guessed. `from` leaves out bytes that an earlier bit field covered. */
-  matchField(found: FoundField, from: number, mayDiffer: boolean): boolean {
+  matchField(found: ParsedField, from: number, mayDiffer: boolean): boolean {
     const { guess } = this;
     if (guess.padding !== undefined) this.at += guess.padding(found, this.at);
     const bytes = guess.written?.(found, this.expected.subarray(from, found.end)) ?? null;

@@ -1,5 +1,5 @@
 import { areEqual } from "../../../base/bytes.ts";
-import type { FoundField, PlainType } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField, PlainType } from "../../../formats/kaitai/walk/found_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { Guess } from "./guess.ts";
 
@@ -8,14 +8,14 @@ export type NumberType = Extract<PlainType, { kind: "integer" | "float" }>;
 const WIDTHS = { integer: [1, 2, 4, 8], float: [4, 8] } as const;
 
 /** Numbers that may have another width: those of one field, or all of one type. */
-interface OtherWidth {
+interface WidthCandidate {
   readonly group: readonly CountedType[];
   readonly type: NumberType;
   readonly width: number;
 }
 
 /** The widths that make a dump `more` bytes longer. */
-export function candidateWidths(types: readonly CountedType[], more: number): OtherWidth[] {
+export function candidateWidths(types: readonly CountedType[], more: number): WidthCandidate[] {
   const numbers = types.filter(({ type }) => type.kind === "integer" || type.kind === "float");
   const groups = [
     ...numbers.map((one) => [one]),
@@ -39,7 +39,7 @@ export function labelOf({ label, isLittleEndian }: NumberType, width: number): s
   return `${label.charAt(0)}${width}${width === 1 ? "" : isLittleEndian ? "le" : "be"}`;
 }
 
-function guessWidth({ group, type, width }: OtherWidth): Guess {
+function guessWidth({ group, type, width }: WidthCandidate): Guess {
   const types = new Set<PlainType>(group.map((one) => one.type));
   // If no value fits into the smaller width, bytes were lost; the program didn't choose another type.
   let anyValueFits = type.kind === "float" || width > type.bytes;
@@ -53,7 +53,7 @@ function guessWidth({ group, type, width }: OtherWidth): Guess {
             actual: labelOf(type, width),
           }
         : null,
-    written: ({ type: found }: FoundField, bytes) => {
+    written: ({ type: found }: ParsedField, bytes) => {
       if (!types.has(found)) return null;
       const other = resizeNumber(bytes, type, width);
       anyValueFits ||= areEqual(resizeNumber(other, type, type.bytes), bytes);

@@ -1,11 +1,11 @@
-import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
+import type { ParsedStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import type {
   FieldType,
   LayoutField,
   LayoutType,
 } from "../../../formats/kaitai/layout/field_type.ts";
 import type { LayoutNames } from "../../../formats/kaitai/layout/layout_names.ts";
-import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
 import type { Guess } from "./guess.ts";
 
 /** How many types are tried with padding in that type alone. */
@@ -74,9 +74,9 @@ class PaddedStructs implements Guess {
   private readonly padded: ReadonlySet<LayoutType>;
   private readonly seen = new Set<LayoutType>();
   /** The current outermost padded struct, its start in the actual dump, and the struct of the last field. */
-  private outer: ReadStruct | null = null;
+  private outer: ParsedStruct | null = null;
   private base = 0;
-  private holder: ReadStruct | null = null;
+  private holder: ParsedStruct | null = null;
 
   constructor(structs: CStructs, padded: ReadonlySet<LayoutType>) {
     this.structs = structs;
@@ -87,7 +87,7 @@ class PaddedStructs implements Guess {
     return { kind: "padding", fields: [...this.seen].map(({ name }) => name) } as const;
   }
 
-  padding(found: FoundField | null, start: number): number {
+  padding(found: ParsedField | null, start: number): number {
     let at = start;
     const outer = found === null ? null : this.outerOf(found);
     if (outer !== this.outer) {
@@ -95,18 +95,18 @@ class PaddedStructs implements Guess {
       this.outer = outer;
       this.base = at;
     } else if (outer !== null && found?.holder !== this.holder) {
-      at = this.betweenStructs(at, this.holder as ReadStruct, found?.holder as ReadStruct);
+      at = this.betweenStructs(at, this.holder as ParsedStruct, found?.holder as ParsedStruct);
     }
     this.holder = found?.holder ?? null;
     if (outer === null || found === null) return at - start;
-    const { type } = found.holder as ReadStruct;
+    const { type } = found.holder as ParsedStruct;
     const alignment = this.structs.members(type).get(found.field as LayoutField) ?? 1;
     return this.aligned(at, type, alignment) - start;
   }
 
   /** The outermost padded struct that contains a field, directly or through its members. */
-  private outerOf({ field, holder }: FoundField): ReadStruct | null {
-    let outer: ReadStruct | null = null;
+  private outerOf({ field, holder }: ParsedField): ParsedStruct | null {
+    let outer: ParsedStruct | null = null;
     let member = field;
     for (let at = holder; at !== null; at = at.holder) {
       if (member === null || !this.structs.members(at.type).has(member)) break;
@@ -118,17 +118,17 @@ class PaddedStructs implements Guess {
   }
 
   /** The offset after padding the end of one inner struct and the beginning of another. */
-  private betweenStructs(start: number, from: ReadStruct, to: ReadStruct): number {
+  private betweenStructs(start: number, from: ParsedStruct, to: ParsedStruct): number {
     let at = start;
     let [left, entered] = [from, to];
-    let first: ReadStruct | null = null;
+    let first: ParsedStruct | null = null;
     while (left !== entered) {
       if (left.depth >= entered.depth) {
         at = this.aligned(at, left.type);
-        left = left.holder as ReadStruct;
+        left = left.holder as ParsedStruct;
       } else {
         first = entered;
-        entered = entered.holder as ReadStruct;
+        entered = entered.holder as ParsedStruct;
       }
     }
     // Padding before a struct belongs to the one around it.

@@ -1,5 +1,5 @@
 import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
-import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { Guess } from "./guess.ts";
 import { addToInteger } from "./guess_numbers.ts";
@@ -59,7 +59,7 @@ function guessTerminator(
             isCounted: counts.size > 0,
           }
         : null,
-    written: ({ field, type }: FoundField, bytes) => {
+    written: ({ field, type }: ParsedField, bytes) => {
       if (texts.has(type)) {
         if (change > 0) return Uint8Array.of(...bytes, 0);
         haveAllEnds &&= bytes.at(-1) === 0;

@@ -2,7 +2,7 @@ import { byCodePoints } from "../../../base/text/code_points.ts";
 import { isIntegerValue } from "../../../formats/kaitai/expressions/arithmetic.ts";
 import {
   EnumValue,
-  Fraction,
+  FloatValue,
   type LayoutValue,
 } from "../../../formats/kaitai/expressions/layout_value.ts";
 
@@ -12,7 +12,7 @@ export type ElementKey = number | bigint | string;
 export function keyOf(value: LayoutValue): ElementKey | null {
   if (typeof value === "string" || isIntegerValue(value)) return value;
   if (value instanceof EnumValue) return value.value;
-  return value instanceof Fraction ? value.value : null;
+  return value instanceof FloatValue ? value.value : null;
 }
 
 /** An order in which programs sort elements by key. */
@@ -85,7 +85,7 @@ const TEXT_ORDERS: readonly NamedOrder[] = [
 ];
 
 /** Finds out how lists are sorted, key by key. */
-export class OrderTest {
+export class SortOrderDetector {
   /** The orders that all keys so far follow. */
   private left: readonly NamedOrder[] | null = null;
   private last: ElementKey | null = null;

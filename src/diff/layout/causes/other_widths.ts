@@ -2,16 +2,16 @@ import { enlarged } from "../../../base/memory.ts";
 import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
-import type { ReadStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
+import type { ParsedStruct } from "../../../formats/kaitai/expressions/layout_value.ts";
 import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
 import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
-import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import { countTypes, pathsOf } from "./counted_types.ts";
 import { candidateWidths, labelOf, type NumberType, resizeNumber } from "./guess_numbers.ts";
 
 /** A dump whose size and fields fit the layout if some numbers have another width. */
-export interface OtherWidths {
+export interface WidthCorrection {
   /** Paths without indexes: `units[].hp`. */
   readonly fields: readonly string[];
   /** Types as layouts name them: `u4le`. */
@@ -20,7 +20,7 @@ export interface OtherWidths {
   /** The offset of the first such number in the expected dump. */
   readonly offset: number;
   /** The dump with the numbers as wide as the layout says. */
-  readonly corrected: ReadFields;
+  readonly corrected: ParsedDump;
 }
 
 /** How many widths are tried. Each takes as long as reading the dump. */
@@ -28,11 +28,11 @@ const MAX_TRIED = 8;
 
 /** Tries other number widths, and returns those that explain the actual dump's size and let it parse to its end. */
 export function* findWidthCorrections(
-  expectedFields: ReadFields,
-  actualFields: ReadFields,
-): Work<OtherWidths[]> {
+  expectedFields: ParsedDump,
+  actualFields: ParsedDump,
+): Work<WidthCorrection[]> {
   const more = actualFields.dump.length - expectedFields.dump.length;
-  const found: OtherWidths[] = [];
+  const found: WidthCorrection[] = [];
   if (more === 0 || expectedFields.parseError !== null) return found;
   const guesses = candidateWidths(countTypes(expectedFields), more).slice(0, MAX_TRIED);
   for (const { group, type, width } of guesses) {
@@ -57,7 +57,7 @@ export function* findWidthCorrections(
   return found;
 }
 
-function isInSubstream(holder: ReadStruct | null): boolean {
+function isInSubstream(holder: ParsedStruct | null): boolean {
   let at = holder;
   while (at?.holder != null && at.io === at.holder.io) at = at.holder;
   return at?.holder != null;
@@ -65,7 +65,7 @@ function isInSubstream(holder: ReadStruct | null): boolean {
 
 /** Reads the dump with `types`, and rewrites those numbers in the layout's width. Null if it doesn't parse or a value doesn't fit. */
 function* rewriteWidths(
-  { kinds, written: dump }: ReadFields,
+  { kinds, written: dump }: ParsedDump,
   types: ReadonlyMap<PlainType, NumberType>,
   expected: NumberType,
 ): Work<Uint8Array | null> {

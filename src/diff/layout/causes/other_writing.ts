@@ -3,19 +3,19 @@ import { type Work, YieldCounter } from "../../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../../formats/dump/field_source.ts";
 import { DumpParseError } from "../../../formats/kaitai/expressions/dump_expressions.ts";
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
-import type { FoundField } from "../../../formats/kaitai/walk/found_field.ts";
-import type { ReadFields } from "../../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/read_fields.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import { countTypes } from "./counted_types.ts";
 import type { FilesCause } from "./files_cause.ts";
-import { GuessedDump } from "./guess.ts";
+import { GuessChecker } from "./guess.ts";
 import { guessWidths } from "./guess_numbers.ts";
 import { guessPadding } from "./guess_padding.ts";
 import { guessTextEnds } from "./guess_text_ends.ts";
 
 /** Finds one encoding mistake (width, NUL or padding) in a dump of the wrong size. Returns null unless it explains every byte. */
 export function* findEncodingMistake(
-  fields: ReadFields,
+  fields: ParsedDump,
   actual: Uint8Array,
 ): Work<FilesCause | null> {
   const { dump: expected, kinds } = fields;
@@ -28,8 +28,8 @@ export function* findEncodingMistake(
     ...guessTextEnds(types, more),
     // Padding would have shifted the elements that were skipped as equal.
     ...(more > 0 && fields.skipped.length === 0 ? guessPadding(holders, kinds.layout.names) : []),
-  ].map((guess) => new GuessedDump(guess, expected, actual));
-  const keep = (fits: (guess: GuessedDump) => boolean): void => {
+  ].map((guess) => new GuessChecker(guess, expected, actual));
+  const keep = (fits: (guess: GuessChecker) => boolean): void => {
     let remaining = 0;
     for (const guess of guesses) if (fits(guess)) guesses[remaining++] = guess;
     guesses.length = remaining;
@@ -57,7 +57,7 @@ export function* findEncodingMistake(
 }
 
 /** Whether a row comes before the one that has this field. Empty fields share their offset with the next one. */
-function isBefore(fields: ReadFields, row: number, { field, start }: FoundField): boolean {
+function isBefore(fields: ParsedDump, row: number, { field, start }: ParsedField): boolean {
   const kind = fields.kind(row);
   if (kind.leaf === null) return true;
   return (
@@ -67,7 +67,7 @@ function isBefore(fields: ReadFields, row: number, { field, start }: FoundField)
 
 /** The fields (`units[].hp`) that `actual` writes in the opposite byte order; null unless that explains every mismatch. */
 export function* findByteOrder(
-  expectedFields: ReadFields,
+  expectedFields: ParsedDump,
   actual: Uint8Array,
 ): Work<string[] | null> {
   if (expectedFields.dump.length !== actual.length) return null;

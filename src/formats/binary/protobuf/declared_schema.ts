@@ -1,6 +1,6 @@
 import protobuf, { type FieldBase, type ReflectionObject, type Type } from "protobufjs";
 import { type Definitions, ProtoError } from "./proto_files.ts";
-import { type Field, type Kind, type Message, PROTO_TYPES } from "./schema.ts";
+import { type Field, type Message, PROTO_TYPES, type ProtoType } from "./schema.ts";
 import { LEN, tagOf } from "./wire.ts";
 
 const BOOL = new Map([
@@ -94,7 +94,7 @@ class SchemaBuilder {
 
   private typeOf(name: string, declared: FieldBase): Pick<Field, "kind" | "message" | "words"> {
     if (name === "bool") return { kind: PROTO_TYPES.bool, words: BOOL };
-    if (SCALARS.has(name)) return { kind: SCALARS.get(name) as Kind };
+    if (SCALARS.has(name)) return { kind: SCALARS.get(name) as ProtoType };
     const found = resolve(name, declared);
     if (found === null) throw this.unknownType(name, declared);
     // protobufjs needs the resolved type to recognise a group.

@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { TooLarge } from "../broken.ts";
-import { type Field, type Kind, type Message, PROTO_TYPES } from "./schema.ts";
+import { DecodeLimitError } from "../broken.ts";
+import { type Field, type Message, PROTO_TYPES, type ProtoType } from "./schema.ts";
 import { GROUP, I32, I64, LEN, tagOf, VARINT, Wire } from "./wire.ts";
 
-export interface Guess {
+export interface GuessedSchema {
   readonly message: Message;
   /** How strongly the field numbers and matching lengths suggest protobuf, in bits. */
   readonly evidence: number;
@@ -12,7 +12,7 @@ export interface Guess {
 }
 
 /** Guesses one schema for all files, so that a field has the same path and type in each. */
-export function guessSchema(files: readonly Uint8Array[], maxNodes: number): Guess {
+export function guessSchema(files: readonly Uint8Array[], maxNodes: number): GuessedSchema {
   const whole = new Payloads(files.map((bytes) => new Wire(bytes)));
   for (const [file, { length }] of files.entries()) whole.add(file, 0, length);
   const guesser = new Guesser(files.length * maxNodes);
@@ -20,7 +20,7 @@ export function guessSchema(files: readonly Uint8Array[], maxNodes: number): Gue
   return { message, evidence: guesser.evidence, isPartial: guesser.recordsLeft < 0 };
 }
 
-type Test = (wire: Wire, from: number, until: number) => boolean;
+type PayloadPredicate = (wire: Wire, from: number, until: number) => boolean;
 
 /** The payloads of one tag at one path, in all files. */
 class Payloads {
@@ -53,7 +53,7 @@ class Payloads {
     }
   }
 
-  count(test: Test): number {
+  count(test: PayloadPredicate): number {
     let count = 0;
     this.each((wire, from, until) => {
       if (test(wire, from, until)) count++;
@@ -61,13 +61,13 @@ class Payloads {
     return count;
   }
 
-  every(test: Test): boolean {
+  every(test: PayloadPredicate): boolean {
     return this.count(test) === this.size;
   }
 }
 
 /** All occurrences of one field number in the files. */
-interface Seen {
+interface FieldOccurrences {
   readonly byWireType: Map<number, Payloads>;
   isRepeated: boolean;
   /** The number of the last message that had this field, from 1. */
@@ -133,8 +133,8 @@ class Guesser {
     return message;
   }
 
-  private fieldsIn(payloads: Payloads): Map<number, Seen> {
-    const fields = new Map<number, Seen>();
+  private fieldsIn(payloads: Payloads): Map<number, FieldOccurrences> {
+    const fields = new Map<number, FieldOccurrences>();
     let count = 0;
     try {
       payloads.each((wire, start, end, file) => {
@@ -162,7 +162,7 @@ class Guesser {
   }
 }
 
-const RECORD_LIMIT_REACHED = new TooLarge(0, "too many records");
+const RECORD_LIMIT_REACHED = new DecodeLimitError(0, "too many records");
 
 function fieldNumberEvidence(number: number, previous: number): number {
   if (number - previous <= 2) return EVIDENCE_BITS.nextNumber;
@@ -170,7 +170,7 @@ function fieldNumberEvidence(number: number, previous: number): number {
 }
 
 /** The wire type of the numbers that may be packed in some places and not in others; null if there are none. */
-function packedWireType({ byWireType, isRepeated }: Seen): number | null {
+function packedWireType({ byWireType, isRepeated }: FieldOccurrences): number | null {
   const wireType = [VARINT, I32, I64].find((one) => byWireType.has(one));
   if (wireType === undefined || byWireType.size !== 2) return null;
   const isPacked = byWireType.get(LEN)?.every((wire, from, until) => {
@@ -183,7 +183,7 @@ function packedWireType({ byWireType, isRepeated }: Seen): number | null {
   return isPacked ? wireType : null;
 }
 
-function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
+function kindOf(wireType: number, payloads: Payloads, depth: number): ProtoType {
   if (wireType === GROUP) return PROTO_TYPES.group;
   if (wireType === VARINT) return PROTO_TYPES.int64;
   if (wireType === I32)
@@ -204,15 +204,15 @@ function kindOf(wireType: number, payloads: Payloads, depth: number): Kind {
 
 /** Whether all values fit 32 bits, and at least one is a negative 10-byte varint. If so, 5-byte varints may be negative too. */
 function areInt32(payloads: Payloads): boolean {
-  const isNegative: Test = (wire, from, until) =>
+  const isNegative: PayloadPredicate = (wire, from, until) =>
     until - from === 10 && wire.varint(from, until) >= 2n ** 64n - 2n ** 31n;
   const negative = payloads.count(isNegative);
-  const isSmall: Test = (wire, from, until) => wire.varint(from, until) < 2 ** 32;
+  const isSmall: PayloadPredicate = (wire, from, until) => wire.varint(from, until) < 2 ** 32;
   return negative > 0 && negative + payloads.count(isSmall) === payloads.size;
 }
 
 /** Guesses by magnitude: counters, times and most hashes are absurdly large or small when read as floats. */
-function areFloats(payloads: Payloads, { read }: Kind, largest: number): boolean {
+function areFloats(payloads: Payloads, { read }: ProtoType, largest: number): boolean {
   let lead = 0;
   const nans = new Set<string>();
   payloads.each((wire, from, until) => {
@@ -225,19 +225,20 @@ function areFloats(payloads: Payloads, { read }: Kind, largest: number): boolean
   return lead > 0 && nans.size < 2;
 }
 
-const isLongText: Test = (_, from, until) => until - from >= 4;
+const isLongText: PayloadPredicate = (_, from, until) => until - from >= 4;
 
-const isMessage: Test = (wire, from, until) => wire.each(from, until, () => {}) === null;
+const isMessage: PayloadPredicate = (wire, from, until) =>
+  wire.each(from, until, () => {}) === null;
 
 /**
  * Many short texts also parse as messages, and count as texts. The exception is a leading line feed: few texts have one, and it is
  * the tag of a string in field 1.
  */
-const isPlainText: Test = (wire, from, until) =>
+const isPlainText: PayloadPredicate = (wire, from, until) =>
   wire.isText(from, until) && !(wire.bytes[from] === tagOf(1, LEN) && isMessage(wire, from, until));
 
 /** Whether the payload is a message that begins with a field below 8, and has no tag of three or more bytes. */
-const isUsualMessage: Test = (wire, from, until) => {
+const isUsualMessage: PayloadPredicate = (wire, from, until) => {
   let isUsual = from < until && (wire.bytes[from] as number) < tagOf(8, 0);
   const error = wire.each(from, until, ({ start, tagEnd }) => {
     isUsual &&= tagEnd - start < 3;

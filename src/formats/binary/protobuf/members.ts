@@ -1,4 +1,4 @@
-import { TooLarge } from "../broken.ts";
+import { DecodeLimitError } from "../broken.ts";
 import { type Field, type Message, PROTO_TYPES } from "./schema.ts";
 import {
   GROUP,
@@ -36,7 +36,8 @@ export function membersOf(
   let count = 0;
   const parseError = wire.each(from, until, (record) => {
     const { start } = record;
-    if (++count > maxNodes) throw new TooLarge(start, `it has more than ${maxNodes} values`);
+    if (++count > maxNodes)
+      throw new DecodeLimitError(start, `it has more than ${maxNodes} values`);
     const field = fieldOf(wire, message, record);
     let member = lastOf.get(field.name);
     if (member === undefined || !field.isRepeated) {

@@ -8,7 +8,7 @@ export type Message = ReadonlyMap<number, Field>;
 /** A field that a .proto file declares, or that was guessed. */
 export interface Field {
   readonly name: string;
-  readonly kind: Kind;
+  readonly kind: ProtoType;
   readonly isRepeated?: boolean;
   /** An absent field is the same as one with zero or nothing in it. */
   readonly isImplicit?: boolean;
@@ -29,7 +29,7 @@ export interface Field {
 }
 
 /** How the payloads of a type are read. */
-export interface Kind {
+export interface ProtoType {
   readonly name: string;
   readonly wireType: number;
   /** For styles: "a varint". */
@@ -39,13 +39,13 @@ export interface Kind {
   readonly read?: (wire: Wire, from: number, until: number) => number | bigint;
 }
 
-type WireDecoding = Omit<Kind, "name">;
+type WireDecoding = Omit<ProtoType, "name">;
 
 function decoding(
   wireType: number,
   noun: string,
   type: NodeType,
-  read?: Kind["read"],
+  read?: ProtoType["read"],
 ): WireDecoding {
   const style = `${noun} in its shortest form`;
   return { wireType, noun, type: { ...type, style }, ...(read && { read }) };
@@ -93,4 +93,4 @@ const DECODINGS = {
 /** The field types by their names in .proto files. An enum is an int32 with named values. */
 export const PROTO_TYPES = Object.fromEntries(
   Object.entries(DECODINGS).map(([name, one]) => [name, { ...one, name }]),
-) as Readonly<Record<keyof typeof DECODINGS, Kind>>;
+) as Readonly<Record<keyof typeof DECODINGS, ProtoType>>;

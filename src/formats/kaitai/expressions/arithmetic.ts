@@ -1,5 +1,5 @@
 import { compareBytes } from "../../../base/bytes.ts";
-import { EnumValue, Fraction, type LayoutValue } from "./layout_value.ts";
+import { EnumValue, FloatValue, type LayoutValue } from "./layout_value.ts";
 import { toNumberIfSafe } from "./parse_expression.ts";
 
 /** Bounds on the values that expressions build: instances that use each other could double them without end. */
@@ -7,13 +7,13 @@ const MAX_MAGNITUDE = 1n << 256n;
 const MAX_SHIFT = 256;
 const MAX_TEXT_LENGTH = 1 << 24;
 
-type Whole = number | bigint;
+type Integer = number | bigint;
 
-export function isIntegerValue(value: LayoutValue): value is Whole {
+export function isIntegerValue(value: LayoutValue): value is Integer {
   return typeof value === "number" || typeof value === "bigint";
 }
 
-function checkMagnitude(value: bigint): Whole {
+function checkMagnitude(value: bigint): Integer {
   if (value > MAX_MAGNITUDE || value < -MAX_MAGNITUDE)
     throw new Error("a number has more than 256 bits");
   return toNumberIfSafe(value);
@@ -28,11 +28,11 @@ export function calculate(operator: string, left: LayoutValue, right: LayoutValu
   }
   const [a, b] = [toFloat(left), toFloat(right)];
   if (a !== null && b !== null) {
-    if (operator === "+") return new Fraction(a + b);
-    if (operator === "-") return new Fraction(a - b);
-    if (operator === "*") return new Fraction(a * b);
-    if (operator === "/") return new Fraction(a / b);
-    if (operator === "%") return new Fraction(a - b * Math.floor(a / b));
+    if (operator === "+") return new FloatValue(a + b);
+    if (operator === "-") return new FloatValue(a - b);
+    if (operator === "*") return new FloatValue(a * b);
+    if (operator === "/") return new FloatValue(a / b);
+    if (operator === "%") return new FloatValue(a - b * Math.floor(a / b));
   }
   throw new Error(
     `${operator} needs two numbers, not ${describeValue(left)} and ${describeValue(right)}`,
@@ -40,11 +40,11 @@ export function calculate(operator: string, left: LayoutValue, right: LayoutValu
 }
 
 function toFloat(value: LayoutValue): number | null {
-  if (value instanceof Fraction) return value.value;
+  if (value instanceof FloatValue) return value.value;
   return isIntegerValue(value) ? Number(value) : null;
 }
 
-function calculateIntegers(operator: string, left: Whole, right: Whole): Whole {
+function calculateIntegers(operator: string, left: Integer, right: Integer): Integer {
   if (typeof left === "number" && typeof right === "number") {
     const quick = operator === "+" ? left + right : operator === "-" ? left - right : left * right;
     if ((operator === "+" || operator === "-" || operator === "*") && Number.isSafeInteger(quick)) {
@@ -79,8 +79,8 @@ function calculateIntegers(operator: string, left: Whole, right: Whole): Whole {
 
 export function applyUnary(operator: string, value: LayoutValue): LayoutValue {
   if (operator === "not") return !requireBoolean(value);
-  if (value instanceof Fraction && operator !== "~") {
-    return operator === "-" ? new Fraction(-value.value) : value;
+  if (value instanceof FloatValue && operator !== "~") {
+    return operator === "-" ? new FloatValue(-value.value) : value;
   }
   if (!isIntegerValue(value))
     throw new Error(`${operator} needs a number, not ${describeValue(value)}`);
@@ -99,7 +99,7 @@ export function compareValues(left: LayoutValue, right: LayoutValue): number {
   if (typeof left === "number" && typeof right === "number") return left - right;
   const a = left instanceof EnumValue ? left.value : left;
   const b = right instanceof EnumValue ? right.value : right;
-  const [x, y] = [a instanceof Fraction ? a.value : a, b instanceof Fraction ? b.value : b];
+  const [x, y] = [a instanceof FloatValue ? a.value : a, b instanceof FloatValue ? b.value : b];
   if (
     (isIntegerValue(x) && isIntegerValue(y)) ||
     (typeof x === "string" && typeof y === "string") ||
@@ -126,7 +126,7 @@ export function describeValue(value: LayoutValue): string {
   if (typeof value === "string") return "a text";
   if (typeof value === "boolean") return String(value);
   if (value instanceof Uint8Array) return "bytes";
-  if (value instanceof Fraction) return "a fraction";
+  if (value instanceof FloatValue) return "a fraction";
   if (value instanceof EnumValue) return "a member of an enum: write .to_i";
   return Array.isArray(value) ? "a list" : "a structure";
 }

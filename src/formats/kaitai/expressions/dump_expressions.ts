@@ -2,10 +2,16 @@ import { LIMITS } from "../../../base/limits.ts";
 import type { FieldType, LayoutField, LayoutInstance, LayoutType } from "../layout/field_type.ts";
 import { LayoutError } from "../layout/layout_error.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
-import type { Effort } from "../walk/effort.ts";
+import type { ParseBudget } from "../walk/effort.ts";
 import { compareValues, describeValue, isIntegerValue, requireBoolean } from "./arithmetic.ts";
 import { type ExpressionHost, type ExpressionScope, evaluate, spendOn } from "./evaluate.ts";
-import { ByteRange, EnumValue, type LayoutValue, pathIn, type ReadStruct } from "./layout_value.ts";
+import {
+  ByteRange,
+  EnumValue,
+  type LayoutValue,
+  type ParsedStruct,
+  pathIn,
+} from "./layout_value.ts";
 import type { Expression } from "./parse_expression.ts";
 import { isStackOverflow } from "./parse_expression.ts";
 
@@ -24,13 +30,13 @@ export class DumpParseError extends Error {
 export class DumpLimitError extends DumpParseError {}
 
 interface ParseErrorLocation {
-  readonly holder: ReadStruct;
+  readonly holder: ParsedStruct;
   readonly field: LayoutField;
   readonly index: number;
 }
 
 export function parseErrorAt(
-  struct: ReadStruct,
+  struct: ParsedStruct,
   field: LayoutField,
   index: number,
   reason: string,
@@ -43,11 +49,11 @@ export function parseErrorAt(
 
 /** An expression needs an instance that has a position and isn't read yet. Read it, then evaluate the expression again. */
 export class UnreadInstance {
-  readonly of: ReadStruct;
+  readonly of: ParsedStruct;
   readonly field: LayoutField;
   readonly range: ByteRange;
 
-  constructor(of: ReadStruct, field: LayoutField, range: ByteRange) {
+  constructor(of: ParsedStruct, field: LayoutField, range: ByteRange) {
     this.of = of;
     this.field = field;
     this.range = range;
@@ -63,11 +69,11 @@ const UNITS_PER_EXPRESSION = 4;
 /** Evaluates a layout's expressions with the values of one dump. */
 export class DumpExpressions implements ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
-  readonly budget: Effort;
+  readonly budget: ParseBudget;
   private readonly names: LayoutNames;
   private depth = 0;
 
-  constructor(names: LayoutNames, budget: Effort) {
+  constructor(names: LayoutNames, budget: ParseBudget) {
     this.names = names;
     this.files = names.files;
     this.budget = budget;
@@ -75,7 +81,7 @@ export class DumpExpressions implements ExpressionHost {
 
   /** Runs `work` in the scope of a structure. Adds the field's path and offset to errors from expressions. */
   with<Result>(
-    struct: ReadStruct,
+    struct: ParsedStruct,
     field: LayoutField,
     index: number,
     item: LayoutValue,
@@ -96,7 +102,7 @@ export class DumpExpressions implements ExpressionHost {
 
   holds(
     rule: Expression,
-    struct: ReadStruct,
+    struct: ParsedStruct,
     field: LayoutField,
     item: LayoutValue = null,
     index = -1,
@@ -105,7 +111,7 @@ export class DumpExpressions implements ExpressionHost {
   }
 
   /** Evaluates a count or a size. */
-  number(rule: Expression, struct: ReadStruct, field: LayoutField, index = -1): number {
+  number(rule: Expression, struct: ParsedStruct, field: LayoutField, index = -1): number {
     const known = rule.kind === "name" ? struct.values.get(rule.name) : null;
     if (typeof known === "number") return known;
     if (rule.kind === "value" && typeof rule.value === "number") return rule.value;
@@ -119,7 +125,7 @@ export class DumpExpressions implements ExpressionHost {
   /** The type that a switch chooses; null if no case matches and the field has no size. */
   resolveSwitch(
     { on, cases, other }: Extract<FieldType, { kind: "switch" }>,
-    struct: ReadStruct,
+    struct: ParsedStruct,
     field: LayoutField,
     index: number,
   ): FieldType | null {
@@ -130,7 +136,7 @@ export class DumpExpressions implements ExpressionHost {
     });
   }
 
-  isValid(struct: ReadStruct, field: LayoutField, index: number, value: LayoutValue): boolean {
+  isValid(struct: ParsedStruct, field: LayoutField, index: number, value: LayoutValue): boolean {
     return this.with(struct, field, index, value, (scope) => {
       const order = (rule: Expression) => {
         const other = evaluate(rule, scope);
@@ -149,7 +155,7 @@ export class DumpExpressions implements ExpressionHost {
   }
 
   /** Evaluates the computed byte order of the nearest structure that declares one. */
-  isLittleEndian(of: ReadStruct): boolean {
+  isLittleEndian(of: ParsedStruct): boolean {
     const { endian } = of.type;
     if (endian === null) {
       if (of.holder === null) throw new Error(`${of.type.name} has no byte order`);
@@ -168,12 +174,12 @@ export class DumpExpressions implements ExpressionHost {
   }
 
   /** A parameter, field or instance of a structure; null if its `if` is false. */
-  member(of: ReadStruct, name: string): LayoutValue {
+  member(of: ParsedStruct, name: string): LayoutValue {
     return this.once(of, name, () => this.instance(of, name));
   }
 
   /** A value of a structure that is calculated when it is first needed. */
-  private once(of: ReadStruct, name: string, calculate: () => LayoutValue): LayoutValue {
+  private once(of: ParsedStruct, name: string, calculate: () => LayoutValue): LayoutValue {
     const { values } = of;
     const known = values.get(name);
     if (known === IN_PROGRESS) throw new Error(`the instance ${name} needs itself`);
@@ -194,7 +200,7 @@ export class DumpExpressions implements ExpressionHost {
     }
   }
 
-  private instance(of: ReadStruct, name: string): LayoutValue {
+  private instance(of: ParsedStruct, name: string): LayoutValue {
     const scope = { self: of, item: null, index: -1, host: this };
     const instance = of.type.instances.get(name)?.();
     if (instance === undefined) {

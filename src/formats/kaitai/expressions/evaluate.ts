@@ -2,7 +2,7 @@ import type { LayoutType } from "../layout/field_type.ts";
 import { findEnum } from "../layout/layout_names.ts";
 import { bitsOfType, bytesOfFields, bytesOfStruct } from "../layout/size_of_type.ts";
 import { decodeText, encodingNamed } from "../walk/decode_text.ts";
-import type { Effort } from "../walk/effort.ts";
+import type { ParseBudget } from "../walk/effort.ts";
 import {
   applyUnary,
   bytesIn,
@@ -15,9 +15,9 @@ import {
 import {
   ByteRange,
   EnumValue,
-  Fraction,
+  FloatValue,
   type LayoutValue,
-  type ReadStruct,
+  type ParsedStruct,
 } from "./layout_value.ts";
 import type { Expression } from "./parse_expression.ts";
 import { toNumberIfSafe } from "./parse_expression.ts";
@@ -26,16 +26,16 @@ import { memberOfText } from "./text_members.ts";
 /** The services that the dump's reader provides to expressions. */
 export interface ExpressionHost {
   readonly files: ReadonlyMap<string, LayoutType>;
-  readonly budget: Effort;
+  readonly budget: ParseBudget;
   /** A field, parameter or instance of a structure. */
-  member(of: ReadStruct, name: string): LayoutValue;
+  member(of: ParsedStruct, name: string): LayoutValue;
   /** Whether the structure's numbers are little-endian, if that is computed. */
-  isLittleEndian(of: ReadStruct): boolean;
+  isLittleEndian(of: ParsedStruct): boolean;
 }
 
 /** The values and names that an expression may use. */
 export interface ExpressionScope {
-  readonly self: ReadStruct;
+  readonly self: ParsedStruct;
   /** The element that `repeat-until` or `valid` checks, and its index. */
   readonly item: LayoutValue;
   readonly index: number;
@@ -48,7 +48,7 @@ export function evaluate(expression: Expression, scope: ExpressionScope): Layout
     case "value":
       return expression.value;
     case "float":
-      return new Fraction(expression.value);
+      return new FloatValue(expression.value);
     case "name":
       return resolveName(expression.name, scope);
     case "member-of-enum":
@@ -133,7 +133,11 @@ function resolveName(name: string, scope: ExpressionScope): LayoutValue {
   return memberOfStruct(scope.self, name, scope);
 }
 
-function memberOfStruct(struct: ReadStruct, name: string, { host }: ExpressionScope): LayoutValue {
+function memberOfStruct(
+  struct: ParsedStruct,
+  name: string,
+  { host }: ExpressionScope,
+): LayoutValue {
   switch (name) {
     case "_io":
       return struct.io;
@@ -217,7 +221,7 @@ function memberOfNumber(of: LayoutValue, name: string): LayoutValue | undefined 
   if (name === "to_s") return textOfValue(of);
   if (name !== "to_i") return undefined;
   if (of instanceof EnumValue) return of.value;
-  if (of instanceof Fraction) {
+  if (of instanceof FloatValue) {
     if (!Number.isFinite(of.value)) throw new Error(`${of.value} is not a whole number`);
     return toNumberIfSafe(BigInt(of.value < 0 ? Math.ceil(of.value) : Math.floor(of.value)));
   }
@@ -256,7 +260,7 @@ function memberOfList(
 }
 
 function textOfValue(value: LayoutValue): string {
-  if (value instanceof Fraction) return String(value.value);
+  if (value instanceof FloatValue) return String(value.value);
   if (value instanceof EnumValue) return value.name ?? String(value.value);
   if (isIntegerValue(value) || typeof value === "string" || typeof value === "boolean") {
     return String(value);

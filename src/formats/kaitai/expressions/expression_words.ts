@@ -1,4 +1,4 @@
-export interface Word {
+export interface Token {
   readonly kind: "number" | "float" | "text" | "pattern" | "name" | "sign" | "end";
   readonly text: string;
 }
@@ -13,8 +13,8 @@ const TOKEN_PATTERNS = [
 ] as const;
 
 /** Throws an Error that names the first unexpected character. */
-export function tokenize(source: string): Word[] {
-  const tokens: Word[] = [];
+export function tokenize(source: string): Token[] {
+  const tokens: Token[] = [];
   let at = 0;
   for (;;) {
     while (/\s/.test(source[at] ?? "")) at++;
@@ -28,7 +28,7 @@ export function tokenize(source: string): Word[] {
   return tokens;
 }
 
-function tokenAt(source: string, at: number): Word | null {
+function tokenAt(source: string, at: number): Token | null {
   for (const [kind, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = at;
     const found = pattern.exec(source);

@@ -1,7 +1,7 @@
 import type { LayoutEnum, LayoutField, LayoutType } from "../layout/field_type.ts";
 
 /** A float of 4 or 8 bytes. It is wrapped to distinguish it from integers, which divide differently. */
-export class Fraction {
+export class FloatValue {
   readonly value: number;
   readonly bytes: 4 | 8;
 
@@ -47,14 +47,14 @@ export class ByteRange {
 }
 
 /** A structure read from the dump by one of the layout's own types. */
-export interface ReadStruct {
+export interface ParsedStruct {
   readonly type: LayoutType;
-  readonly parent: ReadStruct | null;
+  readonly parent: ParsedStruct | null;
   /** null for the main type of a file, which is its own root. */
-  readonly root: ReadStruct | null;
+  readonly root: ParsedStruct | null;
   readonly io: ByteRange;
   /** The enclosing structure, its field that holds this structure, and the index in that field's list, or -1. */
-  readonly holder: ReadStruct | null;
+  readonly holder: ParsedStruct | null;
   readonly field: LayoutField | null;
   readonly index: number;
   readonly depth: number;
@@ -72,14 +72,14 @@ export type LayoutValue =
   | boolean
   | null
   | Uint8Array
-  | Fraction
+  | FloatValue
   | EnumValue
   | ByteRange
-  | { readonly struct: ReadStruct }
+  | { readonly struct: ParsedStruct }
   | readonly LayoutValue[];
 
 /** The full path of a field in `holder`, such as `units[3].hp`. */
-export function pathIn(holder: ReadStruct, name: string, index: number): string {
+export function pathIn(holder: ParsedStruct, name: string, index: number): string {
   let path = index < 0 ? name : `${name}[${index}]`;
   for (let at = holder; at.holder !== null; at = at.holder) {
     const id = at.field?.id ?? "";

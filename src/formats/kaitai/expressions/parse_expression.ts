@@ -1,6 +1,6 @@
-import { refuse, type SourcePlace } from "../layout/layout_error.ts";
+import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
-import { tokenize, unescaped, unquoted, type Word } from "./expression_words.ts";
+import { type Token, tokenize, unescaped, unquoted } from "./expression_words.ts";
 
 /** How deep brackets and operators may nest in an expression. */
 const MAX_DEPTH = 100;
@@ -21,7 +21,7 @@ const OPERATORS: readonly (readonly string[])[] = [
 ];
 const NOT_LEVEL = 2;
 
-export function parseExpression(source: string, place: SourcePlace): Expression {
+export function parseExpression(source: string, place: SourceLocation): Expression {
   if (source.length > MAX_EXPRESSION_LENGTH) {
     refuse(
       place,
@@ -50,7 +50,7 @@ export function toNumberIfSafe(value: bigint): number | bigint {
 }
 
 class Parser {
-  private readonly tokens: readonly Word[];
+  private readonly tokens: readonly Token[];
   private at = 0;
   private level = 0;
 
@@ -64,8 +64,8 @@ class Parser {
     return expression;
   }
 
-  private get token(): Word {
-    return this.tokens[this.at] as Word;
+  private get token(): Token {
+    return this.tokens[this.at] as Token;
   }
 
   private take(text: string): boolean {

@@ -1,7 +1,7 @@
 import type { Work, YieldCounter } from "../../../base/work.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField, LayoutType } from "./field_type.ts";
-import { refuse, type SourcePlace } from "./layout_error.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
 import { findEnum, type LayoutNames, mainOf } from "./layout_names.ts";
 
 /** The cost of reading or checking one type or field of a layout, in units of work. */
@@ -71,7 +71,7 @@ function checkUniqueNames({ fields, params, instances }: LayoutType): void {
 function checkExpression(
   expression: Expression,
   type: LayoutType,
-  place: SourcePlace,
+  place: SourceLocation,
   files: ReadonlyMap<string, LayoutType>,
 ): void {
   const needs = (of: LayoutType, name: string) => {

@@ -3,11 +3,11 @@ import { unnamedLeaf } from "../../dump/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../dump/walk.ts";
 import { isSpecificElement, wildcardPath } from "../../path.ts";
 import { FULL_SCOPE, type Scope, Selection, THE_REST } from "../../selection.ts";
-import type { ReadStruct } from "../expressions/layout_value.ts";
+import type { ParsedStruct } from "../expressions/layout_value.ts";
 import { isInValue, withKeys } from "../naming/named_field.ts";
 import { formatParsedField } from "../naming/shown_field.ts";
 import { parseFieldBytes } from "../walk/field_in_bytes.ts";
-import type { FoundField, PlainType } from "../walk/found_field.ts";
+import type { ParsedField, PlainType } from "../walk/found_field.ts";
 import type { LayoutField, LayoutType } from "./field_type.ts";
 import type { LayoutFile } from "./read_layout.ts";
 
@@ -17,7 +17,7 @@ export interface LayoutLeaf extends Leaf {
   /** A hint at the cause of a mismatch. */
   readonly culprit: string | null;
   /** Reads the field from its bytes, from bit `firstBit` on; null if they are too few. */
-  readonly read: (bytes: Uint8Array, firstBit: number) => FoundField | null;
+  readonly read: (bytes: Uint8Array, firstBit: number) => ParsedField | null;
 }
 
 /** The leaf of a field that begins at bit `firstBit` of its first byte. */
@@ -26,7 +26,7 @@ export function leafAtBit(leaf: LayoutLeaf, firstBit: number): LayoutLeaf {
   return { ...leaf, shown: (bytes) => formatOrHex(bytes, leaf.read(bytes, firstBit)) };
 }
 
-function formatOrHex(bytes: Uint8Array, found: FoundField | null): string {
+function formatOrHex(bytes: Uint8Array, found: ParsedField | null): string {
   return found === null ? hex(bytes) : formatParsedField(found);
 }
 
@@ -177,7 +177,7 @@ export class FieldKinds {
     outer: FieldKind,
     field: LayoutField,
     type: PlainType | LayoutType,
-    holder: ReadStruct,
+    holder: ParsedStruct,
   ): FieldKind {
     // Fast path: kinds usually come in the same order as last time.
     const likely = this.last.following;
@@ -200,7 +200,7 @@ export class FieldKinds {
     outer: FieldKind,
     field: LayoutField,
     type: PlainType | LayoutType,
-    holder: ReadStruct,
+    holder: ParsedStruct,
   ): FieldKind {
     const known = outer.inner.get(field) ?? [];
     for (const kind of known) if (kind.type === type) return kind;
@@ -284,7 +284,7 @@ export class FieldKinds {
   private leafOf(
     { field, path, repeats, culprit }: FieldKind,
     type: PlainType,
-    holder: ReadStruct,
+    holder: ParsedStruct,
   ): LayoutLeaf {
     const read = (bytes: Uint8Array, firstBit: number) =>
       parseFieldBytes(bytes, { field, type, holder }, this.layout.names, firstBit);

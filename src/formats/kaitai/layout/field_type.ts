@@ -1,6 +1,6 @@
 import type { Tolerance } from "../../tolerance.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
-import type { SourcePlace } from "./layout_error.ts";
+import type { SourceLocation } from "./layout_error.ts";
 
 /** Says where a text, a field of bytes or a structure ends. */
 export interface FieldExtent {
@@ -81,7 +81,7 @@ export type FieldRepeat =
   | { readonly kind: "count" | "until"; readonly rule: Expression };
 
 /** A field of `seq`, or an instance. */
-export interface LayoutField extends SourcePlace {
+export interface LayoutField extends SourceLocation {
   readonly id: string;
   readonly type: FieldType;
   readonly enum: readonly string[] | null;
@@ -105,7 +105,7 @@ export interface LayoutField extends SourcePlace {
   readonly after?: LayoutField;
 }
 
-export interface LayoutInstance extends SourcePlace {
+export interface LayoutInstance extends SourceLocation {
   readonly value: Expression | null;
   readonly enum: readonly string[] | null;
   readonly condition: Expression | null;
@@ -129,13 +129,13 @@ export interface ComputedEndian {
 }
 
 /** A parameter of a type. `value` is given only for the layout itself, with -assay-value. */
-export interface LayoutParam extends SourcePlace {
+export interface LayoutParam extends SourceLocation {
   readonly id: string;
   readonly value: Expression | null;
 }
 
 /** A part of a structure's display template: literal text, or an expression. */
-export interface ShownPart {
+export interface TemplatePart {
   readonly text: string;
   readonly value: Expression | null;
   /** `hex` applies to whole numbers, `str` to bytes. */
@@ -143,7 +143,7 @@ export interface ShownPart {
 }
 
 /** A structure: the layout itself, or an entry of `types`. */
-export interface LayoutType extends SourcePlace {
+export interface LayoutType extends SourceLocation {
   readonly name: string;
   readonly outer: LayoutType | null;
   readonly params: readonly LayoutParam[];
@@ -154,7 +154,7 @@ export interface LayoutType extends SourcePlace {
   /** null if the byte order is fixed, or inherited from the enclosing structure. */
   readonly endian: ComputedEndian | null;
   /** How the structure is shown if it is a single value, such as a varint; else null. */
-  readonly shown: readonly ShownPart[] | null;
+  readonly shown: readonly TemplatePart[] | null;
   /** The names of the instances that have a position. */
   readonly placed: readonly string[];
   /** Parsed only when an expression needs them, so errors in unused instances do no harm. */

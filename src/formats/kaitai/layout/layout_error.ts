@@ -7,11 +7,11 @@ export class LayoutError extends Error {
 }
 
 /** The position of something in a layout, for messages. */
-export interface SourcePlace {
+export interface SourceLocation {
   readonly file: string;
   readonly line: number;
 }
 
-export function refuse({ file, line }: SourcePlace, message: string): never {
+export function refuse({ file, line }: SourceLocation, message: string): never {
   throw new LayoutError(file, line, message);
 }

@@ -1,7 +1,7 @@
 import { hex } from "../../../base/hex.ts";
-import { type FieldSource, FieldSteps } from "../../dump/field_source.ts";
+import { FieldIterator, type FieldSource } from "../../dump/field_source.ts";
 import { rowEnd } from "../../dump/unnamed_bytes.ts";
-import type { ReadFields } from "../walk/read_fields.ts";
+import type { ParsedDump } from "../walk/read_fields.ts";
 import type { LayoutLeaf } from "./field_kinds.ts";
 
 /** A leaf without `read`: these leaves are sent to the web UI, and functions can't be sent. */
@@ -13,10 +13,10 @@ type NamedLeaf = Omit<LayoutLeaf, "read">;
  */
 export class LayoutFields implements FieldSource {
   readonly leaves: readonly NamedLeaf[];
-  readonly read: ReadFields;
+  readonly read: ParsedDump;
   private readonly shared = new Map<string, NamedLeaf>();
 
-  constructor(read: ReadFields) {
+  constructor(read: ParsedDump) {
     this.read = read;
     const { leaves } = read.kinds;
     const all: NamedLeaf[] = leaves.map(({ read: _, ...leaf }) =>
@@ -31,8 +31,8 @@ export class LayoutFields implements FieldSource {
     }
   }
 
-  cursor(): LayoutSteps {
-    return new LayoutSteps(this);
+  cursor(): LayoutFieldIterator {
+    return new LayoutFieldIterator(this);
   }
 
   /** The leaf of bit fields that share bytes. `ids` are their names. */
@@ -52,10 +52,10 @@ export class LayoutFields implements FieldSource {
   }
 }
 
-class LayoutSteps extends FieldSteps {
+class LayoutFieldIterator extends FieldIterator {
   declare leaf: NamedLeaf | null;
   private readonly fields: LayoutFields;
-  private readonly read: ReadFields;
+  private readonly read: ParsedDump;
   /** The rows of the current field, the next field and the enclosing structures. */
   private at = -1;
   private ahead = 0;

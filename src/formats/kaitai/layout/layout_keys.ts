@@ -1,12 +1,12 @@
 import { didYouMean, editDistance } from "../../../base/text/near_names.ts";
 import { type FieldType, IGNORE_LEFTOVER_KEY } from "./field_type.ts";
-import { refuse, type SourcePlace } from "./layout_error.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
 import { wholeNumberOf, type YamlNode } from "./yaml_node.ts";
 
 type Members = ReadonlyMap<string, YamlNode>;
 
 /** Takes a warning about a line of the layout. */
-export type Warn = (place: SourcePlace, message: string) => void;
+export type Warn = (place: SourceLocation, message: string) => void;
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 

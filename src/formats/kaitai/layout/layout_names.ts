@@ -1,6 +1,6 @@
 import { didYouMean } from "../../../base/text/near_names.ts";
 import type { LayoutEnum, LayoutType } from "./field_type.ts";
-import { refuse, type SourcePlace } from "./layout_error.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
 
 const FOREIGN_NUMBER_TYPE = /^(u|s|i|f|uint|sint|int|float)(8|16|32|64)(?:_t)?(le|be)?$/;
 
@@ -28,7 +28,7 @@ export class LayoutNames {
    * `path` must be the field's own array: results are cached by the array, as a name may mean different types in different
    * places.
    */
-  typeOf(path: readonly string[], from: LayoutType, place: SourcePlace): LayoutType {
+  typeOf(path: readonly string[], from: LayoutType, place: SourceLocation): LayoutType {
     const known = this.types.get(path) ?? findType(from, path, this.files);
     if (known === null) {
       const name = path.join("::");
@@ -46,7 +46,7 @@ export class LayoutNames {
     return didYouMean(name, names, "expected it under types, or in an import");
   }
 
-  enumOf(path: readonly string[], from: LayoutType, place: SourcePlace): LayoutEnum {
+  enumOf(path: readonly string[], from: LayoutType, place: SourceLocation): LayoutEnum {
     const known = this.enums.get(path) ?? findEnum(from, path, this.files);
     if (known === null) {
       refuse(place, `the enum ${path.join("::")} is unknown; expected it under enums`);

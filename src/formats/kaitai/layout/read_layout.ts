@@ -17,7 +17,7 @@ import type {
   LayoutParam,
   LayoutType,
 } from "./field_type.ts";
-import { refuse, type SourcePlace } from "./layout_error.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
 import { checkFieldKeys, checkKeys, KEYS, type Warn } from "./layout_keys.ts";
 import { LayoutNames } from "./layout_names.ts";
 import { importsIn } from "./main_layout.ts";
@@ -229,7 +229,7 @@ function orderOf(node: YamlNode, key: string): "le" | "be" {
 const NAME = /^[A-Za-z]\w*$/;
 
 /** Names appear in paths and sentences, so most characters are refused. */
-function nameOf(text: string, place: SourcePlace): string {
+function nameOf(text: string, place: SourceLocation): string {
   return NAME.test(text)
     ? text
     : refuse(place, `${JSON.stringify(text)} isn't a name; expected letters, digits and _`);
@@ -300,7 +300,7 @@ function instanceOf(name: string, node: YamlNode, defaults: FieldDefaults): Layo
     const found = members.get(key);
     return found === undefined ? null : expressionOf(found, key);
   };
-  const place: SourcePlace = { file: node.file, line: node.line };
+  const place: SourceLocation = { file: node.file, line: node.line };
   const value = at("value");
   return {
     ...place,

@@ -1,5 +1,5 @@
 import { parseExpression } from "../expressions/parse_expression.ts";
-import type { LayoutField, ShownPart } from "./field_type.ts";
+import type { LayoutField, TemplatePart } from "./field_type.ts";
 import { LayoutError } from "./layout_error.ts";
 import { membersOf, type YamlNode } from "./yaml_node.ts";
 
@@ -11,7 +11,7 @@ export function parseDisplayTemplate(
   node: YamlNode | undefined,
   fields: readonly LayoutField[],
   instances: ReadonlyMap<string, YamlNode>,
-): readonly ShownPart[] | null {
+): readonly TemplatePart[] | null {
   if (node?.kind !== "text" || !node.text.includes("{")) return null;
   const parts = partsOf(node.text, node);
   // A field that is ignored or has a tolerance must be compared separately.
@@ -32,9 +32,9 @@ export function parseDisplayTemplate(
 }
 
 /** null if braces hold an invalid expression, which Kaitai's tools tolerate. */
-function partsOf(caption: string, node: YamlNode): ShownPart[] | null {
+function partsOf(caption: string, node: YamlNode): TemplatePart[] | null {
   try {
-    return caption.split(/\{([^{}]*)\}/).map((part, i): ShownPart => {
+    return caption.split(/\{([^{}]*)\}/).map((part, i): TemplatePart => {
       if (i % 2 === 0) return { text: part, value: null, format: null };
       const [, name = "", given] = /^([^:]*)(?::([^:]*))?/.exec(part) ?? [];
       const format = given === "hex" || given === "str" ? given : null;

@@ -8,25 +8,25 @@ import {
   type ScalarEvent,
   type SequenceEvent,
 } from "js-yaml";
-import { refuse, type SourcePlace } from "./layout_error.ts";
+import { refuse, type SourceLocation } from "./layout_error.ts";
 import { MAX_YAML_DEPTH, type YamlEvents, yamlEvents } from "./yaml_events.ts";
 
 /** How many nodes a layout may have once its aliases are expanded. */
 const MAX_NODES = 200_000;
 
-export interface YamlText extends SourcePlace {
+export interface YamlText extends SourceLocation {
   readonly kind: "text";
   readonly text: string;
   /** Quoted text is never a number. */
   readonly isQuoted: boolean;
 }
 
-export interface YamlList extends SourcePlace {
+export interface YamlList extends SourceLocation {
   readonly kind: "list";
   readonly items: readonly YamlNode[];
 }
 
-export interface YamlMap extends SourcePlace {
+export interface YamlMap extends SourceLocation {
   readonly kind: "map";
   readonly entries: ReadonlyMap<string, YamlNode>;
 }
@@ -39,7 +39,7 @@ export function readYaml(file: string, text: string): YamlNode {
 }
 
 /** A node that aliases may refer to, with the number of nodes in it. */
-interface Anchored {
+interface AnchoredNode {
   readonly node: YamlNode;
   readonly count: number;
   /** How many levels lie below it. */
@@ -54,7 +54,7 @@ class Converter {
   private readonly text: string;
   private readonly events: readonly Event[];
   /** null while the node is being read. */
-  private readonly anchors = new Map<string, Anchored | null>();
+  private readonly anchors = new Map<string, AnchoredNode | null>();
   /** The first event begins the document. */
   private next = 1;
   private count = 0;
@@ -89,7 +89,7 @@ class Converter {
   }
 
   /** An alias shares its node, but counts as a copy: the readers of the layout visit it again. */
-  private resolveAlias(name: string, place: SourcePlace, level: number): YamlNode {
+  private resolveAlias(name: string, place: SourceLocation, level: number): YamlNode {
     const found = this.anchors.get(name);
     if (found === undefined) refuse(place, `*${name} names no anchor; expected &${name} before it`);
     if (found === null)
@@ -150,7 +150,7 @@ class Converter {
     return isEnd;
   }
 
-  private add(count: number, level: number, place: SourcePlace): void {
+  private add(count: number, level: number, place: SourceLocation): void {
     this.count += count;
     this.deepest = Math.max(this.deepest, level);
     if (level > MAX_YAML_DEPTH) refuse(place, `more than ${MAX_YAML_DEPTH} levels; expected fewer`);

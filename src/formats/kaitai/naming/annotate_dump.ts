@@ -3,7 +3,7 @@ import { TextBuffer } from "../../../base/text_buffer.ts";
 import { FieldLines } from "../../dump/annotate.ts";
 import { EnumValue } from "../expressions/layout_value.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
-import type { FoundField } from "../walk/found_field.ts";
+import type { ParsedField } from "../walk/found_field.ts";
 import { type DumpParseResult, listFields } from "../walk/list_fields.ts";
 import { DumpWalk } from "../walk/walk_dump.ts";
 import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
@@ -74,7 +74,7 @@ function walkFor(layout: LayoutFile, dump: Uint8Array): DumpWalk {
   return new DumpWalk(layout, dump).withInstances();
 }
 
-function shownValue(found: FoundField): string {
+function shownValue(found: ParsedField): string {
   const { kind, label } = found.type;
   if (label === "nothing") return "nothing";
   if (kind === "text") return `"${formatParsedField(found)}"`;

@@ -1,15 +1,15 @@
 import { areEqual } from "../../../base/bytes.ts";
-import { Fraction } from "../expressions/layout_value.ts";
+import { FloatValue } from "../expressions/layout_value.ts";
 import type { FieldExtent } from "../layout/field_type.ts";
-import type { FoundField } from "../walk/found_field.ts";
+import type { ParsedField } from "../walk/found_field.ts";
 
 /** Whether different bytes could be shown as the same value. If so, output that has only values must add the bytes. */
-export function hidesBytes(found: FoundField, dump: Uint8Array): boolean {
+export function hidesBytes(found: ParsedField, dump: Uint8Array): boolean {
   const { type, valueStart, valueEnd, end } = found;
   if (type.kind === "value") return true;
   if (type.kind === "float") {
     const value = found.value();
-    return value instanceof Fraction && Number.isNaN(value.value);
+    return value instanceof FloatValue && Number.isNaN(value.value);
   }
   if (!("extent" in type)) return false;
   if (!isUsualEnd(dump.subarray(valueEnd, end), type.extent)) return true;
@@ -46,7 +46,7 @@ export class UnusedBitLines {
   }
 
   /** Takes the next field, and lists the unused bits before it. */
-  take(found: FoundField): void {
+  take(found: ParsedField): void {
     const { type, firstBit } = found;
     if (type.kind !== "bits" || firstBit !== this.last?.endBit) this.end();
     if (type.kind !== "bits") return;

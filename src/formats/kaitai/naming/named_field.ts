@@ -10,7 +10,7 @@ import { withUnusedBits } from "../layout/unused_bits.ts";
 const MAX_NAMES = 2000;
 
 /** A field along a path. With a switch, one step may match several fields. */
-interface Passed {
+interface FieldOnPath {
   /** The steps up to the field, or up to its element. */
   readonly path: Path;
   readonly field: LayoutField;
@@ -53,8 +53,8 @@ export function isInValue(layout: LayoutFile, { path }: Rule): boolean {
 }
 
 /** null if the layout has no such field. */
-function fieldsAlong({ main, names }: LayoutFile, path: Path): Passed[] | null {
-  const passed: Passed[] = [];
+function fieldsAlong({ main, names }: LayoutFile, path: Path): FieldOnPath[] | null {
+  const passed: FieldOnPath[] = [];
   let types = [main];
   for (let i = 0; i < path.length; i++) {
     const [step, next] = [path[i] as Step, path[i + 1]];

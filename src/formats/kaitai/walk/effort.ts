@@ -8,7 +8,7 @@ const FIELDS_PER_BYTE = 16;
 const UNITS_PER_SLICE = 160_000;
 
 /** Limits the work of reading a dump, because even a short layout can demand any amount. */
-export class Effort {
+export class ParseBudget {
   /** Whether the limit comes from `layout.max_steps`, rather than from the size of the dump. */
   readonly isCapped: boolean;
   private left: number;

@@ -1,13 +1,20 @@
 import type { DumpExpressions } from "../expressions/dump_expressions.ts";
-import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
+import type { LayoutValue, ParsedStruct } from "../expressions/layout_value.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldKind } from "../layout/field_kinds.ts";
 import type { FieldType, LayoutField, LayoutType, ValidRule } from "../layout/field_type.ts";
 import { mainOf } from "../layout/layout_names.ts";
-import { type Input, KnownResults, keyAt, namesIn } from "./known_results.ts";
+import { ExpressionCache, type ExpressionInput, keyAt, namesIn } from "./known_results.ts";
 
 /** How the batch reader finds the end of a field. */
-export type Form = "fixed" | "bits" | "constant" | "sized" | "terminated" | "rest" | "struct";
+export type FieldFraming =
+  | "fixed"
+  | "bits"
+  | "constant"
+  | "sized"
+  | "terminated"
+  | "rest"
+  | "struct";
 
 /** A size or count; undefined or negative if `DumpWalk` has to read the element instead. */
 export interface Amount {
@@ -16,7 +23,7 @@ export interface Amount {
 
 /** How to read a field as one of its types. All plans have all members, which keeps the reader's code monomorphic. */
 export interface TypePlan {
-  readonly form: Form;
+  readonly form: FieldFraming;
   readonly kind: FieldKind;
   /** For "fixed", the size in bytes; for "bits", the size in bits; for "terminated", the terminator. */
   readonly number: number;
@@ -28,18 +35,18 @@ export interface TypePlan {
 }
 
 /** How to read a list's element, or a field nested in that element. */
-export class FieldPlan implements Input {
+export class FieldPlan implements ExpressionInput {
   readonly field: LayoutField;
   /** The kind of its structure. */
   readonly outer: FieldKind;
   readonly isBitField: boolean;
   /** The plan of a field without condition, list, switch or rule, once it is known. */
   simple: TypePlan | null = null;
-  condition: KnownResults<boolean> | null = null;
+  condition: ExpressionCache<boolean> | null = null;
   count: Amount | null = null;
   /** Gives the type that a switch chooses. */
-  choice: KnownResults<FieldType | null> | null = null;
-  valid: KnownResults<boolean> | null = null;
+  choice: ExpressionCache<FieldType | null> | null = null;
+  valid: ExpressionCache<boolean> | null = null;
   /** null for a type that only the walk can read. */
   readonly types = new Map<FieldType | null, TypePlan | null>();
   /** The plan of the enclosing structure; null for the element itself. */
@@ -92,7 +99,7 @@ interface OuterValue {
 export const MAX_LEVELS = 8;
 
 /** Thrown while planning a field that only the walk can read. */
-class Unplanned {}
+class CannotPlan {}
 
 /**
  * Plans how `ElementReader` scans the elements of one list, from the field kinds that `DumpWalk` has seen. An expression may use
@@ -104,7 +111,7 @@ export class ElementPlans {
   readonly outerValues: OuterValue[] = [];
   /** Whether a text may have bytes after its terminator that the layout lets differ. */
   hasLeftovers = false;
-  private holder: ReadStruct;
+  private holder: ParsedStruct;
   private readonly dump: Uint8Array;
   private readonly expressions: DumpExpressions;
   private readonly typeOf: (type: FieldType, plan: FieldPlan) => LayoutType | null;
@@ -114,7 +121,7 @@ export class ElementPlans {
     dump: Uint8Array,
     expressions: DumpExpressions,
     typeOf: ElementPlans["typeOf"],
-    [holder, outer, list]: readonly [ReadStruct, FieldKind, LayoutField],
+    [holder, outer, list]: readonly [ParsedStruct, FieldKind, LayoutField],
   ) {
     this.dump = dump;
     this.expressions = expressions;
@@ -125,7 +132,7 @@ export class ElementPlans {
   }
 
   /** Sets the structure whose list is read next. */
-  enter(holder: ReadStruct): void {
+  enter(holder: ParsedStruct): void {
     this.holder = holder;
     for (const value of this.outerValues) value.key = keyAt(holder, value.names);
   }
@@ -147,13 +154,13 @@ export class ElementPlans {
   }
 
   private typePlan(plan: FieldPlan, kind: FieldKind, type: FieldType | null): TypePlan {
-    const made = (form: Form, more: Partial<TypePlan> = {}): TypePlan => {
+    const made = (form: FieldFraming, more: Partial<TypePlan> = {}): TypePlan => {
       const { number = 0, isLittleEndian = false, size = null, parts = [] } = more;
       return { form, kind, number, isLittleEndian, size, parts };
     };
     if (type === null) return made("fixed");
     if (type.kind === "contents") return made("constant");
-    if (type.kind === "switch") throw new Unplanned();
+    if (type.kind === "switch") throw new CannotPlan();
     if (type.kind === "bits" || "bytes" in type) {
       const { isLittleEndian } = type;
       if (type.kind === "bits") return made("bits", { isLittleEndian, number: type.bits });
@@ -164,24 +171,24 @@ export class ElementPlans {
     if (type.kind === "own") {
       const { extent, parent } = type;
       const isBare = extent === null || (size && (extent.terminator ?? extent.pad) === null);
-      if (!isBare || parent !== null) throw new Unplanned();
+      if (!isBare || parent !== null) throw new CannotPlan();
       return made("struct", { size, parts: this.partsOf(plan, kind) });
     }
     this.hasLeftovers ||= plan.field.ignoredLeftover !== null;
     const { isToEnd, terminator, consume } = type.extent;
     if (size !== null || isToEnd) return made(size === null ? "rest" : "sized", { size });
-    if (terminator?.length !== 1 || !consume) throw new Unplanned();
+    if (terminator?.length !== 1 || !consume) throw new CannotPlan();
     return made("terminated", { number: terminator[0] as number });
   }
 
   private partsOf(around: FieldPlan, kind: FieldKind): FieldPlan[] {
     const type = kind.type as LayoutType;
-    if (type.params.length > 0 || around.level === MAX_LEVELS) throw new Unplanned();
+    if (type.params.length > 0 || around.level === MAX_LEVELS) throw new CannotPlan();
     const earlier = new Map<string, FieldPlan>();
     return type.fields.map((field) => {
       const plan = this.withRules(new FieldPlan(field, kind, around, earlier));
       const { condition, repeat } = field;
-      if (repeat?.kind === "until") throw new Unplanned();
+      if (repeat?.kind === "until") throw new CannotPlan();
       if (repeat?.kind === "count") plan.count = this.amount(plan, repeat.rule);
       plan.condition =
         condition &&
@@ -206,14 +213,15 @@ export class ElementPlans {
     }
     if (type.kind === "switch") {
       if (types.some((one) => one?.kind === "bits" || one?.kind === "switch"))
-        throw new Unplanned();
+        throw new CannotPlan();
       const rules = [type.on, ...type.cases.map(([key]) => key)];
       plan.choice = this.results(plan, rules, (self) =>
         expressions.resolveSwitch(type, self, field, -1),
       );
     }
     if (valid.length === 0) return plan;
-    const isValid = (self: ReadStruct) => expressions.isValid(self, field, -1, this.valueOf(plan));
+    const isValid = (self: ParsedStruct) =>
+      expressions.isValid(self, field, -1, this.valueOf(plan));
     plan.valid = this.results(plan, valid.flatMap(rulesOf), isValid, [markAsInput(plan)]);
     return plan;
   }
@@ -232,11 +240,11 @@ export class ElementPlans {
   private results<Result>(
     plan: FieldPlan,
     rules: readonly Expression[],
-    evaluate: (self: ReadStruct) => Result,
+    evaluate: (self: ParsedStruct) => Result,
     own: readonly FieldPlan[] = [],
-  ): KnownResults<Result> {
+  ): ExpressionCache<Result> {
     const fields = new Set(own);
-    const outer = new Set<Input>();
+    const outer = new Set<ExpressionInput>();
     for (const names of rules.flatMap(namesIn)) {
       const [name = ""] = names;
       const earlier = plan.earlier(name);
@@ -244,7 +252,7 @@ export class ElementPlans {
       else if (name !== "_" || own.length === 0) outer.add(this.outerValue(plan, names));
     }
     const type = plan.outer.type as LayoutType;
-    return new KnownResults([...fields, ...outer], () => {
+    return new ExpressionCache([...fields, ...outer], () => {
       const { holder } = this;
       if (plan.level === 0) return evaluate(holder);
       const values = new Map([...fields].map((one) => [one.field.id, this.valueOf(one)]));
@@ -262,7 +270,7 @@ export class ElementPlans {
       isRoot &&= mainOf(at.outer.type as LayoutType) === mainOf(this.holder.type);
     }
     const value = { names, key: keyAt(this.holder, names) };
-    if (!(level === 0 || isParent || isRoot) || value.key === undefined) throw new Unplanned();
+    if (!(level === 0 || isParent || isRoot) || value.key === undefined) throw new CannotPlan();
     this.outerValues.push(value);
     return value;
   }
@@ -303,7 +311,7 @@ function tryPlan<Plan>(make: () => Plan): Plan | null {
   try {
     return make();
   } catch (error) {
-    if (error instanceof Unplanned) return null;
+    if (error instanceof CannotPlan) return null;
     throw error;
   }
 }
@@ -311,7 +319,7 @@ function tryPlan<Plan>(make: () => Plan): Plan | null {
 /** Marks a field as an input of an expression. Lists, structures and switches can't be inputs. */
 function markAsInput(plan: FieldPlan): FieldPlan {
   const { type, repeat } = plan.field;
-  if (type.kind === "own" || type.kind === "switch" || repeat !== null) throw new Unplanned();
+  if (type.kind === "own" || type.kind === "switch" || repeat !== null) throw new CannotPlan();
   plan.isNeeded = true;
   return plan;
 }

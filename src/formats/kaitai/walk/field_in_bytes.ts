@@ -1,11 +1,11 @@
 import { ByteRange } from "../expressions/layout_value.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
-import { FoundField } from "./found_field.ts";
+import { ParsedField } from "./found_field.ts";
 import { measure } from "./measure.ts";
 import { readBits } from "./read_bits.ts";
 
 /** A field of the same kind, which says how to read the bytes. */
-type Sample = Pick<FoundField, "field" | "type" | "holder">;
+type Sample = Pick<ParsedField, "field" | "type" | "holder">;
 
 /**
  * Reads a field from its bytes alone, as if it had been found in a dump. A bit field begins at bit `firstBit` of the first byte.
@@ -16,9 +16,9 @@ export function parseFieldBytes(
   { field, type, holder }: Sample,
   names: LayoutNames,
   firstBit: number,
-): FoundField | null {
+): ParsedField | null {
   if (field === null || holder === null) return null;
-  const found = new FoundField(bytes, names);
+  const found = new ParsedField(bytes, names);
   found.enter(holder, field, -1, type, 0, bytes.length);
   const range = new ByteRange(0, bytes.length);
   if (type.kind === "bits") {

@@ -1,10 +1,10 @@
 import { isIntegerValue } from "../expressions/arithmetic.ts";
 import {
   EnumValue,
-  Fraction,
+  FloatValue,
   type LayoutValue,
+  type ParsedStruct,
   pathIn,
-  type ReadStruct,
 } from "../expressions/layout_value.ts";
 import { toNumberIfSafe } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField } from "../layout/field_type.ts";
@@ -32,10 +32,10 @@ const NOTHING: PlainType = { kind: "contents", label: "nothing", expected: new U
  * The field that a walk has reached. Its bytes are `start` .. `end`. `valueStart` .. `valueEnd` leaves out a terminator and
  * padding.
  */
-export class FoundField {
+export class ParsedField {
   field: LayoutField | null = null;
   type: PlainType = NOTHING;
-  holder: ReadStruct | null = null;
+  holder: ParsedStruct | null = null;
   index = -1;
   start = 0;
   end = 0;
@@ -59,7 +59,7 @@ export class FoundField {
   }
 
   enter(
-    holder: ReadStruct,
+    holder: ParsedStruct,
     field: LayoutField,
     index: number,
     type: PlainType | null,
@@ -78,7 +78,7 @@ export class FoundField {
   }
 
   path(): string {
-    return pathIn(this.holder as ReadStruct, (this.field as LayoutField).id, this.index);
+    return pathIn(this.holder as ParsedStruct, (this.field as LayoutField).id, this.index);
   }
 
   /** The raw bytes of a UTF-8 text, which may be invalid; null for other fields. */
@@ -92,7 +92,7 @@ export class FoundField {
     const field = this.field as LayoutField;
     const plain = this.plainValue();
     if (field.enum === null || !(isIntegerValue(plain) || typeof plain === "boolean")) return plain;
-    const of = this.names.enumOf(field.enum, (this.holder as ReadStruct).type, field);
+    const of = this.names.enumOf(field.enum, (this.holder as ParsedStruct).type, field);
     return new EnumValue(of, typeof plain === "boolean" ? Number(plain) : plain);
   }
 
@@ -103,8 +103,8 @@ export class FoundField {
         return readLayoutInteger(type, view, start);
       case "float":
         return type.bytes === 4
-          ? new Fraction(view.getFloat32(start, type.isLittleEndian), 4)
-          : new Fraction(view.getFloat64(start, type.isLittleEndian));
+          ? new FloatValue(view.getFloat32(start, type.isLittleEndian), 4)
+          : new FloatValue(view.getFloat64(start, type.isLittleEndian));
       case "bits":
         if (this.field?.isSigned)
           return toNumberIfSafe(BigInt.asIntN(type.bits, BigInt(this.bits)));

@@ -1,9 +1,9 @@
 import { DumpParseError } from "../expressions/dump_expressions.ts";
-import { EnumValue, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
+import { EnumValue, type LayoutValue, type ParsedStruct } from "../expressions/layout_value.ts";
 import type { Expression } from "../expressions/parse_expression.ts";
 
 /** Something that an expression depends on. */
-export interface Input {
+export interface ExpressionInput {
   /** Equal keys mean equal values. undefined if the value has no such key. */
   readonly key: unknown;
 }
@@ -12,14 +12,14 @@ export interface Input {
 const MAX_RESULTS = 1024;
 
 /** Caches an expression's results by its inputs. Most expressions depend on a tag or a flag, which has few values. */
-export class KnownResults<Result> {
-  private readonly inputs: readonly Input[];
+export class ExpressionCache<Result> {
+  private readonly inputs: readonly ExpressionInput[];
   private readonly evaluate: () => Result;
   /** Nested maps, one level per input. The innermost holds the result under the key null. */
   private readonly known = new Map<unknown, unknown>();
   private size = 0;
 
-  constructor(inputs: readonly Input[], evaluate: () => Result) {
+  constructor(inputs: readonly ExpressionInput[], evaluate: () => Result) {
     this.inputs = inputs;
     this.evaluate = evaluate;
   }
@@ -88,11 +88,11 @@ function isName(rule: Expression): boolean {
 }
 
 /** The cache key of an already read value, at the path `names` from `struct`; undefined unless the value is a scalar. */
-export function keyAt(struct: ReadStruct, names: readonly string[]): unknown {
+export function keyAt(struct: ParsedStruct, names: readonly string[]): unknown {
   let value: LayoutValue | undefined = { struct };
   for (const name of names) {
     if (value === null || typeof value !== "object" || !("struct" in value)) break;
-    const at: ReadStruct = value.struct;
+    const at: ParsedStruct = value.struct;
     value = name === "_root" ? { struct: at.root ?? at } : at.values.get(name);
   }
   if (value instanceof EnumValue) return value.value;

@@ -1,8 +1,8 @@
 import type { TextBuffer } from "../../../base/text_buffer.ts";
 import { DumpParseError } from "../expressions/dump_expressions.ts";
-import { pathIn, type ReadStruct } from "../expressions/layout_value.ts";
+import { type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
-import type { FoundField } from "./found_field.ts";
+import type { ParsedField } from "./found_field.ts";
 import type { DumpWalk } from "./walk_dump.ts";
 
 /** How reading a dump ended. */
@@ -18,7 +18,7 @@ export interface DumpParseResult {
 }
 
 /** Writes one field. The path comes in segments, because joining them for millions of fields is slow. */
-type WriteField = (found: FoundField, ...path: readonly string[]) => void;
+type WriteField = (found: ParsedField, ...path: readonly string[]) => void;
 
 /** Text is yielded in chunks of about this size. */
 const CHUNK_BYTES = 1 << 16;
@@ -30,14 +30,14 @@ export function* listFields(
   text: TextBuffer,
   write: WriteField,
 ): Generator<string> {
-  let holder: ReadStruct | null = null;
+  let holder: ParsedStruct | null = null;
   let prefix = "";
   try {
     while (walk.next()) {
       const { found } = walk;
       const { id } = found.field as LayoutField;
       if (found.holder !== holder) {
-        holder = found.holder as ReadStruct;
+        holder = found.holder as ParsedStruct;
         prefix = pathIn(holder, "", -1);
       }
       if (found.index < 0) write(found, prefix, id);

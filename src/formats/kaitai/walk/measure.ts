@@ -2,7 +2,7 @@ import type { ByteRange } from "../expressions/layout_value.ts";
 import type { FieldExtent } from "../layout/field_type.ts";
 
 /** The bytes of a field's value, and where the next field begins. */
-export interface Measured {
+export interface FieldBounds {
   readonly start: number;
   readonly end: number;
   readonly next: number;
@@ -14,7 +14,7 @@ export function measure(
   { at, end: limit }: ByteRange,
   extent: FieldExtent,
   size: number | null,
-): Measured | null {
+): FieldBounds | null {
   const { terminator, include, consume, isToEnd } = extent;
   if (size === null && !isToEnd) {
     const found = findTerminator(dump, at, limit, terminator as readonly number[]);

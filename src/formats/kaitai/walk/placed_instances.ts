@@ -1,15 +1,15 @@
 import { requireBoolean } from "../expressions/arithmetic.ts";
 import { DumpParseError, rangeOf, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
-import { type ByteRange, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
+import { type ByteRange, type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
 import { NamedBytes } from "../naming/named_bytes.ts";
 import { FIELD_UNITS } from "./effort.ts";
-import type { FoundField } from "./found_field.ts";
+import type { ParsedField } from "./found_field.ts";
 
 /** An instance with a `pos`, and the stream that it reads from. */
 export interface PlacedInstance {
-  readonly of: ReadStruct;
+  readonly of: ParsedStruct;
   readonly field: LayoutField;
   readonly range: ByteRange;
 }
@@ -18,7 +18,7 @@ const MAX_PARSE_ERRORS = 10;
 
 /** Iterates over the instances with a `pos`, in all structures read so far. */
 export class PlacedInstances {
-  private readonly structs: ReadStruct[] = [];
+  private readonly structs: ParsedStruct[] = [];
   /** The next structure, and its next instance. */
   private at = 0;
   private instance = 0;
@@ -45,7 +45,7 @@ export class PlacedInstances {
   }
 
   /** Marks a field's bytes as read. Returns false if the field is in an instance and all its bytes were read before. */
-  isNew({ start, end, firstBit, type }: FoundField): boolean {
+  isNew({ start, end, firstBit, type }: ParsedField): boolean {
     // Bit fields share bytes and empty fields have none, so they inherit the previous field's result.
     const isLikeLast = start === end || (type.kind === "bits" && firstBit % 8 !== 0);
     if (!isLikeLast) this.isRepeated = this.isBegun && this.named.has(start, end);
@@ -53,7 +53,7 @@ export class PlacedInstances {
     return !this.isRepeated;
   }
 
-  add(struct: ReadStruct): void {
+  add(struct: ParsedStruct): void {
     if (struct.type.placed.length > 0) this.structs.push(struct);
   }
 
@@ -86,7 +86,7 @@ export class PlacedInstances {
     }
   }
 
-  private locate(of: ReadStruct, name: string, host: ExpressionHost): PlacedInstance | null {
+  private locate(of: ParsedStruct, name: string, host: ExpressionHost): PlacedInstance | null {
     host.budget.spend(FIELD_UNITS);
     const instance = of.type.instances.get(name)?.();
     if (instance === undefined || instance.field === null) return null;

@@ -24,13 +24,13 @@ export interface SkippedRun {
 }
 
 /** The byte ranges of a dump that are identical in the other dump. */
-export interface EqualParts {
+export interface EqualRanges {
   readonly ranges: readonly Span[];
   /** The runs that the other dump skipped, if it was read first. This dump may only skip the same runs. */
   readonly runs?: readonly SkippedRun[];
 }
 
-interface List {
+interface ListState {
   readonly plans: ElementPlans;
   readonly reader: ElementReader;
   /** Backoff: the reader's consecutive failures, and how many elements the walk reads before the next attempt. */
@@ -44,22 +44,22 @@ const MAX_BACKOFF = 64;
  * The fast path for lists: skips elements where the other dump has the same bytes, and reads them in batches elsewhere. One element
  * on each side of a skipped run is still read, as context for a difference.
  */
-export class QuickElements {
+export class ListFastPath {
   private readonly dump: Uint8Array;
   private readonly kinds: FieldKinds;
   private readonly expressions: DumpExpressions;
-  private readonly equal: EqualParts;
+  private readonly equal: EqualRanges;
   /** The indexes of the next equal range, and of the other dump's next skipped run. */
   private rangeIndex = 0;
   private run = 0;
   /** Keyed by the first kind of the list's elements. */
-  private readonly lists = new Map<FieldKind, List>();
+  private readonly lists = new Map<FieldKind, ListState>();
 
   constructor(
     dump: Uint8Array,
     kinds: FieldKinds,
     expressions: DumpExpressions,
-    equal: EqualParts,
+    equal: EqualRanges,
   ) {
     this.dump = dump;
     this.kinds = kinds;
@@ -118,7 +118,7 @@ export class QuickElements {
   }
 
   private skipRun(
-    { plans, reader }: List,
+    { plans, reader }: ListState,
     { io }: WalkFrame,
     element: FieldKind,
     end: number,
@@ -142,7 +142,7 @@ export class QuickElements {
     return { ...bytes, element, count, counts, outerValues, isInByte };
   }
 
-  private planList({ struct }: WalkFrame, outer: FieldKind, element: FieldKind): List {
+  private planList({ struct }: WalkFrame, outer: FieldKind, element: FieldKind): ListState {
     const { dump, kinds } = this;
     const typeOf = (type: FieldType, plan: FieldPlan) => {
       if (type.kind !== "own") return null;

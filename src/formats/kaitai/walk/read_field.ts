@@ -10,7 +10,7 @@ import {
   mayHaveLeftover,
   type ValidRule,
 } from "../layout/field_type.ts";
-import { refuse, type SourcePlace } from "../layout/layout_error.ts";
+import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import {
   checkFieldKeys,
   checkKeys,
@@ -51,7 +51,7 @@ export function nameOfEnum(members: Members): readonly string[] | null {
 export function readField(
   members: Members,
   id: string,
-  place: SourcePlace,
+  place: SourceLocation,
   defaults: FieldDefaults,
   isInstance = false,
 ): LayoutField {
@@ -128,7 +128,7 @@ function mayBeFloat(type: FieldType | null): boolean {
   return mayBeFloat(type.other) || type.cases.some(([, one]) => mayBeFloat(one));
 }
 
-function repeatOf(members: Members, place: SourcePlace): FieldRepeat | null {
+function repeatOf(members: Members, place: SourceLocation): FieldRepeat | null {
   const node = members.get("repeat");
   const kind = node === undefined ? null : textOf(node, "repeat");
   for (const other of ["expr", "until"]) {
@@ -171,10 +171,10 @@ const USER_TYPE = /^([A-Za-z]\w*(?:::\w+)*)(?:\(([\s\S]*)\))?$/;
 class TypeReader {
   private readonly members: Members;
   private readonly id: string;
-  private readonly place: SourcePlace;
+  private readonly place: SourceLocation;
   private readonly defaults: FieldDefaults;
 
-  constructor(members: Members, id: string, place: SourcePlace, defaults: FieldDefaults) {
+  constructor(members: Members, id: string, place: SourceLocation, defaults: FieldDefaults) {
     this.members = members;
     this.id = id;
     this.place = place;
@@ -197,7 +197,7 @@ class TypeReader {
     return refuse(this.place, `${this.id} has no end; expected type, size, size-eos or terminator`);
   }
 
-  private switch(entries: Members, place: SourcePlace): FieldType {
+  private switch(entries: Members, place: SourceLocation): FieldType {
     checkKeys("the type", entries, KEYS.switch, this.defaults.warn);
     const on = entries.get("switch-on") ?? refuse(place, "the type has no switch-on");
     const cases = entries.get("cases") ?? refuse(place, "the type has no cases");

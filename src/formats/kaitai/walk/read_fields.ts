@@ -4,7 +4,7 @@ import type { Work } from "../../../base/work.ts";
 import { unnamedPath } from "../../dump/unnamed_bytes.ts";
 import { decodeValue } from "../../dump/value.ts";
 import { DumpLimitError, DumpParseError } from "../expressions/dump_expressions.ts";
-import type { LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
+import type { LayoutValue, ParsedStruct } from "../expressions/layout_value.ts";
 import {
   type FieldKind,
   type FieldKinds,
@@ -16,8 +16,8 @@ import { type FieldExtent, type LayoutField, mayHaveLeftover } from "../layout/f
 import { unusedBitsAfter, unusedBitsType } from "../layout/unused_bits.ts";
 import { BATCH, countRows } from "./element_reader.ts";
 import { FieldRows } from "./field_rows.ts";
-import { type FoundField, readLayoutInteger } from "./found_field.ts";
-import { type EqualParts, QuickElements, type SkippedRun } from "./quick_elements.ts";
+import { type ParsedField, readLayoutInteger } from "./found_field.ts";
+import { type EqualRanges, ListFastPath, type SkippedRun } from "./quick_elements.ts";
 import { alignToByte } from "./read_bits.ts";
 import { DumpWalk, type LayoutViolation } from "./walk_dump.ts";
 import type { WalkFrame } from "./walk_frame.ts";
@@ -28,7 +28,7 @@ export type FieldRange = readonly [from: number, until: number];
 /** A structure that is being read, with its row. */
 interface OpenStruct {
   /** null for the whole dump. */
-  readonly struct: ReadStruct | null;
+  readonly struct: ParsedStruct | null;
   readonly kind: FieldKind;
   readonly at: number;
 }
@@ -50,7 +50,7 @@ const SHOWN_CHARACTERS = 256;
  * The fields and structures of a dump, as rows in pre-order. They cover the dump up to byte `end`, because unused bits and unnamed
  * bytes are fields too. Positions are in bits.
  */
-export class ReadFields {
+export class ParsedDump {
   readonly dump: Uint8Array;
   /** The original dump, including the bytes after terminators. If the layout doesn't fit, those bytes may be real data. */
   readonly written: Uint8Array;
@@ -79,7 +79,7 @@ export class ReadFields {
   private readonly gone: Int32Array | null = null;
   private endBit = 0;
   /** The structure that has the last field. */
-  private holder: ReadStruct | null = null;
+  private holder: ParsedStruct | null = null;
   private readonly counts: number[] = [];
   private readonly open: OpenStruct[] = [];
 
@@ -100,14 +100,14 @@ export class ReadFields {
   static *of(
     kinds: FieldKinds,
     dump: Uint8Array,
-    equal: EqualParts = { ranges: [] },
-  ): Work<ReadFields> {
-    const fields = new ReadFields(kinds, dump);
+    equal: EqualRanges = { ranges: [] },
+  ): Work<ParsedDump> {
+    const fields = new ParsedDump(kinds, dump);
     const walk = new DumpWalk(kinds.layout, dump);
     if (kinds.hasValues) walk.withValues();
     // A server bounds its time by the steps of the walk.
     if (kinds.layout.max_steps === undefined) {
-      const fastPath = new QuickElements(dump, kinds, walk.expressions, equal);
+      const fastPath = new ListFastPath(dump, kinds, walk.expressions, equal);
       walk.withSkipping((frame, list) => fields.takeElements(fastPath, frame, list));
     }
     try {
@@ -141,8 +141,8 @@ export class ReadFields {
   }
 
   /** The same fields in another dump of the same size. */
-  in(dump: Uint8Array): ReadFields {
-    return Object.assign(Object.create(ReadFields.prototype), {
+  in(dump: Uint8Array): ParsedDump {
+    return Object.assign(Object.create(ParsedDump.prototype), {
       ...this,
       dump,
       view: viewOf(dump),
@@ -150,7 +150,7 @@ export class ReadFields {
   }
 
   /** The same fields, with the indexes that they would have if their lists lacked these elements. */
-  without(elements: ReadonlySet<number>): ReadFields {
+  without(elements: ReadonlySet<number>): ParsedDump {
     if (elements.size === 0) return this;
     const gone = new Int32Array(this.size);
     for (const first of elements) {
@@ -174,7 +174,7 @@ export class ReadFields {
   }
 
   /** The same fields without leftovers, so that only values are compared. */
-  withoutLeftovers(): ReadFields {
+  withoutLeftovers(): ParsedDump {
     return this.padded === null ? this : this.in(this.padded);
   }
 
@@ -308,7 +308,7 @@ export class ReadFields {
   }
 
   /** The row with the same path and indexes as row `other` of another dump; -1 if there is none. */
-  correspondingRow(others: ReadFields, other: number): number {
+  correspondingRow(others: ParsedDump, other: number): number {
     let found = 0;
     for (const one of [...others.structuresAround(other), other].slice(1)) {
       const [{ field }, index] = [others.kind(one), others.index(one)];
@@ -324,7 +324,7 @@ export class ReadFields {
   }
 
   /** Whether `count` rows have the same types and relative positions in both dumps. */
-  areReadAlike(from: number, others: ReadFields, otherFrom: number, count: number): boolean {
+  areReadAlike(from: number, others: ParsedDump, otherFrom: number, count: number): boolean {
     const shift = count === 1 ? 0 : others.start(otherFrom) - this.start(from);
     for (let i = from, j = otherFrom; i < from + count; i++, j++) {
       const kind = this.kind(i);
@@ -343,7 +343,7 @@ export class ReadFields {
     return ((this.dump[bit >>> 3] as number) >> place) & 1;
   }
 
-  private take(found: FoundField): void {
+  private take(found: ParsedField): void {
     const { field, holder, type, index } = found;
     if (field === null || holder === null) return;
     this.skipTo(found.start);
@@ -359,7 +359,7 @@ export class ReadFields {
   }
 
   /** Adds the next elements of a list without the walk, and moves the frame past them. Returns the number of their rows. */
-  private takeElements(fastPath: QuickElements, frame: WalkFrame, list: LayoutField): number {
+  private takeElements(fastPath: ListFastPath, frame: WalkFrame, list: LayoutField): number {
     const { struct, io } = frame;
     const holder = this.open[struct.depth];
     if (holder === undefined || (struct.depth > 0 && holder.struct !== struct)) return 0;
@@ -391,7 +391,7 @@ export class ReadFields {
 
   private addLeftover(
     at: number,
-    { valueEnd, end }: FoundField,
+    { valueEnd, end }: ParsedField,
     { terminator, include, pad }: FieldExtent,
   ): void {
     const start = valueEnd + (include ? 0 : (terminator?.length ?? 0));
@@ -418,9 +418,9 @@ export class ReadFields {
   }
 
   /** Adds the trailing bytes of open, sized structures that don't enclose `holder`, so that they don't count as unreadable. */
-  private endParts(holder: ReadStruct): void {
-    const around = new Set<ReadStruct | null>([null]);
-    for (let at: ReadStruct | null = holder; at !== null; at = at.holder) around.add(at);
+  private endParts(holder: ParsedStruct): void {
+    const around = new Set<ParsedStruct | null>([null]);
+    for (let at: ParsedStruct | null = holder; at !== null; at = at.holder) around.add(at);
     const { struct: part = null } =
       this.open.find(({ struct }) => !around.has(struct) && struct?.io !== struct?.holder?.io) ??
       {};
@@ -439,9 +439,9 @@ export class ReadFields {
   }
 
   /** Closes and opens structures until `holder` is the innermost open one. */
-  private enter(holder: ReadStruct): OpenStruct {
+  private enter(holder: ParsedStruct): OpenStruct {
     const { open, kinds } = this;
-    const begun: ReadStruct[] = [];
+    const begun: ParsedStruct[] = [];
     let at = holder;
     while (at.holder !== null && open[at.depth]?.struct !== at) {
       begun.push(at);
@@ -449,10 +449,10 @@ export class ReadFields {
     }
     while (open.length > at.depth + 1) this.leave();
     for (let i = begun.length - 1; i >= 0; i--) {
-      const struct = begun[i] as ReadStruct;
+      const struct = begun[i] as ParsedStruct;
       const outer = open.at(-1) as OpenStruct;
       const { field, type, index } = struct;
-      const holder = struct.holder as ReadStruct;
+      const holder = struct.holder as ParsedStruct;
       const kind = kinds.of(outer.kind, field as LayoutField, type, holder);
       open.push({ struct, kind, at: this.add(kind, index, this.endBit) });
     }
@@ -486,6 +486,6 @@ export class ReadFields {
     const { kind: outer } = this.open.at(-1) as OpenStruct;
     const unused = unusedBitsAfter(field as LayoutField);
     const bits = unusedBitsType(-this.endBit & 7, "isLittleEndian" in type && type.isLittleEndian);
-    this.add(this.kinds.of(outer, unused, bits, this.holder as ReadStruct), -1, this.endBit);
+    this.add(this.kinds.of(outer, unused, bits, this.holder as ParsedStruct), -1, this.endBit);
   }
 }

@@ -2,31 +2,31 @@ import { areEqual } from "../../../base/bytes.ts";
 import { hex } from "../../../base/hex.ts";
 import { ascii } from "../../dump/value.ts";
 import { type DumpExpressions, parseErrorAt } from "../expressions/dump_expressions.ts";
-import type { ByteRange, ReadStruct } from "../expressions/layout_value.ts";
+import type { ByteRange, ParsedStruct } from "../expressions/layout_value.ts";
 import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";
 import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
-import type { Effort } from "./effort.ts";
-import type { ElementaryType, FoundField, PlainType } from "./found_field.ts";
-import { type Measured, measure } from "./measure.ts";
+import type { ParseBudget } from "./effort.ts";
+import type { ElementaryType, ParsedField, PlainType } from "./found_field.ts";
+import { type FieldBounds, measure } from "./measure.ts";
 import { readBits } from "./read_bits.ts";
 
 /** Maps types in the layout to the types that a program wrote instead. */
-export type WrittenTypes = ReadonlyMap<PlainType, ElementaryType>;
+export type TypeOverrides = ReadonlyMap<PlainType, ElementaryType>;
 
 /** Reads fields that aren't structures. */
 export class PlainReader {
   private readonly dump: Uint8Array;
   private readonly expressions: DumpExpressions;
-  private readonly budget: Effort;
+  private readonly budget: ParseBudget;
   private readonly unit: CountedUnit | null;
-  private readonly written: WrittenTypes;
+  private readonly written: TypeOverrides;
 
   /** `unit` is the unit of text lengths; null for bytes, as in Kaitai Struct. */
   constructor(
     dump: Uint8Array,
     expressions: DumpExpressions,
     unit: CountedUnit | null,
-    written: WrittenTypes,
+    written: TypeOverrides,
   ) {
     this.dump = dump;
     this.expressions = expressions;
@@ -37,8 +37,8 @@ export class PlainReader {
 
   /** Reads a field into `found`. Returns an error message if a constant has the wrong bytes, else null. */
   read(
-    found: FoundField,
-    struct: ReadStruct,
+    found: ParsedField,
+    struct: ParsedStruct,
     field: LayoutField,
     io: ByteRange,
     index: number,
@@ -80,13 +80,13 @@ export class PlainReader {
 
   /** Finds the end of a field or structure. `counted` is a text whose length may count characters. */
   measure(
-    struct: ReadStruct,
+    struct: ParsedStruct,
     field: LayoutField,
     io: ByteRange,
     index: number,
     extent: FieldExtent,
     counted: { readonly encoding: string } | null = null,
-  ): Measured {
+  ): FieldBounds {
     const { size: rule } = extent;
     const given = rule === null ? null : this.expressions.number(rule, struct, field, index);
     const isCount = given !== null && counted !== null && this.unit !== null;
@@ -103,7 +103,7 @@ export class PlainReader {
   }
 
   private requireBytes(
-    struct: ReadStruct,
+    struct: ParsedStruct,
     field: LayoutField,
     io: ByteRange,
     index: number,
@@ -119,7 +119,7 @@ export class PlainReader {
     throw parseErrorAt(struct, field, index, reason, io.at);
   }
 
-  private wrongConstant({ start, end, field }: FoundField, expected: Uint8Array): string | null {
+  private wrongConstant({ start, end, field }: ParsedField, expected: Uint8Array): string | null {
     this.budget.spend((end - start) >> 3);
     const bytes = this.dump.subarray(start, end);
     if (areEqual(bytes, expected)) return null;

@@ -6,19 +6,19 @@ import {
   parseErrorAt,
 } from "../expressions/dump_expressions.ts";
 import { evaluate } from "../expressions/evaluate.ts";
-import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
+import { ByteRange, type LayoutValue, type ParsedStruct } from "../expressions/layout_value.ts";
 import type { FieldType, LayoutField, LayoutType } from "../layout/field_type.ts";
 import { mainOf } from "../layout/layout_names.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
 import type { PlainReader } from "./read_plain.ts";
 
-type OwnType = Extract<FieldType, { kind: "own" }>;
+type UserType = Extract<FieldType, { kind: "own" }>;
 
 /** Shared by all structures whose values no expression uses. */
 const NO_VALUES = new Map<string, LayoutValue>();
 
 /** The structure that is the whole dump. */
-export function rootStruct(type: LayoutType, dump: Uint8Array): ReadStruct {
+export function rootStruct(type: LayoutType, dump: Uint8Array): ParsedStruct {
   return {
     type,
     parent: null,
@@ -48,12 +48,12 @@ export class StructReader {
   }
 
   begin(
-    struct: ReadStruct,
+    struct: ParsedStruct,
     field: LayoutField,
     io: ByteRange,
     index: number,
-    { path, extent, given, parent: chosenParent }: OwnType,
-  ): ReadStruct {
+    { path, extent, given, parent: chosenParent }: UserType,
+  ): ParsedStruct {
     const type = this.layout.names.typeOf(path, struct.type, field);
     if (struct.depth === LIMITS.layout_levels) {
       const reason = `stands in more than ${LIMITS.layout_levels} structures (layout_levels)`;
@@ -61,7 +61,7 @@ export class StructReader {
       throw new DumpLimitError(message, place);
     }
     const values = this.hasValues(type) ? new Map<string, LayoutValue>() : NO_VALUES;
-    let parent: ReadStruct | null = struct;
+    let parent: ParsedStruct | null = struct;
     const before = io.at;
     let inside = io;
     if (extent !== null) {
@@ -109,7 +109,7 @@ export class StructReader {
   }
 }
 
-function structIn(value: LayoutValue): ReadStruct | null {
+function structIn(value: LayoutValue): ParsedStruct | null {
   if (value === false || value === null) return null;
   if (typeof value === "object" && "struct" in value) return value.struct;
   throw new Error(`parent is ${describeValue(value)}`);

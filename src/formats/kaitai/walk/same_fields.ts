@@ -1,12 +1,12 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { type FieldKind, isComparedLeaf } from "../layout/field_kinds.ts";
-import type { ReadFields } from "./read_fields.ts";
+import type { ParsedDump } from "./read_fields.ts";
 
 /** Whether two fields or structures are of one kind. Unused bits must have the same width; otherwise the fields before them differ. */
 export function areComparable(
-  expected: ReadFields,
+  expected: ParsedDump,
   i: number,
-  actual: ReadFields,
+  actual: ParsedDump,
   j: number,
 ): boolean {
   const kind = expected.kind(i);
@@ -17,9 +17,9 @@ export function areComparable(
 
 /** Whether two numbers differ because an ignored field gives them opposite byte orders. */
 function differByByteOrder(
-  expected: ReadFields,
+  expected: ParsedDump,
   i: number,
-  actual: ReadFields,
+  actual: ParsedDump,
   j: number,
 ): boolean {
   const { type } = expected.kind(i);
@@ -31,9 +31,9 @@ function differByByteOrder(
 
 /** Whether two fields have the same bytes, or the same bits, and these mean the same. */
 export function haveSameBytes(
-  expected: ReadFields,
+  expected: ParsedDump,
   i: number,
-  actual: ReadFields,
+  actual: ParsedDump,
   j: number,
 ): boolean {
   if (differByByteOrder(expected, i, actual, j)) return false;
@@ -55,9 +55,9 @@ export function haveSameBytes(
 
 /** How many bytes of two fields differ, including the extra bytes of the longer field. */
 export function differingBytes(
-  expected: ReadFields,
+  expected: ParsedDump,
   i: number,
-  actual: ReadFields,
+  actual: ParsedDump,
   j: number,
 ): number {
   const start = expected.start(i) >>> 3;
@@ -75,7 +75,7 @@ export function differingBytes(
  * Whether the unreadable parts of two dumps are equal. Ignored fields just before them are compared too, because those may have
  * consumed the bytes of later fields.
  */
-export function haveSameUnread(expected: ReadFields, actual: ReadFields): boolean {
+export function haveSameUnread(expected: ParsedDump, actual: ParsedDump): boolean {
   const [one, other] = [expected, actual].map((fields) => {
     let at = fields.unread;
     // Bytes without a name may be inside an ignored structure.

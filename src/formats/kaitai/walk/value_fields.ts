@@ -1,8 +1,8 @@
 import { isIntegerValue } from "../expressions/arithmetic.ts";
 import { DumpParseError, UnreadInstance } from "../expressions/dump_expressions.ts";
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
-import { ByteRange, type LayoutValue, type ReadStruct } from "../expressions/layout_value.ts";
-import type { LayoutType, ShownPart } from "../layout/field_type.ts";
+import { ByteRange, type LayoutValue, type ParsedStruct } from "../expressions/layout_value.ts";
+import type { LayoutType, TemplatePart } from "../layout/field_type.ts";
 import { formatLayoutValue } from "../naming/shown_field.ts";
 import { decodeText } from "./decode_text.ts";
 import type { ValueType } from "./found_field.ts";
@@ -10,14 +10,14 @@ import { rootStruct } from "./read_struct.ts";
 
 /** The methods of `DumpWalk` that this module needs. */
 interface Walk {
-  readAlone(struct: ReadStruct): ReadStruct;
-  valueOfStruct(struct: ReadStruct): LayoutValue;
+  readAlone(struct: ParsedStruct): ParsedStruct;
+  valueOfStruct(struct: ParsedStruct): LayoutValue;
 }
 
 /** A structure that was read as a whole. */
 interface ValueField {
   readonly type: ValueType;
-  readonly struct: ReadStruct;
+  readonly struct: ParsedStruct;
   readonly value: LayoutValue;
   readonly size: number;
 }
@@ -33,7 +33,7 @@ export class ValueFields {
   }
 
   /** Reads a structure that begins here; null if its fields must be read instead. */
-  read(given: ReadStruct, dump: Uint8Array): ValueField | null {
+  read(given: ParsedStruct, dump: Uint8Array): ValueField | null {
     const { type, io } = given;
     if (type.shown === null || type.params.length > 0 || io.bitsLeft > 0) return null;
     this.walk ??= this.walkOf(dump);
@@ -60,7 +60,7 @@ export class ValueFields {
 }
 
 /** null if the structure can't be read, or has no single value. */
-function tryReadValue(walk: Walk, given: ReadStruct): ReadStruct | null {
+function tryReadValue(walk: Walk, given: ParsedStruct): ParsedStruct | null {
   try {
     const struct = walk.readAlone(given);
     return walk.valueOfStruct(struct) === null ? null : struct;
@@ -74,7 +74,7 @@ function tryReadValue(walk: Walk, given: ReadStruct): ReadStruct | null {
 export const MAX_BYTES = 32;
 
 /** The value that a structure stands for, such as the number of a varint; null if it is more than one value. */
-export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutValue {
+export function valueOfStruct(struct: ParsedStruct, host: ExpressionHost): LayoutValue {
   const { shown } = struct.type;
   if (shown === null || struct.size === null || struct.size > MAX_BYTES) return null;
   const scope = { self: struct, item: null, index: -1, host };
@@ -98,7 +98,11 @@ export function valueOfStruct(struct: ReadStruct, host: ExpressionHost): LayoutV
 }
 
 /** Applies the format from the display template. `before` is the text so far. */
-function formatted(value: LayoutValue, format: ShownPart["format"], before: string): LayoutValue {
+function formatted(
+  value: LayoutValue,
+  format: TemplatePart["format"],
+  before: string,
+): LayoutValue {
   if (format === "str" && value instanceof Uint8Array) return decodeText(value, "UTF-8");
   if (format !== "hex" || !isIntegerValue(value)) return value;
   const digits = value.toString(16);

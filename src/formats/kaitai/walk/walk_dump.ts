@@ -5,15 +5,15 @@ import {
   parseErrorAt,
   UnreadInstance,
 } from "../expressions/dump_expressions.ts";
-import { type LayoutValue, pathIn, type ReadStruct } from "../expressions/layout_value.ts";
+import { type LayoutValue, type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { CountedUnit } from "../expressions/text_units.ts";
 import type { FieldType, LayoutField } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
-import { Effort, FIELD_UNITS } from "./effort.ts";
-import { FoundField } from "./found_field.ts";
+import { FIELD_UNITS, ParseBudget } from "./effort.ts";
+import { ParsedField } from "./found_field.ts";
 import { PlacedInstances } from "./placed_instances.ts";
 import { alignToByte } from "./read_bits.ts";
-import { PlainReader, type WrittenTypes } from "./read_plain.ts";
+import { PlainReader, type TypeOverrides } from "./read_plain.ts";
 import { rootStruct, StructReader } from "./read_struct.ts";
 import { ValueFields, valueOfStruct } from "./value_fields.ts";
 import { WalkFrame } from "./walk_frame.ts";
@@ -37,7 +37,7 @@ const UNITS_PER_BATCHED_FIELD = 4;
 /** Reads a dump field by field. Bytes that the layout doesn't describe are skipped. */
 export class DumpWalk {
   /** The current field. */
-  found: FoundField;
+  found: ParsedField;
   readonly violations: LayoutViolation[] = [];
   /** The first constant with wrong bytes, such as a magic number, unless the layout ignores it. */
   wrongConstant: LayoutViolation | null = null;
@@ -53,7 +53,7 @@ export class DumpWalk {
   private readonly layout: LayoutFile;
   private readonly dump: Uint8Array;
   private readonly plain: PlainReader;
-  private readonly budget: Effort;
+  private readonly budget: ParseBudget;
   private readonly structs: StructReader;
   /** The instances that are read after all other fields; null if only those that expressions need are read. */
   private placed: PlacedInstances | null = null;
@@ -68,12 +68,12 @@ export class DumpWalk {
     layout: LayoutFile,
     dump: Uint8Array,
     unit: CountedUnit | null = null,
-    written: WrittenTypes = new Map(),
+    written: TypeOverrides = new Map(),
   ) {
     this.layout = layout;
     this.dump = dump;
-    this.found = new FoundField(dump, layout.names);
-    this.budget = new Effort(dump.length, layout.max_steps, () => this.refuse());
+    this.found = new ParsedField(dump, layout.names);
+    this.budget = new ParseBudget(dump.length, layout.max_steps, () => this.refuse());
     this.expressions = new DumpExpressions(layout.names, this.budget);
     this.plain = new PlainReader(dump, this.expressions, unit, written);
     this.structs = new StructReader(layout, this.expressions, this.plain);
@@ -115,7 +115,7 @@ export class DumpWalk {
   }
 
   /** Restarts the walk at `struct`, reads that structure completely and returns it. */
-  readAlone(struct: ReadStruct): ReadStruct {
+  readAlone(struct: ParsedStruct): ParsedStruct {
     this.frames[0] = new WalkFrame(struct, struct.type.fields, struct.io, null);
     this.depth = 0;
     this.asides = 0;
@@ -128,7 +128,7 @@ export class DumpWalk {
   }
 
   /** The value of a structure that was read, if it stands for a single one, such as a varint; else null. */
-  valueOfStruct(struct: ReadStruct): LayoutValue {
+  valueOfStruct(struct: ParsedStruct): LayoutValue {
     return valueOfStruct(struct, this.expressions);
   }
 
@@ -175,7 +175,7 @@ export class DumpWalk {
     this.placed?.addParseError(error.message);
     this.depth = -1;
     this.asides = 0;
-    this.found = new FoundField(this.dump, this.layout.names);
+    this.found = new ParsedField(this.dump, this.layout.names);
     return true;
   }
 
@@ -315,7 +315,7 @@ export class DumpWalk {
     else frame.element++;
   }
 
-  private valueOf(struct: ReadStruct, field: LayoutField, index: number): LayoutValue {
+  private valueOf(struct: ParsedStruct, field: LayoutField, index: number): LayoutValue {
     const { found } = this;
     if (found.type.label === "nothing") return null;
     if (found.type.kind === "text") this.budget.spend((found.end - found.start) >> 2);
@@ -330,7 +330,7 @@ export class DumpWalk {
       throw parseErrorAt(of, field, -1, "can't be read: the instance needs itself", range.at);
     }
     this.enterStruct(of, [field], range, this.found);
-    this.found = new FoundField(this.dump, this.layout.names);
+    this.found = new ParsedField(this.dump, this.layout.names);
     this.asides++;
   }
 

@@ -1,14 +1,14 @@
-import type { ByteRange, LayoutValue, ReadStruct } from "../expressions/layout_value.ts";
+import type { ByteRange, LayoutValue, ParsedStruct } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
-import type { FoundField } from "./found_field.ts";
+import type { ParsedField } from "./found_field.ts";
 
 /** The position of a walk in one structure. Frames are reused, because a dump may have millions of structures. */
 export class WalkFrame {
-  struct: ReadStruct;
+  struct: ParsedStruct;
   fields: readonly LayoutField[];
   io: ByteRange;
   /** If this frame reads an instance for an expression: the field to restore afterwards. Otherwise null. */
-  aside: FoundField | null;
+  aside: ParsedField | null;
 
   /**
    * The index of the current field in `fields`, the index of its current element, and the number of elements if a count gives it.
@@ -20,7 +20,7 @@ export class WalkFrame {
   /** Whether the current element was read, but not yet checked and stored. */
   isRead = false;
   /** The current element if it is a structure that was read; else null. */
-  child: ReadStruct | null = null;
+  child: ParsedStruct | null = null;
   isStored = false;
   /** The values of the current list, if expressions may need them. */
   storedValues: LayoutValue[] | null = null;
@@ -30,10 +30,10 @@ export class WalkFrame {
   wereBits = false;
 
   constructor(
-    struct: ReadStruct,
+    struct: ParsedStruct,
     fields: readonly LayoutField[],
     io: ByteRange,
-    aside: FoundField | null,
+    aside: ParsedField | null,
   ) {
     this.struct = struct;
     this.fields = fields;
@@ -43,10 +43,10 @@ export class WalkFrame {
 
   /** Resets the frame for another structure. */
   reuse(
-    struct: ReadStruct,
+    struct: ParsedStruct,
     fields: readonly LayoutField[],
     io: ByteRange,
-    aside: FoundField | null,
+    aside: ParsedField | null,
   ): void {
     this.struct = struct;
     this.fields = fields;

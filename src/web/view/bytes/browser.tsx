@@ -19,7 +19,7 @@ import {
   describeValue,
   SHOWN_BYTES,
 } from "../../model/field_values.ts";
-import { type Browsing, Checkbox, DifferenceButtons } from "./browsing.tsx";
+import { type BrowserProps, Checkbox, DifferenceButtons } from "./browsing.tsx";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
 import { HexPanes } from "./hex_panes.tsx";
@@ -30,7 +30,7 @@ export function DumpBrowser({
   names,
   at,
   onSelect,
-}: Pick<Browsing, "sides" | "names"> & {
+}: Pick<BrowserProps, "sides" | "names"> & {
   /** The selected byte, as in {@link PageState}; null selects the first difference. */
   at: string | null;
   onSelect(at: string): void;
@@ -120,7 +120,7 @@ export function DumpBrowser({
 }
 
 /** The selected field as text. Screen readers read it out when it changes. */
-function CurrentField({ sides, selection, names, differing }: Browsing) {
+function CurrentField({ sides, selection, names, differing }: BrowserProps) {
   if (selection === null) return <span class="path">no field is selected</span>;
   const { field, from, until, added } = selection;
   const { actual, columns } = sides;

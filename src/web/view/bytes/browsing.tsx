@@ -3,7 +3,7 @@ import type { Sides } from "../../engine/protocol.ts";
 import type { MarkedDifference } from "../../model/differences.ts";
 
 /** The props of every part of the dump browser. */
-export interface Browsing {
+export interface BrowserProps {
   readonly sides: Sides;
   readonly names: readonly [expected: string, actual: string];
   readonly differences: readonly MarkedDifference[];

@@ -10,7 +10,7 @@ import {
   type TreeRow,
 } from "../../model/tree.ts";
 import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual.ts";
-import { type Browsing, Checkbox } from "./browsing.tsx";
+import { type BrowserProps, Checkbox } from "./browsing.tsx";
 
 /** In pixels at the default font size, like all row heights. */
 const ROW_HEIGHT = 24;
@@ -18,7 +18,7 @@ const ROW_HEIGHT = 24;
 const MAX_OPEN_GROUPS = 8;
 
 /** The fields of the expected dump as a tree. Selecting one selects its bytes. */
-export function FieldTree(browsing: Browsing) {
+export function FieldTree(browsing: BrowserProps) {
   const { sides, differences, differing, selection: selected } = browsing;
   const { fields } = sides;
   const extras = useMemo(() => differences.filter(({ field }) => field === null), [differences]);
@@ -169,7 +169,7 @@ function isWrong({ expected, actual }: BitField): boolean {
 function contentOf(
   { group, field, extra, bit }: TreeRow,
   isOpen: boolean,
-  { sides, differing }: Browsing,
+  { sides, differing }: BrowserProps,
 ) {
   if (group !== null) {
     return (

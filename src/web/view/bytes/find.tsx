@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
 import { find, parseQuery, SEARCH_KINDS, type SearchKind } from "../../model/byte_search.ts";
-import type { Browsing } from "./browsing.tsx";
+import type { BrowserProps } from "./browsing.tsx";
 
 const EXAMPLES: Readonly<Record<SearchKind, string>> = {
   hex: "05 00 00 00",
@@ -10,7 +10,7 @@ const EXAMPLES: Readonly<Record<SearchKind, string>> = {
 };
 
 /** Searches for bytes, text, a value or an offset, starting at the selection. */
-export function Find({ sides, names, differing, selection, selectCell }: Browsing) {
+export function Find({ sides, names, differing, selection, selectCell }: BrowserProps) {
   const [kind, setKind] = useState<SearchKind>("hex");
   const [text, setText] = useState("");
   const [status, setStatus] = useState("");

@@ -4,9 +4,9 @@ import type { Sides } from "../../engine/protocol.ts";
 import { type Cell, cellsOf } from "../../model/columns.ts";
 import { fieldAt } from "../../model/dump_fields.ts";
 import type { Line } from "../../model/hex_rows.ts";
-import type { Shape } from "../../model/shape.ts";
+import type { PaneShape } from "../../model/shape.ts";
 import { toRem } from "../parts/virtual.ts";
-import type { Browsing } from "./browsing.tsx";
+import type { BrowserProps } from "./browsing.tsx";
 
 /**
  * The lines of a hex pane. They must be cheap, because a quick scroll draws dozens of them in a frame. So a block of lines shares
@@ -23,14 +23,14 @@ const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(
 type Side = "expected" | "actual";
 
 /** The data behind all lines of a pane. */
-interface Drawn extends Browsing {
-  readonly shape: Shape;
+interface PaneData extends BrowserProps {
+  readonly shape: PaneShape;
   /** How many hex digits an offset has. */
   readonly digits: number;
 }
 
 /** Draws a block of lines, starting at line number `first`. A line is a row of bytes, or a placeholder for hidden rows. */
-export function renderBlock(pane: Drawn, first: number, lines: readonly Line[]): VNode {
+export function renderBlock(pane: PaneData, first: number, lines: readonly Line[]): VNode {
   const { sides, shape, digits } = pane;
   const { bytes: width, row_height, is_stacked, has_text } = shape;
   const rows = lines.map((line) => {
@@ -92,7 +92,7 @@ export function renderBlock(pane: Drawn, first: number, lines: readonly Line[]):
 }
 
 function renderRow(
-  { sides, names, digits }: Drawn,
+  { sides, names, digits }: PaneData,
   side: Side,
   { cells, groups }: { cells: readonly Cell[]; groups: readonly CellGroup[] },
 ): VNode {
@@ -149,7 +149,7 @@ interface CellGroup {
 
 /** Joins neighbouring cells of a row that look the same. */
 function groupCells(
-  { sides: { expected, actual, fields }, selection: selected }: Drawn,
+  { sides: { expected, actual, fields }, selection: selected }: PaneData,
   cells: readonly Cell[],
   from: number,
 ): CellGroup[] {

@@ -10,7 +10,7 @@ import {
   useRowInView,
   useViewport,
 } from "../parts/virtual.ts";
-import type { Browsing } from "./browsing.tsx";
+import type { BrowserProps } from "./browsing.tsx";
 import { DIFF_PREFIXES, renderBlock } from "./hex_lines.tsx";
 import { Minimap } from "./minimap.tsx";
 
@@ -25,7 +25,7 @@ const BLOCKS_PER_FRAME = 2;
  * Shows both dumps in rows of bytes, which scroll together. Only visible rows are drawn. They need absolute positions, which a `tr`
  * can't have, so the table consists of divs with ARIA roles. Hidden equal rows become a line with their byte count.
  */
-export function HexPanes({ isCollapsed, ...browsing }: Browsing & { isCollapsed: boolean }) {
+export function HexPanes({ isCollapsed, ...browsing }: BrowserProps & { isCollapsed: boolean }) {
   const { sides, names, differences, selection: selected } = browsing;
   const ref = useRef<HTMLDivElement>(null);
   const isPair = sides.actual !== null;

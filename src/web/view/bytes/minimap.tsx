@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
 import type { MarkedDifference } from "../../model/differences.ts";
-import type { Browsing } from "./browsing.tsx";
+import type { BrowserProps } from "./browsing.tsx";
 
 const WIDTH = 16;
 /** The minimum height of a mark in pixels. */
@@ -13,7 +13,7 @@ export function Minimap({
   height,
   view,
   onJump,
-}: Browsing & {
+}: BrowserProps & {
   height: number;
   /** The cells in view, from .. until (excluded). */
   view: { readonly from: number; readonly until: number };

@@ -3,7 +3,7 @@ import { firstDifference } from "../../../base/bytes.ts";
 import { hexOffset } from "../../../base/hex.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import { cancelJobs, runJob } from "../../engine/client.ts";
-import type { ComparedFiles, GivenFile, GivenLayout } from "../../engine/protocol.ts";
+import type { ComparedFiles, InputFile, InputLayout } from "../../engine/protocol.ts";
 import { sidesAround } from "../../engine/sides.ts";
 import { exampleFiles } from "../../model/example_files.ts";
 import { type FileSet, NO_FILES } from "../../model/packed_files.ts";
@@ -29,7 +29,7 @@ export function CompareView(view: ViewProps) {
   const held = useFiles(view);
   const { set, put, setFault: setError } = held;
   const [folders, setFolders] = useState<Folders | null>(null);
-  const [peers, setPeers] = useState<readonly GivenFile[] | null>(null);
+  const [peers, setPeers] = useState<readonly InputFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
   const { compared, percent, error: jobError } = useComparison(set);
   const [a, b] = set.files;
@@ -86,7 +86,7 @@ export function CompareView(view: ViewProps) {
     edited,
     onEdit,
     error: compared?.layout_error,
-    onChange: (next: readonly GivenLayout[]) => put((before) => ({ ...before, layouts: next })),
+    onChange: (next: readonly InputLayout[]) => put((before) => ({ ...before, layouts: next })),
   };
   const error = held.error ?? jobError;
   return (
@@ -207,7 +207,7 @@ function Progress({
   isDecoded,
   state,
   change,
-}: ViewProps & { a: GivenFile; b: GivenFile; percent: number | null; isDecoded: boolean }) {
+}: ViewProps & { a: InputFile; b: InputFile; percent: number | null; isDecoded: boolean }) {
   const at = useMemo(() => firstDifference(a.bytes, b.bytes) ?? -1, [a, b]);
   const isShown = percent === null && at >= 0 && !isDecoded;
   const isLarge = Math.max(a.bytes.length, b.bytes.length) > LIMITS.shown_dump_bytes;
@@ -244,7 +244,7 @@ function Progress({
   );
 }
 
-interface Compared {
+interface ComparisonState {
   /** Null until the engine has answered. */
   readonly compared: ComparedFiles | null;
   /** The percentage of large files parsed with the layout; null when done. Until then, `compared` has no field names. */
@@ -256,7 +256,7 @@ interface Compared {
 const LARGE_FILE_BYTES = 2 << 20;
 
 /** Compares the files in the engine, or parses a single file. */
-function useComparison(set: FileSet): Compared {
+function useComparison(set: FileSet): ComparisonState {
   const [found, setFound] = useState({ ...NO_COMPARISON, of: NO_FILES });
   useEffect(() => {
     const [first = null, second = null] = set.files.filter((file) => file !== null);
@@ -299,16 +299,16 @@ function useComparison(set: FileSet): Compared {
   return found.of.files === set.files ? found : NO_COMPARISON;
 }
 
-const NO_COMPARISON: Compared = { compared: null, percent: null, error: null };
+const NO_COMPARISON: ComparisonState = { compared: null, percent: null, error: null };
 
 /** Adds layouts to the set, replacing any with the same name. */
-function withLayouts(before: FileSet, given: readonly GivenLayout[]): FileSet {
+function withLayouts(before: FileSet, given: readonly InputLayout[]): FileSet {
   const all = new Map([...before.layouts, ...given].map((one) => [one.name, one]));
   return { ...before, layouts: [...all.values()] };
 }
 
 /** Adds files to the set. Two replace A and B, and clear the options; a single one goes to `side`, or to A if that is free, else to B. */
-function withAddedFiles(before: FileSet, given: readonly GivenFile[], side: 0 | 1 | null): FileSet {
+function withAddedFiles(before: FileSet, given: readonly InputFile[], side: 0 | 1 | null): FileSet {
   const [first, second] = given;
   const [a, b] = before.files;
   if (first === undefined) return before;
@@ -320,13 +320,13 @@ function withAddedFiles(before: FileSet, given: readonly GivenFile[], side: 0 | 
 }
 
 /** Sets both files. A pasted text is named A or B, after its slot. */
-function withFiles(before: FileSet, a: GivenFile | null, b: GivenFile | null): FileSet {
-  const named = (file: GivenFile | null, name: string) =>
+function withFiles(before: FileSet, a: InputFile | null, b: InputFile | null): FileSet {
+  const named = (file: InputFile | null, name: string) =>
     file?.isPasted ? { ...file, name } : file;
   return { ...before, files: [named(a, "A"), named(b, "B")] };
 }
 
-function describeSizes(a: GivenFile, b: GivenFile): string {
+function describeSizes(a: InputFile, b: InputFile): string {
   const [one, other] = [a.bytes.length, b.bytes.length];
   return one === other ? `${one} bytes` : `${one} and ${other} bytes`;
 }

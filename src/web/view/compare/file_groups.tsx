@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { runJob } from "../../engine/client.ts";
-import type { GivenFile, GroupedFiles } from "../../engine/protocol.ts";
+import type { GroupedFiles, InputFile } from "../../engine/protocol.ts";
 import type { FilesState } from "./linked_files.ts";
 
 /** Says which of several files agree, and opens a pair in the comparison below, whose options apply to all files. */
@@ -8,7 +8,7 @@ export function FileGroups({
   peers,
   set,
   put,
-}: Pick<FilesState, "set" | "put"> & { peers: readonly GivenFile[] }) {
+}: Pick<FilesState, "set" | "put"> & { peers: readonly InputFile[] }) {
   const [found, setFound] = useState<GroupedFiles | Error | null>(null);
   const opened = useRef<typeof peers | null>(null);
   const open = ([a, b]: readonly [number, number]) =>
@@ -52,7 +52,7 @@ export function FileGroups({
             <button
               key={label}
               type="button"
-              aria-pressed={indexes.every((i) => shown.includes(peers[i] as GivenFile))}
+              aria-pressed={indexes.every((i) => shown.includes(peers[i] as InputFile))}
               onClick={() => open(indexes)}
             >
               {label}

@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { utf8Bytes } from "../../../base/utf8_bytes.ts";
-import type { GivenFile } from "../../engine/protocol.ts";
+import type { InputFile } from "../../engine/protocol.ts";
 import { FileButton } from "../parts/drop.tsx";
 
 interface SlotProps {
   readonly side: 0 | 1;
-  readonly file: GivenFile | null;
+  readonly file: InputFile | null;
   readonly isPrimary: boolean;
   /** Why the pasted text can't be decoded. */
   readonly error: string | null;
   onFile(file: File): void;
   /** Null if the field was emptied. */
-  onPaste(file: GivenFile | null): void;
+  onPaste(file: InputFile | null): void;
 }
 
 /** The input for one of the two files: a file picker, and a field for pasting bytes. */

@@ -3,7 +3,7 @@ import { plural } from "../../../base/text/plural.ts";
 import { pairNames } from "../../../diff/files/paired_names.ts";
 import { filesSentence } from "../../../report/exam/verdict_text.ts";
 import { runJob } from "../../engine/client.ts";
-import type { GivenLayout } from "../../engine/protocol.ts";
+import type { InputLayout } from "../../engine/protocol.ts";
 import { pathOf } from "../parts/drop.tsx";
 import { Scroll } from "../parts/scroll.tsx";
 import { type FilesState, readInputFile } from "./linked_files.ts";
@@ -73,7 +73,7 @@ export function FolderList({
   folders,
   layouts,
   put,
-}: Pick<FilesState, "put"> & { folders: Folders; layouts: readonly GivenLayout[] }) {
+}: Pick<FilesState, "put"> & { folders: Folders; layouts: readonly InputLayout[] }) {
   const { names, pairs, notes } = folders;
   const [found, setFound] = useState<readonly string[]>([]);
   useEffect(() => {
@@ -139,7 +139,7 @@ const SAME = "the same";
 async function describePair(
   [a, b]: readonly [File | null, File | null],
   names: readonly [string, string],
-  layouts: readonly GivenLayout[],
+  layouts: readonly InputLayout[],
 ): Promise<string> {
   if (a === null || b === null) return `is only in ${names[a === null ? 1 : 0]}`;
   try {

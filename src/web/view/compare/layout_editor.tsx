@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { GivenLayout } from "../../engine/protocol.ts";
+import type { InputLayout } from "../../engine/protocol.ts";
 import { DownloadButton } from "../parts/copy.tsx";
 
 /** How long the user must pause before the layout is read, in milliseconds. */
@@ -8,13 +8,13 @@ const DEBOUNCE_MS = 200;
 /** The beginning of a struct in source code. */
 const STRUCT = /^[^#\n]*\bstruct\s*(\w+\s*)?\{/m;
 
-interface Editing {
-  readonly layouts: readonly GivenLayout[];
+interface LayoutEditorProps {
+  readonly layouts: readonly InputLayout[];
   /** The name of the layout in the editor; null while that is closed. */
   readonly edited: string | null;
   /** Why the layouts can't be read. */
   readonly error: string | undefined;
-  onChange(layouts: readonly GivenLayout[]): void;
+  onChange(layouts: readonly InputLayout[]): void;
   onEdit(name: string | null): void;
 }
 
@@ -25,7 +25,7 @@ export function LayoutButtons({
   size,
   onEdit,
   onChange,
-}: Editing & { size: number }) {
+}: LayoutEditorProps & { size: number }) {
   const begin = () => {
     onChange([{ name: STARTER_NAME, text: starterLayout(size) }]);
     onEdit(STARTER_NAME);
@@ -49,10 +49,10 @@ export function LayoutButtons({
 }
 
 /** The layout editor beside the bytes. The layout is applied while the user types. */
-export function LayoutEditor({ layouts, edited, error, onChange }: Editing) {
+export function LayoutEditor({ layouts, edited, error, onChange }: LayoutEditorProps) {
   const layout = layouts.find(({ name }) => name === edited);
   if (layout === undefined && error === undefined) return null;
-  const replace = (by: readonly GivenLayout[]) =>
+  const replace = (by: readonly InputLayout[]) =>
     onChange(layouts.flatMap((one) => (one === layout ? by : one)));
   return (
     <section class="layouts" aria-label="Names of the fields">
@@ -80,9 +80,9 @@ function Editor({
   hasError,
   replace,
 }: {
-  layout: GivenLayout;
+  layout: InputLayout;
   hasError: boolean;
-  replace(by: readonly GivenLayout[]): void;
+  replace(by: readonly InputLayout[]): void;
 }) {
   const [draft, setDraft] = useState(text);
   const area = useRef<HTMLTextAreaElement>(null);

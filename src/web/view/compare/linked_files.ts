@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { LIMITS } from "../../../base/limits.ts";
-import { GivenText } from "../../../base/text/given_text.ts";
+import { InputText } from "../../../base/text/given_text.ts";
 import { fragmentOf } from "../../../report/page_url.ts";
-import type { GivenFile, GivenLayout } from "../../engine/protocol.ts";
+import type { InputFile, InputLayout } from "../../engine/protocol.ts";
 import { type FileSet, NO_FILES, packFiles, unpackFiles } from "../../model/packed_files.ts";
 import type { ViewProps } from "../parts/props.ts";
 
@@ -89,7 +89,7 @@ function isEmpty({ files, layouts }: FileSet): boolean {
 }
 
 /** Throws if the file is too large or unreadable. */
-export async function readInputFile(file: File): Promise<GivenFile> {
+export async function readInputFile(file: File): Promise<InputFile> {
   const { name, size } = file;
   if (size > LIMITS.body_bytes) {
     throw new Error(
@@ -104,7 +104,7 @@ export async function readInputFile(file: File): Promise<GivenFile> {
 }
 
 /** Reads a text file, such as a layout. Throws if it is too large or unreadable. */
-export async function readNamedText(file: File): Promise<GivenLayout> {
+export async function readNamedText(file: File): Promise<InputLayout> {
   const { name, bytes } = await readInputFile(file);
-  return { name, text: new GivenText(bytes).text };
+  return { name, text: new InputText(bytes).text };
 }

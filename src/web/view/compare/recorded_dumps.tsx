@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { GivenText } from "../../../base/text/given_text.ts";
+import { InputText } from "../../../base/text/given_text.ts";
 import { type CompareOptions, optionsFrom } from "../../../front_door/compare_options.ts";
 import type { FilesState } from "./linked_files.ts";
 
@@ -63,7 +63,7 @@ async function fetchRecordedDump(lab: string, scenario: string) {
   ).json();
   const read = async (path: string) => {
     const file = await fetchOrThrow(`/v1/lab-files?${new URLSearchParams({ lab, path })}`);
-    const { text } = new GivenText(new Uint8Array(await file.arrayBuffer()));
+    const { text } = new InputText(new Uint8Array(await file.arrayBuffer()));
     return { name: path.replace(/^.*\//, ""), text };
   };
   const valuesOf = (option: string) =>

@@ -2,7 +2,7 @@ import { plural } from "../../../base/text/plural.ts";
 import { keyWithoutSeq } from "../../../diagnose/events/event_lines.ts";
 import type { PlannedCut } from "../../../labs/parts/cut_plan.ts";
 import { capitalise } from "../../../labs/parts/narration.ts";
-import type { ComparedStep, Departure } from "../../engine/protocol.ts";
+import type { BugComparison, ComparedStep } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT_MS } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
@@ -14,7 +14,7 @@ import { Stage } from "./explore_stage.tsx";
 const MAX_VALUES = 3;
 
 /** The heading of the run beside the correct run. */
-function otherRunTitle({ kind }: Departure): string {
+function otherRunTitle({ kind }: BugComparison): string {
   return kind === "scenario" ? "The other scenario" : "With the bug";
 }
 
@@ -23,7 +23,7 @@ export function BothSides({
   lab,
   shown,
   comparison,
-}: Pick<RunProps, "lab"> & { shown: ComparedStep; comparison: Departure }) {
+}: Pick<RunProps, "lab"> & { shown: ComparedStep; comparison: BugComparison }) {
   const { planned } = comparison;
   return (
     <>

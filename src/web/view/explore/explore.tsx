@@ -8,12 +8,12 @@ import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
-import { DivergenceHeader, type SuspectedRun, useBugRun } from "./explore_departure.tsx";
+import { type BugRun, DivergenceHeader, useBugRun } from "./explore_departure.tsx";
 import { Diagram } from "./explore_diagram.tsx";
 import { BothDumps } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
 import {
-  type RunOf,
+  type LoadedRun,
   useFocusRecovery,
   useMoment,
   useNarrow,
@@ -76,17 +76,17 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
   );
 }
 
-interface ShownRun
-  extends RunOf,
+interface RunPanelsProps
+  extends LoadedRun,
     Pick<ViewProps, "lab" | "state" | "change">,
     Pick<CutProps, "isStale"> {
   /** The run with the bug that the URL names; null if it names none. */
-  suspected: SuspectedRun | null;
+  suspected: BugRun | null;
   setFolded(isFolded: boolean): void;
 }
 
 /** All panels of the Explore tab. They show the same moment of the run. */
-function RunPanels(props: ShownRun) {
+function RunPanels(props: RunPanelsProps) {
   const { timeline, cuts, lab, subject, state, change, isStale, suspected, setFolded } = props;
   const comparison = suspected?.comparison ?? null;
   const other = suspected?.timeline ?? null;

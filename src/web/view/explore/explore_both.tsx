@@ -1,7 +1,7 @@
 import { useMemo, useRef } from "preact/hooks";
 import { capitalise } from "../../../labs/parts/narration.ts";
 import { EMPTY_STATE, fragmentOf } from "../../../report/page_url.ts";
-import type { ComparedStep, Departure, Parting } from "../../engine/protocol.ts";
+import type { BugComparison, ComparedStep, DivergentStep } from "../../engine/protocol.ts";
 import { stepsWithChanges } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
@@ -18,8 +18,8 @@ export function BothRuns({
 }: RunProps & {
   /** The run with the bug. */
   readonly other: Timeline;
-  readonly comparison: Departure;
-  readonly divergence: Parting;
+  readonly comparison: BugComparison;
+  readonly divergence: DivergentStep;
 }) {
   const { subject, lab, timeline, tick, goTo } = run;
   const known = divergence.step === tick ? divergence : undefined;
@@ -77,7 +77,7 @@ function NotableSteps({
   goTo,
   divergence: { step, first },
   comparison: { bug, harm },
-}: RunProps & { readonly divergence: Parting; readonly comparison: Departure }) {
+}: RunProps & { readonly divergence: DivergentStep; readonly comparison: BugComparison }) {
   const earlier = first < step ? "A first difference, which leaves no trace." : null;
   const rows = [
     {

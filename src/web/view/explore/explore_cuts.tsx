@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import type { CutSwitch, Recut } from "../../../labs/parts/cut_plan.ts";
+import type { CutSwitch, EditedScenario } from "../../../labs/parts/cut_plan.ts";
 import type { Subject } from "../../../report/page_url.ts";
-import { type EngineError, type Result, runJob } from "../../engine/client.ts";
+import { type EngineError, type JobResult, runJob } from "../../engine/client.ts";
 import type { Span } from "../../model/timeline.ts";
 import type { ViewProps } from "../parts/props.ts";
 
-type PlannedCuts = Result<"cuts">;
+type PlannedCuts = JobResult<"cuts">;
 
 /** Clears the selected moment from the URL when switching to another run. */
 export const NO_MOMENT = { at: null, tick: null, event: null, from: null, until: null };
@@ -40,16 +40,16 @@ export function useCutEditor(
   setFolded: (isFolded: boolean) => void,
 ): CutEditor {
   const [error, setError] = useState<string | null>(null);
-  const goTo = ({ parameters, unplugged }: Recut, tick: number | null) => {
+  const goTo = ({ parameters, unplugged }: EditedScenario, tick: number | null) => {
     const next = { lab: subject.lab, scenario: null, parameters, after: null };
     change({ subject: next, unplugged, ...NO_MOMENT, tick }, "push");
   };
-  const show = (recut: Recut, tick: number) => {
+  const show = (recut: EditedScenario, tick: number) => {
     setError(null);
     if (subject.scenario !== null) setFolded(true);
     goTo(recut, tick);
   };
-  const recut = (found: Promise<Recut>, tick: number) =>
+  const recut = (found: Promise<EditedScenario>, tick: number) =>
     found.then(
       (recut) => show(recut, tick),
       ({ message }: EngineError) => setError(message),

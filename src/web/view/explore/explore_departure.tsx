@@ -2,7 +2,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
-import type { Departure, LabSummary } from "../../engine/protocol.ts";
+import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";
 import { CopyLink } from "../parts/copy.tsx";
 import { ruleOfCause } from "../parts/read_rule.tsx";
@@ -11,8 +11,8 @@ import { isFocusFree } from "../parts/view_focus.ts";
 import { useAsyncResult } from "./explore_hooks.ts";
 
 /** The run with a bug, and where it first differs from the correct run. */
-export interface SuspectedRun {
-  readonly comparison: Departure;
+export interface BugRun {
+  readonly comparison: BugComparison;
   /** Null if it is the same as the correct run. */
   readonly timeline: Timeline | null;
 }
@@ -20,7 +20,7 @@ export interface SuspectedRun {
 /** Runs the scenario with the bug. Both results are null without a bug, and until the engine has answered. */
 export function useBugRun(subject: Subject, bug: string | null) {
   const requestKey = bug === null ? null : JSON.stringify([subject, bug]);
-  const { key, result, error } = useAsyncResult(requestKey, async (): Promise<SuspectedRun> => {
+  const { key, result, error } = useAsyncResult(requestKey, async (): Promise<BugRun> => {
     const comparison = await runJob("departure", { subject, bug: bug as string, sha256: null });
     if (comparison.divergence === null) return { comparison, timeline: null };
     return { comparison, timeline: await runJob("timeline", { subject, bug: comparison.bug }) };
@@ -28,7 +28,7 @@ export function useBugRun(subject: Subject, bug: string | null) {
   return key === requestKey ? { run: result, error } : { run: null, error: null };
 }
 
-function describeDivergence({ kind, steps, divergence }: Departure, step_name: string): string {
+function describeDivergence({ kind, steps, divergence }: BugComparison, step_name: string): string {
   const run = kind === "scenario" ? "The run of the other scenario" : "With this bug the run";
   if (divergence !== null) {
     const [at, { first, step }] = [`in ${step_name}`, divergence];
@@ -51,7 +51,7 @@ export function DivergenceHeader({
   lab,
   onEnd,
 }: {
-  comparison: Departure;
+  comparison: BugComparison;
   lab: LabSummary;
   /** Closes the comparison, and shows only the correct run. */
   onEnd(): void;

@@ -1,9 +1,9 @@
-import type { Departure } from "../../engine/protocol.ts";
+import type { BugComparison } from "../../engine/protocol.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import type { ViewProps } from "../parts/props.ts";
 import { useDebouncedJob } from "./explore_hooks.ts";
 
-type DumpProps = Pick<ViewProps, "subject" | "state" | "change"> & { comparison: Departure };
+type DumpProps = Pick<ViewProps, "subject" | "state" | "change"> & { comparison: BugComparison };
 
 /** Shows the final dumps of both runs, for a bug that only changes how the dump is written. */
 export function BothDumps({ subject, state, change, comparison }: DumpProps) {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
-import type { Given, JobName, Result } from "../../engine/client.ts";
+import type { JobInput, JobName, JobResult } from "../../engine/client.ts";
 import { cancelJobs, type EngineError, runJob } from "../../engine/client.ts";
 import type { JobError } from "../../engine/protocol.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
@@ -10,11 +10,11 @@ import type { RunProps, ViewProps } from "../parts/props.ts";
 /** How long a step must stay selected before it is loaded and written to the URL. Dragging a slider passes many steps. */
 export const DEBOUNCE_MS = 150;
 
-export interface RunOf {
+export interface LoadedRun {
   readonly subject: Subject;
   readonly timeline: Timeline;
   /** Loaded with the run, so that a cut link is never drawn as intact. Null if loading the cuts failed. */
-  readonly cuts: Result<"cuts"> | null;
+  readonly cuts: JobResult<"cuts"> | null;
 }
 
 /**
@@ -22,8 +22,8 @@ export interface RunOf {
  * stay in place.
  */
 export function useTimeline(subject: Subject, unplugged: string | null) {
-  type Found = { run: RunOf | null; error: JobError | null };
-  const [found, setFound] = useState<Found>({ run: null, error: null });
+  type TimelineState = { run: LoadedRun | null; error: JobError | null };
+  const [found, setFound] = useState<TimelineState>({ run: null, error: null });
   useEffect(() => {
     let isCurrent = true;
     let isDone = false;
@@ -49,7 +49,7 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
 }
 
 /** The result or error of the request that `key` identifies. */
-interface Answered<T> {
+interface AsyncResult<T> {
   readonly key: string | null;
   readonly result: T | null;
   readonly error: string | null;
@@ -60,8 +60,8 @@ export function useAsyncResult<T>(
   key: string | null,
   find: () => Promise<T>,
   delay = 0,
-): Answered<T> {
-  const [found, setFound] = useState<Answered<T>>({ key: null, result: null, error: null });
+): AsyncResult<T> {
+  const [found, setFound] = useState<AsyncResult<T>>({ key: null, result: null, error: null });
   useEffect(() => {
     if (key === null) return;
     let isCurrent = true;
@@ -81,9 +81,9 @@ export function useAsyncResult<T>(
 }
 
 /** Runs a job once its input has stayed the same for a moment. */
-export function useDebouncedJob<N extends JobName>(name: N, given: Given<N> | null) {
+export function useDebouncedJob<N extends JobName>(name: N, given: JobInput<N> | null) {
   const key = given === null ? null : JSON.stringify([name, given]);
-  const answer = useAsyncResult(key, () => runJob(name, given as Given<N>), DEBOUNCE_MS);
+  const answer = useAsyncResult(key, () => runJob(name, given as JobInput<N>), DEBOUNCE_MS);
   return { ...answer, isFresh: answer.key === key };
 }
 

@@ -232,7 +232,7 @@ function asButton(name: string, onPress: () => void) {
 
 /** A line between every two nodes. Each half shows whether its node receives messages, because a link may be cut in one direction only. */
 function Links(props: {
-  stage: StagePlaces;
+  stage: StageLayout;
   cut: ReadonlySet<string>;
   controls: StageControls | null;
 }) {
@@ -279,12 +279,12 @@ function pointToward(from: Point, to: Point, distance: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-type FlightProps = Record<"from" | "to", Point> &
+type MessageArrowProps = Record<"from" | "to", Point> &
   Record<"duration" | "radius", number> &
   Record<"isLost" | "isShared", boolean>;
 
 /** An arrow to the receiver of a message, or to where it is lost. A dot moves along it, unless motion is reduced. */
-function MessageArrow({ from, to, isLost, isShared, duration, radius }: FlightProps) {
+function MessageArrow({ from, to, isLost, isShared, duration, radius }: MessageArrowProps) {
   const ref = useRef<SVGGElement>(null);
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const lane = pointToward({ x: 0, y: 0 }, { x: from.y - to.y, y: to.x - from.x }, LANE_OFFSET);
@@ -319,7 +319,7 @@ function MessageArrow({ from, to, isLost, isShared, duration, radius }: FlightPr
   );
 }
 
-type StagePlaces = ReturnType<typeof layOutNodes>;
+type StageLayout = ReturnType<typeof layOutNodes>;
 
 const WIDTH = 360;
 /** The largest clusters that have space for links and states, for terms, and for large circles. */

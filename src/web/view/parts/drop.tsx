@@ -1,12 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 import { hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import type { GivenText } from "../../../base/text/given_text.ts";
+import type { InputText } from "../../../base/text/given_text.ts";
 import { resumeBuffering, takeEarlyFiles } from "../../engine/early.ts";
 import type { RunLogFile } from "../../engine/protocol.ts";
 
 /** The content of a dropped or chosen file: a dump, digests, an event log or a hash. `error` says why it can't be used. */
-export type Taken =
+export type FileContent =
   | { readonly name: string; readonly dump: Uint8Array }
   | RunLogFile
   | { readonly hash: string }
@@ -19,7 +19,7 @@ const MAX_HASH_FILE_BYTES = 4_096;
 export const EVENTS_FILE = /\.events$/;
 
 /** Recognises digests or an event log by the first line; null for any other file. */
-function detectRunLog(beginning: GivenText): RunLogFile["of"] | null {
+function detectRunLog(beginning: InputText): RunLogFile["of"] | null {
   const [first] = beginning.lines();
   const line = first?.text ?? "";
   if (/^\{.*"kind"\s*:/.test(line)) return "events";
@@ -27,14 +27,14 @@ function detectRunLog(beginning: GivenText): RunLogFile["of"] | null {
   return isDigest ? "digests" : null;
 }
 
-export async function readSubmittedFile(file: File): Promise<Taken> {
+export async function readSubmittedFile(file: File): Promise<FileContent> {
   if (file.size > LIMITS.body_bytes) {
     return {
       error: `${file.name} has ${file.size} bytes; expected at most ${LIMITS.body_bytes}`,
     };
   }
   // Loaded on demand, because the first screen doesn't need it.
-  const { GivenText } = await import("../../../base/text/given_text.ts");
+  const { InputText: GivenText } = await import("../../../base/text/given_text.ts");
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
     const of = detectRunLog(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));
@@ -130,12 +130,12 @@ export function DropOverlay({ children }: { children: string }) {
   );
 }
 
-interface Button {
+interface FileButtonProps {
   readonly children: string;
   readonly isPrimary?: boolean;
 }
 
-export function FileButton({ onFile, ...button }: Button & { onFile(file: File): void }) {
+export function FileButton({ onFile, ...button }: FileButtonProps & { onFile(file: File): void }) {
   return <FilesButton {...button} isSingle onFiles={([file]) => file && onFile(file)} />;
 }
 
@@ -144,7 +144,7 @@ export function FilesButton({
   isPrimary,
   isSingle,
   onFiles,
-}: Button & { isSingle?: boolean; onFiles(files: readonly File[]): void }) {
+}: FileButtonProps & { isSingle?: boolean; onFiles(files: readonly File[]): void }) {
   return (
     <label class={`file button${isPrimary ? " primary" : ""}`}>
       {children}

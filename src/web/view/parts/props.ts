@@ -16,7 +16,7 @@ export interface ViewProps {
 export type ChangeState = (changes: Partial<PageState>, how?: "push" | "replace") => void;
 
 /** A dump that was dropped, chosen or linked to. */
-export interface HeldDump {
+export interface DumpFile {
   readonly name: string;
   readonly dump: Uint8Array;
   /** Null until it has been hashed. */

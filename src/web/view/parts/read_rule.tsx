@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { RuledCause } from "../../../report/diagnosis/rule_quote.ts";
+import type { QuotableCause } from "../../../report/diagnosis/rule_quote.ts";
 import { ruleAddress } from "../../../report/diagnosis/specification_address.ts";
 import type { FindingDocument } from "../../../report/schema.ts";
 import type { ShownRule } from "../../model/shown_rule.ts";
@@ -11,7 +11,7 @@ export function ReadRule({
   finding,
 }: {
   lab: string;
-  finding: RuledCause & Pick<FindingDocument, "kind">;
+  finding: QuotableCause & Pick<FindingDocument, "kind">;
 }) {
   const [rule, setRule] = useState<ShownRule | null | undefined>(undefined);
   const { kind, bug, changes } = finding;
@@ -53,7 +53,7 @@ export function RuleQuote({ rule: { id, section, lead, paragraphs } }: { rule: S
 }
 
 /** Null if the cause has no rule, or if the rules can't be loaded. */
-export async function ruleOfCause(lab: string, cause: RuledCause): Promise<ShownRule | null> {
+export async function ruleOfCause(lab: string, cause: QuotableCause): Promise<ShownRule | null> {
   const rules = await import("../../model/shown_rule.ts").catch(() => null);
   return rules?.shownRuleOfCause(lab, cause) ?? null;
 }

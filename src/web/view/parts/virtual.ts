@@ -8,7 +8,7 @@ const OVERSCAN_ROWS = 8;
  * The visible part of a scroll container, in pixels at the default font size; all 0 until it has been drawn. If the user doubles
  * the font size, `width` and `height` are halved, because half as much text fits.
  */
-export interface View {
+export interface Viewport {
   readonly top: number;
   readonly width: number;
   readonly height: number;
@@ -26,8 +26,8 @@ export function toRem(pixels: number): string {
   return `${pixels / 16}rem`;
 }
 
-export function useViewport(ref: RefObject<HTMLElement>): View {
-  const [view, setView] = useState<View>({ top: 0, width: 0, height: 0, scale: 1 });
+export function useViewport(ref: RefObject<HTMLElement>): Viewport {
+  const [view, setView] = useState<Viewport>({ top: 0, width: 0, height: 0, scale: 1 });
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
@@ -53,7 +53,7 @@ export function useViewport(ref: RefObject<HTMLElement>): View {
 }
 
 /** The numbers of the rows to draw: those in view and a few around them. */
-export function rowsInView({ top, height }: View, rowHeight: number, count: number): number[] {
+export function rowsInView({ top, height }: Viewport, rowHeight: number, count: number): number[] {
   const first = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS);
   const last = Math.min(count, Math.ceil((top + height) / rowHeight) + OVERSCAN_ROWS);
   return Array.from({ length: Math.max(0, last - first) }, (_, i) => first + i);

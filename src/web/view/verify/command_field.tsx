@@ -1,6 +1,6 @@
 import { useId, useRef, useState } from "preact/hooks";
 import { dumpToFileCommand } from "../../../labs/parts/dumping_line.ts";
-import type { FirstLab } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/first_labs.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
@@ -11,7 +11,7 @@ const NO_FLAGS = "This has no flags; expected the command that ran your program.
 /** Parses a command into the run that it names; `subject` is null on any error. `lab` is the default lab. */
 export async function readCommand(
   text: string,
-  labs: readonly FirstLab[],
+  labs: readonly LabPreview[],
   lab: LabSummary | null,
 ): Promise<{ readonly subject: Subject | null; readonly errors: readonly string[] }> {
   const id = labOfCommand(text, labs)?.id ?? lab?.id ?? "";
@@ -39,7 +39,7 @@ export function CommandField({
   onSubject,
   onInvalid,
 }: {
-  labs: readonly FirstLab[];
+  labs: readonly LabPreview[];
   lab: LabSummary;
   /** The id of the question that the field answers; null if there is none. */
   question: string | null;

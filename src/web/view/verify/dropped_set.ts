@@ -1,12 +1,12 @@
 import { LIMITS } from "../../../base/limits.ts";
-import type { FirstLab } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/first_labs.ts";
 import { defaultSubject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
-import type { GivenFile, SetDump } from "../../engine/protocol.ts";
+import type { InputFile, SetDump } from "../../engine/protocol.ts";
 import { EVENTS_FILE, pathOf, readSubmittedFile } from "../parts/drop.tsx";
 
 /** One of several dumps, from different scenarios, that were submitted together. */
-export interface HeldInSet extends SetDump {
+export interface DumpInSet extends SetDump {
   readonly lab: string;
   readonly dump: Uint8Array;
   /** The event log of the same run; null if none came with the dump, or if the run is a guess. */
@@ -22,7 +22,7 @@ const MAX_DUMPS = 100;
  * Finds a set of dumps among the files, and names the files left out. Files are only left out if at least three others have names
  * from dumps.sh, because fewer may be meant for Compare.
  */
-export async function findDumpSet(all: readonly File[], labs: readonly FirstLab[]) {
+export async function findDumpSet(all: readonly File[], labs: readonly LabPreview[]) {
   const whole = await readDumpSet(all, labs);
   if (whole.length > 0) return { set: whole, others: [] };
   const [named = []] = labs
@@ -36,14 +36,17 @@ export async function findDumpSet(all: readonly File[], labs: readonly FirstLab[
 }
 
 /** Reads the files as dumps of several scenarios of one lab, sorted by name. Empty if they are anything else. */
-async function readDumpSet(all: readonly File[], labs: readonly FirstLab[]): Promise<HeldInSet[]> {
+async function readDumpSet(
+  all: readonly File[],
+  labs: readonly LabPreview[],
+): Promise<DumpInSet[]> {
   const folders = new Set(all.map((file) => pathOf(file).slice(0, -file.name.length)));
   // A file manager may leave hidden files in the folder.
   const files = all.filter(({ name }) => !EVENTS_FILE.test(name) && !name.startsWith("."));
   const isLarge =
     files.length > MAX_DUMPS || files.some(({ size }) => size > LIMITS.diagnosed_dump_bytes);
   if (folders.size > 1 || isLarge) return [];
-  const given: (GivenFile & Pick<HeldInSet, "events">)[] = [];
+  const given: (InputFile & Pick<DumpInSet, "events">)[] = [];
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name))) {
     const content = await readSubmittedFile(file);
     if (!("dump" in content)) return [];
@@ -60,14 +63,14 @@ async function readDumpSet(all: readonly File[], labs: readonly FirstLab[]): Pro
   });
   if (!set.every(({ isCorrect }) => isCorrect)) return set;
   // A run can go wrong and recover, which only its events show.
-  const checked: HeldInSet[] = [];
+  const checked: DumpInSet[] = [];
   for (const one of set) {
     checked.push({ ...one, hasWrongEvents: !(await areEventsCorrect(one).catch(() => false)) });
   }
   return checked;
 }
 
-async function areEventsCorrect({ lab, scenario, events }: HeldInSet): Promise<boolean> {
+async function areEventsCorrect({ lab, scenario, events }: DumpInSet): Promise<boolean> {
   if (events === null) return true;
   const runLog = new Uint8Array(await events.arrayBuffer());
   return runJob("are_events_right", { subject: { ...defaultSubject(lab), scenario }, runLog });
@@ -82,7 +85,7 @@ async function eventsOf(dump: File, all: readonly File[]): Promise<File | null> 
 }
 
 /** The dump to open first: the smallest wrong one, because its run tends to be the easiest to follow. */
-export function dumpToOpenFirst(set: readonly HeldInSet[]): HeldInSet | undefined {
+export function dumpToOpenFirst(set: readonly DumpInSet[]): DumpInSet | undefined {
   const wrong = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const known = wrong.filter(({ scenario, dump }) => scenario !== null && dump.length > 0);
   return known.sort((a, b) => a.dump.length - b.dump.length)[0] ?? wrong[0] ?? set[0];

@@ -3,7 +3,7 @@ import { defaultSubject, isSameRun, type Subject } from "../../../report/page_ur
 import type { LabSummary } from "../../engine/protocol.ts";
 
 /** The parameters of a submission while the user types them. Nothing is checked until "Check" is pressed. */
-export interface Entry {
+export interface ParameterForm {
   /** The content of the form. */
   readonly subject: Subject;
   /** Whether the form has unchecked parameters. No verdict is shown then. */
@@ -16,7 +16,7 @@ export interface Entry {
   check(): void;
 }
 
-interface Typed {
+interface Draft {
   /** The submission that the parameters belong to. */
   readonly given: unknown;
   readonly subject: Subject;
@@ -43,12 +43,12 @@ export function useParameterForm({
   /** If the typed parameters match one of these scenarios, its id replaces them. */
   scenarios: LabSummary["scenarios"];
   choose(subject: Subject): void;
-}): Entry {
+}): ParameterForm {
   const [, redraw] = useState({});
   // Enter changes a field and submits the form before the next render, so `check` must read the latest value from here.
-  const draftRef = useRef<Typed | null>(null);
+  const draftRef = useRef<Draft | null>(null);
   const typed = draftRef.current?.given === given ? draftRef.current : null;
-  const put = (next: Typed | null) => {
+  const put = (next: Draft | null) => {
     draftRef.current = next;
     redraw({});
   };

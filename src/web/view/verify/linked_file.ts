@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { PageState } from "../../../report/page_url.ts";
-import type { GivenFile } from "../../engine/protocol.ts";
+import type { InputFile } from "../../engine/protocol.ts";
 import type { ChangeState } from "../parts/props.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { ChangeState } from "../parts/props.ts";
  */
 export function useLinkedFile(
   { tab, files }: PageState,
-  file: GivenFile | null,
+  file: InputFile | null,
   change: ChangeState,
   onFile: (file: File | null) => void,
 ): { readonly isUnpacking: boolean; readonly isTooLarge: boolean } {
@@ -20,7 +20,7 @@ export function useLinkedFile(
   useEffect(() => {
     if (!isUnpacking) return;
     let isCurrent = true;
-    const take = (given: GivenFile | null) => {
+    const take = (given: InputFile | null) => {
       if (!isCurrent) return;
       lastPacked.current = { bytes: null, text: files };
       onFile(given && new File([given.bytes as BlobPart], given.name));

@@ -1,6 +1,6 @@
 import type { ComponentChild } from "preact";
 import { dumpToFileCommand } from "../../../labs/parts/dumping_line.ts";
-import type { Next } from "../../../report/answer.ts";
+import type { SuggestedStep } from "../../../report/answer.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { saveScript } from "./several_dumps.tsx";
@@ -13,7 +13,7 @@ export function NextStep({
   rerun = null,
   children,
 }: {
-  next: Next | null;
+  next: SuggestedStep | null;
   lab: LabSummary;
   rerun?: string | null;
   children?: ComponentChild;

@@ -1,6 +1,6 @@
 import { capitalise } from "../../../labs/parts/narration.ts";
 import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
-import type { Departure, LabSummary } from "../../engine/protocol.ts";
+import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
 import { BothSides } from "../explore/both_sides.tsx";
 
 /** Shows the moment at which a cause takes effect, beside the correct run, and links to the invariant that it breaks. */
@@ -11,7 +11,7 @@ export function Replay({
 }: {
   lab: LabSummary;
   subject: Subject;
-  comparison: Departure;
+  comparison: BugComparison;
 }) {
   const { divergence: shown, harm, bug, kind } = comparison;
   if (shown === null) return null;

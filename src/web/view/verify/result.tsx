@@ -10,8 +10,8 @@ import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
-import type { Elsewhere } from "../../engine/elsewhere.ts";
-import type { LabSummary, Sides, Verified } from "../../engine/protocol.ts";
+import type { OtherMatch } from "../../engine/elsewhere.ts";
+import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";
 import { DownloadButton } from "../parts/copy.tsx";
@@ -35,10 +35,10 @@ export function ResultHead({
   onSubject,
   children,
 }: {
-  verified: Verified;
+  verified: VerifyResult;
   subject: Subject;
   lab: LabSummary;
-  otherMatches: readonly Elsewhere[];
+  otherMatches: readonly OtherMatch[];
   /** The first difference from a link that doesn't hold the dump. */
   finding: LinkedFinding | null;
   isDiagnosing: boolean;
@@ -156,7 +156,7 @@ export function ResultBody({
   onSelect,
   onForget,
 }: {
-  verified: Verified;
+  verified: VerifyResult;
   at: string | null;
   /** Whether to hide the bytes, because the dump is correct. */
   isFolded: boolean;

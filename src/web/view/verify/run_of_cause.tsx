@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Given } from "../../engine/client.ts";
+import type { JobInput } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { useDebouncedJob } from "../explore/explore_hooks.ts";
 import { useLazyModule } from "../parts/lazy.ts";
@@ -7,7 +7,7 @@ import { useLazyModule } from "../parts/lazy.ts";
 const loadReplay = () => import("./replay.tsx");
 
 /** Simulates a cause, and shows its run beside the correct run. Shows nothing if they are the same. */
-export function CauseReplay({ lab, input }: { lab: LabSummary; input: Given<"departure"> }) {
+export function CauseReplay({ lab, input }: { lab: LabSummary; input: JobInput<"departure"> }) {
   const [loadError, setLoadError] = useState<string | null>(null);
   const { result, error } = useDebouncedJob("departure", input);
   const ReplayModule = useLazyModule(true, loadReplay, setLoadError);

@@ -2,8 +2,8 @@ import { plural } from "../../../base/text/plural.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { dumpScript } from "../../model/dump_script.ts";
 import { saveFile } from "../parts/copy.tsx";
-import type { HeldInSet } from "./dropped_set.ts";
-import type { HandedOver } from "./submission.ts";
+import type { DumpInSet } from "./dropped_set.ts";
+import type { SubmissionState } from "./submission.ts";
 
 export function saveScript(lab: LabSummary): void {
   saveFile("dumps.sh", dumpScript(lab));
@@ -14,7 +14,7 @@ export function DumpSet({
   set,
   open,
   shown,
-}: Pick<HandedOver, "set" | "open"> & { shown: HeldInSet | undefined }) {
+}: Pick<SubmissionState, "set" | "open"> & { shown: DumpInSet | undefined }) {
   if (set.length === 0) return null;
   const others = set.filter(({ isCorrect, hasWrongEvents }) => !isCorrect || hasWrongEvents);
   const correctCount = set.filter(({ isCorrect }) => isCorrect).length;

@@ -14,16 +14,21 @@ import { describeGuess } from "../../../report/runs/asked_run.ts";
 import type { Report } from "../../../report/schema.ts";
 import { describeParameters, reportBlocks, summarizeWithNextStep } from "../../../report/text.ts";
 import { type Block, block, textOf } from "../../../report/words/block.ts";
-import type { Explained, RunLogFile, RunLogReport, Verified } from "../../engine/protocol.ts";
+import type {
+  ExplainResult,
+  RunLogFile,
+  RunLogReport,
+  VerifyResult,
+} from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
-import type { HeldDump } from "../parts/props.ts";
+import type { DumpFile } from "../parts/props.ts";
 import { Share, withLink } from "../parts/share.tsx";
 
 /** How many characters of the parameters a file name may have. */
 const MAX_NAME_LENGTH = 60;
 
 /** The run and the URL state of a checked submission. */
-interface Checked {
+interface CheckedSubmission {
   /** Null if it is unknown which run the submission is from. */
   readonly subject: Subject | null;
   readonly state: PageState;
@@ -33,8 +38,8 @@ interface Checked {
 
 /** The link to a verdict on a dump or a hash. */
 export function linkToVerdict(
-  { subject, state: { files, at, guess, beside } }: Pick<Checked, "subject" | "state">,
-  held: HeldDump | null,
+  { subject, state: { files, at, guess, beside } }: Pick<CheckedSubmission, "subject" | "state">,
+  held: DumpFile | null,
   report: Report,
 ): string {
   if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess, beside });
@@ -59,12 +64,12 @@ export function ShareDump({
   explained,
   children,
   ...checked
-}: Checked & {
-  held: HeldDump | null;
-  verified: Verified;
+}: CheckedSubmission & {
+  held: DumpFile | null;
+  verified: VerifyResult;
   link: string;
   /** The report after the search for causes. */
-  explained: Promise<Explained>;
+  explained: Promise<ExplainResult>;
   /** More buttons. */
   children?: ComponentChildren;
 }) {
@@ -121,7 +126,10 @@ function guessBlock(state: PageState): Block {
 }
 
 /** What the link holds; null until that is known. */
-function describeLinkContent(held: HeldDump | null, { state, isTooLarge }: Checked): string | null {
+function describeLinkContent(
+  held: DumpFile | null,
+  { state, isTooLarge }: CheckedSubmission,
+): string | null {
   if (held === null) return "only the hash";
   if (fitsInLink(held) || state.files !== null) return "your dump";
   return isTooLarge ? "only the hash and the first difference" : null;
@@ -131,7 +139,7 @@ export function ShareRunLog({
   runLog,
   reported: { verdict, sentence, report, blocks, answer },
   ...checked
-}: Checked & { runLog: RunLogFile; reported: RunLogReport }) {
+}: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport }) {
   const { subject, state, isTooLarge } = checked;
   const guess = guessIn(state);
   const beside = textOf([[guessBlock(state)]]);
@@ -157,7 +165,7 @@ export function ShareRunLog({
   );
 }
 
-function fitsInLink({ dump }: HeldDump): boolean {
+function fitsInLink({ dump }: DumpFile): boolean {
   return dump.length <= LIMITS.linked_dump_bytes;
 }
 

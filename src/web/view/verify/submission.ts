@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { areEqual } from "../../../base/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import type { FirstLab } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/first_labs.ts";
 import {
   defaultSubject,
   EMPTY_STATE,
@@ -16,23 +16,23 @@ import {
 import { type EngineError, runJob } from "../../engine/client.ts";
 import { bufferFiles } from "../../engine/early.ts";
 import { deleteStoredDumps, loadStoredDump, storeDump } from "../../engine/kept_dumps.ts";
-import type { GivenFile, RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
+import type { InputFile, RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
 import { labOfCommand } from "../../model/run_command.ts";
 import { readSubmittedFile } from "../parts/drop.tsx";
-import type { ChangeState, HeldDump } from "../parts/props.ts";
-import { dumpToOpenFirst, findDumpSet, type HeldInSet, startsWithMagic } from "./dropped_set.ts";
+import type { ChangeState, DumpFile } from "../parts/props.ts";
+import { type DumpInSet, dumpToOpenFirst, findDumpSet, startsWithMagic } from "./dropped_set.ts";
 import { useLinkedFile } from "./linked_file.ts";
 
 /** The submission (a dump, a hash, digests or an event log), its recognised run, and ways to replace it. */
-export interface HandedOver {
-  readonly held: HeldDump | null;
+export interface SubmissionState {
+  readonly held: DumpFile | null;
   readonly runLog: RunLogFile | null;
   /** Dumps of several scenarios that were submitted together; may be empty. */
-  readonly set: readonly HeldInSet[];
+  readonly set: readonly DumpInSet[];
   /** Checks a dump of `set`, or its event log if only that is wrong. */
-  open(one: HeldInSet): void;
+  open(one: DumpInSet): void;
   /** Checks the event log that came with a dump of `set`. */
-  openEvents(one: HeldInSet): void;
+  openEvents(one: DumpInSet): void;
   /** Whether dropped files are being compared with their scenarios. */
   readonly isCheckingFiles: boolean;
   readonly hasSubmission: boolean;
@@ -61,8 +61,8 @@ export interface HandedOver {
 }
 
 /** Props of the views that check a submission. */
-export interface HandedOverProps {
-  readonly submission: HandedOver;
+export interface SubmissionProps {
+  readonly submission: SubmissionState;
 }
 
 const NO_DUMP = {
@@ -77,16 +77,16 @@ const NO_DUMP = {
 
 /** `shown` is the default subject of the first screen. */
 export function useSubmission(
-  labs: readonly FirstLab[],
+  labs: readonly LabPreview[],
   shown: Subject,
   state: PageState,
   change: ChangeState,
-): HandedOver {
-  const [held, setHeld] = useState<HeldDump | null>(() => linkedDump(state));
+): SubmissionState {
+  const [held, setHeld] = useState<DumpFile | null>(() => linkedDump(state));
   const [runLog, setRunLog] = useState<RunLogFile | null>(null);
-  const [recognised, setRecognised] = useState<HandedOver["recognised"]>(null);
+  const [recognised, setRecognised] = useState<SubmissionState["recognised"]>(null);
   const [error, setError] = useState<string | null>(null);
-  const [set, setSet] = useState<readonly HeldInSet[]>([]);
+  const [set, setSet] = useState<readonly DumpInSet[]>([]);
   const [isCheckingFiles, setCheckingFiles] = useState(false);
   /** Counts submissions, so that a slow folder never replaces a newer one. */
   const submissions = useRef(0);
@@ -108,7 +108,7 @@ export function useSubmission(
   if (subject !== null) lastSubject.current = subject;
 
   const put = useCallback(
-    (dump: HeldDump | null, other: RunLogFile | null, address: Partial<PageState>) => {
+    (dump: DumpFile | null, other: RunLogFile | null, address: Partial<PageState>) => {
       setError(null);
       setRecognised(null);
       submissions.current++;
@@ -171,7 +171,7 @@ export function useSubmission(
   );
   /** Checks a dump of a set, or its events. Falls back to the dump if they can't be read. */
   const open = useCallback(
-    async (one: HeldInSet, all: readonly HeldInSet[], opensEvents = one.hasWrongEvents) => {
+    async (one: DumpInSet, all: readonly DumpInSet[], opensEvents = one.hasWrongEvents) => {
       const { name, dump, lab, scenario, isSure, events } = one;
       const content = opensEvents && events !== null ? await readSubmittedFile(events) : null;
       const subject = isSure ? { ...defaultSubject(lab), scenario } : null;
@@ -311,7 +311,7 @@ export function useSubmission(
 
 /** Checks an example: the dump of a program with a known bug. */
 export function useExample(
-  { submitDump }: HandedOver,
+  { submitDump }: SubmissionState,
   onError: (detail: string) => void,
 ): (subject: Subject) => void {
   return (subject) => {
@@ -341,7 +341,7 @@ export function usePastedText(take: ((text: string) => void) | null): void {
 }
 
 /** Opens a dump that belongs to no lab in Compare, which then waits for the expected file. */
-async function openInCompare({ name, dump: bytes }: HeldDump, change: ChangeState): Promise<void> {
+async function openInCompare({ name, dump: bytes }: DumpFile, change: ChangeState): Promise<void> {
   const { setFilesToCompare: compareNext } = await import("../compare/linked_files.ts");
   compareNext({ files: [null, { name, bytes }], layouts: [] });
   change({ ...EMPTY_STATE, tab: "compare" });
@@ -364,12 +364,12 @@ const MAX_COMMAND_BYTES = 4_096;
 async function shortText(file: File): Promise<string> {
   const bytes = file.size > MAX_COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
   if (bytes === null) return "";
-  const { GivenText } = await import("../../../base/text/given_text.ts");
+  const { InputText: GivenText } = await import("../../../base/text/given_text.ts");
   return new GivenText(new Uint8Array(bytes)).text;
 }
 
 /** The file to pack into the URL: digests, an event log, or a dump that is too large to include uncompressed. */
-function packedFile(held: HeldDump | null, runLog: RunLogFile | null): GivenFile | null {
+function packedFile(held: DumpFile | null, runLog: RunLogFile | null): InputFile | null {
   if (runLog !== null) return { name: runLog.name, bytes: runLog.runLog };
   const isPacked = held !== null && dumpForLink(held.dump) === null;
   return isPacked ? { name: held.name, bytes: held.dump } : null;
@@ -381,9 +381,9 @@ function dumpForLink(dump: Uint8Array): Uint8Array | null {
 }
 
 /** The last dump, remembered for its name, because the URL only holds its bytes. */
-let lastDump: HeldDump | null = null;
+let lastDump: DumpFile | null = null;
 
-function linkedDump({ dump }: PageState): HeldDump | null {
+function linkedDump({ dump }: PageState): DumpFile | null {
   if (dump === null) return null;
   const isLast = lastDump !== null && areEqual(lastDump.dump, dump);
   return isLast ? lastDump : { name: "the linked dump", dump, sha256: null };
@@ -395,8 +395,8 @@ function linkedDump({ dump }: PageState): HeldDump | null {
  */
 function useStoredDump(
   { sha256, dump, files }: PageState,
-  held: HeldDump | null,
-  setHeld: (held: HeldDump) => void,
+  held: DumpFile | null,
+  setHeld: (held: DumpFile) => void,
 ): boolean {
   const wanted = dump === null && files === null && held === null ? sha256 : null;
   const [isFirst, setFirst] = useState(wanted !== null);

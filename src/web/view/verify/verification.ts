@@ -2,22 +2,22 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Subject } from "../../../report/page_url.ts";
 import { cancelJobs, type EngineError, runJob } from "../../engine/client.ts";
 import type {
-  Explained,
+  ExplainResult,
   JobError,
   RunLogFile,
   RunLogReport,
-  Verified,
+  VerifyResult,
 } from "../../engine/protocol.ts";
 import { IS_LOCAL } from "../parts/copy.tsx";
-import type { HeldDump } from "../parts/props.ts";
+import type { DumpFile } from "../parts/props.ts";
 
-interface Verification extends Omit<Explained, "report"> {
-  readonly verified: Verified | null;
+interface Verification extends Omit<ExplainResult, "report"> {
+  readonly verified: VerifyResult | null;
   readonly error: JobError | null;
   /** Whether the search for causes still goes on. */
   readonly isDiagnosing: boolean;
   /** The report after the search for causes. Rejected if the submission changes first. */
-  readonly complete: Promise<Explained>;
+  readonly complete: Promise<ExplainResult>;
 }
 
 const NO_VERIFICATION: Verification = {
@@ -45,7 +45,7 @@ function useResettingState<T>(
 /** Verifies the submission whenever it or the subject changes, and then diagnoses it, with the dumps `beside` it. */
 export function useVerification(
   subject: Subject,
-  held: HeldDump | null,
+  held: DumpFile | null,
   sha256: string | null,
   beside: string | null = null,
 ): Verification {
@@ -59,8 +59,8 @@ export function useVerification(
   useEffect(() => {
     if (dump === null && sha256 === null) return;
     let isCurrent = true;
-    let [resolve, reject] = [(_: Explained): void => {}, (_: Error): void => {}];
-    const complete = new Promise<Explained>((...settle) => {
+    let [resolve, reject] = [(_: ExplainResult): void => {}, (_: Error): void => {}];
+    const complete = new Promise<ExplainResult>((...settle) => {
       [resolve, reject] = settle;
     });
     // Usually nobody waits for the promise, and an unhandled rejection would be logged as an error.

@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
-import type { FirstLab } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/first_labs.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 
@@ -20,7 +20,7 @@ export function Welcome({
   onScript,
   onTwoFiles,
 }: Pick<ComponentProps<typeof FileDropPanel>, "error" | "onFiles"> & {
-  labs: readonly FirstLab[];
+  labs: readonly LabPreview[];
   /** The id of the lab whose scenarios are shown. */
   chosen: string;
   /** The address of the oracle, for the curl commands. */
@@ -34,7 +34,7 @@ export function Welcome({
   onTwoFiles(): void;
 }) {
   const example = exampleOf(labs);
-  const lab = labs.find(({ id }) => id === chosen) as FirstLab;
+  const lab = labs.find(({ id }) => id === chosen) as LabPreview;
   const curl = (label: string, options: string, path: string) => {
     const text = `curl ${options}'${origin}/v1/${path}format=text'`;
     return (
@@ -101,7 +101,7 @@ export function DumpScriptHint({
   lab,
   onScript,
 }: {
-  lab: Pick<FirstLab, "program">;
+  lab: Pick<LabPreview, "program">;
   onScript(): void;
 }) {
   return (
@@ -116,7 +116,7 @@ export function DumpScriptHint({
 }
 
 /** The published scenarios of a lab. Each links to its command. */
-function Hashes({ lab, Copy }: { lab: FirstLab; Copy: CopyButton }) {
+function Hashes({ lab, Copy }: { lab: LabPreview; Copy: CopyButton }) {
   const addressOf = (scenario: string) =>
     fragmentOf({ ...EMPTY_STATE, subject: { ...defaultSubject(lab.id), scenario } });
   return (
@@ -207,7 +207,7 @@ export function FileDropPanel({
 }
 
 /** The scenario to show if the URL names none: the first of the `chosen` lab, or of the lab with the example. */
-export function initialSubject(labs: readonly FirstLab[], chosen?: string): Subject {
+export function initialSubject(labs: readonly LabPreview[], chosen?: string): Subject {
   const lab =
     labs.find(({ id, example }) => (chosen ? id === chosen : example !== null)) ?? labs[0];
   const scenario = lab?.scenarios[0]?.id ?? null;
@@ -215,7 +215,7 @@ export function initialSubject(labs: readonly FirstLab[], chosen?: string): Subj
 }
 
 /** The scenario of the example. */
-export function exampleOf(labs: readonly FirstLab[]): Subject {
+export function exampleOf(labs: readonly LabPreview[]): Subject {
   const first = initialSubject(labs);
   return { ...first, scenario: labs.find(({ id }) => id === first.lab)?.example ?? first.scenario };
 }
