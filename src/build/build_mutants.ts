@@ -216,9 +216,9 @@ export function modulesOf(
     const imported = importsOf(source)
       .map((to) => join(dirname(path), to))
       .sort((a, b) => (basename(a) < basename(b) ? -1 : 1));
-    const inFolder = (folder: string) => imported.filter((other) => dirname(other) === folder);
+    const importsFrom = (folder: string) => imported.filter((other) => dirname(other) === folder);
     const kernel = imported.filter((other) => KERNEL_MODULES.includes(other));
-    for (const other of [...kernel, ...inFolder("labs/cluster"), ...inFolder(`labs/${lab}`)])
+    for (const other of [...kernel, ...importsFrom("labs/cluster"), ...importsFrom(`labs/${lab}`)])
       visit(other);
     modules.set(path, source);
   };

@@ -8,7 +8,7 @@ import { type NewFiles, writeNewFiles } from "../export/new_files.ts";
 import { OFFSET_TABLE, offsetTable } from "../export/offset_table.ts";
 import type { TestLanguage } from "../export/test_language.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
-import { inFolder, openLabFolder } from "../lab_folder/open_folder.ts";
+import { openLabFolder, withLabFileErrors } from "../lab_folder/open_folder.ts";
 import { type CommandLine, labOf, readCommandLine } from "../options.ts";
 import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
@@ -46,7 +46,7 @@ export async function run(call: Invocation): Promise<number> {
     lines.push(`Wrote ${file}. ${language.nextStep(file)}`);
   }
   if (languages.length > 0 || existing !== null) {
-    all.set(table, await inFolder(labFolder, offsetTable(recorded)));
+    all.set(table, await withLabFileErrors(labFolder, offsetTable(recorded)));
   }
   for (const [path, content] of files) all.set(join(labFolder, path), content);
   writeNewFiles(all);
@@ -70,7 +70,7 @@ function languageOf(name: string): TestLanguage {
 async function newLab(line: CommandLine, folder: string): Promise<ExportedLab> {
   const lab = await labOf(line);
   const suite = line.text("suite") ?? lab.suites[0].id;
-  return inFolder(folder, exportLab(lab, suite, basename(resolve(folder))));
+  return withLabFileErrors(folder, exportLab(lab, suite, basename(resolve(folder))));
 }
 
 async function existingLab(line: CommandLine, folder: string): Promise<ExportedLab> {

@@ -25,7 +25,7 @@ import { UserProgram } from "../program/own_program.ts";
 import { quoteProgram } from "../program/program_word.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import { endOfOptions, isServedLab } from "./lab_option.ts";
-import { inFolder, openLabFolder, printLabWarnings } from "./open_folder.ts";
+import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folder.ts";
 import { ExpectedDumpSource } from "./right_dumps.ts";
 
 /** A parsed command line, with the recorded lab that it names. */
@@ -71,7 +71,7 @@ export async function createLabContext(
   printLabWarnings(folder, lab);
   const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
   // The lab's options are checked alone first, so that an error names the file and not a flag.
-  await inFolder(folder, checkLabOptions(lab));
+  await withLabFileErrors(folder, checkLabOptions(lab));
   const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
   const settings = await labSettingsWith(lab, {
     ...compareOptionsIn(line),

@@ -11,7 +11,7 @@ import type { RunFailure } from "../../report/exam/exam.ts";
 import type { UserProgram } from "../program/own_program.ts";
 import { errorSummary } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
-import { inFolder } from "./open_folder.ts";
+import { withLabFileErrors } from "./open_folder.ts";
 import { ProgramDigests } from "./program_digests.ts";
 
 /** The expected output for one case. */
@@ -46,7 +46,8 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
   /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
   async digestsOf(one: RecordedCase): Promise<DigestList | null> {
     if (one.input !== undefined) return null;
-    if (this.digests === null) return inFolder(this.folder, readGoldenDigests(this.lab, one));
+    if (this.digests === null)
+      return withLabFileErrors(this.folder, readGoldenDigests(this.lab, one));
     const digests = await this.digests.of(one);
     if (digests === null || "words" in digests) return digests;
     if (digests.kind === "bad-output") throw new UsageError(describeReferenceFailure(digests));
@@ -65,7 +66,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
       if (after !== null) {
         throw new UsageError("--after needs --reference CMD: only final dumps are recorded");
       }
-      return inFolder(this.folder, readGoldenDump(this.lab, one));
+      return withLabFileErrors(this.folder, readGoldenDump(this.lab, one));
     }
     const dump = await this.reference.dump(one, after);
     if (!Buffer.isBuffer(dump)) throw new UsageError(describeReferenceFailure(dump));
