@@ -118,7 +118,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
       const runner = new MutationRunner(scenario, mutations);
       const numbers = Array.from({ length: mutations.count }, (_, index) => index + 1);
       return {
-        mutants: numbers.map((number) => runner.mutant(number)),
+        mutants: numbers.map((number) => runner.runMutation(number)),
         bugs: bugs.map(({ bug }) => runner.runBug(bug).signature),
       };
     });

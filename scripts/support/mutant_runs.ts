@@ -41,7 +41,7 @@ export class MutationRunner {
     this.dump = run.dump();
   }
 
-  mutant(number: number): MutationResult {
+  runMutation(number: number): MutationResult {
     if (!this.reach.mutations.has(number)) return SAME;
     return this.compareRun(() => this.start(number));
   }

@@ -22,7 +22,7 @@ export function withNewScenarios(
   const signatureOf = (results: readonly MutationResult[]): string =>
     results.map(({ signature }) => signature).join(" ");
   const resultsOf = (key: string): MutationResult[] =>
-    runners.map((one) => one.mutant(numberOf(key)));
+    runners.map((one) => one.runMutation(numberOf(key)));
   const isStillSame = (key: string): boolean =>
     resultsOf(key).every(({ outcome }) => outcome === "same");
   // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its

@@ -72,7 +72,7 @@ export function updateTable(
   for (const id of table.scenarios) {
     const runner = new MutationRunner(scenarioById(lab, id), mutations);
     for (const one of fresh) {
-      const result = runner.mutant(one.number);
+      const result = runner.runMutation(one.number);
       one.results.push(result);
       one.outcomes +=
         result.outcome === "dump"
@@ -187,7 +187,7 @@ function signaturesIn(
   const found = new Map(numbers.map((number) => [number, [] as MutationResult[]]));
   for (const id of scenarios) {
     const runner = new MutationRunner(scenarioById(lab, id), mutations);
-    for (const [number, results] of found) results.push(runner.mutant(number));
+    for (const [number, results] of found) results.push(runner.runMutation(number));
   }
   return new Map([...found].map(([number, results]) => [number, signatureOf(results)]));
 }

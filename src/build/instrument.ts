@@ -457,7 +457,7 @@ export class Instrumenter {
     // An inner function that was emitted twice checks for its own mutations.
     if (own.length === 0 || own.some(({ body }) => body !== 0)) return changed;
     const body = ++this.state.bodies;
-    for (const mutant of own) mutant.body = body;
+    for (const mutation of own) mutation.body = body;
     const plain = this.withoutMutations(() => this.statements(statements));
     const unchanged = `if ($.b[${body}] === 0) {${plain}\nreturn;}\n`;
     if (copy === null) return unchanged + changed;

@@ -13,8 +13,8 @@ export function idRow({ id }: InstrumentedMutation): Record<IdColumn, string> {
   return { name, mutator, hash };
 }
 
-export function textRow(mutant: InstrumentedMutation): Record<TextColumn, string | number> {
-  const { file, line, where, section, sentence, rule } = mutant;
+export function textRow(mutation: InstrumentedMutation): Record<TextColumn, string | number> {
+  const { file, line, where, section, sentence, rule } = mutation;
   const { words, code } = splitSentence(sentence, where);
   if (joinSentence(words, code, where) !== sentence) throw new Error(`can't store: ${sentence}`);
   return {
@@ -30,7 +30,7 @@ export function textRow(mutant: InstrumentedMutation): Record<TextColumn, string
 export function columnModules(
   name: string,
   labs: ReadonlyMap<string, readonly InstrumentedMutation[]>,
-  rowOf: (mutant: InstrumentedMutation) => Readonly<Record<string, string | number>>,
+  rowOf: (mutation: InstrumentedMutation) => Readonly<Record<string, string | number>>,
 ): [path: string, text: string][] {
   const tables = [...labs].map(([lab, mutations]) => {
     const files = [...Map.groupBy(mutations, ({ file }) => file).values()];

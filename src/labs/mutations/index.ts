@@ -118,7 +118,7 @@ export class Mutations {
     const columns = readColumns((await this.generated.texts()).texts);
     this.texts ??= this.ids
       .slice(1)
-      .map((id, i) => mutantOf(i + 1, id, (name) => columns[name][i] ?? ""));
+      .map((id, i) => readMutation(i + 1, id, (name) => columns[name][i] ?? ""));
     return this.texts;
   }
 
@@ -228,7 +228,7 @@ export class Mutations {
   }
 }
 
-function mutantOf(number: number, id: string, text: (column: TextColumn) => string): Mutation {
+function readMutation(number: number, id: string, text: (column: TextColumn) => string): Mutation {
   const [wrong, correct] = text("values").split(" ");
   return {
     number,

@@ -64,8 +64,8 @@ export class Switch {
     this.isSelecting = true;
     if (wasCutShort) this.s.fill(0);
     this.on = mutations;
-    for (const mutant of before) this.s[this.slotOf(mutant)] = 0;
-    for (const mutant of mutations) this.s[this.slotOf(mutant)] = mutant;
+    for (const mutation of before) this.s[this.slotOf(mutation)] = 0;
+    for (const mutation of mutations) this.s[this.slotOf(mutation)] = mutation;
     this.chooseBodies();
     if (wasCutShort || this.changeConstants(before) || this.changeConstants(mutations)) {
       for (const make of this.constants) make();
@@ -81,15 +81,15 @@ export class Switch {
 
   private chooseBodies(): void {
     this.b.fill(this.isWatching ? 1 : 0);
-    for (const mutant of this.on) this.b[this.bodies[mutant] as number] = 1;
+    for (const mutation of this.on) this.b[this.bodies[mutation] as number] = 1;
   }
 
-  slotOf(mutant: number): number {
-    return this.slots[mutant] as number;
+  slotOf(mutation: number): number {
+    return this.slots[mutation] as number;
   }
 
   private changeConstants(mutations: readonly number[]): boolean {
-    return mutations.some((mutant) => this.changesConstant[mutant] === 1);
+    return mutations.some((mutation) => this.changesConstant[mutation] === 1);
   }
 
   forget(): void {

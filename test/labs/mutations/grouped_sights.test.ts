@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { MutationGroups } from "../../../scripts/support/grouped_sights.ts";
 
-const MUTANTS = Array.from({ length: 40 }, (_, i) => i + 1);
+const MUTATIONS = Array.from({ length: 40 }, (_, i) => i + 1);
 /** Mutations 2n and 2n + 1 change the same source location. */
 const PLACES = {
   areCompatible: (numbers: readonly number[]) =>
@@ -20,9 +20,9 @@ function scene(alone: readonly number[], pair: readonly number[]) {
 }
 
 test("running mutations in groups finds exactly those that a scenario reveals", () => {
-  const groups = new MutationGroups(MUTANTS, PLACES);
+  const groups = new MutationGroups(MUTATIONS, PLACES);
   expect(groups.shownBy(scene([], [3, 30]))).toEqual([]);
   expect(groups.shownBy(scene([7, 8, 21], [3, 30])).toSorted((a, b) => a - b)).toEqual([7, 8, 21]);
   expect(groups.shownBy(scene([7, 30], [3, 30]))).toEqual([30]);
-  expect(groups.size).toBe(MUTANTS.length - 4);
+  expect(groups.size).toBe(MUTATIONS.length - 4);
 });

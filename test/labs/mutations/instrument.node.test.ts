@@ -103,8 +103,8 @@ test.each([
 });
 
 test("a rule has the specification's name and section", () => {
-  const [mutant] = instrumented("class A { resetTimer(t) { g(t); } }").mutations;
-  expect(mutant).toMatchObject({ where: "reset_timer", section: 'some.md, "Timers"' });
+  const [mutation] = instrumented("class A { resetTimer(t) { g(t); } }").mutations;
+  expect(mutation).toMatchObject({ where: "reset_timer", section: 'some.md, "Timers"' });
   const [handler] = instrumented("class A { onCommit(t) { g(t); } }").mutations;
   expect(handler?.section).toBe('some.md, "Commit{e}"');
 });

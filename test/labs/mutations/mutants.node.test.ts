@@ -33,7 +33,7 @@ function ended(start: () => Run): string {
 }
 
 async function numberBy(mutations: Mutations, sentence: string): Promise<number> {
-  const found = (await mutations.describe()).find((mutant) => mutant.sentence === sentence);
+  const found = (await mutations.describe()).find((mutation) => mutation.sentence === sentence);
   if (found === undefined) throw new Error(`no mutant says ${sentence}`);
   return found.number;
 }
@@ -205,11 +205,11 @@ test.each([
   const number = await numberBy(mutations, sentence);
   const scenario = small(lab);
   const known = scenario.start({ bugs: [{ bug, variant: 0 }] });
-  const mutant = mutations.start(scenario, number);
+  const mutation = mutations.start(scenario, number);
   while (known.step_index < known.steps) {
     known.step();
-    mutant.step();
-    expect(hex(mutant.digestInput())).toBe(hex(known.digestInput()));
+    mutation.step();
+    expect(hex(mutation.digestInput())).toBe(hex(known.digestInput()));
   }
 });
 
@@ -220,12 +220,12 @@ test("a modulus that is one too high is a mutation, and digests reveal it", asyn
   const flags =
     "--seed 42 --nodes 3 --rounds 900 --proposals 3 --outage 60,700,0,1,60,700,0,2,60,700,2,0,60,700,2,1";
   const scenario = scenarioOfFlags(lab, flags);
-  const [right, mutant] = [scenario.start(), mutations.start(scenario, number)];
+  const [right, mutation] = [scenario.start(), mutations.start(scenario, number)];
   let differing = 0;
   for (let step = 0; step < scenario.steps; step++) {
     right.step();
-    mutant.step();
-    if (!areEqual(right.digestInput(), mutant.digestInput())) differing++;
+    mutation.step();
+    if (!areEqual(right.digestInput(), mutation.digestInput())) differing++;
   }
   expect(differing).toBeGreaterThan(0);
 });
