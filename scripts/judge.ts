@@ -4,7 +4,11 @@
  * `--sample` starts at that sample; without a count, only that sample is checked.
  */
 import { parseArgs } from "node:util";
-import { describeSmallestSample, Judged, judgeSamples } from "../test/support/judge/run_samples.ts";
+import {
+  checkSamples,
+  describeSmallestSample,
+  SampleResults,
+} from "../test/support/judge/run_samples.ts";
 import { SUBJECTS } from "../test/support/judge/subjects.ts";
 
 const { values, positionals } = parseArgs({
@@ -28,7 +32,7 @@ const SAMPLES_PER_ROUND = 1000;
 /** The number of samples between two progress lines. */
 const PROGRESS_INTERVAL = 20_000;
 
-const runs = subjects.map((subject) => ({ subject, judged: new Judged(), done: 0 }));
+const runs = subjects.map((subject) => ({ subject, results: new SampleResults(), done: 0 }));
 const sum = (part: (run: (typeof runs)[number]) => number) =>
   runs.reduce((total, run) => total + part(run), 0);
 const commandFor = ({ name }: { readonly name: string }, sample: number) =>
@@ -37,29 +41,29 @@ const commandFor = ({ name }: { readonly name: string }, sample: number) =>
 for (let at = 0; at < count; ) {
   at = Math.min(at + SAMPLES_PER_ROUND, count);
   for (const run of runs) {
-    const { subject, judged, done } = run;
-    const known = judged.groups.size;
+    const { subject, results, done } = run;
+    const known = results.groups.size;
     run.done = runs.length === 1 ? at : Math.ceil(at * subject.share);
-    await judgeSamples(subject, seed, from + done, from + run.done, judged);
-    for (const { kind, sample } of [...judged.groups.values()].slice(known)) {
+    await checkSamples(subject, seed, from + done, from + run.done, results);
+    for (const { kind, sample } of [...results.groups.values()].slice(known)) {
       console.log(`false: ${kind}; ${commandFor(subject, sample)}`);
     }
   }
   if (at % PROGRESS_INTERVAL === 0)
-    console.log(`${at} pairs with ${sum((run) => run.judged.changes)} changes`);
+    console.log(`${at} pairs with ${sum((run) => run.results.changes)} changes`);
 }
 
 let falseStatements = 0;
-for (const { subject, judged } of runs) {
-  for (const group of [...judged.groups.values()].sort((a, b) => b.count - a.count)) {
+for (const { subject, results } of runs) {
+  for (const group of [...results.groups.values()].sort((a, b) => b.count - a.count)) {
     falseStatements += group.count;
     const command = commandFor(subject, group.sample);
     console.log(`\n### ${subject.name}, ${group.kind}: ${group.count}; ${command}`);
     console.log(await describeSmallestSample(subject, group));
   }
 }
-const changes = sum((run) => run.judged.changes);
-const failed = sum((run) => run.judged.failed);
+const changes = sum((run) => run.results.changes);
+const failed = sum((run) => run.results.failed);
 const passed = sum((run) => run.done) - failed;
 console.log(`judge: ${changes} changes, ${falseStatements} false statements`);
 // deep.sh and nightly.sh add these counts to their totals, and fail if the line is missing.

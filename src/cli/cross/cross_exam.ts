@@ -25,7 +25,8 @@ export async function runCrossExam<One extends NamedCase>(
   const all = [...lab.cases, ...(large ? [large] : [])];
   const known = readKnownFailing(line.text("known-failing"), all, names);
   const rowOf = (result: Case): ResultRow => names.map(() => result);
-  const check = (result: Case) => (known ? mergeJudged(known.check(rowOf(result)), names) : result);
+  const check = (result: Case) =>
+    known ? mergeOutcomes(known.check(rowOf(result)), names) : result;
 
   const isLast = ([result]: ResultRow) =>
     line.has("fail-fast") && isBad(check(result as Case).outcome);
@@ -62,7 +63,7 @@ function hasOnlyTimeouts({ outcome, cross }: Case): boolean {
  * Merges the programs' outcomes of one case after the known-failing list was applied. A failure is known if the unlisted programs
  * agree.
  */
-function mergeJudged(row: ResultRow, names: readonly string[]): Case {
+function mergeOutcomes(row: ResultRow, names: readonly string[]): Case {
   const find = (outcome: Case["outcome"]) => row.find((one) => one?.outcome === outcome);
   const first = row[0] as Case;
   const unlisted = names.filter((_, i) => row[i]?.outcome === "failed");

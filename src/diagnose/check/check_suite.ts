@@ -107,8 +107,8 @@ export async function checkHashes(
     const actual = given?.sha256 ?? null;
     const verdict = verdictOf(scenario, given);
     const isWrong = actual !== null && actual !== scenario.sha256;
-    const isJudged = isWrong && diagnosed++ < max;
-    const findings = isJudged
+    const shouldDiagnose = isWrong && diagnosed++ < max;
+    const findings = shouldDiagnose
       ? await findingsOfHash(lab, scenario, actual, registry, runContext)
       : null;
     const actual_digests = given?.digests_sha256 ?? null;

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { Choices } from "../../support/judge/choices.ts";
 import {
+  checkSamples,
   describeSmallestSample,
   findFalseStatements,
-  judgeSamples,
 } from "../../support/judge/run_samples.ts";
 import { SUBJECTS, type Subject } from "../../support/judge/subjects.ts";
 
 test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
   "reports about random %s are true",
   async (_, subject) => {
-    const { groups } = await judgeSamples(subject, 1, 0, Math.ceil(700 * subject.share));
+    const { groups } = await checkSamples(subject, 1, 0, Math.ceil(700 * subject.share));
     const [first] = groups.values();
     expect(first && (await describeSmallestSample(subject, first))).toBeUndefined();
   },

@@ -12,7 +12,7 @@ export interface FailureGroup {
 }
 
 /** Counts the changes that were checked, and collects the false statements by kind. */
-export class Judged {
+export class SampleResults {
   changes = 0;
   /** The number of samples with a false statement. */
   failed = 0;
@@ -29,21 +29,21 @@ export class Judged {
 }
 
 /** Checks samples `from` .. `until - 1`. */
-export async function judgeSamples<Sample>(
+export async function checkSamples<Sample>(
   subject: Subject<Sample>,
   seed: number,
   from: number,
   until: number,
-  judged = new Judged(),
-): Promise<Judged> {
+  results = new SampleResults(),
+): Promise<SampleResults> {
   for (let sample = from; sample < until; sample++) {
     const choices = Choices.random(seed, sample);
     const found = await findFalseStatements(subject, choices);
-    for (const { kind } of found) judged.add(kind, choices.made, sample);
-    if (found.length > 0) judged.failed++;
-    judged.changes += choices.changes;
+    for (const { kind } of found) results.add(kind, choices.made, sample);
+    if (found.length > 0) results.failed++;
+    results.changes += choices.changes;
   }
-  return judged;
+  return results;
 }
 
 /** Generates and checks one sample. Returns the false statements; a crash counts as one. */
