@@ -107,7 +107,7 @@ export class ChangedRuns {
     const encoding = this.encodingOf(parts);
     const written = encoding === null ? run : new ReencodedRun(run, encoding);
     const transportBug = parts.find((part) => part.of === "carrying")?.transportBug;
-    return transportBug === undefined ? written : new CarriedRun(written, transportBug);
+    return transportBug === undefined ? written : new CorruptedRun(written, transportBug);
   }
 
   /** Whether a change can have an effect in a scenario. */
@@ -352,9 +352,9 @@ class ReencodedRun implements Run {
 }
 
 /** A run whose final dump or whose every state is changed before it is hashed. */
-class CarriedRun extends ReencodedRun {
+class CorruptedRun extends ReencodedRun {
   private readonly transportBug: TransportBug;
-  private readonly carried = new WeakMap<Uint8Array, Uint8Array>();
+  private readonly corrupted = new WeakMap<Uint8Array, Uint8Array>();
 
   constructor(run: Run, transportBug: TransportBug) {
     super(run);
@@ -362,18 +362,18 @@ class CarriedRun extends ReencodedRun {
   }
 
   override dump(): Uint8Array {
-    return this.carry(this.run.dump());
+    return this.corrupt(this.run.dump());
   }
 
   override digestInput(): Uint8Array {
     const state = this.run.digestInput();
-    return this.transportBug.affectsDigests ? this.carry(state) : state;
+    return this.transportBug.affectsDigests ? this.corrupt(state) : state;
   }
 
   /** Returns the same array for the same input, so that it is hashed only once. */
-  private carry(bytes: Uint8Array): Uint8Array {
-    const made = this.carried.get(bytes) ?? this.transportBug.carry(bytes);
-    this.carried.set(bytes, made);
+  private corrupt(bytes: Uint8Array): Uint8Array {
+    const made = this.corrupted.get(bytes) ?? this.transportBug.corrupt(bytes);
+    this.corrupted.set(bytes, made);
     return made;
   }
 }

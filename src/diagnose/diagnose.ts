@@ -40,7 +40,7 @@ import {
   type TransportCorruption,
 } from "./transport_corruption.ts";
 import {
-  carriedDumps,
+  applyTransportBugs,
   EMPTY,
   TRANSPORT_BUGS,
   TRUNCATED,
@@ -123,7 +123,7 @@ class DumpDiagnoser {
   private readonly expected: Expected;
   private readonly mismatch: Mismatch;
   /** The submitted bytes, of any size. A large submission is only checked for transport corruption. */
-  private readonly arrived: Uint8Array | null;
+  private readonly received: Uint8Array | null;
   private readonly registry: Registry;
   private readonly runContext: RunContext | undefined;
   private readonly triesChanges: boolean;
@@ -151,7 +151,7 @@ class DumpDiagnoser {
     this.budget = new Budget(runContext?.diagnosis_work);
     this.expected = expected;
     const { comparison } = mismatch;
-    this.arrived = mismatch.bytes;
+    this.received = mismatch.bytes;
     const isLarge = (mismatch.bytes?.length ?? 0) > LIMITS.diagnosed_dump_bytes;
     const bytes = isLarge ? null : mismatch.bytes;
     const impossible =
@@ -165,7 +165,7 @@ class DumpDiagnoser {
     const foreign = await this.detectOtherLab(indexed !== null);
     if (foreign !== null) return this.buildDiagnosis([foreign], []);
     this.corruptions =
-      this.arrived === null ? [] : await possibleCorruptions(this.arrived, this.registry);
+      this.received === null ? [] : await possibleCorruptions(this.received, this.registry);
     const matcher = this.createMatcher();
     if (matcher === null) this.detectCorruption();
     else {
@@ -231,11 +231,11 @@ class DumpDiagnoser {
 
   /** Detects a dump of another lab, which no bug of this lab can explain. */
   private async detectOtherLab(isIndexed: boolean): Promise<Finding | null> {
-    if (this.arrived === null) return null;
-    const magicLab = findLabByMagic(this.registry, this.arrived);
+    if (this.received === null) return null;
+    const magicLab = findLabByMagic(this.registry, this.received);
     // Without a magic it may still be another lab's dump as text or compressed, unless a bug of this lab gives it.
     if (magicLab === null ? isIndexed : magicLab.id === this.lab.id) return null;
-    const found = await recognise(this.arrived, this.registry, this.runContext);
+    const found = await recognise(this.received, this.registry, this.runContext);
     if (found === null || !found.is_certain || found.lab.id === this.lab.id) return null;
     const { lab, scenario, is_right } = found;
     this.tried.scenarios++;
@@ -384,8 +384,8 @@ class DumpDiagnoser {
 
   /** Checks only for transport corruption, when a dump is too large for a full diagnosis. */
   private detectCorruption(): void {
-    if (this.arrived === null) return;
-    const support = { kind: "same-bytes", size_bytes: this.arrived.length } as const;
+    if (this.received === null) return;
+    const support = { kind: "same-bytes", size_bytes: this.received.length } as const;
     for (const { bug, matches } of this.corruptions) {
       if (matches(this.expected.dump)) this.addTransportMatch(bug, support);
     }
@@ -442,7 +442,7 @@ class DumpDiagnoser {
       }
     }
     // A correct dump may be corrupted twice in transport.
-    for (const { bug, bytes } of carriedDumps(this.expected.dump)) {
+    for (const { bug, bytes } of applyTransportBugs(this.expected.dump)) {
       this.tried.pairs++;
       for (const second of await this.transportBugs(matcher, bytes.slice())) {
         if (second !== bug) this.addMatch([bug, second], matcher.support);

@@ -97,7 +97,7 @@ export async function combinableHypotheses(
 ): Promise<readonly Hypothesis[]> {
   const runs = await ChangedRuns.of(lab);
   const { bugs, changes } = await hypothesesOf(lab);
-  const carrying = PROGRAM_TRANSPORT_BUGS.map((transportBug) =>
+  const transportBugs = PROGRAM_TRANSPORT_BUGS.map((transportBug) =>
     createHypothesis(
       runs,
       `bug:${transportBug.id}`,
@@ -106,7 +106,7 @@ export async function combinableHypotheses(
     ),
   );
   const unnamed = changes.filter((one) => one.bugs.length === 0 && !one.isMemoryOnly);
-  return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...carrying, ...unnamed];
+  return [...bugs, ...(await timerHypotheses(lab, timer_fits)), ...transportBugs, ...unnamed];
 }
 
 /** Hypotheses for timer constants that an event log suggests, given by the ids of their misreadings. */

@@ -5,7 +5,7 @@ import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../formats/pasted/string_literal.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import { BASE64, BYTES_LITERAL, HEX_DUMP, NUMBER_LIST } from "./corruption_bugs.ts";
-import { type Carried, HEX_TEXT } from "./transports.ts";
+import { type CorruptedDump, HEX_TEXT } from "./transports.ts";
 
 const PLAIN_HEX = /^[0-9a-f\n]*$/;
 /** The lines that certutil writes around base64. */
@@ -16,7 +16,7 @@ const LABEL = /^[a-z][\w ]{0,40}[:=]? (?=\[)/i;
 const MIN_PRINTED_BYTES = 8;
 
 /** Decodes a dump that was printed as text. Yields each possible decoding, with the bug that prints that form. */
-export function* decodePrintedDump(printed: string): Generator<Carried> {
+export function* decodePrintedDump(printed: string): Generator<CorruptedDump> {
   const text = printed.replace(PEM_MARKS, "").replace(LABEL, "");
   for (const form of new Set(
     ENCODINGS.flatMap((encoding) => detectNotation(text, encoding) ?? []),

@@ -172,9 +172,9 @@ function recogniseByExpectedHash(lab: Lab, sha256: string): Recognition | null {
 }
 
 /** The possible originals of a dump that arrived as text or compressed. */
-async function possibleOriginals(arrived: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
-  if (arrived.length > LIMITS.diagnosed_dump_bytes) return [];
-  return (await possibleCorruptions(arrived, registry)).flatMap(
+async function possibleOriginals(received: Uint8Array, registry: Registry): Promise<Uint8Array[]> {
+  if (received.length > LIMITS.diagnosed_dump_bytes) return [];
+  return (await possibleCorruptions(received, registry)).flatMap(
     (corruption) => corruption.restored ?? [],
   );
 }

@@ -32,21 +32,21 @@ const BYTE_ORDER_MARK = "\ufeff";
 
 /** The kinds of damage that are possible for these bytes. The magics of the `registry` show where a dump begins. */
 export async function possibleCorruptions(
-  arrived: Uint8Array,
+  received: Uint8Array,
   registry?: Registry,
 ): Promise<TransportCorruption[]> {
   const magics = registry?.flatMap(({ magic }) => magic ?? []) ?? [];
   const corruptions: TransportCorruption[] = [
     {
       bug: CURL_FORM_DATA,
-      matches: (dump) => [false, true].some((isOlder) => isStripped(dump, arrived, isOlder)),
+      matches: (dump) => [false, true].some((isOlder) => isStripped(dump, received, isOlder)),
       restored: null,
     },
-    { bug: TEXT_MODE, matches: (dump) => isCopiedAsText(dump, arrived), restored: null },
+    { bug: TEXT_MODE, matches: (dump) => isCopiedAsText(dump, received), restored: null },
     {
       bug: STRAY_TEXT,
-      matches: strayTextMatcher(arrived),
-      restored: withoutLeadingText(arrived, magics),
+      matches: strayTextMatcher(received),
+      restored: withoutLeadingText(received, magics),
     },
   ];
   const addRestored = (by: Bug, bytes: Uint8Array | null): void => {
@@ -54,10 +54,10 @@ export async function possibleCorruptions(
       corruptions.push({ bug: by, matches: (dump) => areEqual(dump, bytes), restored: bytes });
     }
   };
-  addRestored(GZIP, await gunzip(arrived));
-  const isWide = encodingOf(arrived) !== "utf-8";
-  if (!isWide && !hasCharactersBeyondAscii(arrived) && arrived.includes(NUL)) return corruptions;
-  const { text, isUnicode } = new InputText(arrived);
+  addRestored(GZIP, await gunzip(received));
+  const isWide = encodingOf(received) !== "utf-8";
+  if (!isWide && !hasCharactersBeyondAscii(received) && received.includes(NUL)) return corruptions;
+  const { text, isUnicode } = new InputText(received);
   if (!isUnicode) return corruptions;
   for (const { bug, bytes } of decodePrintedDump(text)) addRestored(bug, bytes);
   const given = { text, isWide };
@@ -83,7 +83,7 @@ const FORM_CHUNK_BYTES = 255;
  * Whether `received` is the dump without the bytes that curl -d removes: each 00, 0A and 0D. Before version 8 (`isOlder`), curl also
  * removed the rest of the chunk after such a byte.
  */
-function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): boolean {
+function isStripped(dump: Uint8Array, received: Uint8Array, isOlder: boolean): boolean {
   let [length, end, isSkipping] = [0, 0, false];
   for (let i = 0; i < dump.length; i++) {
     const byte = dump[i] as number;
@@ -93,49 +93,49 @@ function isStripped(dump: Uint8Array, arrived: Uint8Array, isOlder: boolean): bo
       isSkipping = false;
     }
     if (byte === NUL || byte === LINE_FEED || byte === CARRIAGE_RETURN) isSkipping = isOlder;
-    else if (!isSkipping && byte !== arrived[length++]) return false;
+    else if (!isSkipping && byte !== received[length++]) return false;
   }
-  return length === arrived.length && length < dump.length;
+  return length === received.length && length < dump.length;
 }
 
 /** Whether `received` is the dump with converted line ends, in either direction. */
-function isCopiedAsText(dump: Uint8Array, arrived: Uint8Array): boolean {
-  return isWithoutReturns(dump, arrived) || isWithReturns(dump, arrived);
+function isCopiedAsText(dump: Uint8Array, received: Uint8Array): boolean {
+  return isWithoutReturns(dump, received) || isWithReturns(dump, received);
 }
 
 /** Whether each 0D before a 0A was removed. A copy in text mode may also end before the first 1A. */
-function isWithoutReturns(dump: Uint8Array, arrived: Uint8Array): boolean {
+function isWithoutReturns(dump: Uint8Array, received: Uint8Array): boolean {
   let length = 0;
   for (let i = 0; i < dump.length; i++) {
     const byte = dump[i] as number;
     if (byte === CARRIAGE_RETURN && dump[i + 1] === LINE_FEED) continue;
-    if (length === arrived.length) return byte === END_OF_TEXT && length < i;
-    if (byte !== arrived[length++]) return false;
+    if (length === received.length) return byte === END_OF_TEXT && length < i;
+    if (byte !== received[length++]) return false;
   }
-  return length === arrived.length && length < dump.length;
+  return length === received.length && length < dump.length;
 }
 
 /** Whether a 0D was inserted before each 0A that had none. If no 0A had one, it is the bug `newline-translated` (transports.ts). */
-function isWithReturns(dump: Uint8Array, arrived: Uint8Array): boolean {
+function isWithReturns(dump: Uint8Array, received: Uint8Array): boolean {
   let [length, pairs] = [0, 0];
   for (let i = 0; i < dump.length; i++) {
     const byte = dump[i] as number;
     const isPair = byte === LINE_FEED && dump[i - 1] === CARRIAGE_RETURN;
     if (isPair) pairs++;
-    if (byte === LINE_FEED && !isPair && arrived[length++] !== CARRIAGE_RETURN) return false;
-    if (byte !== arrived[length++]) return false;
+    if (byte === LINE_FEED && !isPair && received[length++] !== CARRIAGE_RETURN) return false;
+    if (byte !== received[length++]) return false;
   }
-  return pairs > 0 && length === arrived.length && length > dump.length;
+  return pairs > 0 && length === received.length && length > dump.length;
 }
 
 /** Received text, and whether it was UTF-16. */
-interface ArrivedText {
+interface ReceivedText {
   readonly text: string;
   readonly isWide: boolean;
 }
 
 /** Whether a text is the dump decoded with some code page: each byte from 0x80 on has its own character. */
-function isReencoded({ text }: ArrivedText, dump: Uint8Array): boolean {
+function isReencoded({ text }: ReceivedText, dump: Uint8Array): boolean {
   if (text.includes(REPLACEMENT)) return false;
   const characters = new CodePage();
   const isSame = dump.every((byte, i) => characters.has(byte, text.charCodeAt(i)));
@@ -143,7 +143,7 @@ function isReencoded({ text }: ArrivedText, dump: Uint8Array): boolean {
 }
 
 /** Whether a text is the dump as PowerShell prints it. Each line ends with CR LF, including the last one. */
-function isPowerShellOutput({ text, isWide }: ArrivedText, dump: Uint8Array): boolean {
+function isPowerShellOutput({ text, isWide }: ReceivedText, dump: Uint8Array): boolean {
   const characters = new CodePage();
   let at = 0;
   for (let i = 0; i < dump.length; i++) {

@@ -6,7 +6,7 @@ import { type Bug, type BugDefinition, toCatalogueEntry } from "../labs/parts/bu
 import { CORRUPTION_BUGS, defineDetectedBug, POWERSHELL } from "./corruption_bugs.ts";
 
 /** Changes a correct dump as a transport bug does. Every lab has these bugs. */
-type Carry = (dump: Uint8Array) => Uint8Array;
+type DumpTransform = (dump: Uint8Array) => Uint8Array;
 
 function followedBy(dump: Uint8Array, tail: string): Uint8Array {
   return concatenated([dump, utf8Bytes(tail)]);
@@ -50,7 +50,7 @@ const CARRIAGE_RETURN = 0x0d;
 const HEX_DIGITS = utf8Bytes("0123456789abcdef");
 
 /** Bugs that corrupt a dump in transport. Each variant is a function that applies the corruption. */
-const CARRIED: readonly BugDefinition<Carry>[] = [
+const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
   {
     id: "trailing-newline",
     title: "A newline after the dump",
@@ -201,17 +201,20 @@ export const WRONG_LAB = defineDetectedBug({
   fix: "Name the lab whose magic it bears, with --lab or in the address.",
 });
 
-const carried = CARRIED.map((bug) => ({ bug: toCatalogueEntry("transport", bug), ...bug }));
+const transformBugs = TRANSFORM_BUGS.map((bug) => ({
+  bug: toCatalogueEntry("transport", bug),
+  ...bug,
+}));
 const hashingBugs = HASHING_BUGS.map((bug) => ({
   bug: toCatalogueEntry("transport", bug),
   ...bug,
 }));
 
-export const HEX_TEXT = carried.find(({ id }) => id === "hex-text")?.bug as Bug;
+export const HEX_TEXT = transformBugs.find(({ id }) => id === "hex-text")?.bug as Bug;
 
 /** Every transport bug, in the order of the catalogue. */
 export const TRANSPORT_BUGS: readonly Bug[] = [
-  ...carried.map(({ bug }) => bug),
+  ...transformBugs.map(({ bug }) => bug),
   ...CORRUPTION_BUGS,
   TRUNCATED,
   EMPTY,
@@ -225,26 +228,26 @@ export const TRANSPORT_BUGS: readonly Bug[] = [
 export interface TransportBug {
   readonly id: string;
   readonly bug: Bug;
-  readonly carry: (dump: Uint8Array) => Uint8Array;
+  readonly corrupt: (dump: Uint8Array) => Uint8Array;
   /** Whether the bug also affects the digest of every step, and not only the final dump. */
   readonly affectsDigests: boolean;
 }
 
 /** All transport bugs that can occur inside a program. The id includes the variant. */
-export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = carried.flatMap(
+export const PROGRAM_TRANSPORT_BUGS: readonly TransportBug[] = transformBugs.flatMap(
   ({ bug, variants }) =>
-    variants.flatMap((carry, variant) =>
+    variants.flatMap((corrupt, variant) =>
       [false, true].map((affectsDigests) => ({
         id: `${bug.id}/${variant}${affectsDigests ? "/states" : ""}`,
         bug,
-        carry,
+        corrupt,
         affectsDigests,
       })),
     ),
 );
 
 /** A transport bug and the bytes into which it turns a dump. */
-export interface Carried {
+export interface CorruptedDump {
   readonly bug: Bug;
   readonly bytes: Uint8Array;
 }
@@ -262,9 +265,9 @@ function* printLikePowerShell7(dump: Uint8Array): Generator<Uint8Array> {
 }
 
 /** Applies each transport bug to the dump, and yields the results that differ from it. `bytes` are valid only until the next iteration. */
-export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
+export function* applyTransportBugs(dump: Uint8Array): Generator<CorruptedDump> {
   for (const bytes of printLikePowerShell7(dump)) yield { bug: POWERSHELL, bytes };
-  for (const { bug, variants } of carried) {
+  for (const { bug, variants } of transformBugs) {
     for (const variant of variants) {
       const bytes = variant(dump);
       // For example, a dump without newlines stays the same.
@@ -275,7 +278,7 @@ export function* carriedDumps(dump: Uint8Array): Generator<Carried> {
 }
 
 /** Yields the bytes that each hashing bug would hash instead of the dump. */
-export function* applyHashingBugs(dump: Uint8Array, sha256: Uint8Array): Generator<Carried> {
+export function* applyHashingBugs(dump: Uint8Array, sha256: Uint8Array): Generator<CorruptedDump> {
   for (const { bug, variants } of hashingBugs) {
     for (const variant of variants) yield { bug, bytes: variant(dump, sha256) };
   }

@@ -5,7 +5,7 @@ import type { Bug } from "../labs/parts/bug.ts";
 import type { Budget } from "./budget.ts";
 import type { FindingEvidence } from "./findings.ts";
 import type { TransportCorruption } from "./transport_corruption.ts";
-import { applyHashingBugs, carriedDumps } from "./transports.ts";
+import { applyHashingBugs, applyTransportBugs } from "./transports.ts";
 
 /** Compares candidate dumps with a submitted dump or hash. */
 export interface SubmissionMatcher {
@@ -49,7 +49,7 @@ export class DumpMatcher implements SubmissionMatcher {
     ) {
       return found;
     }
-    for (const { bug, bytes } of carriedDumps(dump)) {
+    for (const { bug, bytes } of applyTransportBugs(dump)) {
       if (areEqual(bytes, this.submitted)) found.push(bug);
     }
     return distinct(found);
@@ -76,7 +76,7 @@ export class HashMatcher implements SubmissionMatcher {
     for (const { bug, bytes } of applyHashingBugs(dump, await sha256(dump))) {
       if (await this.matches(bytes)) found.push(bug);
     }
-    for (const { bug, bytes } of carriedDumps(dump)) {
+    for (const { bug, bytes } of applyTransportBugs(dump)) {
       if (await this.matches(bytes)) found.push(bug);
     }
     return distinct(found);

@@ -43,13 +43,13 @@ export function valueClues(
     const isTerm = (one: string) => one.includes(scope.reign?.word ?? "");
     const isEqual = ([other, one]: [string, string]) =>
       one === value && (value.includes(".") || isTerm(other) === isTerm(name));
-    const carried = [...receivedValues].filter(isEqual);
+    const inMessage = [...receivedValues].filter(isEqual);
     const inState = Object.entries(state)
       .filter(([column]) => !timers.some(({ deadline }) => deadline === column))
       .map(([column, one]) => peerEntry(column, String(one), expected["to"]))
       .filter(isEqual);
     return [
-      ...carried.map(([name]) => ({ kind: "message", name, value }) as const),
+      ...inMessage.map(([name]) => ({ kind: "message", name, value }) as const),
       ...inState.map(([name]) => ({ kind: "state", name, value }) as const),
     ];
   };
