@@ -10,10 +10,10 @@ import { LABS } from "../src/labs/index.ts";
 import { Draws } from "../src/labs/kernel/draws.ts";
 import { examineCurlJob } from "./exam/curl_job.ts";
 import { examineExampleLab } from "./exam/example_lab.ts";
-import { examineDamage, oracleMismatches, programMismatches, reportOn } from "./exam/judged.ts";
 import { build, missingTool, PORTS, type Port, programOf, runOwnTests } from "./exam/ports.ts";
 import { findByRandomFlags } from "./exam/random_flags.ts";
 import { type RecordedRun, recordedGroups } from "./exam/recorded.ts";
+import { examineDamage, oracleMismatches, programMismatches, reportOn } from "./exam/run_checks.ts";
 import { formatScore, printRow, secondsSince } from "./exam/table.ts";
 import { Tally } from "./exam/tally.ts";
 

@@ -9,13 +9,13 @@ import { examineChanges } from "./exam/changed_specification.ts";
 import { examineCheckedPorts } from "./exam/checked_ports.ts";
 import type { DeepRun } from "./exam/deep_part.ts";
 import { examineExamples } from "./exam/examples.ts";
+import { sendFuzzRequests } from "./exam/fuzz_requests.ts";
 import { examineKnownBugs } from "./exam/known_bugs.ts";
 import { examineMistakes } from "./exam/mistakes.ts";
 import { build, missingTool, PORTS, type Port } from "./exam/ports.ts";
 import { examineRandomRuns } from "./exam/random_runs.ts";
 import { printRow, secondsSince } from "./exam/table.ts";
 import { Tally } from "./exam/tally.ts";
-import { sendFuzzRequests } from "./exam/traffic.ts";
 import { examineUploads } from "./exam/uploads.ts";
 
 const FUZZ_REQUESTS = 2000;

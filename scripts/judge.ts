@@ -8,8 +8,8 @@ import {
   checkSamples,
   describeSmallestSample,
   SampleResults,
-} from "../test/support/judge/run_samples.ts";
-import { SUBJECTS } from "../test/support/judge/subjects.ts";
+} from "../test/support/report_checker/run_samples.ts";
+import { SUBJECTS } from "../test/support/report_checker/subjects.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -20,7 +20,7 @@ import { build, type Plugin } from "vite";
 import { toJSONSchema } from "zod";
 import { PAGE as BUILT_PAGE, buildPage } from "../src/build/build_page.ts";
 import { LICENSES_FILE, licensePlugins } from "../src/build/licenses.ts";
-import { PROTO_PARSER_ONLY } from "../src/build/proto_parser_alone.ts";
+import { PROTO_PARSER_ONLY } from "../src/build/proto_parser_only.ts";
 import { bundle, compatibility, ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { PAGE, SETTINGS, WORKER } from "../src/cli/packaged/local_oracle.ts";
 import { reportSchema } from "../src/report/schema.ts";

@@ -10,7 +10,7 @@ import { ChangedRuns } from "../src/diagnose/changed_runs.ts";
 import type { Evidence } from "../src/diagnose/evidence.ts";
 import type { Hypothesis } from "../src/diagnose/hypotheses.ts";
 import { combinableHypotheses } from "../src/diagnose/hypotheses.ts";
-import { type SetSearchResult, searchChangeSets } from "../src/diagnose/several.ts";
+import { type SetSearchResult, searchChangeSets } from "../src/diagnose/set_search.ts";
 import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { stateSha256 } from "../src/labs/digests/state_hashes.ts";
 import { findLab, LABS } from "../src/labs/index.ts";

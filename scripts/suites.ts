@@ -22,7 +22,7 @@ import type { Lab, Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
 import type { SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
-import { ambiguousScenarios, bugVariantsOf } from "./support/mutation.ts";
+import { ambiguousScenarios, bugVariantsOf } from "./support/bug_kills.ts";
 import {
   currentSuites,
   killsOfScenarios,

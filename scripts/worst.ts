@@ -11,8 +11,9 @@
  * On a busy machine a small request also waits for other processes. Its goal therefore applies to the lower of two values: its
  * waiting time, and the CPU time that workerd used meanwhile.
  */
+
+import { CONCURRENT_LOADS } from "./worst/concurrent_loads.ts";
 import { measureCost, measurePeakMemory } from "./worst/costs.ts";
-import { CONCURRENT_LOADS } from "./worst/crowds.ts";
 import { BINARY_ROWS, DIFF_ROWS } from "./worst/diff_rows.ts";
 import { LAB_ROWS } from "./worst/lab_rows.ts";
 import { CONCURRENCY, CONCURRENT_MEMORY_MB, GOALS, type RequestRow, times } from "./worst/row.ts";

@@ -1,10 +1,10 @@
 import { LABS } from "../../src/labs/index.ts";
-import { runBatch } from "./answers.ts";
 import type { DeepRun } from "./deep_part.ts";
-import { programMismatches, reportOn } from "./judged.ts";
 import { build, lint, type Port, programOf } from "./ports.ts";
 import { recordedGroups } from "./recorded.ts";
 import { refusedLines } from "./refused_lines.ts";
+import { runBatch } from "./run_batch.ts";
+import { programMismatches, reportOn } from "./run_checks.ts";
 import { formatScore, printRow } from "./table.ts";
 
 /** Lints the ports, checks that they reject invalid command lines, and repeats all recorded runs with debug or sanitizer builds. */

@@ -7,9 +7,9 @@ import { simulate } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
-import { runBatch } from "./answers.ts";
 import type { DeepRun } from "./deep_part.ts";
 import { programOf } from "./ports.ts";
+import { runBatch } from "./run_batch.ts";
 import { formatScore, printRow } from "./table.ts";
 
 const SEED = { hi: 0, lo: 20 };

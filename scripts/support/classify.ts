@@ -9,14 +9,14 @@ import {
   type MutationTable,
 } from "../../src/labs/parts/mutation_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
-import { MutationGroups } from "./grouped_sights.ts";
+import { MutationGroups } from "./mutation_groups.ts";
 import {
   type MutationResult,
   MutationRunner,
   type Outcome,
   protocolVariants,
-} from "./mutant_runs.ts";
-import { ResultCache } from "./records.ts";
+} from "./mutation_runner.ts";
+import { ResultCache } from "./result_cache.ts";
 
 export interface ClassifyOptions {
   /** `random` random scenarios run after the first `listed` scenarios of the suites. */

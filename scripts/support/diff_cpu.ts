@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fullOrShort, sample } from "./bench_size.ts";
 import { benchDiffOptions } from "./diff_options_cpu.ts";
-import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./used_cpu.ts";
+import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./resource_usage.ts";
 
 /** The sizes of the compared files. */
 const MEGABYTES = fullOrShort([5, 50], [0.01, 0.1]);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { encode } from "@msgpack/msgpack";
 import { fullOrShort } from "./bench_size.ts";
-import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./used_cpu.ts";
+import { measureUsage, type ResourceUsage, ROOT, secondsOfTool } from "./resource_usage.ts";
 
 const RECORDS = fullOrShort(300_000, 100);
 const ROUNDS = fullOrShort(3, 1);

@@ -1,7 +1,7 @@
 import { LABS } from "../../src/labs/index.ts";
+import { knownBugsSection, updateBugLinks } from "./bug_links.ts";
 import { eventTables } from "./event_reference.ts";
 import { limitTables } from "./limit_tables.ts";
-import { knownBugsSection, updateBugLinks } from "./pins.ts";
 import { reference } from "./reference.ts";
 import { suiteTable } from "./suite_table.ts";
 

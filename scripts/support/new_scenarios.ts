@@ -3,7 +3,7 @@ import type { Lab } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
 import type { MutationClassRow, MutationTable } from "../../src/labs/parts/mutation_table.ts";
 import { OUTCOME_LETTERS } from "./classify.ts";
-import { type MutationResult, MutationRunner, protocolVariants } from "./mutant_runs.ts";
+import { type MutationResult, MutationRunner, protocolVariants } from "./mutation_runner.ts";
 
 /**
  * Adds a column to the table for each new listed scenario. All mutations in the table must still exist; `numberOf` returns their

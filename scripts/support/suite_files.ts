@@ -20,7 +20,7 @@ import {
   UNGENERATED_SUITE,
 } from "../../src/labs/parts/suite_data.ts";
 import { digestsSha256 } from "../../test/support/digests_hash.ts";
-import { bugVariantsOf, killColumn, killsOf } from "./mutation.ts";
+import { bugVariantsOf, killColumn, killsOf } from "./bug_kills.ts";
 import { titleOf } from "./suite_search.ts";
 
 /** Reads and writes the suites of a lab, for `npm run suites`, and their scores, for `node scripts/mutants.ts classify`. */

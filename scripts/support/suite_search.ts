@@ -4,8 +4,8 @@ import { runOf } from "../../src/labs/expected.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import { SURVIVES } from "../../src/labs/parts/suite.ts";
+import { killColumn, type VariantOfBug } from "./bug_kills.ts";
 import { smallestCovers } from "./cover.ts";
-import { killColumn, type VariantOfBug } from "./mutation.ts";
 
 /**
  * Searches for a lab's suite `catalogue`: as few and small scenarios as possible, so that every variant of every bug fails one. The

@@ -1,8 +1,8 @@
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import type { Mutations } from "../../src/labs/mutations/index.ts";
-import { MutationRunner } from "./mutant_runs.ts";
-import { ResultCache } from "./records.ts";
+import { MutationRunner } from "./mutation_runner.ts";
+import { ResultCache } from "./result_cache.ts";
 
 /**
  * Searches for a lab's suite `thorough`. Together with the other suites, it reveals every mutation of the simulation that any

@@ -19,7 +19,7 @@ import {
   MutationRunner,
   type Outcome,
   protocolVariants,
-} from "./mutant_runs.ts";
+} from "./mutation_runner.ts";
 import { withNewScenarios } from "./new_scenarios.ts";
 
 /** A mutation that isn't in the table yet, and its results in the listed scenarios. */

@@ -4,14 +4,14 @@ import { REGISTRY } from "../labs/registry.ts";
 import { SPECIFICATION } from "../report/diagnosis/specification_address.ts";
 import { DOCUMENT_CACHE } from "./http/conditional.ts";
 import { type PathAccess, preflight, recordAllowedOrigin } from "./http/cors.ts";
+import { createFallbackApp } from "./http/fallback_app.ts";
 import { CACHE_FOREVER } from "./http/headers.ts";
-import { responseCacheOf } from "./http/hot_answers.ts";
 import { errorResponse, withHeaders, withLogging, withMiddleware } from "./http/middleware.ts";
 import { requireUrl } from "./http/origin.ts";
-import { createFallbackApp } from "./http/other_requests.ts";
 import { respondAsVersion02, setApi, VERSION_02 } from "./http/own_api.ts";
 import { PAGE_FILES, pageFile, specificationFile } from "./http/page.ts";
 import { enforceRateLimit } from "./http/rate_limit.ts";
+import { responseCacheOf } from "./http/response_cache.ts";
 import type { Endpoint } from "./routes/endpoint.ts";
 import { ENDPOINTS } from "./routes/index.ts";
 

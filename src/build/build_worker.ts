@@ -3,8 +3,8 @@ import { basename, join, resolve } from "node:path";
 import type { Plugin } from "vite";
 import { QUIET, stampOf } from "./build_page.ts";
 import { licensePlugins } from "./licenses.ts";
-import { PROTO_PARSER_ONLY } from "./proto_parser_alone.ts";
-import { VERSION_ONLY } from "./version_alone.ts";
+import { PROTO_PARSER_ONLY } from "./proto_parser_only.ts";
+import { VERSION_ONLY } from "./version_only.ts";
 import { PURE_SCHEMAS, WITHOUT_SCHEMAS } from "./without_schemas.ts";
 
 const ROOT = join(import.meta.dirname, "../..");

@@ -1,5 +1,5 @@
 import { installSyncStdout } from "./file_stream.ts";
-import { extractUserHeaders } from "./oracles/sent_headers.ts";
+import { extractUserHeaders } from "./oracles/user_headers.ts";
 import { typedCommand } from "./typed_command.ts";
 import { EXIT } from "./usage.ts";
 

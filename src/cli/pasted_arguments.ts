@@ -2,7 +2,7 @@ import { LIMITS } from "../base/limits.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { BASE64, BASE64_PREFIX } from "../formats/pasted/base64.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import { matchesFraction } from "../formats/pasted/form.ts";
+import { matchesFraction } from "../formats/pasted/notation.ts";
 import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { isDecoding, type NamedFile } from "../front_door/decoded_files.ts";
 import { shorten } from "../report/words/visible.ts";

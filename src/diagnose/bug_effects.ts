@@ -5,7 +5,7 @@ import { runScenario } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
-import { findRunDivergence, type RunDivergence } from "./events/departure.ts";
+import { findRunDivergence, type RunDivergence } from "./events/run_divergence.ts";
 import { type Diagnosis, type Finding, isReproducing } from "./findings.ts";
 import { type Harm, harmOfBug } from "./harm.ts";
 

@@ -16,7 +16,7 @@ import { type MutationCoverage, type Mutations, mutationsOf } from "../labs/muta
 import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
 import type { ParameterChange } from "../labs/parts/parameter_changes.ts";
-import { EncodingBugMatcher } from "./named_changes.ts";
+import { EncodingBugMatcher } from "./encoding_bug_matcher.ts";
 import type { TransportBug } from "./transports.ts";
 
 /** A change that makes a program wrong. One run can have several. */

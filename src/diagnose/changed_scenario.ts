@@ -9,8 +9,8 @@ import {
   layoutChangesOf,
   type ProgramChange,
 } from "./changed_runs.ts";
+import { displayableRun } from "./displayable_run.ts";
 import { scenarioOfName } from "./other_scenario.ts";
-import { displayableRun } from "./shown_run.ts";
 
 /** A scenario that simulates a wrong program, with one change or two. */
 export interface ChangedScenario {

@@ -1,5 +1,5 @@
 import { type Bug, type BugText, toCatalogueEntry } from "../labs/parts/bug.ts";
-import { dumpToFileCommand } from "../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../labs/parts/dump_command.ts";
 
 /** Transport bugs that are recognised by the received bytes alone (transport_corruption.ts). */
 

@@ -13,20 +13,22 @@ import { distinguishingScenarios, idsPreferringSmallSuites } from "../labs/parts
 import { Budget, type Matches, type SkippedSearch } from "./budget.ts";
 import { withEffects } from "./bug_effects.ts";
 import { lookUpCauses } from "./cause_index/look_up.ts";
-import { bestDistinguishingScenario } from "./causes_apart.ts";
+import { LOSSLESS_BUGS, POWERSHELL } from "./corruption_bugs.ts";
+import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
+import { bestDistinguishingScenario } from "./distinguish_causes.ts";
+import { DumpScorer, type PartialMatch } from "./dump_scorer.ts";
 import {
   countCauses,
   describeClass,
   detectingScenarios,
   type EquivalenceClass,
   groupIntoClasses,
-} from "./classes.ts";
-import { LOSSLESS_BUGS, POWERSHELL } from "./corruption_bugs.ts";
-import { type DifferenceShape, detectImpossibleNumber } from "./difference_shape.ts";
+} from "./equivalence_classes.ts";
 import type { Diagnosis, Finding, FindingEvidence, NextObservation } from "./findings.ts";
 import { type Hypothesis, hypothesesOf } from "./hypotheses.ts";
 import { recognise } from "./recognise.ts";
 import { type SingleCauses, searchCauses } from "./single_causes.ts";
+import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./submission_matcher.ts";
 import {
   cacheSuspects,
   type SuspectDump,
@@ -48,8 +50,6 @@ import {
   WRONG_SCENARIO,
   WRONG_STEP,
 } from "./transports.ts";
-import { DumpMatcher, HashMatcher, type SubmissionMatcher } from "./trial.ts";
-import { DumpScorer, type PartialMatch } from "./weigh.ts";
 
 /** A submission that differs from the expected dump. */
 export interface Mismatch {

@@ -4,12 +4,12 @@ import { type Work, YieldCounter } from "../base/work.ts";
 import { workOf } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { HIGH_PATIENCE, isEncodingChange, scaledLimits } from "./changed_runs.ts";
-import { countCauses, findingsOfClasses, groupHypotheses } from "./classes.ts";
+import { countCauses, findingsOfClasses, groupHypotheses } from "./equivalence_classes.ts";
 import {
   findDivergentStep,
   type ObservedEvents,
   tryChangedRun,
-} from "./events/first_other_step.ts";
+} from "./events/first_divergent_step.ts";
 import type { FittedTimers } from "./events/fit_timers.ts";
 import type { Diagnosis } from "./findings.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";

@@ -1,12 +1,14 @@
 import type { Bug } from "../labs/parts/bug.ts";
 import { distinguishingScenarios } from "../labs/parts/suite.ts";
-import { bestDistinguishingScenario } from "./causes_apart.ts";
+import type { EventsMatch } from "./certainty.ts";
+import { certaintyOf } from "./certainty.ts";
+import { bestDistinguishingScenario } from "./distinguish_causes.ts";
 import {
   countCauses,
   type EquivalenceClass,
   findingsOfClasses,
   groupHypotheses,
-} from "./classes.ts";
+} from "./equivalence_classes.ts";
 import {
   coversAllSuites,
   type Evidence,
@@ -16,12 +18,10 @@ import {
   isWrong,
 } from "./evidence.ts";
 import type { Certainty, Diagnosis, Finding, NextObservation, Predictions } from "./findings.ts";
-import { countPredictions } from "./fresh.ts";
+import { countPredictions } from "./fresh_scenarios.ts";
 import type { Hypothesis } from "./hypotheses.ts";
 import type { Candidate } from "./outcome.ts";
 import { type Reproduction, type ReproductionOptions, reproduceEvidence } from "./reproduction.ts";
-import type { EventsMatch } from "./surety.ts";
-import { certaintyOf } from "./surety.ts";
 
 /** A diagnosis with the remaining candidates, one for each class. Their predictions are tested in fresh scenarios. */
 export interface EvidenceDiagnosis extends Diagnosis {

@@ -3,12 +3,12 @@ import type { Bug } from "../labs/parts/bug.ts";
 import type { SuiteScenario } from "../labs/parts/suite.ts";
 import type { SkippedSearch } from "./budget.ts";
 import type { DifferenceShape } from "./difference_shape.ts";
-import type { RunDivergence } from "./events/departure.ts";
+import type { PartialMatch } from "./dump_scorer.ts";
+import type { RunDivergence } from "./events/run_divergence.ts";
 import type { EvidenceExtent } from "./evidence.ts";
 import type { Harm } from "./harm.ts";
 import type { MutationDescription } from "./hypotheses.ts";
 import type { RelatedDump } from "./suspects.ts";
-import type { PartialMatch } from "./weigh.ts";
 
 /** The findings of a diagnosis. The sentences are written in report/diagnosis/. */
 

@@ -1,6 +1,6 @@
 import { LIMITS } from "../base/limits.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
-import type { ByteNotation } from "../formats/pasted/form.ts";
+import type { ByteNotation } from "../formats/pasted/notation.ts";
 import { detectNotation, readPasted } from "../formats/pasted/read_pasted.ts";
 import { STRING_LITERAL } from "../formats/pasted/string_literal.ts";
 import type { Bug } from "../labs/parts/bug.ts";

@@ -16,7 +16,7 @@ import {
   type InferredParameter,
   inferParameters,
   lacksOverHalf,
-} from "./shown_parameters.ts";
+} from "./inferred_parameters.ts";
 import { scenarioBeforeText } from "./stray_text.ts";
 import { possibleCorruptions } from "./transport_corruption.ts";
 

@@ -7,10 +7,10 @@ import { runScenario, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
 import type { SkippedSearch } from "./budget.ts";
+import { type EventsMatch, type RunStarter, reproducesEvents } from "./certainty.ts";
 import { type ChangedRunOptions, HIGH_PATIENCE, MIN_RUNS, scaledLimits } from "./changed_runs.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
-import { type EventsMatch, type RunStarter, reproducesEvents } from "./surety.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
 export interface Reproduction {

@@ -1,6 +1,6 @@
 import { areEqual, concatenated } from "../base/bytes.ts";
 import { LIMITS } from "../base/limits.ts";
-import { encodingOf, InputText } from "../base/text/given_text.ts";
+import { encodingOf, InputText } from "../base/text/input_text.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import type { Bug } from "../labs/parts/bug.ts";
 import {

@@ -28,9 +28,9 @@ import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
 import { isIncreasing } from "./walk/pairing.ts";
-import { memberPosition, PathPattern, pathOf, type TreePosition } from "./walk/place.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
+import { memberPosition, PathPattern, pathOf, type TreePosition } from "./walk/tree_position.ts";
 import { ValueComparer } from "./walk/values.ts";
 
 /** Deeper nodes are reported as one changed value, to avoid a stack overflow. */

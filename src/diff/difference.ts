@@ -3,7 +3,7 @@ import type { Path } from "../formats/path.ts";
 import type { Scope } from "../formats/selection.ts";
 import type { Distance } from "../formats/tolerance.ts";
 import type { Span } from "../formats/tree.ts";
-import type { ListSize, TreePosition } from "./walk/place.ts";
+import type { ListSize, TreePosition } from "./walk/tree_position.ts";
 
 /** "moved": a list or record has its parts in another order. "respelled": different bytes have the same meaning. */
 export type DifferenceKind = "changed" | "missing" | "added" | "moved" | "respelled";

@@ -1,5 +1,5 @@
 import { areEqual, viewOf } from "../base/bytes.ts";
-import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "../base/text/given_text.ts";
+import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "../base/text/input_text.ts";
 
 /** The `--ignore` name that lets two texts differ in encoding or byte order mark. */
 export const TEXT_ENCODING = "text encoding";

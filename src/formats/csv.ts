@@ -1,7 +1,7 @@
 import { areEqualSpans } from "../base/bytes.ts";
-import { IntList } from "../base/growing_row.ts";
+import { IntList } from "../base/int_list.ts";
 import { excerpt } from "../base/text/excerpt.ts";
-import { countLines } from "../base/text/given_text.ts";
+import { countLines } from "../base/text/input_text.ts";
 import type { Work } from "../base/work.ts";
 import { writeDecimal } from "./decimal.ts";
 import type { Format, ParseOptions } from "./format.ts";

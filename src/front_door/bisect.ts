@@ -3,7 +3,7 @@ import { checkBisection } from "../diagnose/check/check_bisection.ts";
 import type { KnownState, StateKind } from "../labs/digests/search.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { versionsOf } from "../labs/version.ts";
-import { type BisectResponse, bisectResponse } from "../report/runs/bisect_answer.ts";
+import { type BisectResponse, bisectResponse } from "../report/runs/bisect_response.ts";
 
 interface BisectContext {
   /** Maximum number of bytes to hash. */

@@ -1,5 +1,5 @@
 import { Problem } from "../base/errors.ts";
-import { isObject } from "../base/text/given_text.ts";
+import { isObject } from "../base/text/input_text.ts";
 import { didYouMean } from "../base/text/near_names.ts";
 import type { NamedFile } from "./compare.ts";
 import {

@@ -6,24 +6,24 @@ import type { CompareSettings } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import { mayBePasted } from "../formats/pasted/first_look.ts";
+import { mayBePasted } from "../formats/pasted/quick_check.ts";
 import type { Lab } from "../labs/lab.ts";
 import { findLabByMagic, findLabIn, type Registry } from "../labs/lab_entry.ts";
 import { describeDecoding } from "../report/files/files_summary.ts";
 import type { Report } from "../report/schema.ts";
-import {
-  formatIn,
-  haveFormat,
-  needsFormat,
-  OnlyNameChecker,
-  parseCompareSettings,
-} from "./chosen_names.ts";
 import { compareBytes } from "./compare_bytes.ts";
 import type { LongText } from "./compare_long.ts";
 import { type CompareOptions, listItems, type OptionFile, optionsFrom } from "./compare_options.ts";
 import type { ComparedPair } from "./compared_pair.ts";
 import { type DecodedFile, decodeFiles, isDecoding, type NamedFile } from "./decoded_files.ts";
 import { diffCommand } from "./diff_command.ts";
+import {
+  formatIn,
+  haveFormat,
+  needsFormat,
+  OnlyNameChecker,
+  parseCompareSettings,
+} from "./field_selection.ts";
 import { OptionError } from "./option_error.ts";
 import { withProto } from "./with_proto.ts";
 
@@ -277,7 +277,7 @@ async function loadLayout(
   runContext?: RunContext,
 ): Promise<LayoutFile | null> {
   if (files.length === 0) return null;
-  const { parseLayoutOption: givenLayout } = await import("./given_layout.ts");
+  const { parseLayoutOption: givenLayout } = await import("./layout_option.ts");
   return runInSlices(givenLayout(files), runContext);
 }
 

@@ -6,7 +6,7 @@ import { isUnappliedName, LimitReached, NothingCompared } from "../diff/files/fo
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
 import { shorten } from "../report/words/visible.ts";
-import { absentMembers, type FilePart } from "./chosen_names.ts";
+import { absentMembers, type FilePart } from "./field_selection.ts";
 
 /** How many entries after the first difference are compared, to see whether one was inserted or lost. */
 const ENTRIES_AFTER = 20;

@@ -1,6 +1,6 @@
 import { areEqual } from "../base/bytes.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
-import { haveSameValues } from "../diff/layout/read_both.ts";
+import { haveSameValues } from "../diff/layout/read_and_compare.ts";
 import { IGNORE_LEFTOVER_KEY } from "../formats/kaitai/layout/field_type.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
 import { describePlace } from "../report/files/difference_words.ts";

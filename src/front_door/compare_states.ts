@@ -1,12 +1,12 @@
 import { areEqual } from "../base/bytes.ts";
-import { countLines } from "../base/text/given_text.ts";
+import { countLines } from "../base/text/input_text.ts";
 import type { RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import type { CompareSettings } from "../diff/files/files_findings.ts";
 import type { FormatDiff } from "../diff/files/format_diff.ts";
 import { LINE_ENDS } from "../formats/lines/text_value.ts";
 import { pathText } from "../formats/path.ts";
 import { compareLabDumps } from "./check_recorded.ts";
-import { absentMembers } from "./chosen_names.ts";
+import { absentMembers } from "./field_selection.ts";
 
 /** How two states differ. */
 export interface StateDifference {

@@ -3,7 +3,7 @@ import { LIMITS } from "../base/limits.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { BINARY_FORMATS } from "../formats/index.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import type { EncodedFile } from "./own_bytes.ts";
+import type { EncodedFile } from "./already_binary.ts";
 
 export interface NamedFile {
   readonly name: string;
@@ -100,7 +100,7 @@ async function decode(
   }
   const row = BINARY_FORMATS.find(({ name }) => name === as);
   if (row && printed.length > 0 && !files.some(({ isPasted }) => isPasted)) {
-    const { areAlreadyBinary: areOwnBytes } = await import("./own_bytes.ts");
+    const { areAlreadyBinary: areOwnBytes } = await import("./already_binary.ts");
     if (await areOwnBytes(printed, row, runContext)) return files.map(undecoded);
   }
   if (issues.length > 0) throw new Problem("invalid-parameters", issues);

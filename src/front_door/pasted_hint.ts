@@ -1,7 +1,7 @@
 import { LIMITS } from "../base/limits.ts";
 import { DIGEST_BYTES } from "../diff/raw/digests.ts";
 import { ENCODINGS } from "../formats/pasted/encodings.ts";
-import type { ByteNotation } from "../formats/pasted/form.ts";
+import type { ByteNotation } from "../formats/pasted/notation.ts";
 import { detectNotation, readPasted, textIn } from "../formats/pasted/read_pasted.ts";
 import { type DecodedComparison, describePastedHint } from "../report/files/pasted_words.ts";
 import type { ComparedPair } from "./compared_pair.ts";

@@ -2,8 +2,8 @@ import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
 import type { BinaryFormat } from "../formats/binary/binary_format.ts";
 import { splitAs } from "../formats/pasted/encodings.ts";
-import { formatIn } from "./chosen_names.ts";
 import type { CompareOptions } from "./compare_options.ts";
+import { formatIn } from "./field_selection.ts";
 import { OptionError } from "./option_error.ts";
 
 const PROTOBUF = "protobuf";
@@ -22,7 +22,7 @@ export async function withProto(
     const other = layout.length > 0 ? "a layout" : lab === undefined ? "another format" : "a lab";
     throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
   }
-  const { parseProtoOption: givenProto } = await import("./given_proto.ts");
+  const { parseProtoOption: givenProto } = await import("./proto_option.ts");
   const maxFields = runContext?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
   const { main, reader } = await runInSlices(givenProto(proto, message, maxFields), runContext);
   const { encoding } = splitAs(options.as);

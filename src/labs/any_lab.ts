@@ -6,7 +6,7 @@ import type { Provenance } from "./expected.ts";
  *
  * - a simulated lab computes the expected dump (src/front_door/local_checker.ts). It also knows bugs and events: labs/lab.ts;
  * - a recorded lab reads it from files (src/diagnose/recorded/recorded_lab.ts), in a folder or on an oracle;
- * - a reference program writes it on demand (src/cli/lab_folder/right_dumps.ts).
+ * - a reference program writes it on demand (src/cli/lab_folder/expected_dumps.ts).
  */
 export interface AnyLab<Case> {
   /** The expected dump of a case: the final dump, or the dump after step `after`. */

@@ -1,5 +1,8 @@
 import { plural } from "../base/text/plural.ts";
 import { shellWord } from "../base/text/shell_word.ts";
+import { isSure } from "./blocks.ts";
+import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
+import { stepNameOf } from "./exam/verdict_text.ts";
 import {
   closestCauses,
   describeUntried,
@@ -8,10 +11,7 @@ import {
   isExplained,
   type ReportSummary,
   type SuggestedStep,
-} from "./answer.ts";
-import { isSure } from "./blocks.ts";
-import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
-import { stepNameOf } from "./exam/verdict_text.ts";
+} from "./report_summary.ts";
 import type { DiagnosisDocument, Report } from "./schema.ts";
 import { givenParameters, parameterOptions } from "./words/local_commands.ts";
 

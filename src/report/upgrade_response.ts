@@ -1,4 +1,4 @@
-import { isObject } from "../base/text/given_text.ts";
+import { isObject } from "../base/text/input_text.ts";
 import { SCHEMA_VERSION } from "../labs/version.ts";
 
 /**

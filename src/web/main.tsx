@@ -1,5 +1,5 @@
 import { type ComponentProps, options, render } from "preact";
-import { markReady } from "./engine/early.ts";
+import { markReady } from "./engine/early_input.ts";
 import { App } from "./view/app.tsx";
 
 // Run effects right after a render, not after the next frame. Until its effect is cleaned up, an outdated job can still deliver its

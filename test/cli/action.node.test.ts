@@ -5,8 +5,8 @@ import { load } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import { examSchema, programsExamSchema } from "../../src/report/exam/exam.ts";
 import { testRows } from "../support/deep.ts";
+import { STRICT_NPM, serveFile, writePackage } from "./fake_package.ts";
 import { orchardFolder, orchardProgram } from "./orchard_program.ts";
-import { STRICT_NPM, serveFile, writePackage } from "./stand_in_package.ts";
 import {
   BIN_COMMAND,
   COMPILE_CACHE_ENV,

@@ -5,7 +5,7 @@ import { explainOracleOf } from "../../src/cli/oracles/explain_oracle.ts";
 import { proxyFor } from "../../src/cli/oracles/proxy.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { Retrier, TransientError } from "../../src/cli/oracles/retry.ts";
-import { extractUserHeaders } from "../../src/cli/oracles/sent_headers.ts";
+import { extractUserHeaders } from "../../src/cli/oracles/user_headers.ts";
 import { checkSubmission } from "../../src/diagnose/check/check_submission.ts";
 import { submissionOf } from "../../src/diagnose/check/submission.ts";
 import { explain } from "../../src/diagnose/explain/explain.ts";

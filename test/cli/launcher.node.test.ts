@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { startProgram } from "../../src/cli/program/launcher.ts";
-import { plainWords } from "../../src/cli/program/program_word.ts";
+import { plainWords } from "../../src/cli/program/program_command.ts";
 import { ROOT, run, temporaryFolder } from "./support.ts";
 
 /** program.node.test.ts tests how Assay reads and ends a program under exam. */

@@ -5,9 +5,9 @@ import { afterAll, expect, test } from "vitest";
 import { sha256Hex } from "../../src/base/sha256.ts";
 import { longText } from "../../src/cli/long_files.ts";
 import type { ByteSpan } from "../../src/diff/files/files_findings.ts";
-import { absentMembers } from "../../src/front_door/chosen_names.ts";
 import { Comparer } from "../../src/front_door/compare.ts";
 import { compareLong, readBlocks } from "../../src/front_door/compare_long.ts";
+import { absentMembers } from "../../src/front_door/field_selection.ts";
 import { renderText } from "../../src/report/text.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "assay-long-"));

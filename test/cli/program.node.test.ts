@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { programEnvironment, runProgram } from "../../src/cli/program/program.ts";
-import { quoteProgram } from "../../src/cli/program/program_word.ts";
+import { quoteProgram } from "../../src/cli/program/program_command.ts";
 import {
   expectEnded,
   isRunning,

@@ -9,7 +9,7 @@ import { LABS } from "../../src/labs/index.ts";
 import type { Lab, RunOptions, Scenario } from "../../src/labs/lab.ts";
 import { versionsOf } from "../../src/labs/version.ts";
 import { quoteOf } from "../../src/report/diagnosis/rule_quote.ts";
-import { eventDivergence } from "../../src/report/exam/fault_words.ts";
+import { eventDivergence } from "../../src/report/exam/divergence_words.ts";
 import { eventsReport } from "../../src/report/runs/events_report.ts";
 
 const whole = ({ steps }: Scenario) => ({ from: 0, until: steps });

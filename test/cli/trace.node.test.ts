@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { findLab } from "../../src/labs/index.ts";
-import { episodesSchema } from "../../src/report/runs/episodes_answer.ts";
+import { episodesSchema } from "../../src/report/runs/episodes_response.ts";
 import { traceLineSchema } from "../../src/report/runs/trace_schema.ts";
 import { runCli, temporaryFolder } from "./support.ts";
 

@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from "vitest";
 import { finished } from "../../src/base/work.ts";
 import { diff } from "../../src/diff/differ.ts";
-import { suggestPath } from "../../src/formats/near_path.ts";
 import { pathText } from "../../src/formats/path.ts";
 import { ruleOf } from "../../src/formats/selection.ts";
+import { suggestPath } from "../../src/formats/suggest_path.ts";
 import { describeJsonDiff, jsonDiff, jsonTrees } from "../support/json_diff.ts";
 
 const json = JSON.stringify;

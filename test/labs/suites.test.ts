@@ -4,7 +4,7 @@ import {
   bugVariantsOf,
   killColumn,
   killsOf,
-} from "../../scripts/support/mutation.ts";
+} from "../../scripts/support/bug_kills.ts";
 import { areEqual } from "../../src/base/bytes.ts";
 import { magic } from "../../src/formats/dump/layout.ts";
 import { defineLab, scenarioById } from "../../src/labs/define.ts";

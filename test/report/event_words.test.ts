@@ -3,7 +3,7 @@ import { effectsOfBug } from "../../src/diagnose/bug_effects.ts";
 import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
 import { listedScenarios, scenarioById, scenarioOfSuite } from "../../src/labs/define.ts";
 import { findLab, LABS } from "../../src/labs/index.ts";
-import { describeBugDivergence, describeHarm } from "../../src/report/runs/departure_words.ts";
+import { describeBugDivergence, describeHarm } from "../../src/report/runs/effect_words.ts";
 import { describeEvent, eventAsRow } from "../../src/report/runs/event_words.ts";
 import { ring } from "../support/ring/index.ts";
 

@@ -1,8 +1,8 @@
 import { SaxesParser } from "saxes";
 import { describe, expect, test } from "vitest";
-import { summarizeReport } from "../../src/report/answer.ts";
 import { HTML, htmlOfReport } from "../../src/report/formats/html.ts";
 import { escapeHtml } from "../../src/report/formats/html_document.ts";
+import { summarizeReport } from "../../src/report/report_summary.ts";
 import {
   EXAMS,
   examOf,

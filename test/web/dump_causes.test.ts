@@ -6,9 +6,14 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { digestsOf } from "../../src/labs/digests/digests.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { causeOf, causesOf, EMPTY_SUMMARY, summarizeReport } from "../../src/report/answer.ts";
 import { causeBlocks, certaintyLabel } from "../../src/report/blocks.ts";
 import { decidingScenario, nextStepAfterDump, nextStepKind } from "../../src/report/next_step.ts";
+import {
+  causeOf,
+  causesOf,
+  EMPTY_SUMMARY,
+  summarizeReport,
+} from "../../src/report/report_summary.ts";
 import type { FindingDocument } from "../../src/report/schema.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import { dumpWith } from "../support/bugs.ts";

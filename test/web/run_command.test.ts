@@ -3,7 +3,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { raft } from "../../src/labs/raft/index.ts";
-import { labPreviews } from "../../src/report/exam/first_labs.ts";
+import { labPreviews } from "../../src/report/exam/lab_previews.ts";
 import { labOfCommand, parseRunCommand } from "../../src/web/model/run_command.ts";
 
 const read = (text: string, lab: Lab = raft) => {

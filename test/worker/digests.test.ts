@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
 import { reportSchema } from "../../src/report/schema.ts";
 import { testRows } from "../support/deep.ts";
-import { publishedDigests } from "../support/listings.ts";
+import { publishedDigests } from "../support/published_digests.ts";
 import { call, dumpOf, getJson, type ProblemBody, post } from "./client.ts";
 
 const OF_A = (await publishedDigests("zab", "A")).split("\n");

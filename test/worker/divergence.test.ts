@@ -1,9 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
-import { type BisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_answer.ts";
+import {
+  type BisectResponse,
+  bisectResponseSchema,
+} from "../../src/report/runs/bisect_response.ts";
 import { type DigestsReport, digestsReportSchema } from "../../src/report/runs/digests_report.ts";
 import { testRows } from "../support/deep.ts";
-import { publishedDigests } from "../support/listings.ts";
+import { publishedDigests } from "../support/published_digests.ts";
 import { call, type ProblemBody, post } from "./client.ts";
 
 /** Finds the first wrong tick over HTTP, from digests and by bisection. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { LABS } from "../../src/labs/index.ts";
-import { episodesSchema } from "../../src/report/runs/episodes_answer.ts";
+import { episodesSchema } from "../../src/report/runs/episodes_response.ts";
 import { call, getJson, type ProblemBody } from "./client.ts";
 
 describe("the episodes of a run", () => {

@@ -1,6 +1,6 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { InputText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/input_text.ts";
 import {
   COMPARE_OPTIONS,
   type CompareOption,

@@ -9,7 +9,7 @@ import { type Expected, simulateInSlices, toExpectedWithHash } from "../../labs/
 import type { Scenario } from "../../labs/lab.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
-import { LruCache } from "./recently_used.ts";
+import { LruCache } from "./lru_cache.ts";
 import type { RequestRunContext } from "./request_run_context.ts";
 
 /** Whether an expected dump was computed for this request or for an earlier one. */

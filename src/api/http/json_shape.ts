@@ -1,4 +1,4 @@
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 
 /**
  * Validators for JSON bodies. They are hand-written because a schema library would be a third of the Worker's size. Each endpoint

@@ -2,7 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { releaseLarge } from "../../base/memory.ts";
-import { InputText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/input_text.ts";
 import { planBody, readBody } from "./body.ts";
 import { parseJson } from "./json_body.ts";
 import { membersOf, text as textOf } from "./json_shape.ts";

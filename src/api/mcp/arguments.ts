@@ -1,4 +1,4 @@
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 import { shorten } from "../../report/words/visible.ts";
 
 /** The part of JSON Schema in which tools declare their arguments. */

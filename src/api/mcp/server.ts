@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { ArgumentError, type Arguments, checkArgument } from "./arguments.ts";
 import { type ApiRequest, type Tool, toolsOf } from "./tools.ts";

@@ -1,4 +1,4 @@
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 import type { Arguments } from "./arguments.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { Problem, type ProblemItem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { InputText } from "../../base/text/given_text.ts";
+import type { InputText } from "../../base/text/input_text.ts";
 import { isDigestsHeading, parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { KnownState, StateKind } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -10,7 +10,7 @@ import {
   bisectRequestSchema,
   bisectResponseSchema,
   renderBisectResponse,
-} from "../../report/runs/bisect_answer.ts";
+} from "../../report/runs/bisect_response.ts";
 import { parseJson } from "../http/json_body.ts";
 import { choiceOf, integer, listOf, membersOf, text as textOf } from "../http/json_shape.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";

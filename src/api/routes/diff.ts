@@ -4,7 +4,7 @@ import { originOf } from "../http/origin.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { formSchema } from "./diff_schema.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
+import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
 export const diff = defineEndpoint({
   method: "POST",

@@ -5,7 +5,7 @@ import {
   episodesAsText,
   episodesResponse,
   episodesSchema,
-} from "../../report/runs/episodes_answer.ts";
+} from "../../report/runs/episodes_response.ts";
 import { conditionalResponse } from "../http/conditional.ts";
 import { JSON_OR_TEXT } from "../http/negotiate.ts";
 import { jsonResponse, textResponse } from "../http/respond.ts";

@@ -1,6 +1,5 @@
 import { bisect } from "./bisect.ts";
 import { getBug, listBugs } from "./bugs.ts";
-import { postVariantOf } from "./by_body.ts";
 import { diff } from "./diff.ts";
 import { getDigests, verifyDigests } from "./digests.ts";
 import type { Endpoint } from "./endpoint.ts";
@@ -14,6 +13,7 @@ import { getLab, getLabFile, getScenario, listLabs, listScenarios } from "./labs
 import { llms } from "./llms.ts";
 import { mcp } from "./mcp.ts";
 import { openApi } from "./openapi.ts";
+import { postVariantOf } from "./post_variant.ts";
 import { listProblems } from "./problems.ts";
 import { scoreSuite } from "./score.ts";
 import { getSuite, listSuites } from "./suites.ts";

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 import { parseJson } from "../http/json_body.ts";
 import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";

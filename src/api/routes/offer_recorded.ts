@@ -27,10 +27,10 @@ import {
   checkRecordedHash,
   recordedVersions,
 } from "../../front_door/check_recorded.ts";
-import { recordedDigestsReport } from "../../front_door/digests_of_recorded.ts";
-import { labSettings } from "../../front_door/lab_ignoring.ts";
+import { labSettings } from "../../front_door/lab_settings.ts";
+import { recordedDigestsReport } from "../../front_door/recorded_digests.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
-import { dumpToFileCommand } from "../../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordedDigestsText } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
 import { respondWithEtag } from "../http/conditional.ts";

@@ -10,15 +10,15 @@ import {
   describeAmbiguity,
   describeShownParameters,
   guessOf,
-} from "../../report/runs/asked_run.ts";
+} from "../../report/runs/scenario_words.ts";
 import { expectedOf } from "../http/expected_store.ts";
-import { responseCacheOf } from "../http/hot_answers.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
+import { responseCacheOf } from "../http/response_cache.ts";
 import { readHash, readWholeBody } from "../http/whole_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
-import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_answer.ts";
+import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
 export const hashBodySchema = z
   .strictObject({ sha256: z.string().regex(SHA256_DIGITS) })

@@ -2,7 +2,7 @@ import { concatenated } from "../bytes.ts";
 import { Problem } from "../errors.ts";
 import { LIMITS } from "../limits.ts";
 import { utf8Bytes } from "../utf8_bytes.ts";
-import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "./given_text.ts";
+import { ENCODING_BYTES, encodingOf, hasUtf8Bom, utf16Length } from "./input_text.ts";
 import { isIgnorableLine } from "./line_cells.ts";
 
 const LINE_FEED = 0x0a;

@@ -10,16 +10,16 @@ import { block, textOf } from "../../report/words/block.ts";
 import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   folderInfoOf,
   ignoresNothing,
   type RecordedLabContext,
-} from "../lab_folder/folder_line.ts";
-import { checkRecordedDump } from "../lab_folder/folder_report.ts";
+} from "../lab_folder/lab_context.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { integerOption } from "../options.ts";
-import { outputFlag, type UserProgram } from "../program/own_program.ts";
 import { badOutput, failureWithFlag, ProgramFailure } from "../program/program_feed.ts";
+import { outputFlag, type UserProgram } from "../program/user_program.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
   type BisectResult,

@@ -17,8 +17,8 @@ import {
 } from "../options.ts";
 import { checkerOf, stateOracleOf } from "../oracles/oracles.ts";
 import { checkOutputs } from "../output.ts";
-import { UserProgram } from "../program/own_program.ts";
-import { programOf } from "../program/program_word.ts";
+import { programOf } from "../program/program_command.ts";
+import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay bisect --program CMD --lab LAB (--scenario ID | parameters) [options]
@@ -48,7 +48,7 @@ export async function run(call: Invocation): Promise<number> {
     selectedCase: caseOfLine,
     DUMP_OPTIONS: OF_DUMPS,
     readLabContext: readFolderLine,
-  } = await import("../lab_folder/folder_line.ts");
+  } = await import("../lab_folder/lab_context.ts");
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
   const { recordedVersions } = await import("../../front_door/check_recorded.ts");
   const context = await readFolderLine(folder, call, [

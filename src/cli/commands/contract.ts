@@ -10,7 +10,7 @@ import {
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
-import { programOf } from "../program/program_word.ts";
+import { programOf } from "../program/program_command.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay contract --program CMD --lab LAB [--scenario ID | parameters] [options]

@@ -11,7 +11,7 @@ import {
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeAll, writeFormats } from "../output.ts";
 import { eventRangeOf } from "../program/event_range.ts";
-import { programOf } from "../program/program_word.ts";
+import { programOf } from "../program/program_command.ts";
 import { EXIT, type Invocation, notice } from "../usage.ts";
 
 export const help = `assay events --lab LAB (--scenario ID | parameters) [options]

@@ -32,7 +32,7 @@ export async function run(call: Invocation): Promise<number> {
     selectedCase: caseOfLine,
     readLabContext: readFolderLine,
     selectedStep: stepOfLine,
-  } = await import("../lab_folder/folder_line.ts");
+  } = await import("../lab_folder/lab_context.ts");
   const context = await readFolderLine(folder, call, optionNames, syntax);
   checkOutputs(context.line, FORMATS);
   return print(context.line, context.expectedDumps, caseOfLine(context), stepOfLine(context.line));

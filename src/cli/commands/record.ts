@@ -9,10 +9,10 @@ import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
 import { writeOutputs } from "../exam_output.ts";
 import { renewOffsetTable } from "../export/offset_table.ts";
-import { createLabContext, folderCase } from "../lab_folder/folder_line.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
+import { createLabContext, folderCase } from "../lab_folder/lab_context.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
 import { type Recording, recordCase } from "../lab_folder/record_case.ts";
@@ -25,8 +25,8 @@ import {
   timeoutOf,
 } from "../options.ts";
 import { checkOutputs, showProgress } from "../output.ts";
-import { UserProgram } from "../program/own_program.ts";
-import { programOf } from "../program/program_word.ts";
+import { programOf } from "../program/program_command.ts";
+import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay record --lab FOLDER --program CMD [options]

@@ -7,7 +7,7 @@ import { type NamedProgram, programsOf } from "../exam/program_names.ts";
 import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { showProgress } from "../output.ts";
-import { UserProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_lab.ts";
 

@@ -8,7 +8,7 @@ import type { PairDifference } from "../../front_door/group_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
 import type { Cross, RunFailure } from "../../report/exam/exam.ts";
-import type { UserProgram } from "../program/own_program.ts";
+import type { UserProgram } from "../program/user_program.ts";
 
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
 export interface CrossLab<One> {

@@ -5,7 +5,7 @@ import type { NamedCase, SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
 import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
-import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/folder_line.ts";
+import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
 import { errorSummary } from "../program/program_failure.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";

@@ -2,13 +2,13 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   dumpOptionsIn,
   type FolderCase,
   ignoresNothing,
   type RecordedLabContext,
-} from "../lab_folder/folder_line.ts";
-import { checkRecordedDump } from "../lab_folder/folder_report.ts";
+} from "../lab_folder/lab_context.ts";
 import { checkRejection } from "../program/program_failure.ts";
 import { UsageError } from "../usage.ts";
 import {

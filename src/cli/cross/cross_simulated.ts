@@ -13,10 +13,10 @@ import { joinedNotes } from "../exam/examine.ts";
 import { commandOf } from "../exam/examine_scenario.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
-import type { UserProgram } from "../program/own_program.ts";
 import { readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram } from "../program/program.ts";
 import { badOutput } from "../program/program_feed.ts";
+import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
 

@@ -4,7 +4,8 @@ import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
-import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
+import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
+import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   DUMP_OPTIONS,
   type FolderCase,
@@ -13,20 +14,19 @@ import {
   ignoresNothing,
   type RecordedLabContext,
   readLabContext,
-} from "../lab_folder/folder_line.ts";
-import { checkRecordedDump } from "../lab_folder/folder_report.ts";
+} from "../lab_folder/lab_context.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
+import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
 import { warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
 import {
   digestsOfProgram,
   ProgramDigests,
   skippedComparison,
 } from "../lab_folder/program_digests.ts";
-import type { ExpectedOutput } from "../lab_folder/right_dumps.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
-import { UserProgram } from "../program/own_program.ts";
 import { checkRejection } from "../program/program_failure.ts";
+import { UserProgram } from "../program/user_program.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import {
   type ConcludingExaminer,

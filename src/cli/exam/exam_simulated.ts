@@ -23,6 +23,7 @@ import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { type Invocation, notice } from "../usage.ts";
 import { defaultSuite, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
+import { DivergenceFinder, type WrongRun } from "./divergence_finder.ts";
 import type { ExamFindings, ExaminedCase, ExaminedLab } from "./examine.ts";
 import {
   commandOf,
@@ -31,7 +32,6 @@ import {
   examinerOf,
   oracleVersions,
 } from "./examine_scenario.ts";
-import { DivergenceFinder, type WrongRun } from "./faults.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */

@@ -9,7 +9,7 @@ import { programLines } from "../../report/words/local_commands.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
 import { COMPARED_RUNS } from "../program/differing_runs.ts";
-import { DigestChecker } from "../program/listings.ts";
+import { DigestChecker } from "../program/digest_checker.ts";
 import { type PrintedHash, readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
 import { badOutput } from "../program/program_feed.ts";

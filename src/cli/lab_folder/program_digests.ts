@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import { encodingOf, InputText } from "../../base/text/given_text.ts";
+import { encodingOf, InputText } from "../../base/text/input_text.ts";
 import {
   areComparable,
   compareDigests,
@@ -11,8 +11,8 @@ import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import type { ComparedDigests } from "../exam/examine.ts";
-import type { UserProgram } from "../program/own_program.ts";
 import { badOutput } from "../program/program_feed.ts";
+import type { UserProgram } from "../program/user_program.ts";
 
 /** Runs a program with --digests. The flag is optional, and isn't tried again once the program is known to lack it. */
 export class ProgramDigests {

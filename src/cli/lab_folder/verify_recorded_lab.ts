@@ -2,12 +2,12 @@ import { LIMITS } from "../../base/limits.ts";
 import { ignoredBy } from "../../diagnose/recorded/recorded_lab.ts";
 import { checkRecordedHash } from "../../front_door/check_recorded.ts";
 import { checkOutputs } from "../output.ts";
-import { UserProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/user_program.ts";
 import { readDumpOrHash } from "../recognised_scenario.ts";
 import { writeReport } from "../report_output.ts";
 import type { Invocation } from "../usage.ts";
-import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./folder_line.ts";
 import { checkRecordedDump, recordedLabCommands } from "./folder_report.ts";
+import { DUMP_OPTIONS, readLabContext, selectedCase, selectedStep } from "./lab_context.ts";
 
 /** `assay verify` for a recorded lab. */
 export async function verifyRecordedLab(folder: string, call: Invocation): Promise<number> {

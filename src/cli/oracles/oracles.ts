@@ -3,9 +3,9 @@ import { LocalChecker } from "../../front_door/local_checker.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Report } from "../../report/schema.ts";
 import type { CommandLine } from "../options.ts";
-import type { StateOracle } from "./asked_states.ts";
 import { readEndpoint } from "./http_oracle.ts";
 import type { Depth } from "./remote_checker.ts";
+import type { StateOracle } from "./state_oracle.ts";
 
 /** Receives the report on the first mismatch, before its cause is known. */
 type MismatchCallback = (report: Report) => void;
@@ -39,7 +39,7 @@ export async function checkerOf(line: CommandLine, runContext?: RunContext): Pro
 export function stateOracleOf(endpoint: string | undefined): StateOracle {
   const url = endpoint === undefined ? null : readEndpoint(endpoint);
   const load = async (): Promise<StateOracle> => {
-    const { LOCAL_STATES, remoteStates } = await import("./asked_states.ts");
+    const { LOCAL_STATES, remoteStates } = await import("./state_oracle.ts");
     return url === null ? LOCAL_STATES : remoteStates(url);
   };
   return {

@@ -3,7 +3,7 @@ import type * as z from "zod";
 import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { queryOf } from "../../report/build.ts";
-import { parseResponse } from "../../report/read_answer.ts";
+import { parseResponse } from "../../report/parse_response.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { OracleError } from "../usage.ts";
 import { asJson, DIAGNOSIS_PARAMETER, postTo, readEndpoint } from "./http_oracle.ts";

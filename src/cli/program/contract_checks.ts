@@ -7,7 +7,7 @@ import type { ContractCheck } from "../../report/contract.ts";
 import { findDifferingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";
 import { eventFlags } from "./event_range.ts";
-import { DigestsValidator, EventsValidator, lengthError } from "./listing_form.ts";
+import { DigestsValidator, EventsValidator, lengthError } from "./output_validators.ts";
 import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
 import { describeUnexpectedExit } from "./program_failure.ts";

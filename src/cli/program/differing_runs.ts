@@ -1,7 +1,7 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { Interruption } from "../interruption.ts";
-import { digestsParseError } from "./listing_form.ts";
+import { digestsParseError } from "./output_validators.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** How many runs are compared: two may agree by chance. */

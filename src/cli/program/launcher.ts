@@ -4,8 +4,8 @@ import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
+import { plainWords } from "./program_command.ts";
 import type { ProcessEnd } from "./program_failure.ts";
-import { plainWords } from "./program_word.ts";
 
 /**
  * Starts programs from a small process, the launcher. Node copies the page tables of its whole process for each program that it

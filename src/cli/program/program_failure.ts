@@ -1,6 +1,6 @@
 import { constants } from "node:os";
 import type { RunFailure } from "../../report/exam/exam.ts";
-import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_word.ts";
+import { notExecutableHint, notFoundHint, shellSyntaxError } from "./program_command.ts";
 
 /** The exit code with which a program refuses a flag (conformance/README.md). */
 const USAGE_EXIT_CODE = 2;

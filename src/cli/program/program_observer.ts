@@ -5,7 +5,7 @@ import type { Observation } from "../../diagnose/explain/observations.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
-import { digestsParseError } from "./listing_form.ts";
+import { digestsParseError } from "./output_validators.ts";
 import { readPrintedHash } from "./printed_hash.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 import { badOutput } from "./program_feed.ts";

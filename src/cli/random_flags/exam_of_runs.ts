@@ -1,10 +1,10 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
-import { detectNondeterminism } from "../lab_folder/changing_dumps.ts";
-import { caseOfFlags, folderInfoOf } from "../lab_folder/folder_line.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
-import type { UserProgram } from "../program/own_program.ts";
+import { caseOfFlags, folderInfoOf } from "../lab_folder/lab_context.ts";
+import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
+import type { UserProgram } from "../program/user_program.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
 import {
   compareRun,

@@ -6,8 +6,8 @@ import { renderRandomText } from "../../report/exam/random_text.ts";
 import { programsOf } from "../exam/program_names.ts";
 import { writeExams } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
-import type { RecordedLabContext } from "../lab_folder/folder_line.ts";
-import { createLabContext, DUMP_OPTIONS } from "../lab_folder/folder_line.ts";
+import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
+import { createLabContext, DUMP_OPTIONS } from "../lab_folder/lab_context.ts";
 import { endOfOptions } from "../lab_folder/lab_option.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import {
@@ -21,7 +21,7 @@ import {
   timeoutOf,
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
-import { UserProgram } from "../program/own_program.ts";
+import { UserProgram } from "../program/user_program.ts";
 import { EXIT, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";

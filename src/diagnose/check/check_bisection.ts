@@ -9,7 +9,7 @@ import {
   type StateKind,
 } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { type StepSummary, summariseStep } from "../../labs/trace/account.ts";
+import { type StepSummary, summariseStep } from "../../labs/trace/step_summary.ts";
 import type { Diagnosis } from "../findings.ts";
 import { diagnoseStates } from "./check_program.ts";
 

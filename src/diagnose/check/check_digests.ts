@@ -1,7 +1,7 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { type StepSummary, summariseStep } from "../../labs/trace/account.ts";
+import { type StepSummary, summariseStep } from "../../labs/trace/step_summary.ts";
 import {
   DigestsComparator,
   type DigestsComparison,

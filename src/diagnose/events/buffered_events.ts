@@ -1,4 +1,4 @@
-import { IntList } from "../../base/growing_row.ts";
+import { IntList } from "../../base/int_list.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import type { EventRecord } from "./event_lines.ts";

@@ -8,9 +8,9 @@ import { CauseTracker, type EventCause, isArrival } from "./event_cause.ts";
 import type { EventRecord } from "./event_lines.ts";
 import { type DifferingMember, differingMembers, keyWithoutSeq } from "./event_lines.ts";
 import type { EventRange } from "./events_of_run.ts";
+import { ExpectedEvents } from "./expected_events.ts";
 import { LineParseError, readEvent } from "./read_event.ts";
 import { type RemainderComparison, RemainingEvents } from "./remaining_events.ts";
-import { ExpectedEvents } from "./right_events.ts";
 
 /** How an event log compares with the expected log. Only `mismatch` means that a line is wrong. */
 export type EventsVerdict = "match" | "mismatch" | "truncated" | "trailing-lines";

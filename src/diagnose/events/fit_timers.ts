@@ -3,7 +3,7 @@ import { type Work, YieldCounter } from "../../base/work.ts";
 import { NEVER } from "../../labs/cluster/election_deadline.ts";
 import type { RunOptions, Scenario } from "../../labs/lab.ts";
 import type { DeadlineRule, TimerFit, TimerSample } from "../../labs/parts/timer_constants.ts";
-import { findDivergentStep, type ObservedEvents } from "./first_other_step.ts";
+import { findDivergentStep, type ObservedEvents } from "./first_divergent_step.ts";
 
 /** The wrong timer constants that give most of an event log, its first wrong step included. */
 export interface FittedTimers {

@@ -1,4 +1,4 @@
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { EventMember } from "../../labs/parts/events.ts";
 import type { ValueForm } from "../../labs/parts/message_shapes.ts";

@@ -1,5 +1,5 @@
 import type { EventRecord } from "./event_lines.ts";
-import type { ExpectedEvents } from "./right_events.ts";
+import type { ExpectedEvents } from "./expected_events.ts";
 
 /** How the event log continues after the first wrong event. */
 export interface RemainderComparison {

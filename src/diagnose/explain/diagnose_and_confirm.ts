@@ -10,7 +10,7 @@ import {
   isFullyObserved,
   isWrong,
 } from "../evidence.ts";
-import { freshScenarios } from "../fresh.ts";
+import { freshScenarios } from "../fresh_scenarios.ts";
 import type { ReproductionOptions } from "../reproduction.ts";
 import { distinguishEquivalents } from "./decide.ts";
 import { type Observation, ObservationChecker, UNLIMITED } from "./observations.ts";

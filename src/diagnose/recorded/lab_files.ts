@@ -1,4 +1,4 @@
-import { InputText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/input_text.ts";
 import type { FilePattern } from "./file_pattern.ts";
 
 /** Reads a lab's files, from a disk or from a Worker's assets. */

@@ -1,4 +1,4 @@
-import { isObject } from "../../base/text/given_text.ts";
+import { isObject } from "../../base/text/input_text.ts";
 import { LabFileError } from "./lab_files.ts";
 
 /** The version of the format. Raise it when an older Assay would misread the file. */

@@ -1,6 +1,6 @@
 import { Problem } from "../../base/errors.ts";
 import { sha256Hex, textSha256 } from "../../base/sha256.ts";
-import { InputText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/input_text.ts";
 import { didYouMean } from "../../base/text/near_names.ts";
 import type { CompareOptions } from "../../diff/compare_options.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";

@@ -4,8 +4,8 @@ import { isUnnamed } from "../../formats/dump/unnamed_bytes.ts";
 import { isNumberType } from "../../formats/dump/value.ts";
 import { END_OF_DUMP } from "../stream/comparator.ts";
 import { type Element, elementPath } from "./element_table.ts";
+import type { FieldChange } from "./field_changes.ts";
 import type { FieldTable } from "./field_table.ts";
-import type { FieldChange } from "./roots.ts";
 
 /** The field or element of the expected dump that an edit is attributed to. If there are several, the first. */
 export interface EditSite {

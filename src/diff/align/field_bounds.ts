@@ -1,7 +1,7 @@
 import type { FieldIterator, FieldSource } from "../../formats/dump/field_source.ts";
 import { equalEnds } from "./edit_script.ts";
+import type { FieldChange } from "./field_changes.ts";
 import type { FieldTable } from "./field_table.ts";
-import type { FieldChange } from "./roots.ts";
 
 /** Whether both dumps have the same fields at the same offsets, so that only values differ. */
 export function haveSameFields(

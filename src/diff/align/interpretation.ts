@@ -16,10 +16,10 @@ import {
 } from "./edit_script.ts";
 import { type Edit, type EditPattern, editsOf, patternsOf } from "./edits.ts";
 import { editsCoverWholeFields, haveSameFields } from "./field_bounds.ts";
+import { toFieldChanges, toRawFieldChanges } from "./field_changes.ts";
 import { pairFields } from "./field_partners.ts";
 import { FieldTable } from "./field_table.ts";
 import { findOrderChanges, type OrderChanges } from "./order.ts";
-import { toFieldChanges, toRawFieldChanges } from "./roots.ts";
 import { extentsOf, slideGaps, slideGapsRight } from "./slide.ts";
 import type { Costs, StepMeter } from "./wavefront.ts";
 

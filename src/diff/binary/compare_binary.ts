@@ -8,7 +8,7 @@ import {
   toParseError,
   treesOf,
 } from "../../formats/binary/binary_tree.ts";
-import { DecodeError, DecodeLimitError } from "../../formats/binary/broken.ts";
+import { DecodeError, DecodeLimitError } from "../../formats/binary/decode_error.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate, PackedFile } from "../../formats/binary/node_type.ts";
 import { type FormatCandidate, TEXT_ROW } from "../../formats/index.ts";

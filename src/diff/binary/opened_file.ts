@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type BinaryTree, treesOf } from "../../formats/binary/binary_tree.ts";
-import { DecodeError, DecodeLimitError } from "../../formats/binary/broken.ts";
+import { DecodeError, DecodeLimitError } from "../../formats/binary/decode_error.ts";
 import { inflaterFor } from "../../formats/binary/inflate.ts";
 import type { Inflate } from "../../formats/binary/node_type.ts";
 import { detectFormats } from "../../formats/index.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { countLines } from "../../base/text/given_text.ts";
+import { countLines } from "../../base/text/input_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { type Contents, haveSameEncoding, TEXT_ENCODING } from "../../formats/contents.ts";
 import type { Format, OpenResult, ParseOptions, TreePair } from "../../formats/format.ts";
@@ -13,8 +13,8 @@ import {
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { showFormattingDifference } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
-import { suggestPath } from "../../formats/near_path.ts";
 import type { Rule, Selection } from "../../formats/selection.ts";
+import { suggestPath } from "../../formats/suggest_path.ts";
 import type { Tree } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import {
@@ -36,7 +36,7 @@ import {
   NothingCompared,
   selectionOf,
 } from "./format_diff.ts";
-import { LineTracker } from "./line_places.ts";
+import { LineTracker } from "./line_tracker.ts";
 import { groupVaryingParts } from "./varying_parts.ts";
 import { WrongValues } from "./wrong_values.ts";
 

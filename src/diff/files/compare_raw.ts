@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { countLines } from "../../base/text/given_text.ts";
+import { countLines } from "../../base/text/input_text.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import {
   type Alignment,

@@ -14,7 +14,7 @@ import type { Tolerance } from "../../formats/tolerance.ts";
 import type { ParseError } from "../../formats/tree.ts";
 import type { Change } from "../align/edit_script.ts";
 import type { Diff, IgnoredDifference } from "../difference.ts";
-import type { LineTracker } from "./line_places.ts";
+import type { LineTracker } from "./line_tracker.ts";
 import type { WrongValues } from "./wrong_values.ts";
 
 /** Forms are differences of representation, not of value. `--ignore` accepts their names for any file. */

@@ -1,7 +1,7 @@
 import type { Work } from "../../base/work.ts";
 import { ANYWHERE, type FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { readPath, wildcardPath } from "../../formats/path.ts";
 import { covers, type Rule, type Selection } from "../../formats/selection.ts";
 import { NothingCompared } from "../files/format_diff.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import {
   areBlocks,
   differingRuns,

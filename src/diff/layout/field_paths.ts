@@ -1,4 +1,4 @@
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { type Path, pathText } from "../../formats/path.ts";
 
 /** A structure that encloses a field, by its row in each dump. `key` is the field that identifies it in a keyed list. */

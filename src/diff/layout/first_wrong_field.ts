@@ -1,6 +1,6 @@
 import { areEqual, firstDifference } from "../../base/bytes.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import type { Verdict } from "../stream/comparator.ts";
 import { type LayoutDifferences, rowsOf } from "./layout_differences.ts";
 

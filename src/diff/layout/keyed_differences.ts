@@ -1,7 +1,7 @@
 import { firstDifference } from "../../base/bytes.ts";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { excerptValues } from "../stream/block_parts.ts";
 import { keyedElementsIn, pathByKeys } from "./field_paths.ts";
 import type { LayoutDifference, LayoutDifferences } from "./layout_differences.ts";

@@ -1,5 +1,5 @@
 import { areEqual } from "../../base/bytes.ts";
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { type Change, ChangeList } from "../align/edit_script.ts";
 import type { Edit } from "../align/edits.ts";
 import type { LayoutDifferences } from "./layout_differences.ts";

@@ -3,12 +3,12 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Work } from "../../base/work.ts";
 import { NO_MATCHING_CASE } from "../../formats/kaitai/layout/field_kinds.ts";
 import { LayoutTree } from "../../formats/kaitai/layout_tree.ts";
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { areComparable, haveSameBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import { NONE } from "../../formats/tree.ts";
 import { diff } from "../differ.ts";
 import type { DiffEvent } from "../difference.ts";
-import type { TreePosition } from "../walk/place.ts";
+import type { TreePosition } from "../walk/tree_position.ts";
 import { type Ancestor, findChildField } from "./field_paths.ts";
 import {
   type LayoutDifference,

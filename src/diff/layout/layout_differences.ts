@@ -2,7 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { differingBytes } from "../../formats/kaitai/walk/same_fields.ts";
 import type { Diff } from "../difference.ts";
 import { areBlocks, differingRuns } from "../stream/block_parts.ts";

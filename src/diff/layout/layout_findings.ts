@@ -1,7 +1,7 @@
 import type { Diff } from "../difference.ts";
+import type { FilesExplanation } from "./explain_files.ts";
 import type { ReportedFields } from "./reported_fields.ts";
 import type { ResizedField } from "./resized_field.ts";
-import type { FilesExplanation } from "./written_otherwise.ts";
 import type { WrongField } from "./wrong_field.ts";
 
 /** The result of reading a dump with a layout. */

@@ -5,7 +5,7 @@ import { YieldCounter } from "../../base/work.ts";
 import { UNITS_PER_FIELD } from "../../formats/dump/field_source.ts";
 import type { FieldKind } from "../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../formats/kaitai/layout/field_type.ts";
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import type { ElementNames, Reordering } from "../align/order_findings.ts";
 import type { FilesCause } from "./causes/files_cause.ts";
 import {

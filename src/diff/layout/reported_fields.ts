@@ -1,5 +1,5 @@
-import { derivedFieldTest } from "../../formats/kaitai/layout/following_fields.ts";
-import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import { derivedFieldTest } from "../../formats/kaitai/layout/derived_fields.ts";
+import type { FieldRange, ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import type { Path } from "../../formats/path.ts";
 import type { Difference, DifferenceSide } from "../difference.ts";
 import { excerptValues } from "../stream/block_parts.ts";

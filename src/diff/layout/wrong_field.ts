@@ -2,7 +2,7 @@ import { hex } from "../../base/hex.ts";
 import { unnamedPath } from "../../formats/dump/unnamed_bytes.ts";
 import type { Leaf } from "../../formats/dump/walk.ts";
 import { isComparedLeaf } from "../../formats/kaitai/layout/field_kinds.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import {
   areBlocks,
   type DifferingRun,

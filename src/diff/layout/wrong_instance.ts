@@ -1,8 +1,8 @@
 import type { Work } from "../../base/work.ts";
 import { DumpParseError } from "../../formats/kaitai/expressions/dump_expressions.ts";
 import type { LayoutFile } from "../../formats/kaitai/layout/read_layout.ts";
-import { formatParsedField } from "../../formats/kaitai/naming/shown_field.ts";
-import type { ParsedField } from "../../formats/kaitai/walk/found_field.ts";
+import { formatParsedField } from "../../formats/kaitai/naming/format_value.ts";
+import type { ParsedField } from "../../formats/kaitai/walk/parsed_field.ts";
 import { DumpWalk } from "../../formats/kaitai/walk/walk_dump.ts";
 import type { TwoFiles } from "../files/files_findings.ts";
 import type { Divergence } from "../stream/comparator.ts";

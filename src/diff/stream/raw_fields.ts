@@ -1,4 +1,4 @@
-import { countLines } from "../../base/text/given_text.ts";
+import { countLines } from "../../base/text/input_text.ts";
 import { FieldIterator, type FieldSource } from "../../formats/dump/field_source.ts";
 import { rowEnd, unnamedLeaf } from "../../formats/dump/unnamed_bytes.ts";
 import { type Leaf, plainLeaf } from "../../formats/dump/walk.ts";

@@ -17,7 +17,7 @@ import {
   type OrderDifference,
 } from "../difference.ts";
 import type { EqualBytes } from "./equal_bytes.ts";
-import { pathOf, type TreePosition } from "./place.ts";
+import { pathOf, type TreePosition } from "./tree_position.ts";
 
 /** One occurrence of a difference, before grouping. */
 export interface Finding {

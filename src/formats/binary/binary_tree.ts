@@ -7,8 +7,8 @@ import type { Work } from "../../base/work.ts";
 import { KEY_TYPES, MEMBER_ORDER, VALUE_SPELLING } from "../selection.ts";
 import type { NodeInfo, NodeSpan, ParseError, Region, Shape, Tree, ValueSink } from "../tree.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError, DecodeLimitError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
+import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import { NodeTable, TOP } from "./node_table.ts";
 import type { PackedFile, Value } from "./node_type.ts";
 

@@ -1,8 +1,8 @@
 import { enlarged } from "../../base/memory.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError } from "./broken.ts";
 import { type Cursor, toNumberIfSafe } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 

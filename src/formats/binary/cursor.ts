@@ -1,6 +1,6 @@
 import { viewOf } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
-import { DecodeError } from "./broken.ts";
+import { DecodeError } from "./decode_error.ts";
 
 /** Reads bytes sequentially. Reading past `end` throws {@link DecodeError}. */
 export class Cursor {

@@ -1,8 +1,8 @@
 import { concatenated } from "../../base/bytes.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError, DecodeLimitError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
+import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import { TYPE_NAMES, valueOfType } from "./der_values.ts";
 import type { NodeTable } from "./node_table.ts";
 

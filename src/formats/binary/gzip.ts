@@ -1,7 +1,7 @@
 import { METADATA, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type Inflate, type NodeType } from "./node_type.ts";
 

@@ -1,7 +1,7 @@
 import { concatenated } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
-import { DecodeError, DecodeLimitError } from "./broken.ts";
+import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import type { Inflate } from "./node_type.ts";
 
 /** Starting a decoder counts as this many bytes, so that empty files have a limit too. */

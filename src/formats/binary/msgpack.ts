@@ -1,6 +1,6 @@
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 

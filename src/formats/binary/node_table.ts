@@ -1,7 +1,7 @@
 import { IntegerRows } from "../../base/integer_rows.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { Pool } from "../../base/pool.ts";
-import { DecodeLimitError } from "./broken.ts";
+import { DecodeLimitError } from "./decode_error.ts";
 import type { NodeType, Value } from "./node_type.ts";
 
 /** Row 0 holds the values at the top of the file. */

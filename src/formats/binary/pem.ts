@@ -1,7 +1,7 @@
 import { TEXT_ENCODING } from "../contents.ts";
 import { joinPhrases, METADATA_TEXT } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError } from "./broken.ts";
+import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType } from "./node_type.ts";
 

@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError, DecodeLimitError } from "./broken.ts";
+import { DecodeError, DecodeLimitError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";
 import { type GuessedSchema, guessSchema } from "./protobuf/guess_schema.ts";

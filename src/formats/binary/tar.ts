@@ -14,8 +14,8 @@ import {
   UNITS_PER_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT } from "./node_type.ts";
 import { ExtendedHeader, IS_TIME } from "./tar_extensions.ts";

@@ -1,6 +1,6 @@
 import { escapeText, joinPhrases } from "./archive.ts";
-import { DecodeError } from "./broken.ts";
 import type { Cursor } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 import { BLOCK, isAtEnd, readData, readHeader, type TarHeader } from "./tar_header.ts";
 
 /** The header types that extend the next header. GNU's long names are read as the equivalent PAX records. */

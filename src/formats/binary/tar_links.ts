@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { DecodeLimitError } from "./broken.ts";
+import { DecodeLimitError } from "./decode_error.ts";
 import type { SharedContent } from "./node_type.ts";
 
 /** The contents of an archive's entries so far. A hard link has the content of the earlier entry that it names. */

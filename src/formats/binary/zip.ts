@@ -11,8 +11,8 @@ import {
   UNITS_PER_ENTRY,
 } from "./archive.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { DecodeError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import { CONTENT, type NodeType, type PackedFile } from "./node_type.ts";
 import { attributesOf, metadataOf } from "./zip_metadata.ts";

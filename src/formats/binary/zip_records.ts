@@ -1,6 +1,6 @@
 import { joinPhrases } from "./archive.ts";
-import { DecodeError } from "./broken.ts";
 import { Cursor } from "./cursor.ts";
+import { DecodeError } from "./decode_error.ts";
 
 /** Parses the records of a zip file (PKWARE's APPNOTE 6.3, section 4.3). zip.ts interprets them. */
 

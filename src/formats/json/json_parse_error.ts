@@ -1,4 +1,4 @@
-import { countLines, utf16Length } from "../../base/text/given_text.ts";
+import { countLines, utf16Length } from "../../base/text/input_text.ts";
 import { afterString, isOpening, QUOTE } from "./json_scalars.ts";
 import { firstToken, type JsonScan } from "./json_scan.ts";
 

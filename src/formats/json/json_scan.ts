@@ -2,7 +2,7 @@ import { firstDifference } from "../../base/bytes.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import { binarySearch } from "../../base/search.ts";
-import { hasUtf8Bom } from "../../base/text/given_text.ts";
+import { hasUtf8Bom } from "../../base/text/input_text.ts";
 import type { Work, YieldCounter } from "../../base/work.ts";
 import {
   afterSpace,

@@ -1,6 +1,6 @@
 import { areEqual } from "../../base/bytes.ts";
 import { excerpt } from "../../base/text/excerpt.ts";
-import { countLines } from "../../base/text/given_text.ts";
+import { countLines } from "../../base/text/input_text.ts";
 import { losslessText } from "../../base/text/lossless_text.ts";
 import { writeDecimal } from "../decimal.ts";
 import { VALUE_SPELLING } from "../selection.ts";

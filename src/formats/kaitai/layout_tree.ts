@@ -1,8 +1,8 @@
 import { releaseLarge } from "../../base/memory.ts";
 import { NONE, type NodeInfo, type Shape, type Tree, type ValueSink } from "../tree.ts";
 import type { FieldKind } from "./layout/field_kinds.ts";
-import type { PlainType } from "./walk/found_field.ts";
-import type { FieldRange, ParsedDump } from "./walk/read_fields.ts";
+import type { FieldRange, ParsedDump } from "./walk/parsed_dump.ts";
+import type { PlainType } from "./walk/parsed_field.ts";
 import { haveSameBytes } from "./walk/same_fields.ts";
 
 /** Converts the row of a list's first element to the list's node, and back. Nodes from 0 up are rows, and -1 is NONE. */

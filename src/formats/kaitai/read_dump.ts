@@ -3,8 +3,8 @@ import { FULL_SCOPE, type Scope, type Selection } from "../selection.ts";
 import { excludingOption, FieldKinds } from "./layout/field_kinds.ts";
 import type { LayoutFile } from "./layout/read_layout.ts";
 import { LayoutTree } from "./layout_tree.ts";
-import type { EqualRanges } from "./walk/quick_elements.ts";
-import { ParsedDump } from "./walk/read_fields.ts";
+import type { EqualRanges } from "./walk/list_fast_path.ts";
+import { ParsedDump } from "./walk/parsed_dump.ts";
 
 /** Reads a whole dump without pausing. */
 export function readDump(layout: LayoutFile, dump: Uint8Array, selection?: Selection): ParsedDump {

@@ -1,5 +1,5 @@
 import { binarySearch } from "../../base/search.ts";
-import { countLines } from "../../base/text/given_text.ts";
+import { countLines } from "../../base/text/input_text.ts";
 import type { Work } from "../../base/work.ts";
 import type { Format, ParseOptions } from "../format.ts";
 import { asLinePath } from "../path.ts";

@@ -9,7 +9,7 @@ import {
   skip,
   unexpected,
   unquoted,
-} from "./form.ts";
+} from "./notation.ts";
 
 /** A data URL, or the prefix that distinguishes base64 from hex digits and file names. */
 export const BASE64_PREFIX = /^\s*(data:[^,\s]*;base64,|base64:)/;

@@ -10,7 +10,7 @@ import {
   skip,
   unexpected,
   unquoted,
-} from "./form.ts";
+} from "./notation.ts";
 
 const NODE_BUFFER = /^\s*<Buffer\b/;
 const SEPARATORS = /[\s,:]*/y;

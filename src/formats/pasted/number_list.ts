@@ -7,7 +7,7 @@ import {
   SPACE,
   skip,
   unexpected,
-} from "./form.ts";
+} from "./notation.ts";
 
 /** The prefixes that may come before a list's opening bracket. */
 const TYPES = [

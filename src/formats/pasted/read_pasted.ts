@@ -1,11 +1,11 @@
 import { hex } from "../../base/hex.ts";
-import { InputText } from "../../base/text/given_text.ts";
+import { InputText } from "../../base/text/input_text.ts";
 import { contentsOf } from "../contents.ts";
 import { BASE64 } from "./base64.ts";
 import type { Encoding } from "./encodings.ts";
-import { type ByteNotation, NotationError } from "./form.ts";
 import { BUFFER, HEX_DIGITS } from "./hex_digits.ts";
-import { HEX_DUMP } from "./hex_listing.ts";
+import { HEX_DUMP } from "./hex_dump.ts";
+import { type ByteNotation, NotationError } from "./notation.ts";
 import { HEX_NUMBERS, NUMBERS, PREFIXED_NUMBERS } from "./number_list.ts";
 import { STRING_LITERAL } from "./string_literal.ts";
 

@@ -6,7 +6,7 @@ import {
   SPACE,
   skip,
   unexpected,
-} from "./form.ts";
+} from "./notation.ts";
 
 const CALL = /^\s*(bytearray|bytes)?\(/;
 const OPENING = /(b?)(["'])/y;

@@ -1,6 +1,6 @@
 import { electionDeadline } from "../cluster/election_deadline.ts";
 import type { Scope, ScopeColumn, ScopeValue } from "../lab.ts";
-import { formatNodeSet, integerColumn, textColumn } from "../parts/hidden_words.ts";
+import { formatNodeSet, integerColumn, textColumn } from "../parts/trace_columns.ts";
 import type { Ballots } from "./ballots.ts";
 import type { Cluster } from "./cluster.ts";
 import { MESSAGE_NAMES } from "./messages.ts";

@@ -7,7 +7,7 @@ import {
   formatNodeSet,
   integerColumn,
   textColumn,
-} from "../parts/hidden_words.ts";
+} from "../parts/trace_columns.ts";
 import { MESSAGE_NAMES } from "./messages.ts";
 import { FOLLOWER, LEADER, NONE, type Node, ROLE_NAMES } from "./node.ts";
 

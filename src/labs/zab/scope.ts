@@ -8,7 +8,7 @@ import {
   formatNodeSet,
   integerColumn,
   textColumn,
-} from "../parts/hidden_words.ts";
+} from "../parts/trace_columns.ts";
 import type { HistoryTree, TransactionId } from "./history.ts";
 import { MESSAGE_NAMES } from "./messages.ts";
 import { type Node, ROLE_NAMES } from "./node.ts";

@@ -2,6 +2,7 @@ import { hexOffset } from "../../base/hex.ts";
 import type { SearchPart, SkippedSearch, SkipReason } from "../../diagnose/budget.ts";
 import { fixOf } from "../../diagnose/corruption_bugs.ts";
 import type { DifferenceShape } from "../../diagnose/difference_shape.ts";
+import type { PartialMatch } from "../../diagnose/dump_scorer.ts";
 import type {
   Diagnosis,
   Finding,
@@ -10,14 +11,13 @@ import type {
 } from "../../diagnose/findings.ts";
 import { REQUIRED_PREDICTIONS } from "../../diagnose/findings.ts";
 import type { MutationDescription } from "../../diagnose/hypotheses.ts";
-import type { PartialMatch } from "../../diagnose/weigh.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Bug } from "../../labs/parts/bug.ts";
 import { isNotADumpRow } from "../../labs/parts/runbook.ts";
-import { describeBugDivergence, describeHarm } from "../runs/departure_words.ts";
+import { describeBugDivergence, describeHarm } from "../runs/effect_words.ts";
 import type { ChangeDocument, DiagnosisDocument, FindingDocument } from "../schema.ts";
 import { IN_ANOTHER_ORDER } from "../words/phrases.ts";
-import { brokenBy, brokenId, describeEquivalentMutations } from "./change_words.ts";
+import { brokenBy, brokenId, describeEquivalentMutations } from "./mutation_words.ts";
 
 /** Converts a diagnosis to a report's JSON. `program` is the command line that wrote the submission, if known. */
 export function diagnosisDocument(

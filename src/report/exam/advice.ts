@@ -1,6 +1,6 @@
 import { joinList } from "../../labs/parts/narration.ts";
-import { isEncodingOrTransport, type ReportSummary, summarizeReport } from "../answer.ts";
 import { suggestThoroughExam } from "../next_step.ts";
+import { isEncodingOrTransport, type ReportSummary, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
 import type { Case, Exam } from "./exam.ts";

@@ -9,7 +9,7 @@ import { IN_ANOTHER_ORDER, NOT_EXPECTED } from "../words/phrases.ts";
 import { partsThatDiffer } from "../words/shown_value.ts";
 import { shorten } from "../words/visible.ts";
 import { describeAlikeNames, disambiguate } from "./disambiguate.ts";
-import { explainLineDifference, explainNumberDifference } from "./numbers_apart.ts";
+import { explainLineDifference, explainNumberDifference } from "./number_hints.ts";
 
 /** The sentences for the differences of every format. */
 

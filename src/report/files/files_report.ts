@@ -12,7 +12,7 @@ import { describeCause, describeDifference, widthsDocument } from "./files_cause
 import { encodingPlace, formatPlace } from "./format_place.ts";
 import { describeNote, formatDocument, formatNotes } from "./format_words.ts";
 import { layoutDocument, layoutNotes } from "./layout_document.ts";
-import { describeOffByOne } from "./numbers_apart.ts";
+import { describeOffByOne } from "./number_hints.ts";
 import { observationDocument } from "./observation_words.ts";
 import { orderDocument } from "./order_words.ts";
 

@@ -4,7 +4,7 @@ import { plural } from "../../base/text/plural.ts";
 import { wrappedContentKind } from "../../diff/binary/inner_names.ts";
 import type { OpenedFile } from "../../diff/binary/opened_file.ts";
 import type { BinaryTree } from "../../formats/binary/binary_tree.ts";
-import { DecodeError } from "../../formats/binary/broken.ts";
+import { DecodeError } from "../../formats/binary/decode_error.ts";
 import { CONTENT } from "../../formats/binary/node_type.ts";
 import { isText } from "../../formats/contents.ts";
 import { FieldLines } from "../../formats/dump/annotate.ts";

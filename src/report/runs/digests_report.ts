@@ -4,15 +4,15 @@ import type { DigestsFindings } from "../../diagnose/check/check_digests.ts";
 import type { ShiftCause } from "../../diagnose/digests/digests_comparator.ts";
 import type { StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import type { StepSummary } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
-import { isExplained, type ReportSummary } from "../answer.ts";
 import { summaryBlocks } from "../blocks.ts";
 import { queryOf } from "../build.ts";
 import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
 import { ruleAddresses } from "../diagnosis/specification_address.ts";
 import { describeTried } from "../diagnosis/tried_words.ts";
 import { summarizeRunLog } from "../next_step.ts";
+import { isExplained, type ReportSummary } from "../report_summary.ts";
 import {
   diagnosisSchema,
   schemaVersion,

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { LIMITS } from "../../base/limits.ts";
 import type { Lab, ScopeColumn } from "../../labs/lab.ts";
 import { type EventMember, isMessage, type RunEvent } from "../../labs/parts/events.ts";
-import type { StepSummary } from "../../labs/trace/account.ts";
+import type { StepSummary } from "../../labs/trace/step_summary.ts";
 import { stepSchema as step } from "../schema.ts";
 
 /** The schemas of single steps of a run. */

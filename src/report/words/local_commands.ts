@@ -1,6 +1,6 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { dumpToFileCommand } from "../../labs/parts/dumping_line.ts";
+import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import type { Exam } from "../exam/exam.ts";
 import type { Report } from "../schema.ts";
 import { visible } from "./visible.ts";

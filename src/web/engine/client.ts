@@ -1,6 +1,6 @@
 import type { HANDLERS } from "./engine.ts";
 import type { JobError, JobResponse, ProgressCallback } from "./protocol.ts";
-import { isModuleLoadError, reloadOnce } from "./renewal.ts";
+import { isModuleLoadError, reloadOnce } from "./reload_after_deploy.ts";
 
 type Handlers = typeof HANDLERS;
 

@@ -9,7 +9,7 @@ import type { StepDifference } from "../../diagnose/events/step_difference.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, NodeValues, Scenario, ScopeValue } from "../../labs/lab.ts";
 import { capitalise } from "../../labs/parts/narration.ts";
-import { fieldName, firstDifferingMember } from "../../report/runs/departure_words.ts";
+import { fieldName, firstDifferingMember } from "../../report/runs/effect_words.ts";
 import { describeEvent, describeEventBriefly } from "../../report/runs/event_words.ts";
 import { comparedLogs } from "../model/drawn_logs.ts";
 import type { DrawnEvent, LogTail } from "../model/story_event.ts";

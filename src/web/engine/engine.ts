@@ -7,7 +7,7 @@ import type { CutSwitch, EditedScenario, NewCut } from "../../labs/parts/cut_pla
 import { recipientsIn } from "../../labs/parts/recipients.ts";
 import { DEFAULT_EXAMPLE, REGISTRY } from "../../labs/registry.ts";
 import type { Subject } from "../../report/page_url.ts";
-import { describeRun } from "../../report/runs/asked_run.ts";
+import { describeRun } from "../../report/runs/scenario_words.ts";
 import type { Report } from "../../report/schema.ts";
 import type {
   BugRunInput,
@@ -107,20 +107,18 @@ export const HANDLERS = {
       const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
       return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
     }
-    const { findOtherMatches: elsewhereOf } = await import("./elsewhere.ts");
+    const { findOtherMatches: elsewhereOf } = await import("./other_matches.ts");
     const otherMatches = await elsewhereOf(findings, input.submission.dump);
     if (exam === null) return { report, otherMatches, dumpSetNote: null };
     const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
     return { report: withoutSureCause(report), otherMatches, dumpSetNote };
   },
 
-  events: lazyHandler(async () => (await import("./reported_listing.ts")).reportEventLog),
+  events: lazyHandler(async () => (await import("./run_log_report.ts")).reportEventLog),
 
-  digests: lazyHandler(async () => (await import("./reported_listing.ts")).reportDigests),
+  digests: lazyHandler(async () => (await import("./run_log_report.ts")).reportDigests),
 
-  are_events_right: lazyHandler(
-    async () => (await import("./reported_listing.ts")).areEventsCorrect,
-  ),
+  are_events_right: lazyHandler(async () => (await import("./run_log_report.ts")).areEventsCorrect),
 
   /** A wrong dump of the scenario, as a program with a known bug writes it. */
   async example({ subject }: RunInput) {
@@ -140,9 +138,9 @@ export const HANDLERS = {
     return timelineOf(await scenarioOfRun(input, "simulated"));
   },
 
-  departure: lazyHandler(async () => (await import("./suspected_run.ts")).compareWithBug),
+  departure: lazyHandler(async () => (await import("./bug_comparison.ts")).compareWithBug),
 
-  compared_step: lazyHandler(async () => (await import("./suspected_run.ts")).compareStep),
+  compared_step: lazyHandler(async () => (await import("./bug_comparison.ts")).compareStep),
 
   diagram: lazyHandler(async () => (await import("./diagram.ts")).diagramAround),
 

@@ -1,5 +1,5 @@
+import { fitsParameters } from "../../diagnose/inferred_parameters.ts";
 import { type Recognition, recognise, recogniseHash } from "../../diagnose/recognise.ts";
-import { fitsParameters } from "../../diagnose/shown_parameters.ts";
 import { dumpParseError, endsEarly } from "../../formats/dump/fields.ts";
 import { listedScenarios } from "../../labs/define.ts";
 import { REGISTRY } from "../../labs/registry.ts";
@@ -37,7 +37,7 @@ async function recogniseSubmission({
 }: RecogniseInput): Promise<Recognition | null> {
   if (runLog !== null) {
     const { recogniseRunLog: recogniseDigests } = await import(
-      "../../diagnose/check/recognise_digests.ts"
+      "../../diagnose/check/recognise_run_log.ts"
     );
     const isListed = likely !== null && likely.scenario !== null;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;

@@ -8,13 +8,13 @@ import { DividedBlocks } from "../../diff/stream/divided_blocks.ts";
 import type { FieldMap } from "../../formats/dump/field_map.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import { LayoutFields } from "../../formats/kaitai/layout/layout_fields.ts";
-import type { ParsedDump } from "../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../formats/kaitai/walk/parsed_dump.ts";
 import { bitFieldsOf } from "../model/bit_fields.ts";
 import { cellOf, columnsByOffset, columnsOf, sliceColumns, wrongBytes } from "../model/columns.ts";
 import { differencesOf } from "../model/differences.ts";
 import { fieldsOfDump } from "../model/dump_fields.ts";
 import { cacheValues } from "../model/field_values.ts";
-import { fieldsByLayout, sidesWithoutLayout } from "../model/own_fields.ts";
+import { fieldsByLayout, sidesWithoutLayout } from "../model/file_fields.ts";
 import type { Sides } from "./protocol.ts";
 
 type Changes = Alignment["changes"];

@@ -1,4 +1,4 @@
-import { dumpCommand } from "../../labs/parts/dumping_line.ts";
+import { dumpCommand } from "../../labs/parts/dump_command.ts";
 import type { LabSummary } from "../engine/protocol.ts";
 
 /** The name of the file that {@link dumpScript} writes for a scenario. The web UI recognises the scenario by this name. */

@@ -4,13 +4,13 @@ import type * as z from "zod";
 import type { BodyShape, ValidationIssue } from "../../../src/api/http/json_shape.ts";
 import { hashBodyShape } from "../../../src/api/http/whole_body.ts";
 import { bisectRequestShape } from "../../../src/api/routes/bisect.ts";
-import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/by_body.ts";
 import { explainRequestShape } from "../../../src/api/routes/explain.ts";
+import { scenarioBodySchema, scenarioShape } from "../../../src/api/routes/post_variant.ts";
 import { hashesSchema, hashesShape } from "../../../src/api/routes/score.ts";
 import { hashBodySchema } from "../../../src/api/routes/verify.ts";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { explainRequestSchema } from "../../../src/report/explain/explain_schema.ts";
-import { bisectRequestSchema } from "../../../src/report/runs/bisect_answer.ts";
+import { bisectRequestSchema } from "../../../src/report/runs/bisect_response.ts";
 
 /** The shapes that the Worker checks, and their schemas in the OpenAPI document. */
 const BODIES: readonly [string, BodyShape<unknown>, z.ZodType][] = [

@@ -9,7 +9,7 @@ import { versionsOf } from "../../../src/labs/version.ts";
 import { reportOf, reportOfTwoDumps } from "../../../src/report/build.ts";
 import { describeRunbook } from "../../../src/report/diagnosis/field_hint.ts";
 import { htmlOfReport } from "../../../src/report/formats/html.ts";
-import { parseResponse } from "../../../src/report/read_answer.ts";
+import { parseResponse } from "../../../src/report/parse_response.ts";
 import { reportSchema } from "../../../src/report/schema.ts";
 import { renderText } from "../../../src/report/text.ts";
 import { asVersion02 } from "../../../src/report/upgrade_response.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { finished } from "../../../src/base/work.ts";
 import { alignmentLimits } from "../../../src/diff/align/align.ts";
 import { compareByLayout } from "../../../src/diff/layout/compare_by_layout.ts";
-import { readAndCompare } from "../../../src/diff/layout/read_both.ts";
+import { readAndCompare } from "../../../src/diff/layout/read_and_compare.ts";
 import { FieldKinds } from "../../../src/formats/kaitai/layout/field_kinds.ts";
 import { readLayout } from "../../../src/formats/kaitai/layout/read_layout.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
-import { EncodingBugMatcher } from "../../../src/diagnose/named_changes.ts";
+import { EncodingBugMatcher } from "../../../src/diagnose/encoding_bug_matcher.ts";
 import { byteChangesOf } from "../../../src/formats/dump/byte_changes.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeFields } from "./fields_read.ts";
+import { describeFields } from "./describe_fields.ts";
 
 /** A field that is there only if the expression holds. */
 function holds(expression: string): boolean {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { describeFields } from "./fields_read.ts";
+import { describeFields } from "./describe_fields.ts";
 
 const META = "meta: {id: t, endian: le, encoding: UTF-8}\n";
 

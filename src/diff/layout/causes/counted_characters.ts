@@ -10,8 +10,8 @@ import {
 import type { FieldKind } from "../../../formats/kaitai/layout/field_kinds.ts";
 import type { LayoutField } from "../../../formats/kaitai/layout/field_type.ts";
 import { readDumpInSlices } from "../../../formats/kaitai/read_dump.ts";
-import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
-import type { ParsedDump } from "../../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/parsed_dump.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { DumpWalk } from "../../../formats/kaitai/walk/walk_dump.ts";
 import type { LayoutDifferences } from "../layout_differences.ts";
 import { countTypes } from "./counted_types.ts";

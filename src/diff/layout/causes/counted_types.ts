@@ -1,6 +1,6 @@
 import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
-import type { PlainType } from "../../../formats/kaitai/walk/found_field.ts";
-import type { ParsedDump } from "../../../formats/kaitai/walk/read_fields.ts";
+import type { ParsedDump } from "../../../formats/kaitai/walk/parsed_dump.ts";
+import type { PlainType } from "../../../formats/kaitai/walk/parsed_field.ts";
 
 /** A leaf field of the layout, and how often it occurs in a dump. */
 export interface CountedType {

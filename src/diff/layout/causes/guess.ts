@@ -1,4 +1,4 @@
-import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import type { FilesCause } from "./files_cause.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { areEqual } from "../../../base/bytes.ts";
-import type { ParsedField, PlainType } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField, PlainType } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { Guess } from "./guess.ts";
 

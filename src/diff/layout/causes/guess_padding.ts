@@ -5,7 +5,7 @@ import type {
   LayoutType,
 } from "../../../formats/kaitai/layout/field_type.ts";
 import type { LayoutNames } from "../../../formats/kaitai/layout/layout_names.ts";
-import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import type { Guess } from "./guess.ts";
 
 /** How many types are tried with padding in that type alone. */

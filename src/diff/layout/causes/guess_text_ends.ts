@@ -1,5 +1,5 @@
 import type { LayoutField, LayoutType } from "../../../formats/kaitai/layout/field_type.ts";
-import type { ParsedField } from "../../../formats/kaitai/walk/found_field.ts";
+import type { ParsedField } from "../../../formats/kaitai/walk/parsed_field.ts";
 import { type CountedType, pathsOf } from "./counted_types.ts";
 import type { Guess } from "./guess.ts";
 import { addToInteger } from "./guess_numbers.ts";

@@ -1,7 +1,7 @@
 import { areEqual } from "../../../base/bytes.ts";
 import type { LayoutLeaf } from "../../../formats/kaitai/layout/field_kinds.ts";
 import { IGNORE_LEFTOVER_KEY, mayHaveLeftover } from "../../../formats/kaitai/layout/field_type.ts";
-import { formatParsedField } from "../../../formats/kaitai/naming/shown_field.ts";
+import { formatParsedField } from "../../../formats/kaitai/naming/format_value.ts";
 
 /** The hint for a field whose bytes differ only after its terminator; null for any other difference. */
 export function leftoverHint(

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../base/limits.ts";
-import { DecodeLimitError } from "../broken.ts";
+import { DecodeLimitError } from "../decode_error.ts";
 import { type Field, type Message, PROTO_TYPES, type ProtoType } from "./schema.ts";
 import { GROUP, I32, I64, LEN, tagOf, VARINT, Wire } from "./wire.ts";
 

@@ -1,4 +1,4 @@
-import { DecodeLimitError } from "../broken.ts";
+import { DecodeLimitError } from "../decode_error.ts";
 import { type Field, type Message, PROTO_TYPES } from "./schema.ts";
 import {
   GROUP,

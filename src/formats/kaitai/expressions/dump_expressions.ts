@@ -2,7 +2,7 @@ import { LIMITS } from "../../../base/limits.ts";
 import type { FieldType, LayoutField, LayoutInstance, LayoutType } from "../layout/field_type.ts";
 import { LayoutError } from "../layout/layout_error.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
-import type { ParseBudget } from "../walk/effort.ts";
+import type { ParseBudget } from "../walk/parse_budget.ts";
 import { compareValues, describeValue, isIntegerValue, requireBoolean } from "./arithmetic.ts";
 import { type ExpressionHost, type ExpressionScope, evaluate, spendOn } from "./evaluate.ts";
 import {

@@ -2,7 +2,7 @@ import type { LayoutType } from "../layout/field_type.ts";
 import { findEnum } from "../layout/layout_names.ts";
 import { bitsOfType, bytesOfFields, bytesOfStruct } from "../layout/size_of_type.ts";
 import { decodeText, encodingNamed } from "../walk/decode_text.ts";
-import type { ParseBudget } from "../walk/effort.ts";
+import type { ParseBudget } from "../walk/parse_budget.ts";
 import {
   applyUnary,
   bytesIn,

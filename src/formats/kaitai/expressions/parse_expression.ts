@@ -1,6 +1,6 @@
 import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
-import { type Token, tokenize, unescaped, unquoted } from "./expression_words.ts";
+import { type Token, tokenize, unescaped, unquoted } from "./tokenize.ts";
 
 /** How deep brackets and operators may nest in an expression. */
 const MAX_DEPTH = 100;

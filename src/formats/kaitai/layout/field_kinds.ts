@@ -4,10 +4,10 @@ import { type Leaf, plainLeaf } from "../../dump/walk.ts";
 import { isSpecificElement, wildcardPath } from "../../path.ts";
 import { FULL_SCOPE, type Scope, Selection, THE_REST } from "../../selection.ts";
 import type { ParsedStruct } from "../expressions/layout_value.ts";
+import { formatParsedField } from "../naming/format_value.ts";
 import { isInValue, withKeys } from "../naming/named_field.ts";
-import { formatParsedField } from "../naming/shown_field.ts";
 import { parseFieldBytes } from "../walk/field_in_bytes.ts";
-import type { ParsedField, PlainType } from "../walk/found_field.ts";
+import type { ParsedField, PlainType } from "../walk/parsed_field.ts";
 import type { LayoutField, LayoutType } from "./field_type.ts";
 import type { LayoutFile } from "./read_layout.ts";
 

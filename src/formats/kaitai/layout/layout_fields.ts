@@ -1,7 +1,7 @@
 import { hex } from "../../../base/hex.ts";
 import { FieldIterator, type FieldSource } from "../../dump/field_source.ts";
 import { rowEnd } from "../../dump/unnamed_bytes.ts";
-import type { ParsedDump } from "../walk/read_fields.ts";
+import type { ParsedDump } from "../walk/parsed_dump.ts";
 import type { LayoutLeaf } from "./field_kinds.ts";
 
 /** A leaf without `read`: these leaves are sent to the web UI, and functions can't be sent. */

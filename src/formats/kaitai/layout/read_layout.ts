@@ -9,6 +9,7 @@ import {
   readField,
 } from "../walk/read_field.ts";
 import { checkNames, UNITS_PER_PART } from "./check_names.ts";
+import { parseDisplayTemplate } from "./display_template.ts";
 import type {
   ComputedEndian,
   LayoutEnum,
@@ -21,7 +22,6 @@ import { refuse, type SourceLocation } from "./layout_error.ts";
 import { checkFieldKeys, checkKeys, KEYS, type Warn } from "./layout_keys.ts";
 import { LayoutNames } from "./layout_names.ts";
 import { importsIn } from "./main_layout.ts";
-import { parseDisplayTemplate } from "./shown_parts.ts";
 import {
   itemsOf,
   membersOf,

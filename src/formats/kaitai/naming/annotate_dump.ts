@@ -3,12 +3,12 @@ import { TextBuffer } from "../../../base/text_buffer.ts";
 import { FieldLines } from "../../dump/annotate.ts";
 import { EnumValue } from "../expressions/layout_value.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
-import type { ParsedField } from "../walk/found_field.ts";
 import { type DumpParseResult, listFields } from "../walk/list_fields.ts";
+import type { ParsedField } from "../walk/parsed_field.ts";
 import { DumpWalk } from "../walk/walk_dump.ts";
+import { formatLayoutValue, formatParsedField, jsonOf } from "./format_value.ts";
 import { hidesBytes, UnusedBitLines } from "./hidden_bytes.ts";
 import { NamedBytes } from "./named_bytes.ts";
-import { formatLayoutValue, formatParsedField, jsonOf } from "./shown_field.ts";
 
 /** A dump as text: a line for each field with its offset, bytes, path and value. */
 export function* annotateAsText(

@@ -1,7 +1,7 @@
 import { areEqual } from "../../../base/bytes.ts";
 import { FloatValue } from "../expressions/layout_value.ts";
 import type { FieldExtent } from "../layout/field_type.ts";
-import type { ParsedField } from "../walk/found_field.ts";
+import type { ParsedField } from "../walk/parsed_field.ts";
 
 /** Whether different bytes could be shown as the same value. If so, output that has only values must add the bytes. */
 export function hidesBytes(found: ParsedField, dump: Uint8Array): boolean {

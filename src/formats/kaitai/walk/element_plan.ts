@@ -4,7 +4,7 @@ import type { Expression } from "../expressions/parse_expression.ts";
 import type { FieldKind } from "../layout/field_kinds.ts";
 import type { FieldType, LayoutField, LayoutType, ValidRule } from "../layout/field_type.ts";
 import { mainOf } from "../layout/layout_names.ts";
-import { ExpressionCache, type ExpressionInput, keyAt, namesIn } from "./known_results.ts";
+import { ExpressionCache, type ExpressionInput, keyAt, namesIn } from "./expression_cache.ts";
 
 /** How the batch reader finds the end of a field. */
 export type FieldFraming =

@@ -1,7 +1,7 @@
 import { ByteRange } from "../expressions/layout_value.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
-import { ParsedField } from "./found_field.ts";
 import { measure } from "./measure.ts";
+import { ParsedField } from "./parsed_field.ts";
 import { readBits } from "./read_bits.ts";
 
 /** A field of the same kind, which says how to read the bytes. */

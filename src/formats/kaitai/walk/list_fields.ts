@@ -2,7 +2,7 @@ import type { TextBuffer } from "../../../base/text_buffer.ts";
 import { DumpParseError } from "../expressions/dump_expressions.ts";
 import { type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
-import type { ParsedField } from "./found_field.ts";
+import type { ParsedField } from "./parsed_field.ts";
 import type { DumpWalk } from "./walk_dump.ts";
 
 /** How reading a dump ended. */

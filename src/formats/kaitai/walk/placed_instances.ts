@@ -4,8 +4,8 @@ import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { type ByteRange, type ParsedStruct, pathIn } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
 import { NamedBytes } from "../naming/named_bytes.ts";
-import { FIELD_UNITS } from "./effort.ts";
-import type { ParsedField } from "./found_field.ts";
+import { FIELD_UNITS } from "./parse_budget.ts";
+import type { ParsedField } from "./parsed_field.ts";
 
 /** An instance with a `pos`, and the stream that it reads from. */
 export interface PlacedInstance {

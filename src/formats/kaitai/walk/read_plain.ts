@@ -5,9 +5,9 @@ import { type DumpExpressions, parseErrorAt } from "../expressions/dump_expressi
 import type { ByteRange, ParsedStruct } from "../expressions/layout_value.ts";
 import { bytesOfUnits, type CountedUnit } from "../expressions/text_units.ts";
 import type { FieldExtent, LayoutField } from "../layout/field_type.ts";
-import type { ParseBudget } from "./effort.ts";
-import type { ElementaryType, ParsedField, PlainType } from "./found_field.ts";
 import { type FieldBounds, measure } from "./measure.ts";
+import type { ParseBudget } from "./parse_budget.ts";
+import type { ElementaryType, ParsedField, PlainType } from "./parsed_field.ts";
 import { readBits } from "./read_bits.ts";
 
 /** Maps types in the layout to the types that a program wrote instead. */

@@ -3,9 +3,9 @@ import { DumpParseError, UnreadInstance } from "../expressions/dump_expressions.
 import { type ExpressionHost, evaluate } from "../expressions/evaluate.ts";
 import { ByteRange, type LayoutValue, type ParsedStruct } from "../expressions/layout_value.ts";
 import type { LayoutType, TemplatePart } from "../layout/field_type.ts";
-import { formatLayoutValue } from "../naming/shown_field.ts";
+import { formatLayoutValue } from "../naming/format_value.ts";
 import { decodeText } from "./decode_text.ts";
-import type { ValueType } from "./found_field.ts";
+import type { ValueType } from "./parsed_field.ts";
 import { rootStruct } from "./read_struct.ts";
 
 /** The methods of `DumpWalk` that this module needs. */

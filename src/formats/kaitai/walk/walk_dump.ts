@@ -9,8 +9,8 @@ import { type LayoutValue, type ParsedStruct, pathIn } from "../expressions/layo
 import type { CountedUnit } from "../expressions/text_units.ts";
 import type { FieldType, LayoutField } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
-import { FIELD_UNITS, ParseBudget } from "./effort.ts";
-import { ParsedField } from "./found_field.ts";
+import { FIELD_UNITS, ParseBudget } from "./parse_budget.ts";
+import { ParsedField } from "./parsed_field.ts";
 import { PlacedInstances } from "./placed_instances.ts";
 import { alignToByte } from "./read_bits.ts";
 import { PlainReader, type TypeOverrides } from "./read_plain.ts";

@@ -1,6 +1,6 @@
 import type { ByteRange, LayoutValue, ParsedStruct } from "../expressions/layout_value.ts";
 import type { LayoutField } from "../layout/field_type.ts";
-import type { ParsedField } from "./found_field.ts";
+import type { ParsedField } from "./parsed_field.ts";
 
 /** The position of a walk in one structure. Frames are reused, because a dump may have millions of structures. */
 export class WalkFrame {

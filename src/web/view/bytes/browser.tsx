@@ -19,7 +19,7 @@ import {
   describeValue,
   SHOWN_BYTES,
 } from "../../model/field_values.ts";
-import { type BrowserProps, Checkbox, DifferenceButtons } from "./browsing.tsx";
+import { type BrowserProps, Checkbox, DifferenceButtons } from "./browser_parts.tsx";
 import { FieldTree } from "./field_tree.tsx";
 import { Find } from "./find.tsx";
 import { HexPanes } from "./hex_panes.tsx";

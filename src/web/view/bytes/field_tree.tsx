@@ -9,8 +9,8 @@ import {
   rowsOf,
   type TreeRow,
 } from "../../model/tree.ts";
-import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual.ts";
-import { type BrowserProps, Checkbox } from "./browsing.tsx";
+import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual_scroll.ts";
+import { type BrowserProps, Checkbox } from "./browser_parts.tsx";
 
 /** In pixels at the default font size, like all row heights. */
 const ROW_HEIGHT = 24;

@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
 import { find, parseQuery, SEARCH_KINDS, type SearchKind } from "../../model/byte_search.ts";
-import type { BrowserProps } from "./browsing.tsx";
+import type { BrowserProps } from "./browser_parts.tsx";
 
 const EXAMPLES: Readonly<Record<SearchKind, string>> = {
   hex: "05 00 00 00",

@@ -4,9 +4,9 @@ import type { Sides } from "../../engine/protocol.ts";
 import { type Cell, cellsOf } from "../../model/columns.ts";
 import { fieldAt } from "../../model/dump_fields.ts";
 import type { Line } from "../../model/hex_rows.ts";
-import type { PaneShape } from "../../model/shape.ts";
-import { toRem } from "../parts/virtual.ts";
-import type { BrowserProps } from "./browsing.tsx";
+import type { PaneShape } from "../../model/pane_shape.ts";
+import { toRem } from "../parts/virtual_scroll.ts";
+import type { BrowserProps } from "./browser_parts.tsx";
 
 /**
  * The lines of a hex pane. They must be cheap, because a quick scroll draws dozens of them in a frame. So a block of lines shares

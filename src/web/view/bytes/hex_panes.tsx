@@ -2,15 +2,15 @@ import type { VNode } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { fieldCount } from "../../model/dump_fields.ts";
 import { lineAt, lineOf, rowsAround } from "../../model/hex_rows.ts";
-import { choosePaneShape, widthOf } from "../../model/shape.ts";
+import { choosePaneShape, widthOf } from "../../model/pane_shape.ts";
 import {
   rowsInView,
   toRem,
   useIncrementalRows,
   useRowInView,
   useViewport,
-} from "../parts/virtual.ts";
-import type { BrowserProps } from "./browsing.tsx";
+} from "../parts/virtual_scroll.ts";
+import type { BrowserProps } from "./browser_parts.tsx";
 import { DIFF_PREFIXES, renderBlock } from "./hex_lines.tsx";
 import { Minimap } from "./minimap.tsx";
 

@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
 import type { MarkedDifference } from "../../model/differences.ts";
-import type { BrowserProps } from "./browsing.tsx";
+import type { BrowserProps } from "./browser_parts.tsx";
 
 const WIDTH = 16;
 /** The minimum height of a mark in pixels. */

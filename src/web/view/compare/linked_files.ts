@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { LIMITS } from "../../../base/limits.ts";
-import { InputText } from "../../../base/text/given_text.ts";
+import { InputText } from "../../../base/text/input_text.ts";
 import { fragmentOf } from "../../../report/page_url.ts";
 import type { InputFile, InputLayout } from "../../engine/protocol.ts";
 import { type FileSet, NO_FILES, packFiles, unpackFiles } from "../../model/packed_files.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { InputText } from "../../../base/text/given_text.ts";
+import { InputText } from "../../../base/text/input_text.ts";
 import { type CompareOptions, optionsFrom } from "../../../front_door/compare_options.ts";
 import type { FilesState } from "./linked_files.ts";
 

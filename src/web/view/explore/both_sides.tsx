@@ -6,7 +6,7 @@ import type { BugComparison, ComparedStep } from "../../engine/protocol.ts";
 import { cutLinks, FLIGHT_MS } from "../../model/story.ts";
 import "../../style/both.css";
 import type { RunProps } from "../parts/props.ts";
-import { MessageLine, RuleLine } from "./event_words.tsx";
+import { MessageLine, RuleLine } from "./event_lines.tsx";
 import { ClusterLegend, Logs } from "./explore_logs.tsx";
 import { Stage } from "./explore_stage.tsx";
 

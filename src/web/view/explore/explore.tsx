@@ -8,8 +8,8 @@ import type { ViewProps } from "../parts/props.ts";
 import { SubjectForm } from "../parts/subject_form.tsx";
 import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
-import { type BugRun, DivergenceHeader, useBugRun } from "./explore_departure.tsx";
 import { Diagram } from "./explore_diagram.tsx";
+import { type BugRun, DivergenceHeader, useBugRun } from "./explore_divergence.tsx";
 import { BothDumps } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
 import {

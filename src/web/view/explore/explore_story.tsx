@@ -6,7 +6,7 @@ import { adjacentEventIndex, describeChanges, findEventIndex } from "../../model
 import type { StoryEvent } from "../../model/story_event.ts";
 import type { RunProps } from "../parts/props.ts";
 import { withoutHyphenBreaks } from "../parts/rule_text.tsx";
-import { MessageLine, RuleLine } from "./event_words.tsx";
+import { MessageLine, RuleLine } from "./event_lines.tsx";
 import { Cluster } from "./explore_cluster.tsx";
 import type { CutProps } from "./explore_cuts.tsx";
 import { useDebouncedJob } from "./explore_hooks.ts";

@@ -4,7 +4,7 @@ import { colourOfState } from "../../../report/runs/palette.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { type Span, type Timeline, thinOut } from "../../model/timeline.ts";
 import type { RunProps } from "../parts/props.ts";
-import { toRem, useViewport } from "../parts/virtual.ts";
+import { toRem, useViewport } from "../parts/virtual_scroll.ts";
 
 const LABEL_WIDTH = 84;
 const RIGHT_MARGIN = 10;

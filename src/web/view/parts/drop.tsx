@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import { hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import type { InputText } from "../../../base/text/given_text.ts";
-import { resumeBuffering, takeEarlyFiles } from "../../engine/early.ts";
+import type { InputText } from "../../../base/text/input_text.ts";
+import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
 import type { RunLogFile } from "../../engine/protocol.ts";
 
 /** The content of a dropped or chosen file: a dump, digests, an event log or a hash. `error` says why it can't be used. */
@@ -34,7 +34,7 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
     };
   }
   // Loaded on demand, because the first screen doesn't need it.
-  const { InputText: GivenText } = await import("../../../base/text/given_text.ts");
+  const { InputText: GivenText } = await import("../../../base/text/input_text.ts");
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
     const of = detectRunLog(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));

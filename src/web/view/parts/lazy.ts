@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { reloadOnce } from "../../engine/renewal.ts";
+import { reloadOnce } from "../../engine/reload_after_deploy.ts";
 
 /** Loads a module when it is first needed; null until it has loaded. `load` must always be the same function. */
 export function useLazyModule<T>(

@@ -1,7 +1,7 @@
 import { plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../labs/parts/narration.ts";
-import type { Cause, ReportSummary } from "../../../report/answer.ts";
 import { causeBlocks, certaintyLabel, describeNotFound } from "../../../report/blocks.ts";
+import type { Cause, ReportSummary } from "../../../report/report_summary.ts";
 import { type Block, shownBlocks } from "../../../report/words/block.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { ReadRule } from "../parts/read_rule.tsx";

@@ -1,6 +1,6 @@
 import { useId, useRef, useState } from "preact/hooks";
-import { dumpToFileCommand } from "../../../labs/parts/dumping_line.ts";
-import type { LabPreview } from "../../../report/exam/first_labs.ts";
+import { dumpToFileCommand } from "../../../labs/parts/dump_command.ts";
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { LabSummary } from "../../engine/protocol.ts";

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../base/limits.ts";
-import type { LabPreview } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { InputFile, SetDump } from "../../engine/protocol.ts";

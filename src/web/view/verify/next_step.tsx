@@ -1,6 +1,6 @@
 import type { ComponentChild } from "preact";
-import { dumpToFileCommand } from "../../../labs/parts/dumping_line.ts";
-import type { SuggestedStep } from "../../../report/answer.ts";
+import { dumpToFileCommand } from "../../../labs/parts/dump_command.ts";
+import type { SuggestedStep } from "../../../report/report_summary.ts";
 import type { LabSummary } from "../../engine/protocol.ts";
 import { CopyLine } from "../parts/copy.tsx";
 import { saveScript } from "./several_dumps.tsx";

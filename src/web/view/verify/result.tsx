@@ -10,7 +10,7 @@ import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
-import type { OtherMatch } from "../../engine/elsewhere.ts";
+import type { OtherMatch } from "../../engine/other_matches.ts";
 import type { LabSummary, Sides, VerifyResult } from "../../engine/protocol.ts";
 import { endOf, fieldAt, leafOf, pathOf, startOf } from "../../model/dump_fields.ts";
 import { DumpBrowser } from "../bytes/browser.tsx";

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { areEqual } from "../../../base/bytes.ts";
 import { HASH_EXPECTED, hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
-import type { LabPreview } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import {
   defaultSubject,
   EMPTY_STATE,
@@ -14,9 +14,9 @@ import {
   TABS,
 } from "../../../report/page_url.ts";
 import { type EngineError, runJob } from "../../engine/client.ts";
-import { bufferFiles } from "../../engine/early.ts";
-import { deleteStoredDumps, loadStoredDump, storeDump } from "../../engine/kept_dumps.ts";
+import { bufferFiles } from "../../engine/early_input.ts";
 import type { InputFile, RecognisedSubject, RunLogFile } from "../../engine/protocol.ts";
+import { deleteStoredDumps, loadStoredDump, storeDump } from "../../engine/stored_dumps.ts";
 import { labOfCommand } from "../../model/run_command.ts";
 import { readSubmittedFile } from "../parts/drop.tsx";
 import type { ChangeState, DumpFile } from "../parts/props.ts";
@@ -364,7 +364,7 @@ const MAX_COMMAND_BYTES = 4_096;
 async function shortText(file: File): Promise<string> {
   const bytes = file.size > MAX_COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
   if (bytes === null) return "";
-  const { InputText: GivenText } = await import("../../../base/text/given_text.ts");
+  const { InputText: GivenText } = await import("../../../base/text/input_text.ts");
   return new GivenText(new Uint8Array(bytes)).text;
 }
 

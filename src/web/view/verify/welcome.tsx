@@ -1,6 +1,6 @@
 import type { ComponentChildren, ComponentProps } from "preact";
 import { specificationOf } from "../../../report/diagnosis/specification_address.ts";
-import type { LabPreview } from "../../../report/exam/first_labs.ts";
+import type { LabPreview } from "../../../report/exam/lab_previews.ts";
 import { defaultSubject, EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
 import { FilesButton } from "../parts/drop.tsx";
 

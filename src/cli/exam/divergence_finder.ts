@@ -1,0 +1,317 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import {
+  type Observation,
+  ObservationChecker,
+  UNLIMITED,
+} from "../../diagnose/explain/observations.ts";
+import { likeliestRules } from "../../diagnose/rules/suspect.ts";
+import {
+  causeFieldFilter,
+  type FieldPredicate,
+  findStateContext,
+  intervalBeforeEvent,
+  reportOnField,
+} from "../../front_door/divergence_context.ts";
+import { afterStep } from "../../labs/define.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
+import {
+  type DivergenceDescription,
+  describeWhyQuoted,
+  eventDivergence,
+  type StateContext,
+  stateDivergence,
+} from "../../report/exam/divergence_words.ts";
+import { valuesOfRule } from "../../report/exam/rule_values.ts";
+import type { ExplainReport, RunDivergence } from "../../report/explain/explain_schema.ts";
+import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
+import type { Report } from "../../report/schema.ts";
+import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
+import { runProgram } from "../program/program.ts";
+import { errorSummary } from "../program/program_failure.ts";
+import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
+import { OracleError } from "../usage.ts";
+import { inParallel } from "./examine.ts";
+import { commandOf, type Examination } from "./examine_scenario.ts";
+import { firstEventIn } from "./first_event.ts";
+import { shrink } from "./shrink.ts";
+
+interface DivergenceSearchOptions {
+  /** How many programs run at a time. */
+  readonly jobs: number;
+  readonly shouldContinue: () => boolean;
+  readonly onNew?: (sentence: string) => void;
+}
+
+/** A run that went wrong, with what is already known about it. */
+export interface WrongRun {
+  readonly scenario: Scenario;
+  /** The first step with a wrong digest; null if none is known. Only called if it matters. */
+  readonly firstWrongStep: () => Promise<number | null>;
+  /** Whether the digest of every step is known. */
+  readonly hasDigests?: boolean;
+  /** The report on the final dump; null if the dump wasn't checked. */
+  readonly report: Report | null;
+}
+
+/** Builds a WrongRun from hashes alone, without a report on the dump. */
+export function wrongRunOf(observation: Observation): WrongRun {
+  const firstWrongStep = async () =>
+    (await new ObservationChecker(undefined, UNLIMITED).of(observation)).first_wrong_step;
+  const { scenario, digests } = observation;
+  return { scenario, firstWrongStep, hasDigests: digests !== null, report: null };
+}
+
+interface DivergenceGroup extends DivergenceDescription {
+  readonly scenario: Scenario;
+  readonly command: string;
+  readonly seen: Set<string>;
+  /** The flags of the scenarios in which this is the first divergence. */
+  readonly first: Set<string>;
+  /** Whether at least one scenario proves this divergence. */
+  readonly isCertain: boolean;
+}
+
+/** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
+export class DivergenceFinder {
+  private readonly examination: Examination;
+  /** The optional flags that the program refuses, so it isn't asked for them. */
+  private readonly lacks: Set<string>;
+  private readonly found = new Map<string, DivergenceGroup>();
+  /** The timer constants that fit, once for each event log. */
+  private readonly fits: string[] = [];
+
+  /** `lacks` are the flags that the program is known to refuse. */
+  constructor(examination: Examination, lacks: readonly string[]) {
+    this.examination = examination;
+    this.lacks = new Set(lacks);
+  }
+
+  /** The divergences found so far: proven ones first, then those whose rule may explain the most scenarios. */
+  get divergences(): readonly RunDivergence[] {
+    const found = [...this.found.values()];
+    // If the timer constants are wrong, drop the other timer findings, which assume the expected constants.
+    const isRetimed = found.some(({ timer }) => timer?.constants);
+    const all = found.filter(({ timer }) => !isRetimed || !timer || timer.constants);
+    const rules = likeliestRules(all.map(({ rule, first }) => ({ rule, scenarios: first })));
+    return all
+      .map((found, i) => ({ ...found, ...(rules[i] as (typeof rules)[number]) }))
+      .toSorted(
+        (a, b) =>
+          Number(b.is_foundation ?? false) - Number(a.is_foundation ?? false) ||
+          // A wrong layout spoils every state.
+          Number(b.layoutPlaces !== undefined) - Number(a.layoutPlaces !== undefined) ||
+          Number(b.first.size > 0) - Number(a.first.size > 0) ||
+          Number(b.isCertain) - Number(a.isCertain) ||
+          b.support - a.support ||
+          a.suspects - b.suspects ||
+          b.first.size - a.first.size ||
+          b.seen.size - a.seen.size ||
+          a.scenario.steps - b.scenario.steps,
+      )
+      .map((found) => ({ ...found, quoted: quoteOf(found.path) }))
+      .map(({ quoted, ...found }) => ({
+        sentence: `${(found.isCertain ? found.confirmed : null) ?? found.sentence}${describeWhyQuoted(found.rule, quoted, found.support)}`,
+        section: found.section,
+        rule: quoted,
+        values:
+          found.inputs === null
+            ? []
+            : valuesOfRule(found.scenario.lab, found.inputs, quoted?.lines ?? []),
+        lines: [...found.lines],
+        around: [...found.around],
+        command: found.command,
+        is_foundation: found.is_foundation ?? false,
+        scenarios: found.seen.size,
+      }));
+  }
+
+  /** The timer constants that fit the most event logs, for a diagnosis to test. */
+  get timer_fits(): readonly string[] {
+    return [...Map.groupBy(this.fits, (id) => id)]
+      .toSorted(([a, ofA], [b, ofB]) => ofB.length - ofA.length || (a < b ? -1 : 1))
+      .slice(0, LIMITS.timer_fits)
+      .map(([id]) => id);
+  }
+
+  /** Searches failing scenarios, the shortest first. Calls `onNew` for each new kind of divergence. */
+  async search(
+    wrong: readonly WrongRun[],
+    { jobs, shouldContinue, onNew }: DivergenceSearchOptions,
+  ): Promise<void> {
+    const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+    await inParallel(sorted, jobs, async (one) => {
+      if (!shouldContinue()) return;
+      const { scenario } = one;
+      for (const [i, { divergence, command }] of (await this.divergencesIn(one)).entries()) {
+        this.fits.push(...(divergence.timer?.fits ?? []));
+        const known = this.found.get(divergence.kind);
+        const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
+        if (i === 0) first.add(scenario.flags);
+        if (known === undefined) onNew?.(divergence.sentence);
+        seen.add(scenario.flags);
+        const isCertain = divergence.confirmed === null || known?.isCertain === true;
+        const morePlaces = (divergence.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
+        const isClearer =
+          known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
+        const shown = isClearer ? { ...divergence, scenario, command } : known;
+        this.found.set(divergence.kind, { ...shown, seen, first, isCertain });
+      }
+    });
+  }
+
+  /** The first wrong event. If a state is wrong before that, it comes first, as no event explains it. */
+  private async divergencesIn(run: WrongRun): Promise<ReproducibleDivergence[]> {
+    const { scenario, firstWrongStep, hasDigests = false, report } = run;
+    const { program } = this.examination;
+    const found = this.lacks.has("--events")
+      ? "none"
+      : await firstEventIn(this.examination, scenario);
+    if (found === "none") this.lacks.add("--events");
+    const event = found === "none" ? null : found;
+    const shown: ReproducibleDivergence[] = [];
+    const step = await firstWrongStep();
+    if (event !== null) {
+      const areStatesRight = step === null ? hasDigests : event.tick < step;
+      const divergence = eventDivergence(
+        scenario.lab,
+        event,
+        areStatesRight,
+        intervalBeforeEvent(scenario, event),
+      );
+      shown.push({ divergence, command: `${commandOf(program, scenario)} --events` });
+    }
+    if (event?.foundation) return shown;
+    if (event !== null && (step === null || event.tick <= step)) {
+      const behind = event.tick === step ? await this.stateCausingEvent(scenario, event) : null;
+      return behind === null ? shown : [behind, ...shown];
+    }
+    const state =
+      step === null && report !== null
+        ? this.finalState(scenario, report)
+        : await this.wrongState(scenario, step);
+    return state === null ? shown : [state, ...shown];
+  }
+
+  /** The node's wrong state, if the wrong event of the same tick only follows from it. */
+  private async stateCausingEvent(
+    scenario: Scenario,
+    event: EventDifferenceDocument,
+  ): Promise<ReproducibleDivergence | null> {
+    const field = causeFieldFilter(scenario, event);
+    if (field === null || this.lacks.has("--dump-after")) return null;
+    const step = String(event.tick);
+    return this.checkDump(afterStep(scenario, step), `--dump-after ${step}`, "", field);
+  }
+
+  /** Timers are only inferred from the state if the program has no --events, which would show them directly. */
+  private stateContext(scenario: Scenario, report: Report): StateContext {
+    return findStateContext(scenario, report, this.lacks.has("--events"));
+  }
+
+  private finalState(scenario: Scenario, report: Report): ReproducibleDivergence | null {
+    const divergence = stateDivergence(
+      scenario.lab,
+      report,
+      "",
+      this.stateContext(scenario, report),
+    );
+    const command = `${commandOf(this.examination.program, scenario)} --dump`;
+    return divergence && { divergence, command };
+  }
+
+  private async wrongState(
+    scenario: Scenario,
+    step: number | null,
+  ): Promise<ReproducibleDivergence | null> {
+    if (this.lacks.has(step === null ? "--dump" : "--dump-after")) return null;
+    if (step === null) return this.checkDump(scenario, "--dump", "");
+    // A digest may cover several dumps.
+    for (const one of dumpsOfDigest(scenario, step)) {
+      const { row_name } = scenario.lab.scope;
+      const of = one.parameters[row_name];
+      const place = typeof of === "number" ? `${row_name} ${of}` : "";
+      const found = await this.checkDump(
+        afterStep(one, String(step)),
+        `--dump-after ${step}`,
+        place,
+      );
+      if (found !== null) return found;
+    }
+    return null;
+  }
+
+  /** The first wrong field of a dump; or, with `field`, the first that passes this test. */
+  private async checkDump(
+    scenario: Scenario,
+    flag: string,
+    place: string,
+    field?: FieldPredicate,
+  ): Promise<ReproducibleDivergence | null> {
+    const { program, checker } = this.examination;
+    const command = `${commandOf(program, scenario)} ${flag}`;
+    const printed = await runProgram(this.examination, `${scenario.flags} ${flag}`);
+    if (printed.kind === "trouble") return null;
+    const checked = async (until: "place" | "bugs"): Promise<ReproducibleDivergence | null> => {
+      const whole = await checker.onDump(scenario, printed.stdout, until);
+      const report = field === undefined ? whole : reportOnField(whole, field);
+      const divergence =
+        report && stateDivergence(scenario.lab, report, place, this.stateContext(scenario, report));
+      return divergence && { divergence, command };
+    };
+    try {
+      const shown = await checked("place");
+      // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
+      if (shown === null || this.found.has(shown.divergence.kind)) return shown;
+      return (await checked("bugs")) ?? shown;
+    } catch (error) {
+      if (!(error instanceof OracleError || error instanceof Problem)) throw error;
+      return null;
+    }
+  }
+}
+
+interface ReproducibleDivergence {
+  readonly divergence: DivergenceDescription;
+  readonly command: string;
+}
+
+/**
+ * Describes the crashes of a program; null if there were none. Looks for the smallest command that crashes as long as `mayTry`
+ * allows.
+ */
+export async function summariseCrashes(
+  examination: Examination,
+  { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
+  mayTry: () => boolean,
+): Promise<ExplainReport["crash"]> {
+  const crashes = trouble.filter(isCrash);
+  const [first] = crashes.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+  if (first === undefined) return null;
+  // The output flag, if the program only crashed with one.
+  const output = first.flags.slice(first.scenario.flags.length);
+  let smallest = first;
+  await shrink(first.scenario, async (scenario: Scenario) => {
+    if (!mayTry()) return false;
+    const flags = `${scenario.flags}${output}`;
+    const result = await runProgram(examination, flags);
+    // A different exit code or signal may come from a different bug.
+    if (result.kind === "output" || result.trouble.message !== first.trouble.message) return false;
+    smallest = { scenario, flags, trouble: result.trouble };
+    return true;
+  });
+  const { message, stderr } = smallest.trouble;
+  return {
+    scenarios: new Set(crashes.map(({ scenario }) => scenario.flags)).size,
+    of: run.size,
+    message,
+    last_words: errorSummary(stderr),
+    stderr,
+    command: `${commandOf(examination.program, smallest.scenario)}${output}`,
+  };
+}
+
+export function isCrash({ trouble }: FailedRun): boolean {
+  return trouble.kind === "crashed";
+}

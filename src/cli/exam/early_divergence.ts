@@ -1,0 +1,70 @@
+import type { Observation } from "../../diagnose/explain/observations.ts";
+import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { block, linesOf } from "../../report/words/block.ts";
+import type { Interruption } from "../interruption.ts";
+import { findDifferingRunsAmong } from "../program/differing_runs.ts";
+import type { ProgramObserver } from "../program/program_observer.ts";
+import { DivergenceFinder, wrongRunOf } from "./divergence_finder.ts";
+import type { Examination } from "./examine_scenario.ts";
+
+/** No new scenario begins after this time. */
+const TIME_LIMIT_SECONDS = 4;
+
+interface EarlySearchInput {
+  readonly lab: Lab;
+  readonly examination: Examination;
+  readonly jobs: number;
+  readonly interruption: Interruption;
+}
+
+/**
+ * Finds the first divergence in a small scenario within seconds, and returns lines to print. Returns none if the program is slow,
+ * nondeterministic, or passes every scenario. The results stay in `observer`.
+ */
+export async function findEarlyDivergence(
+  { lab, examination, interruption, jobs }: EarlySearchInput,
+  observer: ProgramObserver,
+): Promise<string[]> {
+  const isInTime = interruption.startTimeLimit(TIME_LIMIT_SECONDS);
+  const shouldContinue = (): boolean => isInTime() && observer.trouble.length === 0;
+  const small = listedScenarios(lab)
+    .map((one) => scenarioOfSuite(lab, one))
+    .toSorted((a, b) => a.steps - b.steps);
+  for (let i = 0; i < small.length && shouldContinue(); i += jobs) {
+    const batch = small.slice(i, i + jobs);
+    await observer.observe(batch, jobs);
+    const wrong = batch
+      .map((one) => observer.fullObservation(one))
+      .find((one) => one !== null && differsFromSuite(one));
+    if (!wrong) continue;
+    if ((await findDifferingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
+      return [];
+    const finder = new DivergenceFinder(examination, []);
+    await finder.search([wrongRunOf(wrong)], {
+      jobs: 1,
+      shouldContinue: () => !interruption.isOver,
+    });
+    const [divergence] = finder.divergences;
+    // Only name the rule here: the final report quotes it, even after Ctrl-C.
+    const named = block("rule", divergence?.rule?.place);
+    return linesOf([
+      block("wrong", divergence?.sentence),
+      named,
+      block("rerun", divergence?.command),
+    ]);
+  }
+  return [];
+}
+
+/** Whether a result differs from the hashes in the suite. */
+export function differsFromSuite({
+  scenario: { listed },
+  sha256,
+  digests_sha256,
+}: Observation): boolean {
+  if (listed === null) return false;
+  const isOther = (actual: string | null, expected: string): boolean =>
+    actual !== null && actual !== expected;
+  return isOther(sha256, listed.sha256) || isOther(digests_sha256, listed.digests_sha256);
+}

@@ -1,0 +1,80 @@
+import { sha256Hex } from "../../base/sha256.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import {
+  createAnnotator,
+  type RecordedLab,
+  readGoldenDigests,
+  readGoldenDump,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
+import type { RunFailure } from "../../report/exam/exam.ts";
+import { errorSummary } from "../program/program_failure.ts";
+import type { UserProgram } from "../program/user_program.ts";
+import { UsageError } from "../usage.ts";
+import { withLabFileErrors } from "./open_folder.ts";
+import { ProgramDigests } from "./program_digests.ts";
+
+/** The expected output for one case. */
+export interface ExpectedOutput {
+  readonly dump: ExpectedDump;
+  readonly digests: DigestList | null;
+}
+
+/** Provides a recorded lab's expected dumps: from its files, or by running a reference program. */
+export class ExpectedDumpSource implements AnyLab<RecordedCase> {
+  /** null if recorded dumps are used. */
+  readonly reference: UserProgram | null;
+  readonly annotate: AnyLab<RecordedCase>["annotate"];
+  readonly ignored: readonly string[];
+  private readonly folder: string;
+  private readonly lab: RecordedLab;
+  private readonly digests: ProgramDigests | null;
+
+  constructor(folder: string, lab: RecordedLab, reference: UserProgram | null) {
+    this.folder = folder;
+    this.lab = lab;
+    this.reference = reference;
+    this.digests = reference && new ProgramDigests(reference);
+    this.annotate = createAnnotator(lab.layout);
+    this.ignored = lab.ignored;
+  }
+
+  async of(one: RecordedCase): Promise<ExpectedOutput> {
+    return { dump: await this.dumpOf(one), digests: await this.digestsOf(one) };
+  }
+
+  /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
+  async digestsOf(one: RecordedCase): Promise<DigestList | null> {
+    if (one.input !== undefined) return null;
+    if (this.digests === null)
+      return withLabFileErrors(this.folder, readGoldenDigests(this.lab, one));
+    const digests = await this.digests.of(one);
+    if (digests === null || "words" in digests) return digests;
+    if (digests.kind === "bad-output") throw new UsageError(describeReferenceFailure(digests));
+    return null;
+  }
+
+  /** Why the reference gave no digests for a case; null if it did, or has no --digests at all. */
+  digestsFailure(one: RecordedCase): string | null {
+    const failure = this.digests?.lacks.length === 0 ? this.digests.failureOf(one) : null;
+    return failure && describeReferenceFailure(failure);
+  }
+
+  /** The expected dump of a case, after step `after` or at the end. Throws a UsageError if there is none. */
+  async dumpOf(one: RecordedCase, after: number | null = null): Promise<ExpectedDump> {
+    if (this.reference === null) {
+      if (after !== null) {
+        throw new UsageError("--after needs --reference CMD: only final dumps are recorded");
+      }
+      return withLabFileErrors(this.folder, readGoldenDump(this.lab, one));
+    }
+    const dump = await this.reference.dump(one, after);
+    if (!Buffer.isBuffer(dump)) throw new UsageError(describeReferenceFailure(dump));
+    return { dump, sha256: await sha256Hex(dump), provenance: "reference", after };
+  }
+}
+
+function describeReferenceFailure({ message, stderr }: RunFailure): string {
+  const words = errorSummary(stderr);
+  return `--reference: ${message}${words === "" ? "" : ` (${words})`}`;
+}

@@ -1,0 +1,192 @@
+import { basename, resolve } from "node:path";
+import { shellWord } from "../../base/text/shell_word.ts";
+import { LabFileError } from "../../diagnose/recorded/lab_files.ts";
+import { type RecordedCase, readCases } from "../../diagnose/recorded/read_cases.ts";
+import {
+  type CasesOverride,
+  type RecordedLab,
+  recordedCase,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import type { CompareSettings } from "../../diff/files/files_findings.ts";
+import { COMPARE_OPTIONS } from "../../front_door/compare_options.ts";
+import { checkLabOptions, labSettingsWith } from "../../front_door/lab_settings.ts";
+import type { Exam } from "../../report/exam/exam.ts";
+import { compareOptionsIn } from "../compare_flags.ts";
+import { readText } from "../files.ts";
+import {
+  type CommandLine,
+  type CommandSyntax,
+  integerOption,
+  type OptionName,
+  readCommandLine,
+  timeoutOf,
+} from "../options.ts";
+import { quoteProgram } from "../program/program_command.ts";
+import { UserProgram } from "../program/user_program.ts";
+import { type Invocation, UsageError } from "../usage.ts";
+import { ExpectedDumpSource } from "./expected_dumps.ts";
+import { endOfOptions, isServedLab } from "./lab_option.ts";
+import { openLabFolder, printLabWarnings, withLabFileErrors } from "./open_folder.ts";
+
+/** A parsed command line, with the recorded lab that it names. */
+export interface RecordedLabContext {
+  readonly line: CommandLine;
+  readonly folder: string;
+  /** Whether the case was given as flags after `--`, and isn't in the lab. */
+  readonly isAdHocCase: boolean;
+  readonly lab: RecordedLab;
+  readonly expectedDumps: ExpectedDumpSource;
+  /** The differences to tolerate, in addition to the fields that the layout ignores. */
+  readonly settings: CompareSettings;
+}
+
+/** The comparison options that apply to the dumps of a recorded lab. */
+export const DUMP_OPTIONS = COMPARE_OPTIONS.filter(
+  (option) => !option.isOnlyForDiff && !option.isOfOutput,
+)
+  // Printed commands list the options that select fields first.
+  .sort((a, b) => Number(!a.selects) - Number(!b.selects))
+  .map(({ name }) => name);
+
+/** The comparison options on the command line with their values, for commands that repeat the comparison. */
+export function dumpOptionsIn(line: CommandLine): [option: string, value: string][] {
+  return DUMP_OPTIONS.flatMap((name) =>
+    (name === "ignore" ? line.texts(name) : line.all(name)).map((value): [string, string] => [
+      name,
+      value,
+    ]),
+  );
+}
+
+/** Applies `--reference` and the comparison options to an opened lab. */
+export async function createLabContext(
+  line: CommandLine,
+  folder: string,
+  lab: RecordedLab,
+  isAdHocCase = false,
+): Promise<RecordedLabContext> {
+  const timeout = timeoutOf(line);
+  const typed = line.text("reference");
+  const reference = typed === undefined ? null : new UserProgram(quoteProgram(typed), timeout);
+  printLabWarnings(folder, lab);
+  const expectedDumps = new ExpectedDumpSource(folder, lab, reference);
+  // The lab's options are checked alone first, so that an error names the file and not a flag.
+  await withLabFileErrors(folder, checkLabOptions(lab));
+  const lists = { ignore: line.texts("ignore"), tolerance: line.texts("tolerance") };
+  const settings = await labSettingsWith(lab, {
+    ...compareOptionsIn(line),
+    ...lists,
+    lab: undefined,
+  });
+  return { line, folder, isAdHocCase, lab, expectedDumps, settings };
+}
+
+/** Reads a command line and opens its lab. If flags follow `--`, they are the only case. */
+export async function readLabContext(
+  folder: string,
+  call: Invocation,
+  optionNames: readonly OptionName[],
+  syntax: CommandSyntax = {},
+): Promise<RecordedLabContext> {
+  const { args } = call;
+  const end = endOfOptions(args);
+  const all = ["lab", "scenario", "reference", "timeout", "endpoint", ...optionNames] as const;
+  const line = readCommandLine({ ...call, args: args.slice(0, end) }, all, syntax);
+  // The URL of a served lab already names the oracle.
+  if (line.text("endpoint") !== undefined && !isServedLab(folder)) {
+    throw new UsageError(
+      `--lab ${folder} is a folder; with --endpoint, expected the name of a lab that is served there, such as ${basename(resolve(folder))}`,
+    );
+  }
+  const flags = args
+    .slice(end + 1)
+    .map(shellWord)
+    .join(" ");
+  const isAdHocCase = end < args.length;
+  if (isAdHocCase && line.text("reference") === undefined && !line.has("cross")) {
+    throw new UsageError(
+      "flags after -- need --reference CMD, which gives the right dump for them",
+    );
+  }
+  if (isAdHocCase && line.text("scenario") !== undefined) {
+    throw new UsageError("--scenario is given beside flags after --; expected one or the other");
+  }
+  const lab = await openLabFolder(
+    folder,
+    isAdHocCase ? () => [caseOfFlags(flags)] : selectedSuite(line),
+  );
+  return createLabContext(line, folder, lab, isAdHocCase);
+}
+
+/** A case with the name by which it is selected and reported: `orchard/spring`. */
+export interface FolderCase {
+  readonly name: string;
+  readonly one: RecordedCase;
+}
+
+export function folderCase({ id }: RecordedLab, one: RecordedCase): FolderCase {
+  return { name: `${id}/${one.name}`, one };
+}
+
+/** A case that isn't in the lab. */
+export function caseOfFlags(flags: string): RecordedCase {
+  return { name: flags === "" ? "without flags" : flags, flags };
+}
+
+/** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */
+export function ignoresNothing({
+  ignoredPaths,
+  only = [],
+  spans,
+  tolerance,
+}: CompareSettings): boolean {
+  return ignoredPaths.length + only.length + spans.length === 0 && tolerance === undefined;
+}
+
+/** The lab's path and options, from which reports build follow-up commands. */
+export function folderInfoOf({
+  folder,
+  isAdHocCase,
+  lab,
+  expectedDumps,
+  line,
+}: RecordedLabContext): NonNullable<Exam["folder"]> {
+  const ignored = line.texts("ignore");
+  const options = dumpOptionsIn(line).filter(([name]) => name !== "ignore");
+  return {
+    path: folder,
+    flags: isAdHocCase ? (lab.cases[0]?.flags ?? "") : null,
+    reference: expectedDumps.reference?.command ?? null,
+    recorded_by: lab.manifest?.program ?? null,
+    ...(ignored.length > 0 && { ignored: [...ignored] }),
+    ...(options.length > 0 && { options: options.map(([name, value]) => ({ name, value })) }),
+  };
+}
+
+/** Reads the cases of `--suite FILE`. undefined means the lab's own suite. */
+function selectedSuite(line: CommandLine): CasesOverride | undefined {
+  const suite = line.text("suite");
+  if (suite === undefined || suite === "published") return undefined;
+  const text = readText("--suite", suite, "expected published, for all cases, or a file of cases");
+  return (recorded) => {
+    try {
+      return readCases(suite, text, { recorded });
+    } catch (error) {
+      throw error instanceof LabFileError ? new UsageError(error.message) : error;
+    }
+  };
+}
+
+/** The case that a command line names. */
+export function selectedCase({ line, lab }: RecordedLabContext): RecordedCase {
+  const name = line.text("scenario");
+  if (name !== undefined) return recordedCase(lab, name);
+  const [only, ...others] = lab.cases as readonly [RecordedCase, ...RecordedCase[]];
+  if (others.length === 0) return only;
+  throw new UsageError(`--scenario is missing; expected a case of the lab, such as ${only.name}`);
+}
+
+/** The step of `--after`; null for the final state. */
+export function selectedStep(line: CommandLine): number | null {
+  return integerOption(line, "after", null, 0, Number.MAX_SAFE_INTEGER);
+}

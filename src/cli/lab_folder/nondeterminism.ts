@@ -1,0 +1,47 @@
+import { compareDigests } from "../../diagnose/recorded/digest_list.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { changedBetween } from "../../front_door/compare_runs.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
+import type { UserProgram } from "../program/user_program.ts";
+import type { RecordedLabContext } from "./lab_context.ts";
+import { digestsOfProgram } from "./program_digests.ts";
+
+/**
+ * Checks whether the program or the reference is nondeterministic, which would make the reported differences meaningless. `result`
+ * is the program's failed case.
+ */
+export async function detectNondeterminism(
+  { lab, expectedDumps, settings }: RecordedLabContext,
+  program: UserProgram,
+  one: RecordedCase,
+  result: Case,
+): Promise<Exam["differing_runs"] | null> {
+  const { reference } = expectedDumps;
+  const suspects = { "the program": program, ...(reference && { "the reference": reference }) };
+  for (const [who, suspect] of Object.entries(suspects)) {
+    const dump = await suspect.dump(one);
+    const again = await suspect.dump(one);
+    if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
+    const changed = await changedBetween(lab.layout, dump, again, settings);
+    if (changed !== null)
+      return describeNondeterminism(who, changed.what, suspect.dumpCommand(one));
+    if (!isDigestsFailure(result)) continue;
+    const digests = await digestsOfProgram(suspect, one);
+    const others = await digestsOfProgram(suspect, one);
+    if (digests === null || others === null) continue;
+    const { first_step: step } = await compareDigests(digests, others);
+    if (step !== null)
+      return describeNondeterminism(who, `the digest of step ${step}`, suspect.digestsCommand(one));
+  }
+  return null;
+}
+
+function describeNondeterminism(
+  who: string,
+  changed: string,
+  command: string,
+): Exam["differing_runs"] {
+  const message = `${who} is random: ${changed} changed between two runs of the same command`;
+  return { message, command };
+}

@@ -1,0 +1,162 @@
+import { createHash } from "node:crypto";
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { parseHashLine } from "../../diagnose/digests/digest_line.ts";
+import type { Feed } from "../../diagnose/digests/feed.ts";
+import { StepLineCounter } from "../../diagnose/recorded/digest_list.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { DigestsReport } from "../../report/runs/digests_report.ts";
+import type { ComparedDigests } from "../exam/examine.ts";
+import type { StateOracle } from "../oracles/state_oracle.ts";
+import { NoResponseError, OracleError } from "../usage.ts";
+import type { TimedProgram } from "./program.ts";
+import { LineSplitter, ProgramFailure, streamOutput } from "./program_feed.ts";
+
+/** All members are null if the program has no --digests. */
+export interface DigestCheckResult extends ComparedDigests {
+  /** The full report; null if the digests match or weren't compared. */
+  readonly report: DigestsReport | null;
+}
+
+/** The UTF-8 bytes, read as Latin-1. */
+const BYTE_ORDER_MARK = "\xef\xbb\xbf";
+
+const NO_DIGESTS: DigestCheckResult = { note: null, check: null, report: null };
+
+/**
+ * Compares a program's digests with the expected ones, if it has --digests. Tolerates other line endings, other separators and empty
+ * lines; `assay contract` reports those.
+ */
+export class DigestChecker {
+  /** Whether the program refuses --digests; null before it was asked. */
+  isRefused: boolean | null = null;
+  private readonly timed: TimedProgram;
+  private readonly oracle: StateOracle;
+
+  constructor(timed: TimedProgram, oracle: StateOracle) {
+    this.timed = timed;
+    this.oracle = oracle;
+  }
+
+  async compare(scenario: Scenario): Promise<DigestCheckResult> {
+    const { steps, flags, listed } = scenario;
+    if (this.isRefused === true || steps === 0) return NO_DIGESTS;
+    const expected_sha256 = listed?.digests_sha256 || null;
+    const print = streamOutput(this.timed, `${flags} --digests`);
+    const digests = new PrintedDigests(print, steps);
+    try {
+      // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
+      const feed = steps > LIMITS.kept_lines ? digests.feed : await digests.buffer();
+      const isKnown = expected_sha256 !== null && digests.sha256 === expected_sha256;
+      const report = isKnown ? null : await this.oracle.onDigests(scenario, feed, false);
+      this.isRefused = false;
+      // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
+      const verdict = report === null || report.verdict === "match" ? "match" : "mismatch";
+      const first = report?.first_divergence ?? null;
+      const check = {
+        verdict,
+        expected_sha256,
+        actual_sha256: digests.sha256 as string,
+        first_step: first?.step ?? null,
+        agrees_again: first?.agrees_again ?? null,
+        extra_lines: digests.lines - steps,
+      } as const;
+      return { note: null, check, report: verdict === "match" ? null : report };
+    } catch (error) {
+      return this.uncompared(error, digests);
+    }
+  }
+
+  /** The result if the digests couldn't be compared. */
+  private uncompared(
+    error: unknown,
+    { parseError, looksLikeDigests }: PrintedDigests,
+  ): DigestCheckResult {
+    if (error instanceof ProgramFailure) {
+      const { kind, message } = error.trouble;
+      this.isRefused ??= kind === "refused";
+      return kind === "refused" ? NO_DIGESTS : notCompared(`with --digests, ${message}`);
+    }
+    if (!(error instanceof OracleError || error instanceof Problem)) throw error;
+    this.isRefused = false;
+    if (parseError === null && error instanceof NoResponseError) {
+      const message = `the oracle gave no report on the digests: ${error.message}`;
+      return { ...NO_DIGESTS, trouble: { kind: "oracle", message, stderr: "" } };
+    }
+    if (parseError === null)
+      return notCompared(`the oracle gave no report on it: ${error.message}`);
+    if (looksLikeDigests)
+      return { ...NO_DIGESTS, defect: `--digests can't be read: ${parseError}` };
+    return notCompared(`--digests prints invalid output: ${parseError}`);
+  }
+}
+
+/** Streams the output of --digests, normalising it to the contract's format and hashing it. */
+class PrintedDigests {
+  lines = 0;
+  /** The first line that can't be read, and what was expected; null if there is none. */
+  parseError: string | null = null;
+  /** null until everything was printed. */
+  sha256: string | null = null;
+  private readonly print: Feed;
+  private readonly printed = new LineSplitter((line, index) => this.take(line, index));
+  private readonly steps: number;
+  private readonly count = new StepLineCounter();
+  private read: string[] = [];
+
+  constructor(print: Feed, steps: number) {
+    this.print = print;
+    this.steps = steps;
+  }
+
+  /** Whether the output is an attempt at digests, rather than something unrelated. */
+  get looksLikeDigests(): boolean {
+    return this.lines > 0 || this.count.looksLikeDigests(this.steps);
+  }
+
+  /** Throws a Problem if a line can't be read. */
+  readonly feed: Feed = async (push) => {
+    const hash = createHash("sha256");
+    const pass = async (chunk: Uint8Array): Promise<void> => {
+      this.printed.push(chunk as Buffer);
+      if (this.read.length === 0) return;
+      const text = Buffer.from(this.read.join(""), "latin1");
+      this.read = [];
+      hash.update(text);
+      await push(text);
+    };
+    await this.print(pass);
+    if (!this.printed.isEnded) await pass(Buffer.from("\n"));
+    if (this.lines === 0) this.parseError ??= "it has no line";
+    if (this.parseError !== null) throw new Problem("invalid-body", [{ detail: this.parseError }]);
+    this.sha256 = hash.digest("hex");
+  };
+
+  private take(whole: string, index: number): void {
+    const text = index === 0 ? whole.replace(BYTE_ORDER_MARK, "") : whole;
+    if (text.trim() === "") return;
+    this.count.take(text);
+    const line = parseHashLine(text);
+    if (line !== null) this.lines++;
+    if (this.parseError !== null) return;
+    const next = line === null ? this.lines : this.lines - 1;
+    if (line?.step === next) this.read.push(`${line.step} ${line.sha256}\n`);
+    else {
+      const shown = JSON.stringify(text.trim().slice(0, 80));
+      this.parseError = `line ${index + 1} is ${shown}; expected "${next} <64 hex digits>"`;
+    }
+  }
+
+  /** Buffers the whole output, and returns a feed that replays it. */
+  async buffer(): Promise<Feed> {
+    const chunks: Uint8Array[] = [];
+    await this.feed(async (chunk) => void chunks.push(chunk));
+    return async (push) => {
+      for (const chunk of chunks) await push(chunk);
+    };
+  }
+}
+
+function notCompared(why: string): DigestCheckResult {
+  return { ...NO_DIGESTS, note: `the digests were not compared: ${why}` };
+}

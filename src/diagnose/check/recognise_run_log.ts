@@ -1,0 +1,169 @@
+import { InputText } from "../../base/text/input_text.ts";
+import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { digestsOf, type StepDigest } from "../../labs/digests/digests.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { loadLabs, type Registry } from "../../labs/lab_entry.ts";
+import type { SuiteScenario } from "../../labs/parts/suite.ts";
+import { eventLine } from "../events/event_lines.ts";
+import { observeAll } from "../events/events_of_run.ts";
+import { inferParametersFromDigests } from "../inferred_parameters.ts";
+import type { Recognition } from "../recognise.ts";
+
+/** Digests and event logs are recognised by this many leading lines. */
+const COMPARED_LINES = 200;
+const MAX_BYTES = 64 * 1024;
+const MAX_LINE_LENGTH = 256;
+
+/** A scenario, and how many of its first lines the submission contains. */
+interface ScenarioMatch {
+  readonly lab: Lab;
+  readonly scenario: SuiteScenario;
+  readonly count: number;
+}
+
+/**
+ * Recognises the scenario of digests or an event log by the first lines; null if nothing fits. Prefers `likely`, the scenario that
+ * the user looked at last, even if no line fits: a wrong encoding changes every digest. Scenarios with the same number of nodes
+ * begin alike, so digests must also have the expected length or be truncated.
+ */
+export async function recogniseRunLog(
+  runLog: Uint8Array,
+  of: "digests" | "events",
+  registry: Registry,
+  likely: Scenario | null = null,
+): Promise<Recognition | null> {
+  const lines = [...new InputText(runLog.subarray(0, MAX_BYTES)).lines()];
+  const given = new Set(
+    lines.map(({ text }) => (of === "digests" ? normaliseDigestLine(text) : text)),
+  );
+  const linesOf = of === "digests" ? digestLines : eventLines;
+  const candidates = await candidatesFor(registry, given, linesOf);
+  const isLikely = ({ scenario }: ScenarioMatch): number => (scenario === likely?.listed ? 1 : 0);
+  candidates.sort((a, b) => b.count - a.count || isLikely(b) - isLikely(a));
+  const [best] = candidates;
+  const found = { is_certain: true, is_right: false };
+  const before = likely?.listed && { lab: likely.lab, scenario: likely.listed };
+  const guessed = before && { ...before, is_right: false, is_guess: true, shown: [] };
+  if (of === "events") {
+    if (best === undefined && guessed) return { ...guessed, is_certain: false };
+    if (best === undefined) return recogniseIgnoringTicks(registry, given);
+    // Users often submit the event log after the dump of the same scenario. A wrong log only agrees in its first lines.
+    const is_guess = isLikely(best) === 0 && best.count < Math.min(given.size, COMPARED_LINES);
+    return { ...found, lab: best.lab, scenario: best.scenario, is_guess, shown: [] };
+  }
+  const last = lastDigest(runLog);
+  const steps = last === null ? given.size : last.step + 1;
+  // A program may make one step too many or too few.
+  const hasLength = (run: Scenario) => run.steps - steps <= 1 && steps - run.steps <= 1;
+  const fallback = guessed && hasLength(likely) ? guessed : null;
+  for (const { lab, scenario, count } of candidates) {
+    const run = scenarioOfSuite(lab, scenario);
+    const allLinesMatch = count >= Math.min(steps, COMPARED_LINES);
+    if (fallback !== null && scenario !== fallback.scenario && !allLinesMatch) continue;
+    const isAsLong = hasLength(run);
+    const mayBeTruncated = !isAsLong && last !== null && allLinesMatch;
+    if (isAsLong || (mayBeTruncated && (await hasDigest(run, last)))) {
+      const shown = inferParametersFromDigests(lab, scenario, steps);
+      return { ...found, lab, scenario, is_guess: isAsLong, shown };
+    }
+  }
+  if (fallback !== null) return { ...fallback, is_certain: false };
+  if (best === undefined) return null;
+  const shown = inferParametersFromDigests(best.lab, best.scenario, steps);
+  return { ...found, lab: best.lab, scenario: null, is_guess: true, shown };
+}
+
+/** The scenarios whose first expected lines are in `given`. */
+async function candidatesFor(
+  registry: Registry,
+  given: ReadonlySet<string>,
+  linesOf: (run: Scenario) => AsyncIterable<string> | Iterable<string>,
+): Promise<ScenarioMatch[]> {
+  const candidates: ScenarioMatch[] = [];
+  for (const lab of await loadLabs(registry)) {
+    for (const scenario of listedScenarios(lab)) {
+      const count = await sharedLines(given, linesOf(scenarioOfSuite(lab, scenario)));
+      if (count > 0) candidates.push({ lab, scenario, count });
+    }
+  }
+  return candidates;
+}
+
+/** The scenario that begins with the most of these events, whatever their ticks: a wrong timer moves even the first one. */
+async function recogniseIgnoringTicks(
+  registry: Registry,
+  given: ReadonlySet<string>,
+): Promise<Recognition | null> {
+  const withoutTicks = (lines: Iterable<string>) =>
+    [...lines].map((line) => line.replace(/"(tick|sent)":\d+/g, ""));
+  const found = await candidatesFor(registry, new Set(withoutTicks(given)), (run) =>
+    withoutTicks(eventLines(run)),
+  );
+  // One matching line is only a timer event, which every cluster has.
+  const [best] = found.filter(({ count }) => count > 1).sort((a, b) => b.count - a.count);
+  if (best === undefined) return null;
+  const { lab, scenario } = best;
+  return { lab, scenario, is_certain: true, is_right: false, is_guess: true, shown: [] };
+}
+
+/** The last line of the digests; null if it is invalid. */
+function lastDigest(digests: Uint8Array): StepDigest | null {
+  const end = new InputText(digests.subarray(-MAX_LINE_LENGTH)).text.trimEnd();
+  const [step = "", sha256] = normaliseDigestLine(
+    end.slice(end.lastIndexOf("\n") + 1).trim(),
+  ).split(" ");
+  return /^\d+$/.test(step) && sha256 !== undefined ? { step: Number(step), sha256 } : null;
+}
+
+async function hasDigest(scenario: Scenario, { step, sha256 }: StepDigest): Promise<boolean> {
+  if (step >= scenario.steps) return false;
+  const range = { from: step, until: step + 1, stride: 1 };
+  for await (const expected of digestsOf(scenario, range)) return expected.sha256 === sha256;
+  return false;
+}
+
+/** Counts the expected lines that are in `given`, up to the first missing line. */
+async function sharedLines(
+  given: ReadonlySet<string>,
+  expected: AsyncIterable<string> | Iterable<string>,
+): Promise<number> {
+  let count = 0;
+  for await (const line of expected) {
+    if (!given.has(line)) break;
+    count++;
+  }
+  return count;
+}
+
+async function* digestLines(scenario: Scenario): AsyncGenerator<string> {
+  const until = Math.min(scenario.steps, COMPARED_LINES);
+  for await (const { step, sha256 } of digestsOf(scenario, { from: 0, until, stride: 1 })) {
+    yield `${step} ${sha256}`;
+  }
+}
+
+/** The expected events. A cluster has none until the first timer expires. */
+function* eventLines(scenario: Scenario): Generator<string> {
+  const run = scenario.start();
+  let lines: string[] = [];
+  observeAll(run, (event) => lines.push(eventLine(scenario.lab, event).trim()));
+  try {
+    for (
+      let count = 0;
+      count < COMPARED_LINES && run.step_index < run.steps;
+      count += lines.length
+    ) {
+      lines = [];
+      run.step();
+      yield* lines;
+    }
+  } finally {
+    run.release?.();
+  }
+}
+
+/** Normalises a digest line: converts JSON to plain text, in lower case. */
+function normaliseDigestLine(line: string): string {
+  const [, step, sha256] = /^\{\s*"step"\s*:\s*(\d+).*"sha256"\s*:\s*"(\w+)"/.exec(line) ?? [];
+  return (step === undefined ? line : `${step} ${sha256}`).toLowerCase();
+}

@@ -1,0 +1,100 @@
+import { finished } from "../base/work.ts";
+import { stateBefore } from "../diagnose/check/check_events.ts";
+import { intervalBefore, type SendInterval } from "../diagnose/events/node_actions.ts";
+import { stateCauses } from "../diagnose/events/state_cause.ts";
+import { inferWrongTimer } from "../diagnose/events/state_timer.ts";
+import { actionsBefore } from "../diagnose/events/timer_cause.ts";
+import { wrongEvent } from "../diagnose/events/wrong_event.ts";
+import { contentRuleOf } from "../diagnose/rules/event_rule.ts";
+import type { Scenario } from "../labs/lab.ts";
+import { tracedColumns } from "../labs/trace/lines.ts";
+import type { StateContext } from "../report/exam/divergence_words.ts";
+import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
+import type { Report } from "../report/schema.ts";
+
+/** Finds the possible causes of a program's first wrong event or field, from the report and the correct run. */
+
+export type FieldPredicate = (field: string) => boolean;
+
+/**
+ * Returns a predicate for the sender's fields that could explain a wrong message: its role or, if the wrong value is copied from its
+ * state, all other fields. Null if no field in the dump could.
+ */
+export function causeFieldFilter(
+  { lab }: Scenario,
+  first: EventDifferenceDocument,
+): FieldPredicate | null {
+  const [wrong, [member]] = [wrongEvent(first), first.members];
+  if (wrong["kind"] !== "sent" || first.timer !== null) return null;
+  const [node, name] = [`nodes[${wrong["from"]}].`, member?.member.split(".")[1]];
+  const isRole: FieldPredicate = (field) => field === node + lab.scope.state;
+  if (name === undefined || typeof member?.expected === "boolean") return isRole;
+  // A message calls `current_term` just `term`.
+  const isCopy = lab.scope.columns.some((one) => `_${one.name}`.endsWith(`_${name}`));
+  if (!isCopy && !contentRuleOf(lab, first)?.isDumped) return null;
+  return (field) => field.startsWith(node) && !isRole(field);
+}
+
+/** Makes a wrong field that satisfies `isCause` the report's first divergence. Null if the first wrong node has no such field. */
+export function reportOnField(report: Report, isCause: FieldPredicate): Report | null {
+  const { first_divergence: first, differences } = report;
+  if (first === null) return null;
+  if (isCause(first.field) || first.shift !== undefined) return report;
+  const found = differences?.groups
+    .flatMap(({ node, fields }) => (node === first.node ? fields : []))
+    // The list also has fields that were only shifted.
+    .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
+    .find((one) => isCause(one.field));
+  if (found === undefined) return null;
+  const shown = { ...first, ...found, expected_bytes: "", actual_bytes: "" };
+  return { ...report, first_divergence: shown, alignment: null };
+}
+
+/** The node's actions before an event that reveals state which isn't in the dump; null for other events. */
+export function intervalBeforeEvent(
+  scenario: Scenario,
+  first: EventDifferenceDocument,
+): SendInterval | null {
+  const wrong = wrongEvent(first);
+  const column = contentRuleOf(scenario.lab, first)?.column;
+  if (column !== undefined) return finished(intervalBefore(scenario, wrong, column));
+  const isRoleTimer = scenario.lab.timers?.some(
+    ({ name, role }) => role && name === wrong["timer"],
+  );
+  if (!isRoleTimer) return null;
+  const actions = finished(actionsBefore(scenario, wrong));
+  return actions.length === 0 ? null : { since: null, actions };
+}
+
+/** Collects context for the first wrong field: its node's state and actions in that step, and any timer that may be the cause. */
+export function findStateContext(
+  scenario: Scenario,
+  { first_divergence: first, after }: Report,
+  mayBeTimer: boolean,
+): StateContext {
+  const [, node, column = ""] = /^nodes\[(\d+)\]\.([a-z_]+)/.exec(first?.field ?? "") ?? [];
+  if (after === null) return { causes: [], timer: null, silentProcedure: null, before: null };
+  // If the field names no node, node 0 will do: a leader's operation changes every replica.
+  const of = { step: after, node: Number(node ?? 0), column };
+  const { before: known, causes } = finished(stateCauses(scenario, of));
+  const isUnchanged = String(first?.actual_value) === known;
+  const timer = mayBeTimer
+    ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
+    : null;
+  const untold = scenario.lab.event_rules.silentProcedure?.(scenario.values, after) ?? null;
+  const columns = tracedColumns(scenario.lab.scope, "all");
+  const own = scenario.parameters[scenario.lab.scope.row_name];
+  const row_number = typeof own === "number" ? own : of.node;
+  const [state = {}, next = {}] = [after, after + 1].map((step) => {
+    const row = finished(stateBefore(scenario, step))[row_number] ?? [];
+    return Object.fromEntries(columns.map(({ name }, i) => [name, row[i] as string]));
+  });
+  const role = next[scenario.lab.scope.state ?? ""];
+  return {
+    causes,
+    timer,
+    silentProcedure: untold,
+    before: { step: after, node: row_number, state },
+    role,
+  };
+}

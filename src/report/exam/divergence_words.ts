@@ -1,0 +1,329 @@
+import { plural } from "../../base/text/plural.ts";
+import type { EventRecord } from "../../diagnose/events/event_lines.ts";
+import type { SendInterval } from "../../diagnose/events/node_actions.ts";
+import type { StateCause } from "../../diagnose/events/state_cause.ts";
+import type { StateTimer } from "../../diagnose/events/state_timer.ts";
+import { isTooEarly, wrongEvent } from "../../diagnose/events/wrong_event.ts";
+import {
+  contentRuleOf,
+  ruleOfEvent,
+  ruleOfTimer,
+  settersIn,
+} from "../../diagnose/rules/event_rule.ts";
+import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/rules/field_rule.ts";
+import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { joinList } from "../../labs/parts/narration.ts";
+import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
+import type { QuotedRule } from "../explain/explain_schema.ts";
+import { alignmentSentences } from "../files/alignment_words.ts";
+import {
+  describeEventCause,
+  describeFoundation,
+  describeTimer,
+} from "../runs/event_cause_words.ts";
+import { describeEventBriefly } from "../runs/event_words.ts";
+import { type EventDifferenceDocument, ruleOf, wrongEventBlocks } from "../runs/events_report.ts";
+import type { Report } from "../schema.ts";
+import { type Block, block } from "../words/block.ts";
+import { labelled } from "../words/labelled.ts";
+import { shownExpected, shownValue } from "../words/shown_value.ts";
+import { formatContents, type RuleInputs, wordsIn } from "./rule_values.ts";
+
+/** Describes the first wrong event or state in a program's output. */
+export interface DivergenceDescription {
+  /** A grouping key: the same divergence has the same kind in every scenario. */
+  readonly kind: string;
+  readonly sentence: string;
+  /** The sentence to use once another scenario confirms the suspected cause; null if nothing needs confirming. */
+  readonly confirmed: string | null;
+  /** The section of the specification with the event's rule; null for a wrong state. */
+  readonly section: string | null;
+  /** The rule to quote. */
+  readonly rule: SuspectedRules;
+  /** The expected and actual event or value. */
+  readonly lines: readonly string[];
+  /** Context: the node's state and the preceding events. */
+  readonly around: readonly string[];
+  /** The values that the rule reads; null if unknown. */
+  readonly inputs: RuleInputs | null;
+  /** Whether the random numbers or the delivery order are wrong. The protocol depends on both, so this is reported first. */
+  readonly is_foundation?: true;
+  /** Why a timer is wrong, if one is. */
+  readonly timer?: EventDifferenceDocument["timer"];
+  /** For a wrong dump layout, the number of possible locations. */
+  readonly layoutPlaces?: number;
+}
+
+const LISTED_EDITS = 4;
+
+/** Describes the first wrong event of an event log. See {@link ruleOfEvent} for the last two parameters. */
+export function eventDivergence(
+  lab: Lab,
+  first: EventDifferenceDocument,
+  areStatesRight = false,
+  interval: SendInterval | null = null,
+): DivergenceDescription {
+  const rows = wrongEventBlocks(lab, first);
+  const { kind, cause, timer, foundation } = first;
+  const section = ruleOf(first);
+  const rule = ruleOfEvent(lab, first, areStatesRight, interval);
+  if (foundation !== null) {
+    const reported = describeFoundation(lab, foundation);
+    return {
+      kind: `foundation ${foundation.kind}`,
+      sentence: `${reported.charAt(0).toUpperCase()}${reported.slice(1)}.`,
+      confirmed: null,
+      section,
+      rule,
+      lines: storedLines(rows.wrong),
+      around: storedLines(rows.around),
+      inputs: null,
+      is_foundation: true,
+    };
+  }
+  const wrong = wrongEvent(first);
+  // One wrong rule has many symptoms, so group by rule. A node's tick runs many rules, so there the event is part of the key.
+  const isOfTick = cause.by === "tick" || cause.by === "timer";
+  const what = isOfTick ? [kind, wrong["kind"], wrong["type"] ?? wrong["timer"]] : [];
+  const suspects = interval === null ? [] : entryRules(rule).toSorted();
+  const how = timer === null ? what : [timer.kind, wrong["timer"]];
+  return {
+    kind: (timer?.constants
+      ? ["constants", timer.fits]
+      : ["event", section, ...how, ...suspects]
+    ).join(" "),
+    timer,
+    sentence: `${sentenceOf(lab, first)}${describeUnexpectedChange(lab, first, interval)}`,
+    confirmed:
+      timer === null || timer.is_certain
+        ? null
+        : sentenceOf(lab, { ...first, timer: { ...timer, is_certain: true } }),
+    section,
+    rule,
+    lines: storedLines(rows.wrong),
+    around: storedLines(rows.around),
+    inputs: timer === null ? inputsOf(first, wrong) : null,
+  };
+}
+
+/** Converts blocks to lines for a report's JSON. Control characters are escaped later, when printing. */
+function storedLines(blocks: readonly Block[]): string[] {
+  return blocks.flatMap(({ label, lines }) => labelled(label, ...lines));
+}
+
+function entryRules({ paths }: SuspectedRules): string[] {
+  return paths.map(({ rules }) => rules[0] as string);
+}
+
+/** Says that the program changed a hidden value, although no rule that sets it has run. Empty otherwise. */
+function describeUnexpectedChange(
+  lab: Lab,
+  first: EventDifferenceDocument,
+  interval: SendInterval | null,
+): string {
+  const own = contentRuleOf(lab, first);
+  if (!own || interval?.since == null || settersIn(interval, own).length > 0) return "";
+  return ` It sent the right value in ${lab.step_name} ${interval.since}, and no rule changes ${own.column} in between.`;
+}
+
+/** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */
+export function describeWhyQuoted(
+  { changed }: SuspectedRules,
+  quoted: QuotedRule | null,
+  scenarios: number,
+): string {
+  if (!changed || !quoted || wordsIn(quoted.lines).has(changed)) return "";
+  return ` The quoted rule doesn't mention ${changed}, so check whether your code for it changes ${changed}. This rule is a suspect in ${plural(scenarios, "failing scenario")}.`;
+}
+
+function inputsOf(
+  { tick, state, cause }: EventDifferenceDocument,
+  wrong: EventRecord,
+): RuleInputs | null {
+  const node = Number(wrong["from"] ?? wrong["node"]);
+  const row = state[node];
+  if (row === undefined || cause.by === "arrival") return null;
+  const message = cause.by === "message" ? cause.event : null;
+  return { step: tick, node, state: row, message };
+}
+
+function sentenceOf(lab: Lab, first: EventDifferenceDocument): string {
+  return `In ${lab.step_name} ${first.tick} ${describeWrongEvent(lab, first)}.`;
+}
+
+function describeWrongEvent(lab: Lab, first: EventDifferenceDocument): string {
+  const { kind, expected, actual, members, cause, timer } = first;
+  const describe = (one: EventRecord | null): string =>
+    one === null ? "" : describeEventBriefly(lab, one);
+  // Two messages may differ only in their contents or sequence number.
+  const isAlike = describe(expected) === describe(actual) && expected?.["seq"] !== undefined;
+  const contentsOf = (one: EventRecord | null): string => formatContents(one?.["contents"] ?? {});
+  const isSame = contentsOf(expected) === contentsOf(actual);
+  const numbered = (one: EventRecord | null): string =>
+    isAlike
+      ? `${describe(one)} (${isSame ? `seq ${one?.["seq"]}` : contentsOf(one)})`
+      : describe(one);
+  const wrong = wrongEvent(first);
+  if (timer !== null) {
+    return timerDivergence(lab, { event: wrong, isMissing: wrong === expected, cause: timer });
+  }
+  const when = cause.event === null ? "" : `, when ${describeEventCause(lab, cause, wrong)}`;
+  const [member] = members;
+  switch (kind) {
+    case "missing":
+      return `this is missing: ${describe(expected)}${when}`;
+    case "additional":
+      return `this should not happen: ${describe(actual)}${when}`;
+    case "reordered":
+      if (isTooEarly(first)) return `this happens too early: ${describe(actual)}${when}`;
+      return `this comes too late: ${numbered(expected)}; before it comes: ${numbered(actual)}`;
+    case "different":
+      if (member?.member === "type") {
+        return `${describe(actual)}, but should send ${expected?.["type"]}${when}`;
+      }
+      return member === undefined || wrong["kind"] !== "sent"
+        ? `this happens: ${numbered(actual)}; expected: ${numbered(expected)}`
+        : `${describe(expected)}, but with ${member.member.replace(/^contents\./, "")} ${JSON.stringify(member.actual)} instead of ${JSON.stringify(member.expected)}${when}`;
+  }
+}
+
+function timerDivergence(lab: Lab, { event, isMissing, cause }: StateTimer): string {
+  const symptom = isMissing ? "should run out, but doesn't" : "runs out, but shouldn't";
+  // A timer that only one role checks may also fail to fire because the node has another role.
+  const role = lab.timers?.find(({ name }) => name === event["timer"])?.role;
+  const isOpen = isMissing && cause.kind === "reckoned" && !cause.fits && role !== undefined;
+  const or = isOpen ? `, or the ${lab.scope.row_name} is no longer ${role}` : "";
+  return `${timerOf(lab, event)} ${symptom}: ${describeTimer(lab, cause)}${or}`;
+}
+
+function timerOf({ scope }: Lab, { timer, node }: EventRecord): string {
+  return `the ${timer} timer of ${scope.row_name} ${node}`;
+}
+
+/** What the node did in the step with the wrong state. `timer` is null unless a timer expired in the wrong tick. */
+export interface StateContext {
+  readonly causes: readonly StateCause[];
+  readonly timer: StateTimer | null;
+  /** The procedure that changed the node without an event. */
+  readonly silentProcedure: string | null;
+  /** The node and its state before the step; null if that is unknown. */
+  readonly before: Omit<RuleInputs, "message"> | null;
+  /** The node's role after the step in a correct run. */
+  readonly role?: string | undefined;
+}
+
+const NO_CONTEXT: StateContext = { causes: [], timer: null, silentProcedure: null, before: null };
+
+/** A wrong state: the first wrong field of its dump. `place` names the dump if a digest covers several. Null without such a field. */
+export function stateDivergence(
+  lab: Lab,
+  report: Report,
+  place: string = "",
+  { causes, timer, silentProcedure, before, role }: StateContext = NO_CONTEXT,
+): DivergenceDescription | null {
+  const { first_divergence: first, after, alignment } = report;
+  if (first === null) return null;
+  const { field, type } = first;
+  const expected = shownExpected(type, first.expected_value, first.expected_bytes);
+  const actual = shownValue(type, first.actual_value, first.actual_bytes);
+  const when = after === null ? "At the end of the run" : `After ${lab.step_name} ${after}`;
+  const ofLayout = layoutDivergence(lab, report, when, place);
+  if (ofLayout !== null) return ofLayout;
+  const edits = alignment === null ? [] : alignmentSentences(alignment).slice(0, LISTED_EDITS);
+  const changing = causes.filter(({ isChanging }) => isChanging);
+  // The value of a role is its name and its number: `Leader (2)`.
+  const names = lab.scope.columns.find(({ name }) => name === lab.scope.state)?.values;
+  const taken = names?.find((name) => String(first.actual_value).startsWith(`${name} (`));
+  const roles = { due: role, taken };
+  const rival =
+    timer === null
+      ? ruleOfField(lab, field, causes, after === 0 || after === null, before?.state, roles)
+      : ruleOfTimer(lab, timer.cause, String(timer.event["timer"]));
+  const ofValue =
+    silentProcedure === null ? rival : ruleOfSilentChange(lab, silentProcedure, rival);
+  // A dump that ends early has no wrong value.
+  const rule = report.verdict === "truncated" ? ruleOfLayout(lab, field) : ofValue;
+  const likely = changing.length > 0 ? changing : causes;
+  const [doing, ...others] = likely;
+  const event = others.length === 0 ? (doing?.cause.event ?? null) : null;
+  const why = timer === null ? "" : `: ${timerDivergence(lab, timer)}`;
+  const reported =
+    timer !== null
+      ? null
+      : event === null
+        ? describeArrivals(likely)
+        : describeEventBriefly(lab, event);
+  const acts = [silentProcedure, reported].filter((text) => typeof text === "string");
+  const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
+  return {
+    kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
+    sentence: `${when}${during} ${describeField(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
+    confirmed: null,
+    section: null,
+    rule,
+    lines: storedLines([
+      block("expected", side(expected, first.expected_bytes)),
+      block("actual", side(actual, first.actual_bytes)),
+      block("looks like", ...edits),
+    ]),
+    around: [],
+    inputs:
+      before === null || timer !== null
+        ? null
+        : { ...before, message: event?.["contents"] === undefined ? null : event },
+  };
+}
+
+/** Describes an extra, missing or resized field. These are encoding bugs, so no step of the run is blamed. */
+function layoutDivergence(
+  lab: Lab,
+  report: Report,
+  when: string,
+  place: string,
+): DivergenceDescription | null {
+  const width = wrongWidthIn(report);
+  const shift = report.first_divergence?.shift;
+  const [gap] = shift?.places ?? [];
+  const field = width?.field ?? gap?.lost[0] ?? gap?.field;
+  if (field === undefined) return null;
+  const sentence =
+    width === null
+      ? `In the dump, ${describeShift(report)}.`
+      : `${when} ${describeField(lab, field, place)} is ${width.actual}, expected ${width.expected}.`;
+  return {
+    // The key omits a shift's location, because some scenarios locate it more precisely than others.
+    kind: `layout ${shift ? `${shift.kind} ${shift.size_bytes}` : field.replace(/\[\d+\]/g, "[]")}`,
+    sentence,
+    confirmed: null,
+    section: null,
+    rule: ruleOfLayout(lab, field),
+    lines: [],
+    around: [],
+    inputs: null,
+    layoutPlaces: shift?.places.length ?? 1,
+  };
+}
+
+/** `Accept and Heartbeat arrive`: any of several messages may have changed a state. Null without several. */
+function describeArrivals(causes: readonly StateCause[]): string | null {
+  const types = causes.flatMap(({ cause }) =>
+    cause.by === "message" ? [String(cause.event?.["type"])] : [],
+  );
+  if (types.length < 2) return null;
+  const kinds = [...new Set(types)];
+  return kinds.length === 1
+    ? `${types.length} ${kinds[0]} messages arrive`
+    : `${joinList(kinds, "and")} arrive`;
+}
+
+/** `commit_index of node 0`, which is easier to read than the field's path. */
+function describeField({ scope }: Lab, field: string, place: string): string {
+  const [, node, name] = /^nodes\[(\d+)\]\.(.+)$/.exec(field) ?? [];
+  if (node !== undefined) return `${name} of ${scope.row_name} ${node}`;
+  return place === "" ? field : `${field} of ${place}`;
+}
+
+function side(value: string, bytes: string): string {
+  return bytes === "" ? value : `${value}  [${(bytes.match(/../g) ?? []).join(" ")}]`;
+}

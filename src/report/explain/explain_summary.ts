@@ -1,0 +1,52 @@
+import { plural } from "../../base/text/plural.ts";
+import { withoutFullStop } from "../../labs/parts/narration.ts";
+import { ruleOfSection } from "../../labs/parts/rule_id.ts";
+import { type Cause, EMPTY_SUMMARY, type ReportSummary } from "../report_summary.ts";
+import type { ExplainedChange, ExplainReport, ExplainResponse } from "./explain_schema.ts";
+
+/** Summarizes the result of `explain`. `report` is null for the API, which doesn't run the program. */
+export function summarizeExplanation(
+  found: ExplainResponse,
+  report: ExplainReport | null,
+): ReportSummary {
+  const { status, explanations, explanations_total, closest, seen } = found;
+  const isOnly = explanations_total === 1;
+  const evidence = `This gives everything your program printed in ${plural(seen.scenarios, "scenario")}`;
+  const causes = explanations.map(({ certainty, changes, departure, harm }) => ({
+    ...causeOfSet(changes),
+    ...{ certainty, isOnly, evidence, departure, harm },
+  }));
+  const partial = closest && {
+    ...causeOfSet(closest.changes),
+    certainty: "consistent" as const,
+    isOnly: false,
+    evidence: withoutFullStop(closest.sentence),
+  };
+  return {
+    ...EMPTY_SUMMARY,
+    wrong: report?.faults[0] ?? null,
+    rule: report?.rule ?? null,
+    causes: causes.length === 0 && partial !== null ? [partial] : causes,
+    seen: status === "unexplained" ? "what your program printed" : null,
+  };
+}
+
+/** Merges mutations that explain a program only together into one cause. It is a known bug if all of them are. */
+function causeOfSet(
+  changes: readonly ExplainedChange[],
+): Omit<Cause, "certainty" | "isOnly" | "evidence"> {
+  const bugs = changes.map(({ bug }) => bug);
+  const title = changes.map((one) => withoutFullStop(one.title)).join(" + ");
+  const explanation = changes.map((one) => one.explanation).join(" Also: ");
+  const isOfLayout = changes.every(({ changes: [first] }) => first?.of === "layout");
+  return {
+    id: changes.map(({ bug, changes: [first] }) => bug ?? first?.id).join("+"),
+    bug: bugs.includes(null) ? null : bugs.join(" with "),
+    rule: bugs[0] === null ? ruleOfSection(changes[0]?.section ?? "") : null,
+    kind: isOfLayout ? "encoding" : "protocol",
+    title,
+    explanation: withoutFullStop(explanation) === title ? null : explanation,
+    fix: changes.map(({ fix }) => fix).join(" Also: "),
+    findings: [],
+  };
+}

@@ -1,0 +1,207 @@
+import * as z from "zod";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { plural } from "../../base/text/plural.ts";
+import type { BisectionFindings } from "../../diagnose/check/check_bisection.ts";
+import type { BisectionFinding, StateKind } from "../../labs/digests/search.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { StepSummary } from "../../labs/trace/step_summary.ts";
+import { SCHEMA_VERSION, type Versions } from "../../labs/version.ts";
+import { summaryBlocks } from "../blocks.ts";
+import { queryOf } from "../build.ts";
+import { diagnosisDocument } from "../diagnosis/diagnosis_words.ts";
+import { describeTried } from "../diagnosis/tried_words.ts";
+import { summarizeDiagnosis } from "../next_step.ts";
+import { isExplained } from "../report_summary.ts";
+import {
+  diagnosisSchema,
+  schemaVersion,
+  sha256Schema,
+  stepSchema as step,
+  subjectFields,
+  versionsSchema,
+} from "../schema.ts";
+import { asDetails, block, textOf } from "../words/block.ts";
+import { describeVersions } from "../words/versions_words.ts";
+import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
+import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
+
+/** The requests and responses of a bisection. */
+
+export const bisectRequestSchema = z
+  .strictObject({
+    digests: z
+      .array(z.strictObject({ step, sha256: z.string().regex(SHA256_DIGITS) }))
+      .max(LIMITS.bisect_digests)
+      .describe(
+        "The hashes of the program's states that are known, in any order; none to begin with",
+      ),
+    of: z
+      .enum(["dump", "digest"])
+      .default("dump")
+      .describe("dump: hashes of what --dump-after prints; digest: hashes that --digests prints"),
+  })
+  .meta({ id: "BisectRequest" });
+
+export const bisectResponseSchema = z
+  .strictObject({
+    schema_version: schemaVersion,
+    status: z.enum(["ask", "divergence", "match"]),
+    message: z.string().describe("The same in a sentence"),
+    ...subjectFields,
+    steps: z.int().describe("Ticks (operations) of the run"),
+    of: z.enum(["dump", "digest"]),
+    known: z
+      .array(z.strictObject({ step, agrees: z.boolean() }))
+      .describe("The ticks that were sent, and whether they are right"),
+    next: z
+      .strictObject({
+        step: step.describe("The tick whose hash to send next, beside all others"),
+        at_most: z.int().describe("Hashes still to be sent at most, this one included"),
+        command: z
+          .string()
+          .describe("The command that prints the hash, as the first word of its output"),
+      })
+      .nullable(),
+    first_divergence: z
+      .strictObject({
+        step,
+        expected_sha256: sha256Schema,
+        actual_sha256: sha256Schema,
+        agrees_again: step
+          .nullable()
+          .describe("A later tick that is right again: then an earlier one may be wrong too"),
+        is_first: z.boolean().describe("Whether every tick before it is known to be right"),
+      })
+      .nullable(),
+    account: stepSummarySchema.nullable().describe("What a right run does in the first wrong tick"),
+    diagnosis: diagnosisSchema
+      .nullable()
+      .describe(
+        "Which known bugs and mutations give every hash that was sent; null until the search ends",
+      ),
+    versions: versionsSchema,
+    reproduce: z.strictObject({
+      program: z.string().nullable().describe("The command that prints the wrong state"),
+      curl: z.string().nullable().describe("Compares that state field by field, if it is a dump"),
+    }),
+  })
+  .meta({ id: "BisectAnswer" });
+
+export type BisectResponse = z.infer<typeof bisectResponseSchema>;
+
+/** Builds the response to one round of a bisection. `origin` is the oracle's address. */
+export function bisectResponse(
+  { scenario, of, checked, finding, divergent, diagnosis }: BisectionFindings,
+  versions: Versions,
+  origin: string | null,
+): BisectResponse {
+  const found = finding.kind === "divergence" ? finding : null;
+  return {
+    schema_version: SCHEMA_VERSION,
+    status: finding.kind === "agreement" ? "match" : finding.kind,
+    message: describeFinding(scenario, finding),
+    ...subjectDocument(scenario),
+    steps: scenario.steps,
+    of,
+    known: checked.map(({ step: at, agrees }) => ({ step: at, agrees })),
+    next:
+      finding.kind === "ask"
+        ? {
+            step: finding.step,
+            at_most: finding.at_most,
+            command: hashCommand(scenario, finding.step, of),
+          }
+        : null,
+    first_divergence: found &&
+      divergent && {
+        step: found.step,
+        expected_sha256: divergent.state.expected,
+        actual_sha256: divergent.state.sha256,
+        agrees_again: found.agrees_again,
+        is_first: found.is_first,
+      },
+    account: divergent && stepSummaryDocument(divergent.account),
+    diagnosis: diagnosis && diagnosisDocument(scenario.lab, diagnosis),
+    versions,
+    reproduce: {
+      program: found && stateCommand(scenario, found.step, of),
+      curl:
+        found && of === "dump" && origin !== null
+          ? `curl -sS --data-binary @dump.bin '${origin}/v1/labs/${scenario.lab.id}/verify?${queryOf({ ...scenario, after: found.step })}&format=text'`
+          : null,
+    },
+  };
+}
+
+function hashCommand({ command }: Scenario, step: number, of: StateKind): string {
+  return of === "dump"
+    ? `${command} --dump-after ${step} | sha256sum`
+    : `${command} --digests | sed -n 's/^${step} //p'`;
+}
+
+function stateCommand(scenario: Scenario, step: number, of: StateKind): string {
+  return of === "dump"
+    ? `${scenario.command} --dump-after ${step} > dump.bin`
+    : hashCommand(scenario, step, of);
+}
+
+function describeFinding(
+  { lab: { step_name }, steps }: Scenario,
+  finding: BisectionFinding,
+): string {
+  switch (finding.kind) {
+    case "ask":
+      return `send the hash of the state after ${step_name} ${finding.step} too (${finding.at_most} at most to go)`;
+    case "agreement":
+      return finding.is_complete
+        ? `the states after all ${steps} ${step_name}s are right`
+        : `the state after the last ${step_name} is right, and so is every other that was sent`;
+    case "divergence": {
+      const found = `the first state that is wrong is the one after ${step_name} ${finding.step}`;
+      // Each question halves what is left, assuming that a wrong state stays wrong.
+      const first = finding.is_first ? found : `${found}, if a wrong state stays wrong`;
+      if (finding.agrees_again === null) return first;
+      const doubt = finding.is_first ? "" : `, so an earlier ${step_name} may be wrong too`;
+      return `${first}; ${step_name} ${finding.agrees_again} is right again${doubt}`;
+    }
+  }
+}
+
+/** Renders the response as text that ends with a newline. */
+export function renderBisectResponse(
+  { lab }: Scenario,
+  found: BisectResponse,
+  isDetailed = false,
+): string {
+  const { status, message, known, next, diagnosis, account, reproduce } = found;
+  const { first_divergence: first, versions } = found;
+  const right = known.filter(({ agrees }) => agrees).length;
+  const summary = summarizeDiagnosis(diagnosis, "these states", false);
+  const step = account === null ? [] : stepSummaryLines(lab, account as StepSummary);
+  const groups = [
+    [
+      block("run", next?.command),
+      // Don't change this line's format: shell scripts read the step from it.
+      block(
+        "append",
+        next && `${next.step} <the 64 hex digits>  to your lines, and send them all again`,
+      ),
+      ...summaryBlocks(summary),
+      block("rerun", reproduce.program, reproduce.curl),
+    ],
+    asDetails([block(lab.step_name, ...step.filter((line) => line !== ""))], isExplained(summary)),
+    asDetails([
+      block("expected", first?.expected_sha256),
+      block("actual", first?.actual_sha256),
+      block(
+        "known",
+        known.length === 0 ? null : `${plural(known.length, "state")}, ${right} of them right`,
+      ),
+      block("tried", diagnosis && describeTried(diagnosis)),
+      block("versions", first && describeVersions(versions)),
+    ]),
+  ];
+  const below = textOf(groups, { isDetailed });
+  return `${status.toUpperCase()}  ${describeSubject(found)}: ${message}\n${below}`;
+}

@@ -1,0 +1,59 @@
+import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
+import type { RunDivergence } from "../../diagnose/events/run_divergence.ts";
+import type { DifferingField } from "../../diagnose/events/step_difference.ts";
+import type { Harm } from "../../diagnose/harm.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { describeEventBriefly } from "./event_words.ts";
+
+/** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
+export function describeBugDivergence(
+  lab: Lab,
+  divergence: RunDivergence,
+  scenario: string | null,
+): string[] {
+  const { step, is_lasting, cause, right, wrong, fields } = divergence;
+  const at = `${lab.step_name} ${step}`;
+  const when = cause.event === null ? "" : `, when ${describeEventBriefly(lab, cause.event)}`;
+  const head = `With this bug, ${scenario === null ? "the run" : `scenario ${scenario}`} ${is_lasting ? `differs from ${at} on` : `first differs in ${at}`}${when}.`;
+  if (right !== null || wrong !== null) return [head, describeEventDifference(lab, right, wrong)];
+  return [head, ...fields.slice(0, 1).map((field) => describeFieldDifference(lab, field))];
+}
+
+function describeEventDifference(
+  lab: Lab,
+  right: EventRecord | null,
+  wrong: EventRecord | null,
+): string {
+  const [expected, actual] = [right, wrong].map((one) => one && describeEventBriefly(lab, one));
+  if (wrong === null) return `An event is missing: ${expected}.`;
+  if (right === null) return `It has an extra event: ${actual}.`;
+  const member = expected === actual ? firstDifferingMember(right, wrong) : null;
+  return member === null
+    ? `It has a wrong event: ${actual}; expected: ${expected}.`
+    : `Then ${actual}, with ${member.name} ${member.actual}, expected ${member.expected}.`;
+}
+
+/** The first value in which two events of the same form differ; null if there is none. */
+export function firstDifferingMember(right: EventRecord, wrong: EventRecord) {
+  const members = differingMembers(right, wrong);
+  const first = members.find(({ member }) => member !== "seq") ?? members[0];
+  if (first === undefined) return null;
+  const [expected, actual] = [first.expected, first.actual].map((value) => JSON.stringify(value));
+  return { name: first.member.replace("contents.", ""), expected, actual };
+}
+
+function describeFieldDifference(lab: Lab, field: DifferingField): string {
+  return `Then ${fieldName(lab, field)} is ${field.actual ?? "missing"}, expected ${field.expected ?? "none"}.`;
+}
+
+/** `commit_index of node 1`, or the path of a field of the dump. */
+export function fieldName({ scope }: Lab, { node, name }: DifferingField): string {
+  return node === null ? name : `${name} of ${scope.row_name} ${node}`;
+}
+
+/** Names the invariant that a bug breaks, and where. */
+export function describeHarm({ step_name }: Lab, harm: Harm): string {
+  const { scenario, isHere, step, invariant, how } = harm;
+  const run = isHere ? "" : ` of ${scenario === null ? "another run" : `scenario ${scenario}`}`;
+  return `In ${step_name} ${step}${run}, this bug breaks the invariant ${invariant}: ${how}.`;
+}

@@ -1,0 +1,108 @@
+import { plural } from "../../base/text/plural.ts";
+import { isReproducing } from "../../diagnose/findings.ts";
+import type { InferredParameter } from "../../diagnose/inferred_parameters.ts";
+import type { Recognition } from "../../diagnose/recognise.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { describeStepRange, joinList, nounWithIds } from "../../labs/parts/narration.ts";
+import { WRONG_STEP } from "../diagnosis/findings.ts";
+import type { GuessedScenario } from "../page_url.ts";
+import type { Report } from "../schema.ts";
+
+/** `5 nodes and at least 30 proposals` */
+export function describeShownParameters(shown: readonly InferredParameter[]): string {
+  return shown
+    .map(({ name, value, is_lower_bound: is_least }) => {
+      const noun = value === 1 ? name.replace(/s$/, "") : name;
+      return `${is_least ? "at least " : ""}${value} ${noun}`;
+    })
+    .join(" and ");
+}
+
+/** Says that the scenario of a dump is one of several. */
+export function describeAlsoFits(others: readonly string[]): string {
+  return `A bug gives the same dump in scenario${others.length === 1 ? "" : "s"} ${joinList(others)} too.`;
+}
+
+/** Why a dump or hash that is correct in scenario `id` gets no verdict without a scenario. */
+export function describeAmbiguity(id: string): string {
+  return `it is correct in scenario ${id}, but a program with a known bug writes the same in another scenario`;
+}
+
+/** The member that marks a report whose scenario was recognised. */
+export function guessOf({ others = [] }: Recognition): NonNullable<Report["guess"]> {
+  return { others: others.map(({ id }) => id) };
+}
+
+export function describeGuess({ id, others }: GuessedScenario): string {
+  const guess = `Scenario ${id} is a guess. This result holds only if you ran it.`;
+  return others.length === 0 ? guess : `${guess} ${describeAlsoFits(others)}`;
+}
+
+/** The flags of a run: `--seed SEED --nodes 5`. Users must fill in the values that the dump doesn't show for certain. */
+export function shownFlags({ lab, shown }: Pick<Recognition, "lab" | "shown">): string {
+  return Object.entries(lab.parameters)
+    .filter(([, { required }]) => required)
+    .map(([name, { flag }]) => {
+      const value = shown.find((one) => one.name === name && !one.is_lower_bound)?.value;
+      return `${flag} ${value ?? name.toUpperCase()}`;
+    })
+    .join(" ");
+}
+
+/**
+ * Whether a known cause explains the submission in the guessed scenario. If the dump violates no invariant, a mutation isn't enough,
+ * because some mutations give the same dump as another seed.
+ */
+export function isGuessExplained(report: Report): boolean {
+  const { violations, alignment, differences, diagnosis } = report;
+  // The fields have moved, but they have this scenario's values.
+  if (report.first_divergence?.shift?.has_wrong_values === false) return true;
+  const isImpossible = violations.length > 0;
+  // A single byte that differs is damage, and so is one kind of edit that explains the broken rules.
+  if (differences?.bytes === 1) return true;
+  if (isImpossible && alignment !== null && alignment.patterns_total + alignment.edits_total <= 2) {
+    return true;
+  }
+  return (diagnosis?.findings ?? []).some(
+    (finding) =>
+      isReproducing(finding) &&
+      (isImpossible || finding.bug !== null) &&
+      // A correct state of another step could equally come from another run.
+      finding.bug !== WRONG_STEP,
+  );
+}
+
+/** Network cuts are listed up to this number, and only counted above it. */
+const REPORTED_CUTS = 2;
+/** Steps are listed up to this number, and only counted above it. */
+const REPORTED_STEPS = 3;
+
+/** A parameter that lists steps: `3 requests in ticks 400 and 720`. */
+function describeTimes(name: string, stepName: string, steps: readonly number[]): string {
+  const distinct = [...new Set(steps)].sort((a, b) => a - b);
+  const when = distinct.length > REPORTED_STEPS ? "" : ` in ${nounWithIds(stepName, distinct)}`;
+  return `${plural(steps.length, name)}${when}`;
+}
+
+/** The parameters of a run: `seed 2024, 5 nodes, 900 rounds, 30 proposals, node 0 is cut off from all others in ticks 300 to 599`. */
+export function describeRun(scenario: Scenario): string {
+  const { lab, query, parameters, steps } = scenario;
+  const cuts = lab.cuts?.cutsIn(scenario) ?? [];
+  const reported = cuts.map(({ words, from, until }) => {
+    const isWhole = from === 0 && until === steps;
+    return isWhole ? words : `${words} in ${describeStepRange(lab.step_name, from, until)}`;
+  });
+  return [
+    ...query
+      .filter(([name]) => !lab.cuts?.parameters.includes(name))
+      .map(([name, text]) => {
+        const value = parameters[name];
+        if (Array.isArray(value) && lab.parameters[name]?.type.members?.[0] === lab.step_name) {
+          return describeTimes(name, lab.step_name, value);
+        }
+        const isCount = typeof value === "number" && name.endsWith("s");
+        return isCount ? plural(value, name.slice(0, -1)) : `${name.replaceAll("_", " ")} ${text}`;
+      }),
+    ...(reported.length > REPORTED_CUTS ? [`${reported.length} cuts`] : reported),
+  ].join(", ");
+}

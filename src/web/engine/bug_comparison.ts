@@ -1,0 +1,86 @@
+import { finished } from "../../base/work.ts";
+import { effectsOfBug } from "../../diagnose/bug_effects.ts";
+import { ChangedRuns } from "../../diagnose/changed_runs.ts";
+import { type ChangedScenario, changedScenarios } from "../../diagnose/changed_scenario.ts";
+import { differenceInStep } from "../../diagnose/events/step_difference.ts";
+import type { Harm } from "../../diagnose/harm.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { capitalise, withoutFullStop } from "../../labs/parts/narration.ts";
+import { describeMutation } from "../../report/diagnosis/mutation_words.ts";
+import { defaultSubject, type Subject } from "../../report/page_url.ts";
+import { describeHarm } from "../../report/runs/effect_words.ts";
+import { compareRunsAt } from "./compared_step.ts";
+import type { BugComparison, ComparedStep, RunInput } from "./protocol.ts";
+import { scenarioOfSubject } from "./subject.ts";
+
+interface BugInput extends RunInput {
+  readonly bug: string;
+  /** The hash of the wrong dump, if known. It selects the bug's variant. */
+  readonly sha256: string | null;
+}
+
+/** Finds where the run with a bug diverges from the correct run. */
+export async function compareWithBug({ subject, bug, sha256 }: BugInput): Promise<BugComparison> {
+  const scenario = await scenarioOfSubject(subject);
+  const { lab } = scenario;
+  // No limit: nobody else waits for this thread, and a search that gave up would be reported as a correct run.
+  const options = { sha256, max: Number.POSITIVE_INFINITY };
+  const { changed, departure, harm } = await effectsOfBug(scenario, bug, options);
+  const { name, kind, simulated } = changed;
+  const cutsOf = (one: Scenario) => lab.cuts?.cutsIn(one) ?? [];
+  const hasOwnLength = simulated.steps !== scenario.steps;
+  return {
+    bug: name,
+    ...(await describeBug(changed)),
+    kind,
+    steps: hasOwnLength ? { right: scenario.steps, other: simulated.steps } : null,
+    planned: [cutsOf(scenario), cutsOf(simulated)],
+    divergence: departure && {
+      ...compareRunsAt(scenario, simulated, {
+        step: departure.step,
+        difference: departure,
+        isWithin: true,
+      }),
+      first: departure.first,
+    },
+    harm: harm && shownHarm(lab, subject, harm),
+  };
+}
+
+function shownHarm(lab: Lab, own: Subject, harm: Harm): BugComparison["harm"] {
+  const { scenario, query, isHere, step } = harm;
+  const parameters = scenario === null ? Object.fromEntries(query) : {};
+  const subject = isHere
+    ? { ...own, after: null }
+    : { ...defaultSubject(lab.id), scenario, parameters };
+  return { subject, isHere, tick: step, sentence: describeHarm(lab, harm) };
+}
+
+/** For a mutation of the simulation, the explanation is in plain words, and the title quotes Assay's own code. */
+async function describeBug({ name, title, explanation, scenario: { lab } }: ChangedScenario) {
+  const { mutations } = await ChangedRuns.of(lab);
+  const number = mutations?.numberOf(name);
+  const change = number && (await mutations?.describe())?.[number - 1];
+  if (!change) return { title, explanation };
+  const words = describeMutation(lab, {
+    ...change,
+    of: "simulation",
+    word: change.where,
+    source: "",
+  });
+  return {
+    title: `In Assay's simulation, ${withoutFullStop(explanation)}`,
+    explanation: `${words.title}.${words.detail === null ? "" : ` ${capitalise(words.detail)}.`}`,
+  };
+}
+
+/** Both runs after a step. */
+export async function compareStep(
+  input: Omit<BugInput, "sha256"> & { readonly step: number },
+): Promise<ComparedStep> {
+  const { subject, bug, step } = input;
+  const correct = await scenarioOfSubject(subject);
+  const [{ simulated }] = await changedScenarios(correct, bug);
+  const difference = finished(differenceInStep(correct, simulated, step));
+  return compareRunsAt(correct, simulated, { step, difference, isWithin: false });
+}

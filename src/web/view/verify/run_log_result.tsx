@@ -1,0 +1,104 @@
+import type { ComponentChild } from "preact";
+import { runnableBugId } from "../../../report/diagnosis/findings.ts";
+import { CHECK_COMMAND, suggestDigestsUpload } from "../../../report/next_step.ts";
+import { EMPTY_STATE, fragmentOf, type Subject } from "../../../report/page_url.ts";
+import { isExplained } from "../../../report/report_summary.ts";
+import { RECOGNISED_SCENARIO } from "../../../report/sentence.ts";
+import { shownBlocks } from "../../../report/words/block.ts";
+import type { LabSummary, RunLogFile, RunLogReport } from "../../engine/protocol.ts";
+import { RuleQuote } from "../parts/read_rule.tsx";
+import { SectionLink } from "../parts/rule_text.tsx";
+import { CauseReplay } from "./cause_replay.tsx";
+import { Causes } from "./causes.tsx";
+import { NextStep } from "./next_step.tsx";
+import { Rows, Verdict } from "./report.tsx";
+
+/** The result for digests or an event log: the first wrong line, the cause, and the rest of the report. */
+export function RunLogResult({
+  lab,
+  subject,
+  of,
+  reported: { verdict, sentence, tick, answer, blocks, divergence = null },
+  isDumpWrong,
+  isDiagnosing,
+  question,
+  children,
+}: {
+  lab: LabSummary;
+  subject: Subject;
+  of: RunLogFile["of"];
+  reported: RunLogReport;
+  /** Whether the log came with a wrong dump of the same run. */
+  isDumpWrong: boolean;
+  isDiagnosing: boolean;
+  question: ComponentChild;
+  /** The buttons that share the result. */
+  children: ComponentChild;
+}) {
+  const finding = answer.causes[0]?.findings[0] ?? null;
+  const bug = finding && runnableBugId(finding);
+  const isUnexplained = !isDiagnosing && !isExplained(answer);
+  const rows = shownBlocks(blocks, true).flatMap(({ label, lines }) =>
+    lines.map(
+      (line, i) =>
+        [
+          i === 0 ? label : "",
+          label === "rule" ? <SectionLink key={line} section={line} /> : line,
+        ] as const,
+    ),
+  );
+  const rest = <Rows kind="note events" rows={rows} />;
+  const command = lab.scenarios.find(({ id }) => id === subject.scenario)?.command;
+  // If the events match, a value that they don't show may be wrong. If the digests match, only the dump file can be.
+  const afterMatch =
+    of === "events" && command ? suggestDigestsUpload(command, lab.step_name) : CHECK_COMMAND;
+  return (
+    <>
+      <Verdict verdict={verdict}>
+        {verdict === "match" && question !== null ? `${sentence} ${RECOGNISED_SCENARIO}` : sentence}
+      </Verdict>
+      <div class="note meaning">
+        {divergence !== null && <p>{divergence.sentence}</p>}
+        {question}
+      </div>
+      {tick === null ? (
+        rest
+      ) : (
+        <div class="why" aria-busy={isDiagnosing}>
+          <div>
+            <Causes answer={answer} lab={lab} isWorking={isDiagnosing} />
+            {isUnexplained &&
+              divergence?.rules.map((rule) => (
+                <details key={rule.id} class="read-rule" open>
+                  <summary>The rule</summary>
+                  <RuleQuote rule={rule} />
+                </details>
+              ))}
+          </div>
+          <div>
+            <NextStep next={answer.next} lab={lab} />
+            {bug === null && !isDiagnosing && (
+              <p>
+                <a
+                  class="button primary"
+                  href={fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, tick })}
+                >
+                  See the right run in {lab.step_name} {tick}
+                </a>
+              </p>
+            )}
+          </div>
+        </div>
+      )}
+      {tick !== null && (
+        <details class="note" open={isUnexplained && divergence === null}>
+          <summary>The wrong lines, and the right run there</summary>
+          {rest}
+        </details>
+      )}
+      {bug !== null && <CauseReplay key={bug} lab={lab} input={{ subject, bug, sha256: null }} />}
+      {verdict === "match" && isDumpWrong && <NextStep next={afterMatch} lab={lab} />}
+      {children}
+    </>
+  );
+}

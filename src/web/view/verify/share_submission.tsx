@@ -1,0 +1,174 @@
+import type { ComponentChildren } from "preact";
+import { LIMITS } from "../../../base/limits.ts";
+import { ruleOfSection } from "../../../labs/parts/rule_id.ts";
+import { renderVerdict } from "../../../report/exam/verdict_text.ts";
+import { linkedFinding, pageUrl } from "../../../report/page_link.ts";
+import {
+  EMPTY_STATE,
+  fragmentOf,
+  guessIn,
+  type PageState,
+  type Subject,
+} from "../../../report/page_url.ts";
+import { describeGuess } from "../../../report/runs/scenario_words.ts";
+import type { Report } from "../../../report/schema.ts";
+import { describeParameters, reportBlocks, summarizeWithNextStep } from "../../../report/text.ts";
+import { type Block, block, textOf } from "../../../report/words/block.ts";
+import type {
+  ExplainResult,
+  RunLogFile,
+  RunLogReport,
+  VerifyResult,
+} from "../../engine/protocol.ts";
+import { IS_LOCAL } from "../parts/copy.tsx";
+import type { DumpFile } from "../parts/props.ts";
+import { Share, withLink } from "../parts/share.tsx";
+
+/** How many characters of the parameters a file name may have. */
+const MAX_NAME_LENGTH = 60;
+
+/** The run and the URL state of a checked submission. */
+interface CheckedSubmission {
+  /** Null if it is unknown which run the submission is from. */
+  readonly subject: Subject | null;
+  readonly state: PageState;
+  /** Whether the submission doesn't fit into a link. */
+  readonly isTooLarge: boolean;
+}
+
+/** The link to a verdict on a dump or a hash. */
+export function linkToVerdict(
+  { subject, state: { files, at, guess, beside } }: Pick<CheckedSubmission, "subject" | "state">,
+  held: DumpFile | null,
+  report: Report,
+): string {
+  if (files !== null) return addressOf({ ...EMPTY_STATE, subject, files, at, guess, beside });
+  if (subject === null) {
+    const dump = held !== null && fitsInLink(held) ? held.dump : null;
+    return addressOf({ ...EMPTY_STATE, sha256: report.actual.sha256, dump });
+  }
+  return pageUrl(location.origin, subject, {
+    sha256: report.actual.sha256,
+    dump: held?.dump ?? null,
+    finding: linkedFinding(report.first_divergence),
+    at,
+    guess,
+    beside,
+  });
+}
+
+export function ShareDump({
+  held,
+  verified: { report, sides, expected },
+  link,
+  explained,
+  children,
+  ...checked
+}: CheckedSubmission & {
+  held: DumpFile | null;
+  verified: VerifyResult;
+  link: string;
+  /** The report after the search for causes. */
+  explained: Promise<ExplainResult>;
+  /** More buttons. */
+  children?: ComponentChildren;
+}) {
+  const holds = describeLinkContent(held, checked);
+  const { lab, scenario } = report;
+  const run = scenario ?? describeParameters(report);
+  const guess = guessIn(checked.state);
+  const named = guess === null ? scenario : `${guess.id} (guessed)`;
+  const complete = async () => {
+    const { report: found, dumpSetNote } = await explained;
+    const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
+    return { found: withLink(found, link), answer: summarizeWithNextStep(found, true), beside };
+  };
+  const text = async () => {
+    const { found, answer, beside } = await complete();
+    const below = textOf([beside, ...reportBlocks(found, answer)]);
+    return renderVerdict({ ...found, scenario: named }) + below;
+  };
+  const html = async () => {
+    const [{ found, answer, beside }, { htmlOfReport }, { savedDumps }, { quoteOfCause }] =
+      await Promise.all([
+        complete(),
+        import("../../../report/formats/html.ts"),
+        import("../../model/saved_dumps.ts"),
+        import("../../../report/diagnosis/rule_quote.ts"),
+      ]);
+    const files = [
+      { name: "expected.bin", bytes: expected },
+      ...(held === null ? [] : [{ name: held.name, bytes: held.dump }]),
+    ];
+    const title = named === null ? `${lab}, ${run}` : `${lab}/${named}`;
+    const finding = answer.causes[0]?.findings[0];
+    const rule = finding === undefined ? null : quoteOfCause(lab, finding);
+    const dumps = savedDumps(files, sides, beside);
+    return htmlOfReport({ ...found, scenario: named }, title, dumps, { ...answer, rule });
+  };
+  return (
+    <Share
+      link={holds === null ? null : link}
+      holds={holds ?? ""}
+      name={`${lab}-${run.slice(0, MAX_NAME_LENGTH).replace(/[^\w=-]+/g, "-")}-report`}
+      // Without a known run, the report may be for the wrong scenario.
+      report={checked.subject === null ? null : html}
+      text={text}
+    >
+      {children}
+    </Share>
+  );
+}
+
+function guessBlock(state: PageState): Block {
+  const guess = guessIn(state);
+  return block("scenario", guess && describeGuess(guess));
+}
+
+/** What the link holds; null until that is known. */
+function describeLinkContent(
+  held: DumpFile | null,
+  { state, isTooLarge }: CheckedSubmission,
+): string | null {
+  if (held === null) return "only the hash";
+  if (fitsInLink(held) || state.files !== null) return "your dump";
+  return isTooLarge ? "only the hash and the first difference" : null;
+}
+
+export function ShareRunLog({
+  runLog,
+  reported: { verdict, sentence, report, blocks, answer },
+  ...checked
+}: CheckedSubmission & { runLog: RunLogFile; reported: RunLogReport }) {
+  const { subject, state, isTooLarge } = checked;
+  const guess = guessIn(state);
+  const beside = textOf([[guessBlock(state)]]);
+  const below = report.indexOf("\n") + 1;
+  const text = report.slice(0, below) + beside + report.slice(below);
+  const { files } = state;
+  const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
+  const html = async () => {
+    const { htmlOfRunLog: htmlOfListing } = await import("../../../report/formats/html.ts");
+    const page = IS_LOCAL ? null : link;
+    const eventSection = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
+    const rules = [ruleOfSection(eventSection), answer.causes[0]?.rule ?? null];
+    return htmlOfListing({ verdict, sentence, text, page, rules }, runLog.name);
+  };
+  return (
+    <Share
+      link={link}
+      holds={isTooLarge ? "Your file is too large for a link." : "your file"}
+      name={`${subject?.lab}-${runLog.of}-report`}
+      report={html}
+      text={async () => text}
+    />
+  );
+}
+
+function fitsInLink({ dump }: DumpFile): boolean {
+  return dump.length <= LIMITS.linked_dump_bytes;
+}
+
+function addressOf(state: PageState): string {
+  return `${location.origin}/${fragmentOf(state)}`;
+}

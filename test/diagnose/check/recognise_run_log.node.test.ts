@@ -1,0 +1,90 @@
+import { expect, test } from "vitest";
+import { utf8Bytes } from "../../../src/base/utf8_bytes.ts";
+import { recogniseRunLog } from "../../../src/diagnose/check/recognise_run_log.ts";
+import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
+import { digestsOf } from "../../../src/labs/digests/digests.ts";
+import { kv } from "../../../src/labs/kv/index.ts";
+import type { Lab, Scenario } from "../../../src/labs/lab.ts";
+import { raft } from "../../../src/labs/raft/index.ts";
+import { REGISTRY } from "../../../src/labs/registry.ts";
+import { zab } from "../../../src/labs/zab/index.ts";
+import { published } from "../../support/scenarios.ts";
+
+const reported = async (text: string, of: "digests" | "events") => {
+  const found = await recogniseRunLog(utf8Bytes(text), of, REGISTRY);
+  return found && `${found.lab.id} ${found.scenario?.id}`;
+};
+
+test.each<[Lab, string]>([
+  [raft, "B"],
+  [kv, "A"],
+  [zab, "F"],
+])(
+  "%# digests are recognised by their first lines even if later ones are wrong",
+  async (lab, id) => {
+    const scenario = published(lab, id);
+    const range = { from: 0, until: scenario.steps, stride: 1 };
+    const digests: string[] = [];
+    for await (const { step, sha256 } of digestsOf(scenario, range)) {
+      digests.push(`${step} ${step > 180 ? "0".repeat(64) : sha256.toUpperCase()}\r\n`);
+    }
+    expect(await reported(digests.join(""), "digests")).toBe(`${lab.id} ${id}`);
+    const events = [...streamEventLog(scenario, { from: 0, until: 200 })].join("");
+    expect(await reported(events, "events")).toBe(`${lab.id} ${id}`);
+  },
+);
+
+test("the digests of an unlisted scenario show its lab, nodes and rounds", async () => {
+  const own = { seed: "11", nodes: "3", rounds: "600", proposals: "4" };
+  const scenario = raft.scenario(new Map(Object.entries(own)));
+  const found = await recogniseRunLog(await digestsTo(scenario, 600), "digests", REGISTRY);
+  expect(found).toMatchObject({ lab: raft, scenario: null });
+  expect(found?.shown.map(({ name, value }) => [name, value])).toEqual([
+    ["nodes", 3],
+    ["rounds", 600],
+  ]);
+});
+
+test("truncated digests are recognised", async () => {
+  const found = await recogniseRunLog(
+    await digestsTo(published(raft, "B"), 700),
+    "digests",
+    REGISTRY,
+  );
+  expect([found?.scenario?.id, found?.is_guess]).toEqual(["B", false]);
+});
+
+test("digests without a correct line are assigned to the previous scenario if the length fits", async () => {
+  const before = published(zab, "B");
+  const only = [REGISTRY[0]] as const;
+  const of = (length: number) => {
+    const lines = Array.from({ length }, (_, step) => `${step} ${"0".repeat(64)}\n`);
+    return recogniseRunLog(utf8Bytes(lines.join("")), "digests", only, before);
+  };
+  const guess = { lab: zab, scenario: before.listed, is_guess: true, is_certain: false };
+  expect(await of(before.steps)).toMatchObject(guess);
+  expect(await of(before.steps - 5)).toBeNull();
+  const events = await recogniseRunLog(utf8Bytes('{"kind":"sent"}\n'), "events", only, before);
+  expect(events).toMatchObject(guess);
+});
+
+async function digestsTo(scenario: Scenario, until: number): Promise<Uint8Array> {
+  let text = "";
+  for await (const { step, sha256 } of digestsOf(scenario, { from: 0, until, stride: 1 })) {
+    text += `${step} ${sha256}\n`;
+  }
+  return utf8Bytes(text);
+}
+
+test("other text isn't recognised", async () => {
+  expect(await reported('{"kind":"sent"}\n', "events")).toBeNull();
+  expect(await reported(`0 ${"0".repeat(64)}\n`, "digests")).toBeNull();
+});
+
+test("events are recognised even if the first one is a tick late", async () => {
+  const scenario = published(raft, "A");
+  const late = [...streamEventLog(scenario, { from: 0, until: 300 })]
+    .join("")
+    .replace(/"tick":(\d+)/g, (_, tick) => `"tick":${Number(tick) + 1}`);
+  expect(await reported(late, "events")).toBe("raft A");
+});

@@ -1,0 +1,91 @@
+import { expect, test } from "vitest";
+import { checkEvents } from "../../src/diagnose/check/check_events.ts";
+import { streamEventLog } from "../../src/diagnose/events/events_of_run.ts";
+import { ruleOfEvent } from "../../src/diagnose/rules/event_rule.ts";
+import { afterStep, scenarioOfFlags } from "../../src/labs/define.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
+import { reportOf } from "../../src/report/build.ts";
+import { eventDivergence, stateDivergence } from "../../src/report/exam/divergence_words.ts";
+import { eventsReport } from "../../src/report/runs/events_report.ts";
+import { checkedDump, expectedOf } from "../support/diagnoses.ts";
+
+test("a replica that is wrong after heal() leads to the rule for healing", async () => {
+  const lab = findLab("kv");
+  const flags = "--seed 0 --ops 4 --keys 2 --scenario partition --cut 3,2,1 --replica 1";
+  const scenario = afterStep(scenarioOfFlags(lab, flags), "3");
+  const expected = await expectedOf(scenario);
+  const wrong = expected.dump.slice();
+  wrong[wrong.length - 8] = 77;
+  const report = reportOf(await checkedDump(expected, wrong), await versionsOf(lab), null);
+  const untold = (step: number) => lab.event_rules.silentProcedure?.(scenario.values, step) ?? null;
+  expect(untold(2)).toBeNull();
+  const behind = { causes: [], timer: null, silentProcedure: untold(3), before: null };
+  expect(stateDivergence(lab, report, "replica 1", behind)).toMatchObject({
+    sentence: expect.stringMatching(/^After operation 3 \(heal\(\)\) .* of replica 1 is /),
+    rule: { paths: [{ rules: ["kv#heal", "kv#truncate_and_replay"] }] },
+  });
+});
+
+/** The divergence of a program that prints the expected events after `edit` has changed their lines. */
+async function findDivergence(id: string, flags: string, edit: (lines: string[]) => void) {
+  const lab = findLab(id);
+  const scenario = scenarioOfFlags(lab, flags);
+  const range = { from: 0, until: scenario.steps };
+  const lines = [...streamEventLog(scenario, range)].join("").split("\n");
+  edit(lines);
+  const bytes = new TextEncoder().encode(lines.join("\n"));
+  const found = await checkEvents(scenario, range, async (push) => push(bytes));
+  const { first_difference: first } = eventsReport(found, await versionsOf(lab), null);
+  if (first === null) throw new Error("the edit changes nothing");
+  return eventDivergence(lab, first);
+}
+
+test("two messages to one node in the wrong order are told apart, and lead to the sender's rule", async () => {
+  const flags = "--seed 1 --nodes 2 --rounds 300 --proposals 4";
+  const { sentence, rule } = await findDivergence("paxos", flags, (lines) => {
+    const [one = 0, other = 0] = lines.flatMap((line, i) =>
+      /"sent".*"Accept"/.test(line) ? [i] : [],
+    );
+    const [first = "", second = ""] = [lines[one], lines[other]];
+    lines[one] = first.replace('"slot":0,"value":"val-0"', '"slot":1,"value":"val-1"');
+    lines[other] = second.replace('"slot":1,"value":"val-1"', '"slot":0,"value":"val-0"');
+  });
+  expect(sentence).toMatch(/too late: .*slot 0.*; before it comes: .*slot 1/);
+  expect(rule.paths[0]?.steps).toContain("paxos#propose_at.3");
+});
+
+test("an unexpected no-op leads to its own rule, not to that of the next message", async () => {
+  const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
+  const { rule } = await findDivergence("raft", flags, (lines) => {
+    const at = lines.findIndex((line) => line.includes('"heartbeat"'));
+    const { tick, node } = JSON.parse(lines[at] as string);
+    const sent = lines[at + 1]?.replace('"entries":0', '"entries":1') ?? "";
+    lines.splice(at + 1, 1, JSON.stringify({ kind: "no_op", tick, node, term: 1, index: 1 }), sent);
+  });
+  expect(rule.paths[0]?.steps).toEqual(["raft#on_tick.Leader.2"]);
+});
+
+test("a wrong epoch in a vote leads to the vote, though another field has that value", () => {
+  const vote = { kind: "sent", from: 0, type: "LookForLeader" };
+  const rule = ruleOfEvent(findLab("zab"), {
+    kind: "different",
+    expected: { ...vote, contents: { epoch: 0 } },
+    actual: { ...vote, contents: { epoch: 1 } },
+    members: [{ member: "contents.epoch", expected: 0, actual: 1 }],
+    cause: { by: "tick", section: 'zab.md, "on_tick"', event: null },
+    timer: null,
+    state: [{ current_epoch: 0, accepted_epoch: 1 }],
+  });
+  expect(rule.paths[0]?.steps[0]).toBe("zab#LookForLeader.2");
+});
+
+test("a missing message isn't blamed on the timer that is the next event", async () => {
+  const flags = "--seed 1 --nodes 2 --rounds 400 --proposals 0";
+  const { sentence, rule } = await findDivergence("raft", flags, (lines) => {
+    const at = lines.findIndex((line) => /"sent".*"AppendReply"/.test(line));
+    lines.splice(at, lines.findIndex((line) => line.includes('"heartbeat"')) - at);
+  });
+  expect(sentence).toMatch(/this is missing: node \d sends AppendReply/);
+  expect(rule.paths[0]?.steps).toContain("raft#AppendEntries.6");
+});

@@ -1,0 +1,144 @@
+import { describe, expect, test } from "vitest";
+import type * as z from "zod";
+import olderBisection from "../../fixtures/answers/0.2.0/bisect.json" with { type: "json" };
+import olderDigestsReport from "../../fixtures/answers/0.2.0/digests_verify.json" with {
+  type: "json",
+};
+import olderReport from "../../fixtures/answers/0.2.0/verify.json" with { type: "json" };
+import { checkBisection } from "../../src/diagnose/check/check_bisection.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { versionsOf } from "../../src/labs/version.ts";
+import { parseResponse } from "../../src/report/parse_response.ts";
+import { bisectResponse, bisectResponseSchema } from "../../src/report/runs/bisect_response.ts";
+import { digestsReportSchema } from "../../src/report/runs/digests_report.ts";
+import { type DiagnosisDocument, type Report, reportSchema } from "../../src/report/schema.ts";
+import { published } from "../support/scenarios.ts";
+import { mismatch } from "./exams.ts";
+
+type Json = Record<string, unknown>;
+
+/** All objects in a value with their paths, beginning with the value itself. */
+function objectsIn(value: unknown, path = ""): [string, Json][] {
+  if (Array.isArray(value)) return value.flatMap((one, i) => objectsIn(one, `${path}[${i}]`));
+  if (typeof value !== "object" || value === null) return [];
+  const inner = Object.entries(value).flatMap(([name, one]) => objectsIn(one, `${path}.${name}`));
+  return [[path, value as Json], ...inner];
+}
+
+/** Whether the object at a path is a map, whose names are data and not members. */
+const isMap = (path: string): boolean => path.endsWith(".parameters");
+
+async function bisection() {
+  const scenario = published(findLab("zab"), "D");
+  const known = [{ step: 199, sha256: "0".repeat(64) }];
+  const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
+  return bisectResponse(findings, await versionsOf(scenario.lab), "http://x");
+}
+
+describe.each<[string, z.ZodType, () => Promise<unknown>]>([
+  ["a report", reportSchema, async () => mismatch],
+  ["an answer of a bisection", bisectResponseSchema, bisection],
+])("%s", (_, schema, given) => {
+  test("is read without its unknown members", async () => {
+    const answer = await given();
+    const newer = structuredClone(answer);
+    const objects = objectsIn(newer).filter(([path]) => !isMap(path));
+    expect(objects.length).toBeGreaterThan(3);
+    for (const [, object] of objects) object["added_later"] = { some: ["thing"] };
+    expect(schema.safeParse(newer).success).toBe(false);
+    expect(parseResponse(schema, newer)).toEqual({ isRead: true, value: answer });
+  });
+
+  test("is refused if any member is missing, and the error names it", async () => {
+    const answer = await given();
+    const count = objectsIn(answer).length;
+    for (let i = 0; i < count; i++) {
+      const [path, names] = ((): [string, string[]] => {
+        const [where, object] = objectsIn(answer)[i] as [string, Json];
+        return [where, Object.keys(object)];
+      })();
+      if (isMap(path)) continue;
+      for (const name of names) {
+        // Responses from older oracles have no schema_version.
+        if (name === "schema_version") continue;
+        const older = structuredClone(answer);
+        delete objectsIn(older)[i]?.[1][name];
+        const strict = schema.safeParse(older).success;
+        const parsed = parseResponse(schema, older);
+        // Some members are optional.
+        expect([path, name, parsed.isRead]).toEqual([path, name, strict]);
+        if (!parsed.isRead) expect(parsed.parseError).toContain(name);
+      }
+    }
+  });
+
+  test("is refused if it has another schema_version", async () => {
+    const answer = { ...((await given()) as Json), schema_version: 2, verdict: 7 };
+    expect(parseResponse(schema, answer)).toEqual({
+      isRead: false,
+      parseError: "its schema_version is 2; expected 1, that of this version",
+    });
+  });
+
+  test("is refused if a value is invalid", async () => {
+    const answer = (await given()) as { versions: Json };
+    const wrong = { ...answer, versions: { ...answer.versions, suite_sha256: "00" } };
+    expect(parseResponse(schema, wrong)).toMatchObject({ isRead: false });
+  });
+});
+
+test("a finding without `gives` derives it from how it was found", () => {
+  const answer = structuredClone(mismatch) as unknown as Report;
+  const findings = answer.diagnosis?.findings as unknown as Json[];
+  const gives = findings.map((one) => one["gives"]);
+  for (const one of findings) for (const name of ["gives", "detail", "runbook"]) delete one[name];
+  const parsed = parseResponse(reportSchema, answer) as { value: Report };
+  expect(parsed.value.diagnosis?.findings.map((one) => one.gives)).toEqual(gives);
+});
+
+describe("from an older oracle without schema_version", () => {
+  test("a report is read, and its certainty proven becomes reproduces", () => {
+    const parsed = parseResponse(reportSchema, olderReport);
+    expect(parsed).toMatchObject({
+      isRead: true,
+      value: {
+        schema_version: 1,
+        verdict: "mismatch",
+        first_divergence: olderReport.first_divergence,
+        violations: [],
+        unseen: null,
+        diagnosis: { shared: { bugs: 2, changes: 0 }, tried: { bugs: 58, changes: 0 } },
+      },
+    });
+    const { findings } = (parsed as { value: Report }).value.diagnosis as DiagnosisDocument;
+    expect(findings.map(({ bug, certainty }) => [bug, certainty])).toEqual(
+      olderReport.diagnosis.findings.map(({ bug }) => [bug, "reproduces"]),
+    );
+  });
+
+  test("digest reports and bisect responses are read", () => {
+    expect(parseResponse(digestsReportSchema, olderDigestsReport)).toMatchObject({
+      isRead: true,
+      value: { verdict: "mismatch", part: { stride: 1 }, first_divergence: { step: 4 } },
+    });
+    expect(parseResponse(bisectResponseSchema, olderBisection)).toMatchObject({
+      isRead: true,
+      value: { status: "divergence", diagnosis: null },
+    });
+  });
+});
+
+test.each([null, 7, "text", [], {}])("%j isn't accepted as a report", (answer) => {
+  expect(parseResponse(reportSchema, answer)).toMatchObject({ isRead: false });
+  expect(parseResponse(digestsReportSchema, answer)).toMatchObject({ isRead: false });
+});
+
+test("events keep the members that are specific to their lab", async () => {
+  const kv = findLab("kv");
+  const scenario = published(kv, "A");
+  const known = [{ step: 0, sha256: "0".repeat(64) }];
+  const findings = await checkBisection(scenario, known, "dump", Number.POSITIVE_INFINITY);
+  const answer = bisectResponse(findings, await versionsOf(kv), "http://x");
+  expect(answer.account?.events[0]).toHaveProperty("key");
+  expect(parseResponse(bisectResponseSchema, answer)).toEqual({ isRead: true, value: answer });
+});

@@ -1,0 +1,77 @@
+import type { FalseStatement } from "./assay_output.ts";
+import { Choices, shrink } from "./choices.ts";
+import type { Subject } from "./subjects.ts";
+
+/** False statements of one kind. */
+export interface FailureGroup {
+  readonly kind: string;
+  count: number;
+  /** `made` has the choices of the shortest failing sample, and `sample` is the number of the first. */
+  made: readonly number[];
+  readonly sample: number;
+}
+
+/** Counts the changes that were checked, and collects the false statements by kind. */
+export class SampleResults {
+  changes = 0;
+  /** The number of samples with a false statement. */
+  failed = 0;
+  readonly groups = new Map<string, FailureGroup>();
+
+  add(kind: string, made: readonly number[], sample: number): void {
+    const group = this.groups.get(kind);
+    if (group === undefined) this.groups.set(kind, { kind, count: 1, made, sample });
+    else {
+      group.count++;
+      if (made.length < group.made.length) group.made = made;
+    }
+  }
+}
+
+/** Checks samples `from` .. `until - 1`. */
+export async function checkSamples<Sample>(
+  subject: Subject<Sample>,
+  seed: number,
+  from: number,
+  until: number,
+  results = new SampleResults(),
+): Promise<SampleResults> {
+  for (let sample = from; sample < until; sample++) {
+    const choices = Choices.random(seed, sample);
+    const found = await findFalseStatements(subject, choices);
+    for (const { kind } of found) results.add(kind, choices.made, sample);
+    if (found.length > 0) results.failed++;
+    results.changes += choices.changes;
+  }
+  return results;
+}
+
+/** Generates and checks one sample. Returns the false statements; a crash counts as one. */
+export async function findFalseStatements<Sample>(
+  subject: Subject<Sample>,
+  choices: Choices,
+): Promise<readonly FalseStatement[]> {
+  const sample = subject.make(choices);
+  try {
+    return await subject.check(sample);
+  } catch (error) {
+    const { message, stack = "" } = error as Error;
+    return [{ kind: `crash: ${message}`, said: stack, right: "an answer" }];
+  }
+}
+
+/** The smallest sample found that gives the same kind of false statement, as text. */
+export async function describeSmallestSample<Sample>(
+  subject: Subject<Sample>,
+  { kind, made }: Pick<FailureGroup, "kind" | "made">,
+): Promise<string> {
+  const found = async (choices: Choices) =>
+    (await findFalseStatements(subject, choices)).find((one) => one.kind === kind);
+  const minimal = await shrink(made, async (list) => {
+    const choices = Choices.again(list);
+    return (await found(choices)) === undefined ? null : choices.made;
+  });
+  const sample = subject.make(Choices.again(minimal));
+  const { said = "", right = "" } = (await found(Choices.again(minimal))) ?? {};
+  return `${subject.shown(sample)}\nsays  ${said}\nright ${right}`;
+}
