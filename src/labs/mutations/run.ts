@@ -22,7 +22,7 @@ export class MutantAborted extends Error {
 
   constructor(cause: unknown) {
     super(cause instanceof Error ? cause.message : String(cause), { cause });
-    this.name = "MutantEnded";
+    this.name = "MutantAborted";
     const isSpent = cause instanceof OutOfFuel || cause instanceof WorkLimitError;
     this.ending = isSpent ? "endless" : "crash";
   }
