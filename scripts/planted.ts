@@ -86,7 +86,7 @@ else {
 /** Searches for a scenario that reveals each undetected bug. Runs one scenario at a time, because most bugs show early. */
 async function seek(count: number): Promise<void> {
   for (const lab of LABS) {
-    const hidden = all.filter(({ plant, isDetected: shows }) => plant.lab === lab.id && !shows);
+    const hidden = all.filter(({ plant, isDetected }) => plant.lab === lab.id && !isDetected);
     const scenarios = randomCases(lab, new Draws({ hi: 0, lo: SEED }), count);
     for (const { plant } of hidden) {
       let found: string | null = null;

@@ -19,7 +19,7 @@ export async function areAlreadyBinary(
 ): Promise<boolean> {
   const readAll = async (all: readonly Uint8Array[]) => {
     const { read } = await recognise(all, [{ row, sign: "option" }], undefined, runContext);
-    return read?.files.every(({ parseError: fault }) => fault === null) ? read.files : null;
+    return read?.files.every(({ parseError }) => parseError === null) ? read.files : null;
   };
   const own = await readAll(files.map(({ bytes }) => bytes));
   if (own === null) return false;

@@ -229,12 +229,12 @@ export class Comparer {
 
   /** Compares two texts of any length, up to the first difference. */
   async compareLong(a: LongText, b: LongText): Promise<Report> {
-    const { compareLong, readBlocks: partsOfLong } = await import("./compare_long.ts");
+    const { compareLong, readBlocks } = await import("./compare_long.ts");
     const command = diffCommand([a.name, b.name], this.options, this.context.assay);
     const report = await compareLong([a, b], this.settings(this.options, true), command).catch(
       rethrowAsOptionError,
     );
-    await this.only.take(report, partsOfLong(a));
+    await this.only.take(report, readBlocks(a));
     return report;
   }
 
@@ -277,8 +277,8 @@ async function loadLayout(
   runContext?: RunContext,
 ): Promise<LayoutFile | null> {
   if (files.length === 0) return null;
-  const { parseLayoutOption: givenLayout } = await import("./layout_option.ts");
-  return runInSlices(givenLayout(files), runContext);
+  const { parseLayoutOption } = await import("./layout_option.ts");
+  return runInSlices(parseLayoutOption(files), runContext);
 }
 
 function rethrowAsOptionError(error: unknown): never {

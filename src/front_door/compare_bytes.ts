@@ -26,9 +26,9 @@ export async function compareBytes(
 ) {
   const damage = await detectDamage(dumps);
   // Compare a corrupted file as raw bytes: parsing it would report meaningless values.
-  const { ignoredPaths: fields, only = [], as } = settings;
+  const { ignoredPaths, only = [], as } = settings;
   const isAsText = FORMATS.some(({ name }) => name === as);
-  const isPlain = damage !== null && fields.length + only.length === 0 && !isAsText;
+  const isPlain = damage !== null && ignoredPaths.length + only.length === 0 && !isAsText;
   const parts = { ...settings, fileNames: names, ...(isPlain && { as: "bytes" }) };
   const findings = await compareFiles(dumps, layout, parts, runContext);
   const known = layout && { name: layout.main.name, sha256: await textSha256(layout.text) };
@@ -56,6 +56,6 @@ async function detectDamage([expected, actual]: TwoFiles): Promise<Bug | null> {
     return null;
   }
   if (areEqual(expected, actual)) return null;
-  const { findTransportBug: damageBetween } = await import("../diagnose/damage.ts");
-  return damageBetween(expected, actual);
+  const { findTransportBug } = await import("../diagnose/damage.ts");
+  return findTransportBug(expected, actual);
 }

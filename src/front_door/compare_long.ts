@@ -141,12 +141,12 @@ class BlockComparer {
   /** Throws if the difference may be an artefact of streaming: a block has no CSV header, and lines are paired by position. */
   private async confirmDifference(block: Block): Promise<void> {
     const { text } = await this.check(block);
-    const { ignoredPaths: fields, only = [], as } = this.settings;
+    const { ignoredPaths, only = [], as } = this.settings;
     const limit = `text above ${LIMITS.file_bytes / 2 ** 20} MiB is compared line by line`;
     const isTable = as === "csv" || this.files.some(({ name }) => /\.[ct]sv$/i.test(name));
     if (isTable && text?.notes.some(isUnappliedName))
       throw new LimitReached(`${limit}, without columns`);
-    const dropsLines = [...fields, ...only].some((name) => /^line\[[^\]]+=/.test(name));
+    const dropsLines = [...ignoredPaths, ...only].some((name) => /^line\[[^\]]+=/.test(name));
     const isOutOfStep = text?.diff.differences.every(
       ({ what, path }) => what !== "changed" && path.length === 2,
     );

@@ -100,8 +100,8 @@ async function decode(
   }
   const row = BINARY_FORMATS.find(({ name }) => name === as);
   if (row && printed.length > 0 && !files.some(({ isPasted }) => isPasted)) {
-    const { areAlreadyBinary: areOwnBytes } = await import("./already_binary.ts");
-    if (await areOwnBytes(printed, row, runContext)) return files.map(undecoded);
+    const { areAlreadyBinary } = await import("./already_binary.ts");
+    if (await areAlreadyBinary(printed, row, runContext)) return files.map(undecoded);
   }
   if (issues.length > 0) throw new Problem("invalid-parameters", issues);
   return decoded;

@@ -81,7 +81,8 @@ export function findStateContext(
   const timer = mayBeTimer
     ? finished(inferWrongTimer(scenario, { ...of, isUnchanged }, causes))
     : null;
-  const untold = scenario.lab.event_rules.silentProcedure?.(scenario.values, after) ?? null;
+  const silentProcedure =
+    scenario.lab.event_rules.silentProcedure?.(scenario.values, after) ?? null;
   const columns = tracedColumns(scenario.lab.scope, "all");
   const own = scenario.parameters[scenario.lab.scope.row_name];
   const row_number = typeof own === "number" ? own : of.node;
@@ -93,7 +94,7 @@ export function findStateContext(
   return {
     causes,
     timer,
-    silentProcedure: untold,
+    silentProcedure,
     before: { step: after, node: row_number, state },
     role,
   };

@@ -22,9 +22,12 @@ export async function withProto(
     const other = layout.length > 0 ? "a layout" : lab === undefined ? "another format" : "a lab";
     throw new OptionError("proto", null, `is given beside ${other}; expected one or the other`);
   }
-  const { parseProtoOption: givenProto } = await import("./proto_option.ts");
+  const { parseProtoOption } = await import("./proto_option.ts");
   const maxFields = runContext?.isServed ? LIMITS.served_proto_fields : LIMITS.proto_fields;
-  const { main, reader } = await runInSlices(givenProto(proto, message, maxFields), runContext);
+  const { main, reader } = await runInSlices(
+    parseProtoOption(proto, message, maxFields),
+    runContext,
+  );
   const { encoding } = splitAs(options.as);
   const as = encoding === undefined ? PROTOBUF : `${encoding},${PROTOBUF}`;
   return { options: { ...options, as, proto: [main] }, reader };

@@ -110,10 +110,11 @@ describe("invalid UTF-8 is replaced", () => {
     ["f4908080", "efbfbd".repeat(4), "efbfbd".repeat(4)],
     ["ff00fe", "efbfbd00efbfbd", "efbfbd00efbfbd"],
   ])("%s becomes %s in Go and %s in other decoders", async (bytes, byByte, bySequence) => {
-    const { replaceInvalidBytes: replacedByByte, replaceInvalidSequences: replacedBySequence } =
-      await import("../../src/base/utf8_bytes.ts");
-    expect(hex(replacedByByte(fromHex(bytes)))).toBe(byByte);
-    expect(hex(replacedBySequence(fromHex(bytes)))).toBe(bySequence);
+    const { replaceInvalidBytes, replaceInvalidSequences } = await import(
+      "../../src/base/utf8_bytes.ts"
+    );
+    expect(hex(replaceInvalidBytes(fromHex(bytes)))).toBe(byByte);
+    expect(hex(replaceInvalidSequences(fromHex(bytes)))).toBe(bySequence);
   });
 });
 

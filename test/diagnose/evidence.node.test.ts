@@ -131,7 +131,7 @@ describe("with less evidence", () => {
 
   test("the next step after final dumps is to print digests", async () => {
     const program = await programOf(zab, "bug:heartbeat-no-reset/0");
-    const seen = await examEvidence(zab, program, "published", { listings: false });
+    const seen = await examEvidence(zab, program, "published", { withRunLogs: false });
     expect((await diagnoseEvidence(seen)).next).toEqual({ kind: "listing" });
   });
 

@@ -24,11 +24,11 @@ test.each([
         (at, added, lost) => {
           const other = text.slice(0, at) + added + text.slice(at + lost);
           const [quick, whole] = [scanOf(other, twin), scanOf(other)].map(
-            ({ texts, cache, textLines: others, firstError: unfit }) => ({
+            ({ texts, cache, textLines, firstError }) => ({
               texts: `${texts}`,
               cache: [...cache].map(([start, { end, parts }]) => `${start} ${end} ${parts}`).sort(),
-              textLines: others,
-              firstError: unfit,
+              textLines,
+              firstError,
             }),
           );
           expect(quick).toEqual(whole);

@@ -140,8 +140,8 @@ test("no cause is certain if another dump in the set contradicts it", async () =
   const dump = dumpWith(scenario, { bug: "append-no-reset", variant: 0 });
   const given = { subject, submission: { dump, sha256: null }, origin: null };
   const labelWith = async (beside: string) => {
-    const { report, dumpSetNote: ofSet } = await HANDLERS.explain({ ...given, beside });
-    return [certaintyLabel(summarizeReport(report).causes[0]), ofSet];
+    const { report, dumpSetNote } = await HANDLERS.explain({ ...given, beside });
+    return [certaintyLabel(summarizeReport(report).causes[0]), dumpSetNote];
   };
   // A link may name scenarios that the lab doesn't have.
   expect(await labelWith("A,X9")).toEqual(["found", null]);
@@ -183,10 +183,10 @@ test("the state of a distant step ranks below every other cause, and no cause is
   const of = { ...subject, scenario: "E" };
   const dump = simulate({ ...scenarioById(scenario.lab, "E"), after: 800 });
   const given = { subject: of, submission: { dump, sha256: null }, origin: null };
-  const { report, otherMatches: elsewhere } = await HANDLERS.explain(given);
+  const { report, otherMatches } = await HANDLERS.explain(given);
   const { causes } = summarizeReport(report);
   expect(causes.map(({ id }) => id).indexOf("wrong-step")).toBe(causes.length - 1);
   expect(causes.length).toBeGreaterThan(2);
   expect(new Set(causes.map(certaintyLabel))).toEqual(new Set(["likely"]));
-  expect(elsewhere).toEqual([]);
+  expect(otherMatches).toEqual([]);
 });

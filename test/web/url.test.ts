@@ -122,8 +122,8 @@ describe("the URL", () => {
   test("that is cut short anywhere in its dump says so, and gives no dump", () => {
     const whole = fragmentOf({ ...EMPTY_STATE, dump: new Uint8Array(20).fill(7) });
     for (let end = whole.indexOf("="); end < whole.length; end++) {
-      const { dump, parseErrors: faults } = parseFragment(whole.slice(0, end));
-      expect([dump, ...faults]).toEqual([null, expect.stringContaining("it was cut short")]);
+      const { dump, parseErrors } = parseFragment(whole.slice(0, end));
+      expect([dump, ...parseErrors]).toEqual([null, expect.stringContaining("it was cut short")]);
     }
     expect(parseFragment(`${whole}AA`).parseErrors).toEqual([
       expect.stringContaining("it was changed"),

@@ -28,15 +28,11 @@ async function conversation(labId: string, options: RunOptions): Promise<Explain
     const { ask, scenarios } = answer.next;
     for (const { scenario: id, query } of scenarios) {
       const scenario = lab.scenario(new Map(Object.entries(query)));
-      const {
-        dump_sha256,
-        digests_sha256: listing_sha256,
-        digests,
-      } = await hashRun(scenario.start(options));
+      const { dump_sha256, digests_sha256, digests } = await hashRun(scenario.start(options));
       seen.set(scenario.flags, {
         ...(id === null ? { parameters: query } : { scenario: id }),
         sha256: dump_sha256,
-        digests_sha256: listing_sha256,
+        digests_sha256,
         digests: ask === "listings" ? digests : null,
       });
     }

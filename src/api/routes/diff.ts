@@ -26,8 +26,8 @@ export const diff = defineEndpoint({
   async handle({ c, registry, query, runContext }) {
     const origin = originOf(c.req.url);
     // Few requests need this code. It includes the layout language.
-    const { compareUploads: reportOnTwo } = await import("./diff_report.ts");
-    const { report, isDetailed } = await reportOnTwo(c.req.raw, registry, origin, runContext);
+    const { compareUploads } = await import("./diff_report.ts");
+    const { report, isDetailed } = await compareUploads(c.req.raw, registry, origin, runContext);
     const name = `${report.lab}/diff`;
     return reportResponse(report, query, [name, report.reproduce.program], isDetailed);
   },

@@ -94,11 +94,7 @@ export const explainProgram = defineEndpoint({
       bytes: LIMITS.observed_bytes,
     };
     // Imported on demand: these modules are large, and no other endpoint needs them.
-    const [
-      { explain },
-      { renderResponseText: renderAnswerText },
-      { renderResponseMarkdown: renderAnswerMarkdown },
-    ] = await Promise.all([
+    const [{ explain }, { renderResponseText }, { renderResponseMarkdown }] = await Promise.all([
       import("../../front_door/explain.ts"),
       import("../../report/explain/explain_text.ts"),
       import("../../report/explain/explain_markdown.ts"),
@@ -111,9 +107,9 @@ export const explainProgram = defineEndpoint({
       origin,
     );
     if (format !== "markdown")
-      return jsonOrText(format, answer, () => renderAnswerText(lab, answer, details === true));
+      return jsonOrText(format, answer, () => renderResponseText(lab, answer, details === true));
     const headers = { ...NO_STORE_HEADERS, "Content-Type": "text/markdown; charset=utf-8" };
-    return textResponse(renderAnswerMarkdown(lab, answer, details === true), 200, headers);
+    return textResponse(renderResponseMarkdown(lab, answer, details === true), 200, headers);
   },
 });
 

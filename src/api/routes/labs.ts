@@ -27,8 +27,8 @@ export const listLabs = defineEndpoint({
     const labs = (await loadLabs(registry)).map(labSummary);
     const served = await servedLabs(c);
     if (served.length === 0) return jsonResponse({ labs }, 200, DOCUMENT_CACHE);
-    const { recordedLabSummaries: summariesOfRecorded } = await import("./offer_recorded.ts");
-    const recorded = await summariesOfRecorded(c, served);
+    const { recordedLabSummaries } = await import("./offer_recorded.ts");
+    const recorded = await recordedLabSummaries(c, served);
     return jsonResponse({ labs: [...labs, ...recorded] }, 200, { "Cache-Control": "no-cache" });
   },
 });
@@ -109,7 +109,7 @@ export const getLabFile = defineEndpoint({
       const detail = `there is no recorded lab ${JSON.stringify(lab.slice(0, 80))}; ${known}`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
-    const { serveLabFile: fileOfRecorded } = await import("./offer_recorded.ts");
-    return fileOfRecorded(c, served, path);
+    const { serveLabFile } = await import("./offer_recorded.ts");
+    return serveLabFile(c, served, path);
   },
 });

@@ -57,8 +57,8 @@ export const mcp = defineEndpoint({
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
     const api = apiOf(registry);
     // Only agents need this code.
-    const { handleMcp: answerMcp } = await import("../mcp/server.ts");
-    return answerMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
+    const { handleMcp } = await import("../mcp/server.ts");
+    return handleMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {
       const method = body === undefined ? "GET" : "POST";
       const headers = type === undefined ? {} : { "Content-Type": type };
       const { signal } = c.req.raw;

@@ -114,10 +114,10 @@ export const scoreSuite = defineEndpoint({
     const answer = await scoredDocument(lab, suite, hashes, registry, runContext);
     const isPassed = answer.score.scenarios.passed === answer.score.scenarios.total;
     const status = query.fail === true && !isPassed ? 422 : 200;
-    const { conclusionLines: concludingLines } = await loadConclusion();
+    const { conclusionLines } = await loadConclusion();
     const { score, conclusion } = answer;
     const text = () =>
-      renderScored(answer, concludingLines({ score, conclusion }), isPassed, latest);
+      renderScored(answer, conclusionLines({ score, conclusion }), isPassed, latest);
     return jsonOrText(query.format, answer, text, { status });
   },
 });
@@ -147,14 +147,14 @@ async function scoredDocument(
     outcome: verdict === "missing" ? ("trouble" as const) : verdict,
     report: { scenario, diagnosis },
   }));
-  const { conclusionOf, diagnosisForCase: diagnosisUnder } = await loadConclusion();
+  const { conclusionOf, diagnosisForCase } = await loadConclusion();
   const conclusion = conclusionOf(lab, cases, checked.diagnosis);
   return {
     lab: lab.id,
     // Drop bugs from a scenario's diagnosis that other scenarios rule out.
     scenarios: scenarios.map((one) => {
       const isConcluded = conclusion !== null && one.diagnosis !== null;
-      return isConcluded ? { ...one, diagnosis: diagnosisUnder(conclusion, one.diagnosis) } : one;
+      return isConcluded ? { ...one, diagnosis: diagnosisForCase(conclusion, one.diagnosis) } : one;
     }),
     score: scoreDocument(checked.score, await suiteSha256(suite)),
     conclusion,

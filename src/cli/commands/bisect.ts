@@ -44,17 +44,15 @@ In dumps that are JSON, it looks past members in another order, to the first wro
 export async function run(call: Invocation): Promise<number> {
   const folder = labFolderIn(call.args);
   if (folder === null) return bisectSimulatedLab(call);
-  const {
-    selectedCase: caseOfLine,
-    DUMP_OPTIONS: OF_DUMPS,
-    readLabContext: readFolderLine,
-  } = await import("../lab_folder/lab_context.ts");
+  const { selectedCase, DUMP_OPTIONS, readLabContext } = await import(
+    "../lab_folder/lab_context.ts"
+  );
   const { bisectRecordedLab } = await import("../bisection/bisect_recorded_lab.ts");
   const { recordedVersions } = await import("../../front_door/check_recorded.ts");
-  const context = await readFolderLine(folder, call, [
+  const context = await readLabContext(folder, call, [
     "program",
     "steps",
-    ...OF_DUMPS,
+    ...DUMP_OPTIONS,
     ...REPORT_OPTIONS,
   ]);
   const { line, lab } = context;
@@ -64,7 +62,7 @@ export async function run(call: Invocation): Promise<number> {
       `the cases of ${lab.id} are input files, which have no steps; run assay exam`,
     );
   const program = new UserProgram(programOf(line), timeoutOf(line));
-  const one = caseOfLine(context);
+  const one = selectedCase(context);
   const found = await bisectRecordedLab(context, program, one);
   return write(line, lab.id, one.name, recordedVersions(lab), found);
 }

@@ -28,14 +28,17 @@ export async function run(call: Invocation): Promise<number> {
     const { after, ...scenario } = scenarioOf(line, lab);
     return print(line, simulatedLab(lab), { ...scenario, after: null }, after);
   }
-  const {
-    selectedCase: caseOfLine,
-    readLabContext: readFolderLine,
-    selectedStep: stepOfLine,
-  } = await import("../lab_folder/lab_context.ts");
-  const context = await readFolderLine(folder, call, optionNames, syntax);
+  const { selectedCase, readLabContext, selectedStep } = await import(
+    "../lab_folder/lab_context.ts"
+  );
+  const context = await readLabContext(folder, call, optionNames, syntax);
   checkOutputs(context.line, FORMATS);
-  return print(context.line, context.expectedDumps, caseOfLine(context), stepOfLine(context.line));
+  return print(
+    context.line,
+    context.expectedDumps,
+    selectedCase(context),
+    selectedStep(context.line),
+  );
 }
 
 async function print<Case>(

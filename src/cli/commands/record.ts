@@ -117,14 +117,14 @@ interface RecordingResult {
 
 function caseOf(name: string, program: UserProgram, one: RecordedCase, recording: Recording): Case {
   const { kind } = recording;
-  const isOfDigests = "listing" in recording || "isOfDigests" in recording;
+  const isOfDigests = "digestsCheck" in recording || "isOfDigests" in recording;
   return {
     name,
     outcome: OUTCOMES[kind],
     command: isOfDigests ? program.digestsCommand(one) : program.dumpCommand(one),
     report: kind === "changed" ? recording.report : null,
     trouble: kind === "trouble" ? recording.trouble : null,
-    ...(kind === "changed" && recording.listing && { listing: recording.listing }),
+    ...(kind === "changed" && recording.digestsCheck && { listing: recording.digestsCheck }),
     note: null,
     seconds: null,
   };

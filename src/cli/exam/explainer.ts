@@ -70,7 +70,7 @@ export class Explainer {
   private smallestMismatch: Pick<ExplainResponse, "first_wrong" | "page"> | null = null;
   /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
-  private faults: DivergenceFinder | null = null;
+  private finder: DivergenceFinder | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
   private extraScenarioCount: number | null = null;
@@ -121,7 +121,7 @@ export class Explainer {
       const differing_runs = { message: random.message ?? "", command: random.command };
       return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
     }
-    this.faults = new DivergenceFinder(examination, lacks);
+    this.finder = new DivergenceFinder(examination, lacks);
     // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
     // long list of outages.
     const answer = { ...(await this.findCause(observer)), ...this.smallestMismatch };
@@ -133,7 +133,7 @@ export class Explainer {
     // For a program that passes all suites the result is complete, even if time ran out for random scenarios.
     const is_ended = interruption.isOver || (answer.status !== "right" && this.isOver);
     const { smallest } = this;
-    const faults = [...this.faults.divergences];
+    const faults = [...this.finder.divergences];
     const first_event = firstEventOf(faults);
     const rules = quotedSections(faults, answer);
     const trouble = observer.trouble.map(({ flags, trouble: { message } }) => ({
@@ -183,7 +183,7 @@ export class Explainer {
       .map((one) => observer.fullObservation(one))
       .filter((one) => one !== null);
     const onNew = (sentence: string): void => logProgress(`wrong: ${sentence}`);
-    await this.faults?.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
+    await this.finder?.search(wrong.map(wrongRunOf), { jobs, shouldContinue, onNew });
   }
 
   /** Reruns the shortest failing scenarios. If their runs differ, no simulated bug can explain them. */
@@ -296,7 +296,7 @@ export class Explainer {
         if (await this.isNondeterministic(wrong)) break;
         await this.findDivergences(observer, wrong);
         // A defect in the simulation's foundations may cause all other divergences.
-        if (this.faults?.divergences[0]?.is_foundation) break;
+        if (this.finder?.divergences[0]?.is_foundation) break;
         this.deadline = performance.now() + 1000 * this.input.seconds;
         await this.shrink(observer, wrong);
         // Send the digests of several scenarios: in a single scenario, one bug may hide another.
@@ -360,7 +360,7 @@ export class Explainer {
 
   private queryOptions(): ExplainQueryOptions {
     return {
-      timer_fits: this.faults?.timer_fits,
+      timer_fits: this.finder?.timer_fits,
       isOver: () => this.isOver,
       isEnded: () => this.input.interruption.isOver,
       onSeveral: () => {

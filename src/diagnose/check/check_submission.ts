@@ -150,9 +150,9 @@ async function addAlignment(
   if (verdict === "match" || submission.kind === "hash") return { ...findings, stage };
   const { bytes } = submission;
   if (bytes === null) return { ...findings, stage, alignment: { skipped: "not-kept" } };
-  const { alignDumps: aligningDumps, alignmentLimits } = await import("../../diff/align/align.ts");
+  const { alignDumps, alignmentLimits } = await import("../../diff/align/align.ts");
   const limits = alignmentLimits(runContext?.diagnosis_work);
-  const work = aligningDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
+  const work = alignDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
   const alignment = await runInSlices(work, runContext);
   const dumps = comparedDumps(findings);
   const shift = findings.shift ?? (dumps && shiftOfAlignment(dumps, alignment));

@@ -302,14 +302,15 @@ function describeFirstKeys({ order, path, count }: Difference): string {
 export function describeLocation({
   path,
   count,
-  listSize: among,
+  listSize,
 }: Difference): [member: string, among: string] {
   const list = path.findLastIndex((step) => !("name" in step));
   const member = describePath(path.slice(list + 1));
-  if (among === null) return [member && describePath(wildcardPath(path)), plural(count, "place")];
-  const shared = among.hasAdded ? " that both files have" : "";
-  const all = elementsOf(path.slice(0, list + 1), among.elements) + shared;
-  return [member, count === among.elements ? `all ${all}` : `${count} of ${all}`];
+  if (listSize === null)
+    return [member && describePath(wildcardPath(path)), plural(count, "place")];
+  const shared = listSize.hasAdded ? " that both files have" : "";
+  const all = elementsOf(path.slice(0, list + 1), listSize.elements) + shared;
+  return [member, count === listSize.elements ? `all ${all}` : `${count} of ${all}`];
 }
 
 /** `62 lines` or `3 elements of units`, given the path of one element. */

@@ -11,9 +11,9 @@ import type { Report } from "../schema.ts";
 /** `5 nodes and at least 30 proposals` */
 export function describeShownParameters(shown: readonly InferredParameter[]): string {
   return shown
-    .map(({ name, value, is_lower_bound: is_least }) => {
+    .map(({ name, value, is_lower_bound }) => {
       const noun = value === 1 ? name.replace(/s$/, "") : name;
-      return `${is_least ? "at least " : ""}${value} ${noun}`;
+      return `${is_lower_bound ? "at least " : ""}${value} ${noun}`;
     })
     .join(" and ");
 }

@@ -95,9 +95,9 @@ export const HANDLERS = {
   async explain(input: VerifyInput & { readonly beside?: string | null }): Promise<ExplainResult> {
     let exam = null;
     if (input.beside) {
-      const { diagnoseDumpSet: examOfSet } = await import("./exam_of_set.ts");
+      const { diagnoseDumpSet } = await import("./exam_of_set.ts");
       const { expected, submission } = (await verifyUntil(input, "alignment")).findings;
-      exam = await examOfSet(expected.scenario, submission.sha256, input.beside);
+      exam = await diagnoseDumpSet(expected.scenario, submission.sha256, input.beside);
     }
     const { report, findings } = await verifyUntil(
       input,
@@ -107,8 +107,8 @@ export const HANDLERS = {
       const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
       return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
     }
-    const { findOtherMatches: elsewhereOf } = await import("./other_matches.ts");
-    const otherMatches = await elsewhereOf(findings, input.submission.dump);
+    const { findOtherMatches } = await import("./other_matches.ts");
+    const otherMatches = await findOtherMatches(findings, input.submission.dump);
     if (exam === null) return { report, otherMatches, dumpSetNote: null };
     const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
     return { report: withoutSureCause(report), otherMatches, dumpSetNote };

@@ -36,12 +36,10 @@ async function recogniseSubmission({
   likely,
 }: RecogniseInput): Promise<Recognition | null> {
   if (runLog !== null) {
-    const { recogniseRunLog: recogniseDigests } = await import(
-      "../../diagnose/check/recognise_run_log.ts"
-    );
+    const { recogniseRunLog } = await import("../../diagnose/check/recognise_run_log.ts");
     const isListed = likely !== null && likely.scenario !== null;
     const before = isListed ? await scenarioOfSubject({ ...likely, after: null }) : null;
-    return recogniseDigests(runLog.runLog, runLog.of, REGISTRY, before);
+    return recogniseRunLog(runLog.runLog, runLog.of, REGISTRY, before);
   }
   if (dump !== null) return recognise(dump, REGISTRY);
   const correct = await recogniseHash(sha256 ?? "", REGISTRY);

@@ -7,11 +7,11 @@ import { findLab } from "../../../src/labs/index.ts";
 import { reportOfTwoDumps } from "../../../src/report/build.ts";
 
 const zab = findLab("zab");
-const right = simulate(scenarioById(zab, "D"));
+const expected = simulate(scenarioById(zab, "D"));
 const VERSIONS = { engine: "", specification: "", suite_sha256: "" };
 /** Offsets of the first entry's payload length, the first entry's end, and the last entry's counter. */
 const [LENGTH, END, COUNTER] = [0x35, 0x3e, 0x75];
-const wrong = right.with(COUNTER, 9);
+const wrong = expected.with(COUNTER, 9);
 
 function spliced(bytes: Uint8Array, at: number, lost: number, ...added: number[]): Uint8Array {
   return Uint8Array.from([...bytes].toSpliced(at, lost, ...added));
@@ -31,7 +31,7 @@ test.each([
   ],
 ])("after %s, listed fields show the actual dump's values", async (_, actual, others) => {
   const { differences } = reportOfTwoDumps(
-    await checkDumps(zab, [right, actual], true),
+    await checkDumps(zab, [expected, actual], true),
     VERSIONS,
     "",
   );
@@ -45,8 +45,8 @@ test.each([
 
 test("without an alignment, a dump that can't be read has no values", async () => {
   const actual = spliced(wrong, END, 0, 0xff);
-  const { comparison } = await checkDumps(zab, [right, actual], true);
-  const dumps = { map: zab.field_map, expected: right, actual, alignment: null };
+  const { comparison } = await checkDumps(zab, [expected, actual], true);
+  const dumps = { map: zab.field_map, expected, actual, alignment: null };
   const listed = withActualValues(comparison, dumps).groups.flatMap(({ fields }) => fields);
   expect(new Set(listed.map(({ actual_value }) => actual_value))).toEqual(new Set([null]));
 });

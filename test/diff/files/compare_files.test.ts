@@ -101,8 +101,8 @@ describe("names of lines in plain text", () => {
   });
 
   test("an ignored line is reported as differing only if it differs", async () => {
-    const fields = ["line[1]", "line[2]", "line[3]", "line[999999999999]"];
-    const found = await compareFiles(texts, null, { ignoredPaths: fields, spans: [] });
+    const ignoredPaths = ["line[1]", "line[2]", "line[3]", "line[999999999999]"];
+    const found = await compareFiles(texts, null, { ignoredPaths, spans: [] });
     expect(found.comparison.verdict).toBe("match");
     expect(found.ignored.map(({ path }) => path)).toEqual(["line[2]"]);
   });
@@ -132,10 +132,10 @@ test("a line that is shown with other bytes than its ignored ones has a note", a
 });
 
 describe("ignored bytes don't make JSON look invalid", () => {
-  async function reported(actual: string, fields: string[] = []) {
+  async function reported(actual: string, ignoredPaths: string[] = []) {
     const texts = [Buffer.from('{"t":"12","x":1}'), Buffer.from(actual)] as const;
     const found = await compareFiles(texts, null, {
-      ignoredPaths: fields,
+      ignoredPaths,
       spans: [{ from: 6, until: 9 }],
     });
     return reportOfFiles(found, { expected: "a", actual: "b", layout: null }, "").files;

@@ -190,10 +190,10 @@ describe("an alignment", () => {
       encode(swapped, sensors),
     );
     expect(
-      swaps.map(({ first, second, visibleAt: showing, total }) => [
+      swaps.map(({ first, second, visibleAt, total }) => [
         first.kind,
         second.kind,
-        showing.length,
+        visibleAt.length,
         total,
       ]),
     ).toEqual([["sensors[].alarm.since", "sensors[].alarm.level", 2, 2]]);

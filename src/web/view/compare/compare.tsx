@@ -27,7 +27,7 @@ const PROTO_FILE = /\.proto$/i;
 /** Compares two or more files of any program, or all files of two folders. */
 export function CompareView(view: ViewProps) {
   const held = useFiles(view);
-  const { set, put, setFault: setError } = held;
+  const { set, put, setError } = held;
   const [folders, setFolders] = useState<Folders | null>(null);
   const [peers, setPeers] = useState<readonly InputFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);

@@ -80,7 +80,7 @@ export function useFiles({ state, change }: Pick<ViewProps, "state" | "change">)
     isTooLarge: packed?.of === set && text === null,
     /** Why the last files were rejected. `put` clears it. */
     error,
-    setFault: setError,
+    setError,
   };
 }
 

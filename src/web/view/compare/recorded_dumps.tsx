@@ -17,7 +17,7 @@ interface LabDetails {
 }
 
 /** Offers this oracle's recorded dumps as the expected file. Shows nothing if there are none. */
-export function RecordedDumps({ put, setFault: setError }: FilesState) {
+export function RecordedDumps({ put, setError }: FilesState) {
   const [labs, setLabs] = useState<readonly ListedLab[]>([]);
   useEffect(() => {
     fetchOrThrow("/v1/labs")

@@ -34,13 +34,13 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
     };
   }
   // Loaded on demand, because the first screen doesn't need it.
-  const { InputText: GivenText } = await import("../../../base/text/input_text.ts");
+  const { InputText } = await import("../../../base/text/input_text.ts");
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
-    const of = detectRunLog(new GivenText(dump.subarray(0, LIMITS.event_line_bytes)));
+    const of = detectRunLog(new InputText(dump.subarray(0, LIMITS.event_line_bytes)));
     if (of !== null) return { name: file.name, of, runLog: dump };
     const isSmall = dump.length <= MAX_HASH_FILE_BYTES;
-    const hash = isSmall ? hashInText(new GivenText(dump).text) : null;
+    const hash = isSmall ? hashInText(new InputText(dump).text) : null;
     if (hash !== null) return { hash };
     // Fall back on the file name: stray output may come first, or the run may have no events.
     if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", runLog: dump };

@@ -148,11 +148,11 @@ export function ShareRunLog({
   const { files } = state;
   const link = files === null ? null : addressOf({ ...EMPTY_STATE, subject, files, guess });
   const html = async () => {
-    const { htmlOfRunLog: htmlOfListing } = await import("../../../report/formats/html.ts");
+    const { htmlOfRunLog } = await import("../../../report/formats/html.ts");
     const page = IS_LOCAL ? null : link;
     const eventSection = blocks.find(({ label }) => label === "rule")?.lines[0] ?? "";
     const rules = [ruleOfSection(eventSection), answer.causes[0]?.rule ?? null];
-    return htmlOfListing({ verdict, sentence, text, page, rules }, runLog.name);
+    return htmlOfRunLog({ verdict, sentence, text, page, rules }, runLog.name);
   };
   return (
     <Share

@@ -342,18 +342,18 @@ export function usePastedText(take: ((text: string) => void) | null): void {
 
 /** Opens a dump that belongs to no lab in Compare, which then waits for the expected file. */
 async function openInCompare({ name, dump: bytes }: DumpFile, change: ChangeState): Promise<void> {
-  const { setFilesToCompare: compareNext } = await import("../compare/linked_files.ts");
-  compareNext({ files: [null, { name, bytes }], layouts: [] });
+  const { setFilesToCompare } = await import("../compare/linked_files.ts");
+  setFilesToCompare({ files: [null, { name, bytes }], layouts: [] });
   change({ ...EMPTY_STATE, tab: "compare" });
 }
 
 /** Opens the example with two files. */
 export async function compareExample(change: ChangeState): Promise<void> {
-  const [{ setFilesToCompare: compareNext }, { exampleFiles }] = await Promise.all([
+  const [{ setFilesToCompare }, { exampleFiles }] = await Promise.all([
     import("../compare/linked_files.ts"),
     import("../../model/example_files.ts"),
   ]);
-  compareNext(exampleFiles());
+  setFilesToCompare(exampleFiles());
   change({ ...EMPTY_STATE, tab: "compare" }, "push");
 }
 
@@ -364,8 +364,8 @@ const MAX_COMMAND_BYTES = 4_096;
 async function shortText(file: File): Promise<string> {
   const bytes = file.size > MAX_COMMAND_BYTES ? null : await file.arrayBuffer().catch(() => null);
   if (bytes === null) return "";
-  const { InputText: GivenText } = await import("../../../base/text/input_text.ts");
-  return new GivenText(new Uint8Array(bytes)).text;
+  const { InputText } = await import("../../../base/text/input_text.ts");
+  return new InputText(new Uint8Array(bytes)).text;
 }
 
 /** The file to pack into the URL: digests, an event log, or a dump that is too large to include uncompressed. */
