@@ -5,7 +5,7 @@ import { runScenario } from "../labs/expected.ts";
 import type { Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
 import { type ChangedScenario, changedScenarios } from "./changed_scenario.ts";
-import { findRunDivergence, type RunDivergence } from "./events/run_divergence.ts";
+import { type BugDivergence, findRunDivergence } from "./events/run_divergence.ts";
 import { type Diagnosis, type Finding, isReproducing } from "./findings.ts";
 import { type Harm, harmOfBug } from "./harm.ts";
 
@@ -14,7 +14,7 @@ export interface BugEffects {
   /** The variant of the bug that was run. */
   readonly changed: ChangedScenario;
   /** Null if the bug only changes how the dump is written, or if no difference was found. */
-  readonly departure: RunDivergence | null;
+  readonly departure: BugDivergence | null;
   readonly harm: Harm | null;
 }
 

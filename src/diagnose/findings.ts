@@ -4,7 +4,7 @@ import type { SuiteScenario } from "../labs/parts/suite.ts";
 import type { SkippedSearch } from "./budget.ts";
 import type { DifferenceShape } from "./difference_shape.ts";
 import type { PartialMatch } from "./dump_scorer.ts";
-import type { RunDivergence } from "./events/run_divergence.ts";
+import type { BugDivergence } from "./events/run_divergence.ts";
 import type { EvidenceExtent } from "./evidence.ts";
 import type { Harm } from "./harm.ts";
 import type { MutationDescription } from "./hypotheses.ts";
@@ -75,7 +75,7 @@ export interface Finding {
   /** How the bug affects a scenario's run. `scenario` is null outside the suites. Only set on the first finding. */
   readonly effects?: {
     readonly scenario: string | null;
-    readonly departure: RunDivergence;
+    readonly departure: BugDivergence;
     readonly harm: Harm | null;
   };
 }

@@ -22,7 +22,7 @@ import {
   withoutEqualEnds,
 } from "./walk/elements.ts";
 import { EqualBytes } from "./walk/equal_bytes.ts";
-import { type Finding, FindingCollector } from "./walk/findings.ts";
+import { type DiffFinding, FindingCollector } from "./walk/findings.ts";
 import { Members } from "./walk/members.ts";
 import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
@@ -451,7 +451,7 @@ class Differ {
     if (at == null) return;
     const node = has.parts[has.from + Math.max(i, j)] as number;
     const { place, scope } = paired.locate(i, j);
-    const finding: Finding = {
+    const finding: DiffFinding = {
       what: isMissing ? "missing" : "added",
       one: isMissing ? node : NONE,
       other: isMissing ? NONE : node,
@@ -469,7 +469,7 @@ class Differ {
     else this.compareWithZero(finding, tree, node);
   }
 
-  private compareWithEmpty(finding: Finding, tree: Tree, list: number, scope: Scope): void {
+  private compareWithEmpty(finding: DiffFinding, tree: Tree, list: number, scope: Scope): void {
     const parts = Array.from(tree.parts(list));
     const scopeOf = (i: number) => scope.element(tree, list, i, parts[i] as number);
     if (!parts.every((part, i) => mayBeAbsent(tree, part, scopeOf(i)))) this.findings.add(finding);
@@ -478,7 +478,7 @@ class Differ {
     }
   }
 
-  private compareWithZero(finding: Finding, tree: Tree, float: number): void {
+  private compareWithZero(finding: DiffFinding, tree: Tree, float: number): void {
     const { tolerance } = this.selection;
     const distance = this.values.distanceFromZero(tree, float);
     if (tolerance !== null && isWithinTolerance(distance, tolerance)) {
@@ -582,12 +582,12 @@ class Differ {
     }
   }
 
-  private addForm(finding: Finding & { readonly form: string }): void {
+  private addForm(finding: DiffFinding & { readonly form: string }): void {
     if (!this.selection.ignoresForm(finding.form)) this.findings.add(finding);
     else this.findings.ignore(finding, "--ignore", finding.form);
   }
 
-  private ignore(finding: Finding, reason: string, { leftOutBy }: Scope): void {
+  private ignore(finding: DiffFinding, reason: string, { leftOutBy }: Scope): void {
     this.findings.ignore(finding, reason, /^--(ignore|only)$/.test(reason) ? leftOutBy : null);
   }
 

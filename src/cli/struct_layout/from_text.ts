@@ -22,7 +22,7 @@ import {
 } from "./type_text.ts";
 
 /** A struct parsed from gdb's text, and the types that are still unresolved. */
-export interface ParsedStruct {
+export interface StructDeclaration {
   /** null if the text has no struct of this name. */
   readonly struct: ProgramStruct | null;
   /** Names that the text doesn't explain and that gdb wasn't asked about yet. */
@@ -37,7 +37,7 @@ const MAX_TYPEDEFS = 32;
 const MIN_POINTER_BITS = 32;
 
 /** Reads a struct from the output of `ptype /o`. That leaves out some facts, such as the offsets of base classes. */
-export function structFromText(text: string, name: string): ParsedStruct {
+export function structFromText(text: string, name: string): StructDeclaration {
   const reader = new TextReader(text);
   const root = reader.lookUp(name, true);
   if (root?.kind === "struct" && root.size === null) {

@@ -4,7 +4,7 @@ import { mutationsOf } from "../../labs/mutations/index.ts";
 import { type Hypothesis, hypothesesOf } from "../hypotheses.ts";
 
 /** Maps the numbers in a lab's cause index to hypotheses. */
-export interface Numbering {
+export interface IndexNumbering {
   /** Sorted by id, so that reordering the source code doesn't invalidate the index. */
   readonly hypotheses: readonly Hypothesis[];
   /** The same hypotheses in search order. */
@@ -12,9 +12,9 @@ export interface Numbering {
   readonly sha256: string;
 }
 
-const numberings = new WeakMap<Lab, Numbering>();
+const numberings = new WeakMap<Lab, IndexNumbering>();
 
-export async function numberingOf(lab: Lab): Promise<Numbering> {
+export async function numberingOf(lab: Lab): Promise<IndexNumbering> {
   const known = numberings.get(lab);
   if (known !== undefined) return known;
   const { bugs, changes } = await hypothesesOf(lab);

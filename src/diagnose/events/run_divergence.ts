@@ -10,7 +10,7 @@ import { differenceInStep, type StepDifference } from "./step_difference.ts";
  * Where a changed run diverges from the correct run. A bug may have only a temporary effect, or corrupt a hidden value that shows
  * later. So `step` may be after or before `first`.
  */
-export interface RunDivergence extends StepDifference {
+export interface BugDivergence extends StepDifference {
   /** The first step whose events or dump differ. */
   readonly first: number;
   /** Whether the runs differ from `step` to their end. If they agree again or are too large to follow, `step` is `first`. */
@@ -28,7 +28,7 @@ export function* findRunDivergence(
   correct: Scenario,
   changed: Scenario,
   max: number = LIMITS.changed_work,
-): Work<RunDivergence | null> {
+): Work<BugDivergence | null> {
   const { first, lasting } = yield* findDifferingSteps(correct, changed, max);
   if (first === null) return null;
   const step = lasting ?? first;

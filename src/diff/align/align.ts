@@ -9,7 +9,7 @@ import {
   explainChanges,
   type Interpretation,
   interpret,
-  type SkipReason,
+  type UnalignedReason,
 } from "./interpretation.ts";
 import { type Reordering, reorderingsOf, type Swap, swapsOf } from "./order_findings.ts";
 import type { StepMeter } from "./wavefront.ts";
@@ -42,7 +42,7 @@ export interface Alignment {
 
 /** Why there is no alignment. */
 export interface NoAlignment {
-  readonly skipped: SkipReason;
+  readonly skipped: UnalignedReason;
 }
 
 const DEFAULT_LIMITS: AlignmentLimits = {

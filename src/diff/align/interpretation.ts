@@ -45,7 +45,7 @@ const MIN_BYTES_PER_EDIT = 4;
 const MIN_COMMON_BYTES = 8;
 
 /** Why there is no alignment. */
-export type SkipReason =
+export type UnalignedReason =
   /** The dumps are equal. */
   | "equal"
   /** More than LIMITS.align_bytes remain between their equal ends. */
@@ -86,7 +86,7 @@ export interface Interpretation extends ExplainedChanges {
  * integers a shift may look like a swap. Elements in another order are reported even if the rest can only be compared by
  * offset. Orders are searched for in dumps of at most `limits.ordered_bytes`, because that takes a table of the whole dump.
  */
-export function* interpret(input: AlignmentInput): Work<Interpretation | SkipReason> {
+export function* interpret(input: AlignmentInput): Work<Interpretation | UnalignedReason> {
   const { map, expected, actual, limits } = input;
   const { prefix, suffix } = equalEnds(expected, actual);
   const larger = Math.max(expected.length, actual.length);
@@ -194,7 +194,7 @@ function countUnalignedBytes({ changes }: ExplainedChanges): number {
  * dump is rejected: it merely spells out the submission, for example the dump of another scenario. A single gap is always
  * accepted, whatever it contains, for example a banner before the dump.
  */
-function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | SkipReason> {
+function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | UnalignedReason> {
   const { map, expected, actual, limits, isReadable } = input;
   const isSmall = Math.max(expected.length, actual.length) <= limits.paired_bytes;
   const isPaired = isSmall && !areEqual(expected, actual) && isReadable(actual);
@@ -204,7 +204,7 @@ function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | Sk
     return yield* explainChanges(input, changes, true);
   }
   let best: ExplainedChanges | null = null;
-  let reason: SkipReason = areSameFields ? "by-offset-is-as-good" : "too-different";
+  let reason: UnalignedReason = areSameFields ? "by-offset-is-as-good" : "too-different";
   for (const costs of [FEW_GAPS, MANY_GAPS]) {
     const script = yield* findUsefulScript(input, costs);
     if (typeof script === "string") {
@@ -227,7 +227,7 @@ function* findBestExplanation(input: AlignmentInput): Work<ExplainedChanges | Sk
  * one byte in four of the shorter one may need an edit, beyond the difference in size. A script is also rejected if the
  * expected dump with the other byte order comes closer: then the zeros move within each integer, and nothing is shifted.
  */
-function* findUsefulScript(input: AlignmentInput, costs: Costs): Work<Change[] | SkipReason> {
+function* findUsefulScript(input: AlignmentInput, costs: Costs): Work<Change[] | UnalignedReason> {
   const { expected, actual, limits, meter } = input;
   const shorter = Math.min(expected.length, actual.length);
   const sizeDifference = Math.max(expected.length, actual.length) - shorter;

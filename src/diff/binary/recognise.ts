@@ -16,7 +16,7 @@ export interface RecognisedFormat {
   readonly files: readonly ParsedBinary[];
 }
 
-export interface Recognition {
+export interface FormatRecognition {
   /** null if no format fits, or if the evidence is too weak or ambiguous. */
   readonly read: RecognisedFormat | null;
   /** If `read` is null: the formats that parse all files completely, as suggestions. */
@@ -34,7 +34,7 @@ export async function recognise(
   candidates: readonly FormatCandidate[],
   given?: BinaryFormat,
   runContext?: RunContext,
-): Promise<Recognition> {
+): Promise<FormatRecognition> {
   const maxNodes = runContext?.isServed ? LIMITS.served_binary_values : LIMITS.binary_values;
   const parsed: RecognisedFormat[] = [];
   let failed: RecognisedFormat | null = null;

@@ -20,7 +20,7 @@ import type { EqualBytes } from "./equal_bytes.ts";
 import { pathOf, type TreePosition } from "./tree_position.ts";
 
 /** One occurrence of a difference, before grouping. */
-export interface Finding {
+export interface DiffFinding {
   readonly what: DifferenceKind;
   readonly place: TreePosition;
   /** The expected and the actual node; NONE if that file lacks it. */
@@ -63,7 +63,7 @@ export class FindingCollector {
   };
   /** For `group: "places"`: the open groups by form or type of difference, and the previous finding. */
   private readonly forms = new Map<string, unknown>();
-  private last: Finding | null = null;
+  private last: DiffFinding | null = null;
   private readonly expected: Tree;
   private readonly actual: Tree;
   private readonly bytes: EqualBytes;
@@ -83,7 +83,7 @@ export class FindingCollector {
     return this.total === 0 && !this.isTooDeep;
   }
 
-  add(finding: Finding): void {
+  add(finding: DiffFinding): void {
     const { what, place, form, region } = finding;
     if (form === undefined && what !== "moved") this.wrong++;
     this.emit(finding, null);
@@ -123,7 +123,7 @@ export class FindingCollector {
   }
 
   /** `rule` is a rule of the selection, or the name of a form; null if the tree gave the reason. */
-  ignore(finding: Finding, reason: string, rule: Rule | string | null): void {
+  ignore(finding: DiffFinding, reason: string, rule: Rule | string | null): void {
     this.emit(finding, reason);
     const key = rule ?? finding.place.kind;
     const known = this.ignored.get(key);
@@ -191,7 +191,7 @@ export class FindingCollector {
     return { node, start: tree.start(node), end: tree.end(node), text: tree.show(node, from) };
   }
 
-  private groupsFor(finding: Finding): Map<string, unknown> {
+  private groupsFor(finding: DiffFinding): Map<string, unknown> {
     const { what, place, at, form } = finding;
     if (this.options.group !== "places") {
       place.kind.groups ??= new Map();
@@ -205,7 +205,7 @@ export class FindingCollector {
     return this.forms;
   }
 
-  private startGroup(finding: Finding): Group {
+  private startGroup(finding: DiffFinding): Group {
     const { what, place, one, other, form = null } = finding;
     const isStyled = what === "respelled" && this.expected.styles !== undefined;
     const region = finding.region ?? (isStyled ? ("style" as const) : null);
@@ -248,7 +248,7 @@ export class FindingCollector {
     spans,
     region,
     form,
-  }: Finding): readonly [DifferenceSide, DifferenceSide] {
+  }: DiffFinding): readonly [DifferenceSide, DifferenceSide] {
     const spelled = (tree: Tree, node: number, span?: Span) => ({
       node,
       ...(span ?? { start: tree.start(node), end: tree.end(node) }),
@@ -271,7 +271,7 @@ export class FindingCollector {
     ];
   }
 
-  private sidesOf(finding: Finding): readonly [DifferenceSide | null, DifferenceSide | null] {
+  private sidesOf(finding: DiffFinding): readonly [DifferenceSide | null, DifferenceSide | null] {
     const { one, other, spans } = finding;
     const { expected, actual } = this;
     if (one === NONE) return [null, this.sideOf(actual, other)];
@@ -299,7 +299,7 @@ export class FindingCollector {
     return [this.sideOf(expected, one, from), this.sideOf(actual, other, from)];
   }
 
-  private offsetsOf({ one, other, at = 0, spans }: Finding): Difference["offsets"] {
+  private offsetsOf({ one, other, at = 0, spans }: DiffFinding): Difference["offsets"] {
     if (spans !== undefined) return [spans[0].start, spans[1].start];
     return [
       Math.floor(one === NONE ? at : this.expected.start(one)),
@@ -308,7 +308,10 @@ export class FindingCollector {
   }
 
   /** Whether a later place has the same two values as the first. */
-  private hasSameBytes({ expected, actual }: Difference, { one, other, spans }: Finding): boolean {
+  private hasSameBytes(
+    { expected, actual }: Difference,
+    { one, other, spans }: DiffFinding,
+  ): boolean {
     const isSame = (
       tree: Tree,
       first: DifferenceSide | null,
@@ -329,7 +332,7 @@ export class FindingCollector {
     );
   }
 
-  private emit(finding: Finding, ignoredBy: string | null): void {
+  private emit(finding: DiffFinding, ignoredBy: string | null): void {
     const { what, place, one, other, partners = null, from = 0 } = finding;
     this.options.each?.({
       what,

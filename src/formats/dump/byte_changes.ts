@@ -3,7 +3,7 @@ import {
   type ByteChange,
   childPrefix,
   editLayout,
-  type FieldChange,
+  type FieldRewrite,
   type IntegerField,
   type Layout,
   type RepeatField,
@@ -211,7 +211,7 @@ class ByteChanges extends LayoutMutations {
 
   /** Changes that affect all fields. */
   private addGlobalChanges(): void {
-    const everywhere = (what: string, sentence: string, change: FieldChange) =>
+    const everywhere = (what: string, sentence: string, change: FieldRewrite) =>
       this.add(`all:${what}`, "", sentence, editLayout(this.layout, change));
     everywhere("big-endian", "Every integer is written with its highest byte first.", bigEndian);
     for (const bits of BITS) {

@@ -309,7 +309,7 @@ export function keyField(fields: readonly AnyField[], key: string): KeyField | n
  * path without indexes, as in {@link FieldMap}), inner fields first, and returns what takes its place: one field, several
  * or none.
  */
-export function editLayout<T>(layout: Layout<T>, change: FieldChange, prefix = ""): Layout<T> {
+export function editLayout<T>(layout: Layout<T>, change: FieldRewrite, prefix = ""): Layout<T> {
   return layout.flatMap((field: AnyField) => {
     const inner = subfieldsOf(field);
     const fields = inner && editLayout(inner, change, prefix + childPrefix(field));
@@ -323,7 +323,7 @@ export function editLayout<T>(layout: Layout<T>, change: FieldChange, prefix = "
 /** A field of any type of value. */
 // biome-ignore lint/suspicious/noExplicitAny: a change must be able to read what the field it replaces read
 export type AnyField = Field<any>;
-export type FieldChange = (field: AnyField, kind: string) => readonly AnyField[];
+export type FieldRewrite = (field: AnyField, kind: string) => readonly AnyField[];
 
 /** The fields inside a field; null if it can't have any. */
 export function subfieldsOf(field: AnyField): readonly AnyField[] | null {

@@ -3,7 +3,7 @@ import {
   type ByteChange,
   childPrefix,
   editLayout,
-  type FieldChange,
+  type FieldRewrite,
   type IntegerField,
   type Layout,
   type RepeatField,
@@ -17,7 +17,7 @@ import type { IntegerType } from "./numbers.ts";
 
 /** Helpers to declare the known bugs of one layout. Each returns a list with one changed layout. */
 export function layoutEditor<T>(layout: Layout<T>) {
-  const changed = (change: FieldChange): readonly [Layout<T>] => [editLayout(layout, change)];
+  const changed = (change: FieldRewrite): readonly [Layout<T>] => [editLayout(layout, change)];
   return {
     changed,
     /** Replaces the fields of one or several kinds. */
@@ -134,7 +134,7 @@ export class LayoutMutations {
   }
 
   /** Adds a change of one kind of field that may affect others too. */
-  edit(kind: string, what: string, sentence: string, change: FieldChange): void {
+  edit(kind: string, what: string, sentence: string, change: FieldRewrite): void {
     this.add(`${kind}:${what}`, kind, sentence, editLayout(this.layout, change));
   }
 

@@ -1,5 +1,5 @@
 import { differingMembers, type EventRecord } from "../../diagnose/events/event_lines.ts";
-import type { RunDivergence } from "../../diagnose/events/run_divergence.ts";
+import type { BugDivergence } from "../../diagnose/events/run_divergence.ts";
 import type { DifferingField } from "../../diagnose/events/step_difference.ts";
 import type { Harm } from "../../diagnose/harm.ts";
 import type { Lab } from "../../labs/lab.ts";
@@ -8,7 +8,7 @@ import { describeEventBriefly } from "./event_words.ts";
 /** Says where the run with a bug diverges from the correct run, and what differs there. Each line is a sentence. */
 export function describeBugDivergence(
   lab: Lab,
-  divergence: RunDivergence,
+  divergence: BugDivergence,
   scenario: string | null,
 ): string[] {
   const { step, is_lasting, cause, right, wrong, fields } = divergence;
