@@ -95,7 +95,7 @@ const STATES: Readonly<Record<string, State>> = {
   },
   "verify-no-scenario": {
     address: "#verify?lab=zab&scenario=B2",
-    reach: waitFor(".fault"),
+    reach: waitFor(".error"),
   },
   "explore-election": {
     address: `#explore?lab=zab&seed=1&nodes=5&rounds=3000&proposals=12&outage=${OUTAGE.join(",")}`,

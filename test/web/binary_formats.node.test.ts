@@ -20,7 +20,7 @@ test("pasted bytes are compared, an error is shown beside its field, and the lin
 }, async () => {
   const page = await open("#compare");
   await field(page, "B").fill("[10 4 300]");
-  await shows(page, ".slot:last-child .fault", "line 1, column 7: 300 is not a byte");
+  await shows(page, ".slot:last-child .error", "line 1, column 7: 300 is not a byte");
   await field(page, "A").fill("0a 04 08");
   await field(page, "B").fill("[10 4 9]");
   await shows(page, ".verdict", "MISMATCH B, byte 2 (0x02) is 0x09, expected 0x08");

@@ -173,7 +173,7 @@ export function CompareView(view: ViewProps) {
       )}
       <RecordedDumps {...held} />
       {error != null && (
-        <p class="fault" role="alert">
+        <p class="error" role="alert">
           {error}
         </p>
       )}

@@ -33,7 +33,7 @@ export function FileGroups({
   if (found === null) return <p role="status">Comparing {peers.length} files…</p>;
   if (!("pairs" in found)) {
     return (
-      <p class="fault" role="alert">
+      <p class="error" role="alert">
         {found.message}
       </p>
     );

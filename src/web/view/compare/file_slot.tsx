@@ -17,7 +17,7 @@ interface SlotProps {
 /** The input for one of the two files: a file picker, and a field for pasting bytes. */
 export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: SlotProps) {
   const letter = side === 0 ? "A" : "B";
-  const errorId = `paste-fault-${letter}`;
+  const errorId = `paste-error-${letter}`;
   const chosen = file?.isPasted ? null : file;
   return (
     <div class={`slot${file === null ? "" : " filled"}`}>
@@ -37,7 +37,7 @@ export function FileSlot({ side, file, isPrimary, error, onFile, onPaste }: Slot
         <PasteField {...{ letter, file, onPaste }} errorId={error === null ? undefined : errorId} />
       )}
       {error !== null && (
-        <p id={errorId} class="fault" role="alert">
+        <p id={errorId} class="error" role="alert">
           {error}
         </p>
       )}

@@ -57,7 +57,7 @@ export function LayoutEditor({ layouts, edited, error, onChange }: LayoutEditorP
   return (
     <section class="layouts" aria-label="Names of the fields">
       {error !== undefined && (
-        <p id="layout-fault" class="fault" role="alert">
+        <p id="layout-error" class="error" role="alert">
           {error}
           {layouts.some(({ text }) => STRUCT.test(text)) && (
             <>
@@ -100,7 +100,7 @@ function Editor({
         class="layout-text"
         aria-label={`The layout ${name}`}
         aria-invalid={hasError}
-        aria-describedby={hasError ? "layout-fault" : undefined}
+        aria-describedby={hasError ? "layout-error" : undefined}
         autocomplete="off"
         spellcheck={false}
         value={draft}

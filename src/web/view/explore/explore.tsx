@@ -59,7 +59,7 @@ export function ExploreView({ labs, lab, state, subject: given, change }: ViewPr
       {run === null && error === null && <p class="hint working">Simulating…</p>}
       {run?.timeline.steps === 0 && <p class="hint">The run has no {lab.step_name}s.</p>}
       {bugError !== null && (
-        <p class="fault" role="alert">
+        <p class="error" role="alert">
           {bugError}
         </p>
       )}

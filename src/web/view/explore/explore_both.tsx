@@ -62,7 +62,7 @@ export function BothRuns({
           </span>
         )}
       </h2>
-      {error !== null && !known && <p class="fault">{error}</p>}
+      {error !== null && !known && <p class="error">{error}</p>}
       <BothSides {...{ lab, shown, comparison }} />
       <NotableSteps {...run} {...{ divergence, comparison }} />
     </section>

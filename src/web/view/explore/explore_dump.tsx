@@ -8,7 +8,7 @@ type DumpProps = Pick<ViewProps, "subject" | "state" | "change"> & { comparison:
 /** Shows the final dumps of both runs, for a bug that only changes how the dump is written. */
 export function BothDumps({ subject, state, change, comparison }: DumpProps) {
   const { result, error } = useDebouncedJob("dumps", { subject, bug: comparison.bug });
-  if (error !== null) return <p class="fault">{error}</p>;
+  if (error !== null) return <p class="error">{error}</p>;
   if (result === null) return <p class="hint working">Comparing the dumps…</p>;
   if (result.sides === null) {
     return <p class="hint">These dumps are too large to be shown byte by byte.</p>;

@@ -143,7 +143,7 @@ export function SubjectForm({
       )}
       {hasCommand && chosen !== undefined && <code class="command">{chosen.command}</code>}
       {others.map(({ detail }) => (
-        <p key={detail} class="fault" role="alert">
+        <p key={detail} class="error" role="alert">
           {detail}
         </p>
       ))}

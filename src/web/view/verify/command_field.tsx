@@ -67,7 +67,7 @@ export function CommandField({
         autocomplete="off"
         spellcheck={false}
         placeholder={dumpToFileCommand(lab.scenarios[0]?.command ?? lab.program)}
-        aria-describedby={errors.length > 0 ? `${id}-faults` : (question ?? undefined)}
+        aria-describedby={errors.length > 0 ? `${id}-errors` : (question ?? undefined)}
         onInput={({ currentTarget }) => read(currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
@@ -76,7 +76,7 @@ export function CommandField({
         }}
       />
       {errors.length > 0 && (
-        <small id={`${id}-faults`} role="alert">
+        <small id={`${id}-errors`} role="alert">
           {errors.join(" ")}
         </small>
       )}

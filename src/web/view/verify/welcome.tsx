@@ -193,7 +193,7 @@ export function FileDropPanel({
           Drop files here, or choose them
         </FilesButton>
         {error !== null && (
-          <p class="fault" role="alert">
+          <p class="error" role="alert">
             {error}
           </p>
         )}
