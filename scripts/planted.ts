@@ -91,8 +91,8 @@ async function seek(count: number): Promise<void> {
     for (const { plant } of hidden) {
       let found: string | null = null;
       for (const { scenario } of scenarios) {
-        const [printed] = await outputHashes(await programOf(plant), [scenario], "listing");
-        if (printed === (await expectedHashes.get(scenario, "listing"))) continue;
+        const [printed] = await outputHashes(await programOf(plant), [scenario], "digests");
+        if (printed === (await expectedHashes.get(scenario, "digests"))) continue;
         found = scenario.flags;
         break;
       }

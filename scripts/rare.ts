@@ -68,7 +68,7 @@ function bugsShownBy(runner: MutationRunner): string[] {
 function namesShownBy(scenario: Scenario): string[] {
   const runner = new MutationRunner(scenario, mutations as NonNullable<typeof mutations>);
   const seen = changes.filter(
-    ({ number }) => shown.has(number) && ["dump", "listing"].includes(runner.outcomeOf(number)),
+    ({ number }) => shown.has(number) && ["dump", "digests"].includes(runner.outcomeOf(number)),
   );
   return [...new Set([...seen.map(({ sentence }) => sentence), ...bugsShownBy(runner)])];
 }

@@ -72,7 +72,7 @@ interface MutationRecord {
 export const OUTCOME_LETTERS: Readonly<Record<Outcome, string>> = {
   same: ".",
   dump: "d",
-  listing: "l",
+  digests: "l",
   endless: "e",
   crash: "c",
 };
@@ -173,7 +173,7 @@ export function classify(lab: Lab, mutations: Mutations, options: ClassifyOption
   const numbersBy = (is: (record: MutationRecord) => boolean): number[] =>
     records.flatMap((record, number) => (number > 0 && is(record) ? [number] : []));
   const isSeen = ({ outcomes }: MutationRecord): boolean =>
-    outcomes.has("dump") || outcomes.has("listing");
+    outcomes.has("dump") || outcomes.has("digests");
   const isBroken = (record: MutationRecord): boolean =>
     !isSeen(record) && (record.outcomes.has("endless") || record.outcomes.has("crash"));
   return {

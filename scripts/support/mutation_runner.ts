@@ -6,8 +6,8 @@ import { type AbortReason, MutantAborted } from "../../src/labs/mutations/run.ts
 import { type BugVariant, bugsOf, variantsOf } from "../../src/labs/parts/bug.ts";
 import { letterOf } from "../../src/labs/parts/mutation_table.ts";
 
-/** The effect of a mutation on a scenario: none, a wrong final dump, only wrong digests ("listing"), a crash, or an endless run. */
-export type Outcome = "same" | "dump" | "listing" | AbortReason;
+/** The effect of a mutation on a scenario: none, a wrong final dump, only wrong digests, a crash, or an endless run. */
+export type Outcome = "same" | "dump" | "digests" | AbortReason;
 
 export interface MutationResult {
   readonly outcome: Outcome;
@@ -82,7 +82,7 @@ export class MutationRunner {
           digestsMatch = areEqual(run.digestInput(), this.states[step] as Uint8Array);
       }
       if (!areEqual(run.dump(), this.dump)) return "dump";
-      return digestsMatch ? "same" : "listing";
+      return digestsMatch ? "same" : "digests";
     } catch (error) {
       if (error instanceof MutantAborted) return error.ending;
       throw error;
@@ -120,7 +120,7 @@ export class MutationRunner {
       const dump = run.dump();
       const isSame = areEqual(dump, this.dump);
       if (isSame && digestsMatch) return SAME;
-      const outcome = isSame ? "listing" : "dump";
+      const outcome = isSame ? "digests" : "dump";
       return { outcome, signature: `${hashBytes(hash, dump).toString(36)}.${dump.length}` };
     } catch (error) {
       if (error instanceof MutantAborted) return { outcome: error.ending, signature: error.ending };

@@ -28,7 +28,7 @@ export function withNewScenarios(
   // Another crash doesn't make a broken mutation new. Otherwise it would rerun in hundreds of random scenarios, each time until its
   // fuel is spent.
   const isStillBroken = (key: string): boolean =>
-    runners.every((one) => !["dump", "listing"].includes(one.outcomeOf(numberOf(key))));
+    runners.every((one) => !["dump", "digests"].includes(one.outcomeOf(numberOf(key))));
   const bugSignatures = protocolVariants(lab).map(({ bug, variant }) => ({
     name: `${bug}:${variant}`,
     signature: signatureOf(runners.map((one) => one.runBug({ bug, variant }))),

@@ -126,7 +126,7 @@ async function claimsOfProgram(
         cases: answered.map(({ scenario, printed, expected }) => ({
           scenario,
           final: seen(printed.hash, expected.hash),
-          digestsHash: seen(printed.listing, expected.listing),
+          digestsHash: seen(printed.digests, expected.digests),
           states: [],
         })),
       },
@@ -148,7 +148,7 @@ async function observeProgram(
   scenarios: readonly Scenario[],
 ): Promise<Observation[]> {
   const hashes = await outputHashes(built, scenarios, "hash");
-  const digestHashes = await outputHashes(built, scenarios, "listing");
+  const digestHashes = await outputHashes(built, scenarios, "digests");
   const events = await outputHashes(built, scenarios, "events");
   return scenarios.flatMap((scenario, i) => {
     const [sha256, digests_sha256] = [hashes[i] as string, digestHashes[i] as string];

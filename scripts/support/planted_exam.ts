@@ -29,8 +29,8 @@ const OWN_GROUP = "own";
 /** How many random scenarios run before checking whether one fails. Starting a program takes longer than its run. */
 const BATCH_SIZE = 100;
 
-/** How a planted bug is detected: by the final hash, only by the digests ("listing"), or not at all. */
-export type Detection = "dump" | "listing" | "nothing";
+/** How a planted bug is detected: by the final hash, only by the digests, or not at all. */
+export type Detection = "dump" | "digests" | "nothing";
 
 /** The results for a planted bug. */
 export interface PlantedResult {
@@ -106,14 +106,14 @@ async function casesOfSuite(
 ): Promise<CaseOutput[]> {
   const cases: CaseOutput[] = [];
   const hashes = await outputHashes(built, scenarios, "hash");
-  const digestHashes = await outputHashes(built, scenarios, "listing");
+  const digestHashes = await outputHashes(built, scenarios, "digests");
   for (const [i, scenario] of scenarios.entries()) {
-    const printed = { hash: hashes[i] as string, listing: digestHashes[i] as string };
+    const printed = { hash: hashes[i] as string, digests: digestHashes[i] as string };
     const [hash, digests] = [
       await expectedHashes.get(scenario, "hash"),
-      await expectedHashes.get(scenario, "listing"),
+      await expectedHashes.get(scenario, "digests"),
     ];
-    cases.push({ scenario, printed, expected: { hash, listing: digests } });
+    cases.push({ scenario, printed, expected: { hash, digests } });
   }
   return cases;
 }
@@ -124,7 +124,7 @@ async function firstWrong(
   scenarios: readonly Scenario[],
   expectedHashes: ExpectedHashes,
 ): Promise<CaseOutput[]> {
-  for (const what of ["hash", "listing"] as const) {
+  for (const what of ["hash", "digests"] as const) {
     for (let from = 0; from < scenarios.length; from += BATCH_SIZE) {
       const some = scenarios.slice(from, from + BATCH_SIZE);
       const printed = await outputHashes(built, some, what);
@@ -133,7 +133,7 @@ async function firstWrong(
         const actual = printed[i] as string;
         if (actual === expected) continue;
         const only = (value: string): OutputHashes =>
-          what === "hash" ? { hash: value, listing: null } : { hash: "", listing: value };
+          what === "hash" ? { hash: value, digests: null } : { hash: "", digests: value };
         return [{ scenario, printed: only(actual), expected: only(expected) }];
       }
     }
@@ -143,11 +143,11 @@ async function firstWrong(
 
 function detectionOf({ printed, expected }: CaseOutput): Detection {
   if (printed.hash !== expected.hash) return "dump";
-  return printed.listing === expected.listing ? "nothing" : "listing";
+  return printed.digests === expected.digests ? "nothing" : "digests";
 }
 
 function strongest(detections: readonly Detection[]): Detection {
-  const order = ["dump", "listing"] as const;
+  const order = ["dump", "digests"] as const;
   return order.find((one) => detections.includes(one)) ?? "nothing";
 }
 
@@ -158,6 +158,6 @@ async function wrongOutputOf(
 ): Promise<WrongOutput> {
   const wrong = (what: keyof OutputHashes, mode: "--dump" | "--digests") =>
     printed[what] === expected[what] ? null : captureOutput(built.program, scenario.flags, mode);
-  const [dump, digests] = [await wrong("hash", "--dump"), await wrong("listing", "--digests")];
+  const [dump, digests] = [await wrong("hash", "--dump"), await wrong("digests", "--digests")];
   return { scenario, dump, digests };
 }

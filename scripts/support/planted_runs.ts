@@ -13,11 +13,11 @@ export interface OutputHashes {
   /** The hash that it prints without other flags. */
   readonly hash: string;
   /** The hash of the output of --digests; null if that wasn't needed. */
-  readonly listing: string | null;
+  readonly digests: string | null;
 }
 
 /** The flag for each kind of output. Without a flag, a program prints its own hash; digests and event logs are hashed here. */
-const MODES = { hash: null, listing: "--digests", events: "--events" } as const;
+const MODES = { hash: null, digests: "--digests", events: "--events" } as const;
 
 /** Replaces the hash if the program crashes, hangs, or prints more events than an exam reads. */
 export const RUN_FAILED = "trouble";
@@ -154,9 +154,9 @@ export class ExpectedHashes {
       const run = scenario.start();
       for (let step = 0; step < run.steps; step++) {
         run.step();
-        if (what === "listing") digestsHash.update(`${step} ${sha256(run.digestInput())}\n`);
+        if (what === "digests") digestsHash.update(`${step} ${sha256(run.digestInput())}\n`);
       }
-      return what === "listing" ? digestsHash.digest("hex") : sha256(run.dump());
+      return what === "digests" ? digestsHash.digest("hex") : sha256(run.dump());
     });
   }
 

@@ -27,7 +27,7 @@ export function plantedText(labs: readonly Lab[], all: readonly PlantedResult[])
     ),
   );
   const legend =
-    "dump: another final hash; listing: only another listing of digests; ·: neither. Then what is said of the first failure, and of all suites.";
+    "dump: the final hash differs; digests: only the digests differ; ·: neither. The diagnoses of the first failure and of all suites follow.";
   return [
     legend,
     "",
@@ -51,7 +51,7 @@ function groupsOf([first]: readonly PlantedResult[]): string[] {
 
 const CELLS: Readonly<Record<Detection, string>> = {
   dump: "dump",
-  listing: "listing",
+  digests: "digests",
   nothing: "·",
 };
 

@@ -107,14 +107,14 @@ export function searchThorough(
     }
   }
 
-  const isTarget = (number: number, shows: "dump" | "listing"): boolean =>
+  const isTarget = (number: number, shows: "dump" | "digests"): boolean =>
     shows === "dump" ? !baseByDump.has(number) : !byDump.has(number) && !baseByDigests.has(number);
   const candidates = found.map(
     ({ scenario, dump, digests }): Candidate => ({
       scenario,
       targets: new Set([
         ...dump.filter((number) => isTarget(number, "dump")).map((number) => `d${number}`),
-        ...digests.filter((number) => isTarget(number, "listing")).map((number) => `l${number}`),
+        ...digests.filter((number) => isTarget(number, "digests")).map((number) => `l${number}`),
       ]),
     }),
   );
@@ -193,5 +193,5 @@ function detectionsIn(
   const outcomes = numbers.map((number) => [number, runner.outcomeOf(number)] as const);
   const withOutcome = (what: string): number[] =>
     outcomes.flatMap(([number, outcome]) => (outcome === what ? [number] : []));
-  return { dump: withOutcome("dump"), digests: withOutcome("listing") };
+  return { dump: withOutcome("dump"), digests: withOutcome("digests") };
 }

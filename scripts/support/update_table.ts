@@ -143,7 +143,7 @@ function isUnseen(one: NewMutation): boolean {
 }
 
 function isSeen(one: NewMutation): boolean {
-  return outcomesOf(one).some((outcome) => outcome === "dump" || outcome === "listing");
+  return outcomesOf(one).some((outcome) => outcome === "dump" || outcome === "digests");
 }
 
 function signatureOf(results: readonly MutationResult[]): string {

@@ -117,11 +117,11 @@ interface RecordingResult {
 
 function caseOf(name: string, program: UserProgram, one: RecordedCase, recording: Recording): Case {
   const { kind } = recording;
-  const isOfDigests = "digestsCheck" in recording || "isOfDigests" in recording;
+  const concernsDigests = "digestsCheck" in recording || "concernsDigests" in recording;
   return {
     name,
     outcome: OUTCOMES[kind],
-    command: isOfDigests ? program.digestsCommand(one) : program.dumpCommand(one),
+    command: concernsDigests ? program.digestsCommand(one) : program.dumpCommand(one),
     report: kind === "changed" ? recording.report : null,
     trouble: kind === "trouble" ? recording.trouble : null,
     ...(kind === "changed" && recording.digestsCheck && { listing: recording.digestsCheck }),

@@ -24,9 +24,9 @@ const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
 /** The findings for a program after an exam of all suites and of the fresh scenarios. */
 async function said(
   program: Program,
-  { listings = true, isOver = (): boolean => false, budget = PATIENT } = {},
+  { withRunLogs = true, isOver = (): boolean => false, budget = PATIENT } = {},
 ): Promise<{ readonly diagnosis: EvidenceDiagnosis; readonly asked: readonly Scenario[] }> {
-  const evidence = await examEvidence(kv, program, "thorough", { listings });
+  const evidence = await examEvidence(kv, program, "thorough", { withRunLogs });
   const asked: Scenario[] = [];
   const diagnosis = await diagnoseAndConfirm(
     evidence,
@@ -35,9 +35,9 @@ async function said(
       async observe(scenarios) {
         asked.push(...scenarios);
         const seen = scenarios.map(async (scenario) => {
-          const { dump_sha256, digests_sha256: listing_sha256 } = await hashRun(program(scenario));
-          const digests_sha256 = listings ? listing_sha256 : null;
-          const events_sha256 = listings
+          const { dump_sha256, digests_sha256: digestsHash } = await hashRun(program(scenario));
+          const digests_sha256 = withRunLogs ? digestsHash : null;
+          const events_sha256 = withRunLogs
             ? await eventsSha256(kv, program(scenario), undefined)
             : null;
           return { scenario, sha256: dump_sha256, digests_sha256, digests: null, events_sha256 };
@@ -81,7 +81,7 @@ describe("a bug that explains all suites", LONG, () => {
     tags: "deep",
   }, async () => {
     const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
-    const { diagnosis, asked } = await said(program, { listings: false });
+    const { diagnosis, asked } = await said(program, { withRunLogs: false });
     expect(asked.length).toBeGreaterThanOrEqual(REQUIRED_PREDICTIONS.runs);
     expect(sayings(diagnosis)).toEqual(["reproduces: commit-late"]);
   });

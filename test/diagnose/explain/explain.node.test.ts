@@ -22,17 +22,17 @@ const having = (...bugs: string[]): RunOptions => ({
 
 interface Output {
   /** Whether the program offers --digests. */
-  readonly listings: boolean;
+  readonly withRunLogs: boolean;
 }
 
 /** Observes a program in a scenario. Includes the full digests only on request. */
 async function observe(
   scenario: Scenario,
   options: RunOptions,
-  { listings }: Output,
+  { withRunLogs }: Output,
 ): Promise<Observation & { readonly all: readonly string[] | null }> {
   const run = scenario.start(options);
-  const seen = listings ? await hashRun(run) : null;
+  const seen = withRunLogs ? await hashRun(run) : null;
   return {
     scenario,
     sha256: seen?.dump_sha256 ?? (await finalHashOf(run)),
@@ -52,7 +52,7 @@ const PATIENT = { single: { work: 60_000_000, bytes: 1 << 29 }, several_work: 60
 function conversation(
   lab: Lab,
   options: RunOptions,
-  output: Output = { listings: true },
+  output: Output = { withRunLogs: true },
 ): Promise<ProgramExplanation[]> {
   const key = JSON.stringify([lab.id, options, output]);
   const known = conversations.get(key) ?? converse(lab, options, output);
@@ -137,7 +137,7 @@ describe("the explanation of a program", () => {
   });
 
   test("can be found from hashes alone", async () => {
-    const found = last(await conversation(kv, having("commit-late"), { listings: false }));
+    const found = last(await conversation(kv, having("commit-late"), { withRunLogs: false }));
     expect(found.first_wrong?.step).toBeNull();
     expect(found.diagnosis?.findings[0]?.bugs.map(({ id }) => id)).toEqual(["commit-late"]);
   });
@@ -146,7 +146,9 @@ describe("the explanation of a program", () => {
     const scenarios = listedScenarios(kv).map((one) => scenarioOfSuite(kv, one));
     const seen: Observation[] = [];
     for (const [i, scenario] of scenarios.entries()) {
-      const { all, ...one } = await observe(scenario, having("commit-late"), { listings: false });
+      const { all, ...one } = await observe(scenario, having("commit-late"), {
+        withRunLogs: false,
+      });
       seen.push(i === 0 ? { ...one, sha256: null } : one);
     }
     const found = await explain(kv, seen);

@@ -171,7 +171,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     const scenario = scenarioById(lab, id);
     const examined = new MutationRunner(scenario, mutations);
     const classes = (await mutations.classes()).filter(({ outcomeIn }) => outcomeIn(id));
-    const letters = { same: ".", dump: "d", listing: "l", endless: "e", crash: "c" };
+    const letters = { same: ".", dump: "d", digests: "l", endless: "e", crash: "c" };
     for (const { number, outcomeIn } of classes.filter((_, i) => i % 100 === 0)) {
       const sight = letters[examined.outcomeOf(number)];
       const letter = sight === "d" ? examined.letterOfDump(number) : sight;
