@@ -169,6 +169,12 @@ describe("the score of a suite", () => {
     expect(score.scenarios).toEqual({ total: 6, passed: 1, failed: 0, missing: 5 });
   });
 
+  test("accepts a hash as sha256sum prints it", async () => {
+    const given = `A ${LABS[0].scenarios[0].sha256}  -\nB ${ZERO}  -\n`;
+    const { scenarios } = await (await post(`${PUBLISHED}/score`, given, TEXT)).json<Scored>();
+    expect(scenarios.slice(0, 2).map(({ verdict }) => verdict)).toEqual(["passed", "failed"]);
+  });
+
   test("fails a correct dump with wrong digests, and ignores the hash of empty digests", {
     tags: "deep",
   }, async () => {

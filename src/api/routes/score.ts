@@ -229,20 +229,22 @@ function givenHashes(sha256: string, digests: string | undefined): SubmittedHash
 }
 
 /**
- * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; the latter may end with sha256sum's `-`. A bare id means no hash, which a
+ * Parses lines of `ID HASH` or `ID HASH DIGESTS_HASH`; either may end with sha256sum's `-`. A bare id means no hash, which a
  * shell loop prints if the program crashed. Errors include the line's offset.
  */
 function hashesOfLines(lab: Lab, suite: Suite, given: InputText): HashesOfSuite {
   const hashes = new Map<string, SubmittedHashes | null>();
   const problems: ProblemItem[] = [];
   for (const { number, offset, text } of given.lines()) {
-    const [name = "", hash = "", digests, ...rest] = cellsOf(text);
+    const [name = "", hash = "", ...more] = cellsOf(text);
+    const [digests, ...rest] = more.at(-1) === "-" ? more.slice(0, -1) : more;
     const id = idInLab(lab, name);
     const isHeading = hashes.size === 0 && problems.length === 0 && CASE_HEADING.test(name);
     if (isHeading && !isScenario(suite, id)) continue;
-    const isEnd = rest.length === 0 || (rest.length === 1 && rest[0] === "-");
     const areHashes =
-      SHA256_DIGITS.test(hash) && (digests === undefined || SHA256_DIGITS.test(digests)) && isEnd;
+      SHA256_DIGITS.test(hash) &&
+      (digests === undefined || SHA256_DIGITS.test(digests)) &&
+      rest.length === 0;
     const refuse = (detail: string): void => {
       problems.push({ offset, detail: `line ${number}: ${detail}` });
     };
