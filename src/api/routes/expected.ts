@@ -15,7 +15,8 @@ import type { OfferedRun } from "./offered_lab.ts";
 
 const HEADERS = {
   ...ETAG,
-  "Assay-Provenance": "published or computed",
+  "Assay-Provenance": "published, computed or recorded",
+  "Assay-Ignored": "what a recorded lab allows to differ, if anything",
   "Assay-Expected": "computed for this answer, or cached",
 };
 
