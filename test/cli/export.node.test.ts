@@ -98,6 +98,10 @@ test("assay record renews the table, and empties it while a case isn't recorded"
   expect(rowsOf(lab, "case")).toEqual([]);
   await record(lab, program);
   expect(rowsOf(lab, "case")).toHaveLength(2);
+
+  const programs = ["--reference", program, "--program", script(folder, "old.sh", "printf abce")];
+  await runCli(["random", "--lab", lab, ...programs, "--count=1", "--keep", "--", "--n", "0..1"]);
+  expect(rowsOf(lab, "case").map(([name]) => name)).toEqual(["K01", "more", "random-1"]);
 });
 
 test("a lab of input files gets a table, unless its options let bytes differ", async () => {

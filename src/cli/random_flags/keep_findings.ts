@@ -3,6 +3,8 @@ import { join } from "node:path";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { CASES_FILE } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
+import { renewOffsetTable } from "../export/offset_table.ts";
+import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
 import { recordCase } from "../lab_folder/record_case.ts";
@@ -13,7 +15,14 @@ import type { RandomPlan } from "./random_runs.ts";
  * Adds the flags that were found to the lab's cases, and records the reference's dumps of them. Returns the name of each case by its
  * flags. Flags for which the reference gives no dump can't be a case.
  */
-export async function keepFindings(
+export function keepFindings(
+  plan: RandomPlan,
+  exams: readonly Exam[],
+): Promise<ReadonlyMap<string, string>> {
+  return withFolderLock(plan.context.folder, () => addCases(plan, exams));
+}
+
+async function addCases(
   { context, reference }: RandomPlan,
   exams: readonly Exam[],
 ): Promise<ReadonlyMap<string, string>> {
@@ -39,6 +48,7 @@ export async function keepFindings(
     }
   }
   await golden.annotate();
+  await renewOffsetTable(folder, golden);
   return names;
 }
 
