@@ -13,6 +13,7 @@ export type Tab = (typeof TABS)[number];
 export const PAGE_PARAMETERS = [
   "lab",
   "scenario",
+  "guess",
   "after",
   "sha256",
   "dump_bytes",

@@ -137,6 +137,9 @@ describe("the URL", () => {
     expect(fragmentOf(guessed)).toBe(fragment);
     expect(fragmentOf({ ...guessed, subject: published })).not.toContain("guess");
     expect(parseFragment("#verify?lab=raft&scenario=A&guess=K02").guess).toBeNull();
+    expect(parseFragment("#verify?lab=raft&seed=1&guess=K02").subject.parameters).toEqual({
+      seed: "1",
+    });
   });
 
   test("uses no name that is also a parameter of a lab", () => {

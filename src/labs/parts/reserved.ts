@@ -22,6 +22,7 @@ export const RESERVED_PARAMETERS: ReadonlySet<string> = new Set([
   "path",
   // Links to the web UI, in addition to those above
   "lab",
+  "guess",
   "sha256",
   "dump",
   "dump_b",
