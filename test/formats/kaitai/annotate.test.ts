@@ -19,7 +19,7 @@ function written(render: Rendering, layout: string, dump: string) {
       parseResult,
     ),
   ].join("");
-  return { text, reading: parseResult };
+  return { text, parseResult };
 }
 
 const ORDER = `
@@ -66,11 +66,7 @@ types:
 `;
 
 test("instances that have a position are listed once, after the other fields", () => {
-  const { text, reading: parseResult } = written(
-    annotateAsText,
-    TABLE,
-    "04 02 ffff 0800 0804 616200",
-  );
+  const { text, parseResult } = written(annotateAsText, TABLE, "04 02 ffff 0800 0804 616200");
   expect(text).toBe(
     `0x00  04                       at = 4
 0x01  02                       n = 2
@@ -156,4 +152,20 @@ test("a bit field that is marked as signed is shown with its sign", () => {
     /dx\W+?(-?\d+)/.exec(written(listNamesAndValues, layout("b5"), dump).text)?.[1];
   expect(["f0", "78", "80"].map(shown)).toEqual(["-2", "15", "-16"]);
   expect(() => written(listNamesAndValues, layout("u1"), "f0")).toThrow("on a bit field");
+});
+
+test("a bit field in a switch's default case goes on in the same byte", () => {
+  const layout =
+    "meta: {id: t}\nseq: [{id: a, type: b4}, {id: b, type: {switch-on: a, cases: {_: b4}}}]";
+  const { fields } = JSON.parse(written(annotateAsJson, layout, "12").text);
+  expect(fields).toMatchObject([
+    { field: "a", value: 1 },
+    { field: "b", value: 2 },
+  ]);
+});
+
+test("an encoding that isn't text is refused, with its place named once", () => {
+  const read = () =>
+    written(annotateAsJson, "meta: {id: t, encoding: [a]}\nseq: [{id: a, type: strz}]", "00");
+  expect(read).toThrow(/^[^:]+:1: [^:]*encoding/);
 });

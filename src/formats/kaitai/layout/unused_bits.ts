@@ -35,7 +35,7 @@ export function withUnusedBits(fields: readonly LayoutField[]): LayoutField[] {
   );
 }
 
-function mayBeBits(type: FieldType | null): boolean {
+export function mayBeBits(type: FieldType | null): boolean {
   if (type?.kind !== "switch") return type?.kind === "bits";
   return mayBeBits(type.other) || type.cases.some(([, one]) => mayBeBits(one));
 }

@@ -302,8 +302,9 @@ class TypeReader {
 }
 
 export function readEncoding(node: YamlNode): string {
+  const name = textOf(node, "encoding").trim();
   try {
-    return encodingNamed(textOf(node, "encoding").trim());
+    return encodingNamed(name);
   } catch (error) {
     return refuse(node, (error as Error).message);
   }

@@ -9,6 +9,7 @@ import { type LayoutValue, type ParsedStruct, pathIn } from "../expressions/layo
 import type { CountedUnit } from "../expressions/text_units.ts";
 import type { FieldType, LayoutField } from "../layout/field_type.ts";
 import type { LayoutFile } from "../layout/read_layout.ts";
+import { mayBeBits } from "../layout/unused_bits.ts";
 import { FIELD_UNITS, ParseBudget } from "./parse_budget.ts";
 import { ParsedField } from "./parsed_field.ts";
 import { PlacedInstances } from "./placed_instances.ts";
@@ -217,7 +218,7 @@ export class DumpWalk {
     const { expressions } = this;
     const { struct, io } = frame;
     const { repeat, id } = field;
-    const areBits = isBitField(field.type);
+    const areBits = mayBeBits(field.type);
     if (frame.wereBits && !areBits) alignToByte(io);
     frame.wereBits = areBits;
     frame.isStored = frame.aside !== null || this.layout.mentioned.has(id);
@@ -362,10 +363,4 @@ export class DumpWalk {
 function isFieldComplete({ element, count, io }: WalkFrame, { repeat }: LayoutField): boolean {
   if (repeat === null || repeat.kind === "count") return element >= count;
   return repeat.kind === "to-end" && io.isAtEnd;
-}
-
-function isBitField(type: FieldType): boolean {
-  return type.kind === "switch"
-    ? type.cases.some(([, one]) => isBitField(one))
-    : type.kind === "bits";
 }
