@@ -154,6 +154,9 @@ describe("two files", () => {
     await verdict(page).getByText("items[0].id").waitFor();
     await editor.fill("typedef struct {\n  uint32_t id;\n} Tree;");
     await page.getByRole("alert").getByText("assay layout PROGRAM TYPE").waitFor();
+    // A dropped layout of the same name replaces the editor's text.
+    await dropFiles(page, { "layout.ksy": bytes(text) });
+    await expect.poll(() => editor.inputValue()).toBe(text);
   });
 
   test("of JSON are shown as a table; a link keeps what is ignored, and it can be compared again", {
@@ -351,6 +354,10 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     expect(await violations(page)).toEqual([]);
     await page.getByRole("button", { name: "2.bin" }).click();
     await said(page, "MISMATCH 2.bin, byte 7 (0x07) is 0xfb, expected 0xfa");
+    await dropFiles(page, {
+      "t.ksy": bytes("meta: {id: t}\nseq: [{id: cells, type: u1, repeat: eos}]"),
+    });
+    await expect.poll(() => page.locator(".folders td").nth(1).textContent()).toContain("cells[7]");
   });
 
   test("are recognised as dumps of a lab, whichever lab was selected before", {

@@ -90,7 +90,7 @@ export function FolderList({
     return () => {
       isCurrent = false;
     };
-  }, [folders]);
+  }, [folders, layouts]);
   const open = async (a: File, b: File) => {
     const files = await Promise.all([readInputFile(a), readInputFile(b)]);
     put((before) => ({ files, layouts: before.layouts }));

@@ -88,9 +88,18 @@ function Editor({
   const area = useRef<HTMLTextAreaElement>(null);
   // Move the focus here, because the button that opens the editor is above the result.
   useEffect(() => area.current?.focus(), []);
+  // A dropped file replaces the draft. An applied draft that comes back must not: the user may have typed on.
+  const applied = useRef(text);
+  useEffect(() => {
+    if (text !== applied.current) setDraft(text);
+    applied.current = text;
+  }, [text]);
   useEffect(() => {
     if (draft === text) return;
-    const timer = setTimeout(() => replace([{ name, text: draft }]), DEBOUNCE_MS);
+    const timer = setTimeout(() => {
+      applied.current = draft;
+      replace([{ name, text: draft }]);
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [draft]);
   return (
