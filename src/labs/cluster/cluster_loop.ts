@@ -10,7 +10,7 @@ import type { Observer, SendObserver } from "../parts/events.ts";
 import type { DescribedMessage } from "../parts/message_shapes.ts";
 import type { ClusterParameters } from "./cluster_parameters.ts";
 
-/** Options of a cluster. By default it is right. */
+/** Options of a cluster. The defaults follow the specification. */
 export interface ClusterOptions<Rules> {
   readonly rules?: Rules;
   /** The most messages that may be sent, including lost ones. */

@@ -32,7 +32,7 @@ export interface Receiver {
   receive(src: number, words: Int32Array, start: number): void;
 }
 
-/** Is told of each arrival before it is handled. */
+/** Observes each message that arrives, before it is handled. */
 export interface ArrivalWatcher {
   arrived(src: number, words: Int32Array, start: number, isLost: boolean): void;
 }

@@ -12,7 +12,7 @@ const MAX_DIGITS = 10;
 const DIGITS_BASE = 16;
 const POWERS_OF_TEN = Array.from({ length: MAX_DIGITS + 1 }, (_, digits) => 10 ** digits);
 const FIRST_ROOM = 64;
-/** Slots to sort in a piece of work, which takes some five milliseconds. Fewer slots are sorted at once. */
+/** Slots to sort in a time slice, which takes some five milliseconds. Fewer slots are sorted at once. */
 const SORTED_AT_ONCE = 32_768;
 /** Ranks are split into this many parts by their upper bits, and each part is sorted separately. */
 const SORTED_PARTS = 1_024;
@@ -55,7 +55,7 @@ export class KeySlots {
     return rankOfNumber(this.numbers[slot] as number);
   }
 
-  /** Sorts slots by the names of their keys, in pieces. It sorts numbers, because a string for each key would need much memory. */
+  /** Sorts slots by the names of their keys, in time slices. It sorts numbers, because a string for each key would need much memory. */
   *sorting(slots: Int32Array): Work<void> {
     const { length } = slots;
     if (length < 2) return;

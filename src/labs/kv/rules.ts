@@ -1,8 +1,8 @@
 import { FIRST_MULTIPLIER_LOW } from "../kernel/splitmix64.ts";
 
 /**
- * The rules that programmers get wrong (docs/specification/kv.md). Comments describe the right rule, and some after "else" the wrong one.
- * A right cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule.
+ * The rules that programmers get wrong (docs/specification/kv.md). Comments describe the correct rule, and some after "else" the wrong one.
+ * A correct cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule.
  */
 export interface Rules {
   // The workload

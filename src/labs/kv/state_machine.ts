@@ -74,7 +74,7 @@ export class StateMachine {
     return this.ordered === this.applied ? this.order : finished(this.ordering());
   }
 
-  /** The same in pieces. */
+  /** The same in time slices. */
   *ordering(): Work<Int32Array> {
     if (this.ordered === this.applied) return this.order;
     const { keys, written_by, ordered, order: before } = this;

@@ -98,7 +98,7 @@ export class LogTree {
     if (length >= this.index(last)) return own;
     if (this.at(last, length) === own) return last;
     let end = own;
-    // Only needed for a known bug: in a right cluster, entries with the same index and term are the same object.
+    // Only needed for a known bug: in a correct cluster, entries with the same index and term are the same object.
     for (const id of this.entries(last).subarray(length)) {
       end = this.append(end, this.term(id), this.command(id));
     }

@@ -1,8 +1,8 @@
 import { NETWORK_RULES, type NetworkRules } from "../kernel/message_queue.ts";
 
 /**
- * The rules that programmers get wrong (docs/specification/zab.md). Comments describe the right rule, and some after "else" the wrong
- * one. A right cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule. All copies have the same members, which keeps
+ * The rules that programmers get wrong (docs/specification/zab.md). Comments describe the correct rule, and some after "else" the wrong
+ * one. A correct cluster uses {@link RIGHT}. A known bug is a copy of it with one wrong rule. All copies have the same members, which keeps
  * runs fast.
  */
 export interface Rules extends NetworkRules {
