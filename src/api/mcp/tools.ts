@@ -1,3 +1,4 @@
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { bytesOfHex } from "../../base/hex.ts";
 import {
   COMPARE_OPTIONS,
@@ -24,8 +25,6 @@ export interface Tool {
   /** Translates a tool call into an API request. Throws an {@link ArgumentError} if the arguments contradict each other. */
   toRequest(given: Arguments): ApiRequest;
 }
-
-const HEX_64 = "^[0-9A-Fa-f]{64}$";
 
 const SCENARIO = {
   scenario: {
@@ -90,7 +89,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
           after: AFTER,
           sha256: {
             type: "string",
-            pattern: HEX_64,
+            pattern: SHA256_DIGITS.source,
             description: "The dump's hash, without the dump",
           },
           dump_hex: { type: "string", pattern: "^([0-9A-Fa-f]{2})*$", description: "The dump" },
@@ -139,15 +138,19 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
               type: "object",
               properties: {
                 ...SCENARIO,
-                sha256: { type: "string", pattern: HEX_64, description: "The hash of its dump" },
+                sha256: {
+                  type: "string",
+                  pattern: SHA256_DIGITS.source,
+                  description: "The hash of its dump",
+                },
                 digests_sha256: {
                   type: "string",
-                  pattern: HEX_64,
+                  pattern: SHA256_DIGITS.source,
                   description: "SHA-256 of its whole output with --digests",
                 },
                 digests: {
                   type: "array",
-                  items: { type: "string", pattern: HEX_64 },
+                  items: { type: "string", pattern: SHA256_DIGITS.source },
                   description: "The hash after each step",
                 },
               },

@@ -1,7 +1,8 @@
 import { enlarged } from "../../base/memory.ts";
+import { toNumberIfSafe } from "../../base/safe_integer.ts";
 import { plural } from "../../base/text/plural.ts";
 import type { BinaryFormat } from "./binary_format.ts";
-import { type Cursor, toNumberIfSafe } from "./cursor.ts";
+import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
 import type { NodeTable } from "./node_table.ts";
 import type { NodeType } from "./node_type.ts";

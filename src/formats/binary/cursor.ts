@@ -1,4 +1,5 @@
 import { viewOf } from "../../base/bytes.ts";
+import { toNumberIfSafe } from "../../base/safe_integer.ts";
 import { plural } from "../../base/text/plural.ts";
 import { DecodeError } from "./decode_error.ts";
 
@@ -68,9 +69,4 @@ export class Cursor {
       ? this.view.getFloat32(at, isLittleEndian)
       : this.view.getFloat64(at, isLittleEndian);
   }
-}
-
-/** Converts to a number if the value is a safe integer. */
-export function toNumberIfSafe(value: bigint): number | bigint {
-  return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }

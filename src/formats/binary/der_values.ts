@@ -1,6 +1,6 @@
 import { hex } from "../../base/hex.ts";
+import { toNumberIfSafe } from "../../base/safe_integer.ts";
 import { plural } from "../../base/text/plural.ts";
-import { toNumberIfSafe } from "./cursor.ts";
 import type { NodeType, Value } from "./node_type.ts";
 import { OID_NAMES } from "./oid_names.ts";
 

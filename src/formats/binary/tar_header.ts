@@ -1,6 +1,7 @@
 import { hex } from "../../base/hex.ts";
+import { toNumberIfSafe } from "../../base/safe_integer.ts";
 import { joinPhrases } from "./archive.ts";
-import { type Cursor, toNumberIfSafe } from "./cursor.ts";
+import type { Cursor } from "./cursor.ts";
 import { DecodeError } from "./decode_error.ts";
 
 /** Parses the blocks of a tar file (POSIX's pax, "ustar Interchange Format") into numbers and texts. tar.ts interprets them. */

@@ -1,4 +1,4 @@
-import { toNumberIfSafe } from "../cursor.ts";
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import type { NodeType } from "../node_type.ts";
 import { GROUP, I32, I64, LEN, VARINT, type Wire } from "./wire.ts";
 

@@ -1,8 +1,8 @@
 import { viewOf } from "../../../base/bytes.ts";
 import { LIMITS } from "../../../base/limits.ts";
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import { plural } from "../../../base/text/plural.ts";
 import type { ParseError } from "../../tree.ts";
-import { toNumberIfSafe } from "../cursor.ts";
 
 /** The wire types: the low three bits of a tag. The remaining bits are the field number. */
 export const [VARINT, I64, LEN, GROUP, END_GROUP, I32] = [0, 1, 2, 3, 4, 5] as const;

@@ -1,6 +1,6 @@
 import { compareBytes } from "../../../base/bytes.ts";
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import { EnumValue, FloatValue, type LayoutValue } from "./layout_value.ts";
-import { toNumberIfSafe } from "./parse_expression.ts";
 
 /** Bounds on the values that expressions build: instances that use each other could double them without end. */
 const MAX_MAGNITUDE = 1n << 256n;

@@ -1,3 +1,4 @@
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import type { LayoutType } from "../layout/field_type.ts";
 import { findEnum } from "../layout/layout_names.ts";
 import { bitsOfType, bytesOfFields, bytesOfStruct } from "../layout/size_of_type.ts";
@@ -20,7 +21,6 @@ import {
   type ParsedStruct,
 } from "./layout_value.ts";
 import type { Expression } from "./parse_expression.ts";
-import { toNumberIfSafe } from "./parse_expression.ts";
 import { memberOfText } from "./text_members.ts";
 
 /** The services that the dump's reader provides to expressions. */

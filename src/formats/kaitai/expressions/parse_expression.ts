@@ -1,3 +1,4 @@
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import { refuse, type SourceLocation } from "../layout/layout_error.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
 import { type Token, tokenize, unescaped, unquoted } from "./tokenize.ts";
@@ -41,12 +42,6 @@ export function parseExpression(source: string, place: SourceLocation): Expressi
 /** Whether the engine has run out of stack. The error's class isn't checked: in a regular expression it may be a SyntaxError. */
 export function isStackOverflow({ name, message }: Error): boolean {
   return name !== "Error" && /call stack|stack overflow/i.test(message);
-}
-
-/** Converts to a number if the value is a safe integer. */
-export function toNumberIfSafe(value: bigint): number | bigint {
-  const number = Number(value);
-  return Number.isSafeInteger(number) ? number : value;
 }
 
 class Parser {

@@ -1,6 +1,6 @@
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import { wholeNumberOf } from "../layout/yaml_node.ts";
 import type { LayoutValue } from "./layout_value.ts";
-import { toNumberIfSafe } from "./parse_expression.ts";
 
 /** A method of a text in an expression; undefined if there is none of this name. */
 export function memberOfText(

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../base/limits.ts";
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import { finished, type Work, YieldCounter } from "../../../base/work.ts";
-import { parseExpression, toNumberIfSafe } from "../expressions/parse_expression.ts";
+import { parseExpression } from "../expressions/parse_expression.ts";
 import {
   expressionOf,
   type FieldDefaults,

@@ -1,3 +1,4 @@
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import { isIntegerValue } from "../expressions/arithmetic.ts";
 import {
   EnumValue,
@@ -6,7 +7,6 @@ import {
   type ParsedStruct,
   pathIn,
 } from "../expressions/layout_value.ts";
-import { toNumberIfSafe } from "../expressions/parse_expression.ts";
 import type { FieldType, LayoutField } from "../layout/field_type.ts";
 import type { LayoutNames } from "../layout/layout_names.ts";
 import { decodeText } from "./decode_text.ts";

@@ -1,5 +1,5 @@
+import { toNumberIfSafe } from "../../../base/safe_integer.ts";
 import type { ByteRange } from "../expressions/layout_value.ts";
-import { toNumberIfSafe } from "../expressions/parse_expression.ts";
 
 /** Wider bit fields are read as bigints. */
 const MAX_NUMBER_BITS = 48;

@@ -11,6 +11,7 @@ import {
 } from "../../model/tree.ts";
 import { rowsInView, toRem, useRowInView, useViewport } from "../parts/virtual_scroll.ts";
 import { type BrowserProps, Checkbox } from "./browser_parts.tsx";
+import { TINTS } from "./hex_lines.tsx";
 
 /** In pixels at the default font size, like all row heights. */
 const ROW_HEIGHT = 24;
@@ -194,7 +195,7 @@ function contentOf(
   const difference = differing.get(field);
   const value = (side: "expected" | "actual") => bit?.[side] ?? describeValue(sides, side, field);
   const name = bit?.name ?? nameInGroup(sides.fields, field);
-  const named = [`swatch tint${leafOf(sides.fields, field).index % 8}`, name] as const;
+  const named = [`swatch tint${leafOf(sides.fields, field).index % TINTS}`, name] as const;
   if (difference?.is_missing) return line(...named, value("expected"), ["−", "missing"]);
   if (difference === undefined || (bit && !isWrong(bit))) return line(...named, value("expected"));
   const text = `${value("actual") || "nothing"}${describeActualPath(sides, field)}, expected ${value("expected") || "nothing"}`;

@@ -15,7 +15,7 @@ import type { BrowserProps } from "./browser_parts.tsx";
  */
 
 /** The number of tints in bytes.css. */
-const TINTS = 8;
+export const TINTS = 8;
 /** Prefixes for the expected and the actual row when they are stacked, as in a text report. */
 export const DIFF_PREFIXES = ["- ", "+ "] as const;
 const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));

@@ -44,7 +44,6 @@ export interface SubmissionState {
   readonly recognised: RecognisedSubject | "unknown" | null;
   /** Why the last file or hash was refused. */
   readonly error: string | null;
-  takeFile(file: File): Promise<void>;
   /** Accepts a dump (optionally with the command that wrote it), digests, an event log, a hash, or files for Compare. */
   takeFiles(files: readonly File[]): Promise<void>;
   /** Takes a pasted hash, command or dump. */
@@ -263,7 +262,6 @@ export function useSubmission(
     isTooLarge: packed.isTooLarge,
     recognised,
     error,
-    takeFile,
     takeFiles,
     takeText(text) {
       if (hashInText(text) !== null) takeHash(text);
