@@ -1,5 +1,5 @@
 name: Assay
-description: Runs your program on every case of a lab and names the first field that differs from the right dump.
+description: Runs your program on every case of a lab and names the first field that differs from the expected dump.
 
 inputs:
   lab:

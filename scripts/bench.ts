@@ -148,7 +148,7 @@ async function benchSimulation(client: Client): Promise<void> {
     printRow(`encode its dump of ${bytes} bytes`, encoding, `${rate} MB/s`);
     const times = (encoding.median / filling.median).toFixed(1);
     printRow(
-      "as many new bytes, filled (the ceiling)",
+      "fill a buffer of that size (baseline)",
       filling,
       `the encoder takes ${times} times as long`,
     );
@@ -197,7 +197,7 @@ async function benchDiagnosis(client: Client): Promise<void> {
       const figure = await measure(RUNS, () => client.get(path));
       const rate = Math.round((compared / figure.median) * 1000);
       const what = `${compared} suspects, ${rate} a second`;
-      printRow(`diagnose ${id} ${scenario.id}, nothing known before`, figure, what);
+      printRow(`diagnose ${id} ${scenario.id}, cold cache`, figure, what);
     }
   }
 }

@@ -42,7 +42,9 @@ async function examineBodies(run: DeepRun): Promise<void> {
   const wrong = await sendFuzzRequests(run.origin, new Draws(SEED), FUZZ_REQUESTS, 3);
   run.tally.count(FUZZ_REQUESTS - wrong.length, FUZZ_REQUESTS);
   run.tally.failures.push(...wrong);
-  printRow(`${FUZZ_REQUESTS - wrong.length}/${FUZZ_REQUESTS}`, ["bodies answered rightly"]);
+  printRow(`${FUZZ_REQUESTS - wrong.length}/${FUZZ_REQUESTS}`, [
+    "requests got the correct response",
+  ]);
 }
 
 const requestedParts = process.argv.slice(2);

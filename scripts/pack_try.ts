@@ -72,7 +72,9 @@ function installOlderNode(): string | null {
     return node;
   } catch (error) {
     failures++;
-    console.log(`FAILED: Node ${OLDER_NODE_VERSION} cannot be had from the registry: ${error}`);
+    console.log(
+      `FAILED: Node ${OLDER_NODE_VERSION} can't be installed from the registry: ${error}`,
+    );
     return null;
   }
 }

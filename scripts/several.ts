@@ -49,7 +49,7 @@ for (const lab of labIds.length === 0 ? LABS : labIds.map(findLab)) {
   for (const kind of KINDS) rows.push(await measure(lab, kind));
 }
 console.log(
-  "\n| lab | of | programs | all named | a part gives all | something else | nothing | proven |",
+  "\n| lab | of | programs | all named | a subset explains it | something else | nothing | proven |",
 );
 console.log("| --- | --- | --- | --- | --- | --- | --- | --- |");
 console.log(rows.join("\n"));

@@ -112,7 +112,7 @@ export async function buildBroken(
   const file = join(folder, edit.file);
   const source = readFileSync(file, "utf8");
   if (source.split(edit.from).length !== 2)
-    throw new Error(`${edit.file} has not once ${edit.from}`);
+    throw new Error(`${edit.file} must contain ${edit.from} exactly once`);
   writeFileSync(file, source.replace(edit.from, edit.to));
   const words = ["build", "-buildvcs=false", "-o", "build/", `./cmd/${lab.program}`];
   const { status, stderr } = await run("go", words, folder);

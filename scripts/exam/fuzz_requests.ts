@@ -135,7 +135,7 @@ async function nextBinaryDiff(draws: Draws): Promise<FuzzRequest> {
     const { verdict, files } = report;
     if (files?.read_as !== "bytes" || files.decoded_from !== undefined) return null;
     const isUnreported = files.recognised_by && !files.differences?.length && !files.faults;
-    if (isUnreported) return `${verdict}, but no difference of ${files.format} is told`;
+    if (isUnreported) return `${verdict}, but no difference of ${files.format} is reported`;
     return checkVerdict(expected, actual, report);
   };
   return {

@@ -48,7 +48,7 @@ export async function examineKnownBugs({ tally, origin }: DeepRun): Promise<void
     });
     printRow(lab.id, [
       formatScore(shown.filter((isNamed) => isNamed).length, shown.length),
-      "readings of known bugs named",
+      "variants of known bugs named",
     ]);
   }
 }

@@ -48,7 +48,7 @@ export function knownBugsSection(lab: Lab): string {
   ]);
   return [
     table(["known bug", "what a program with it does", "what it fails"], rows),
-    "The lab says of its published hashes that they do not pin:",
+    "The published hashes don't test:",
     lab.not_pinned.map((statement) => `- ${statement}`).join("\n"),
   ].join("\n\n");
 }

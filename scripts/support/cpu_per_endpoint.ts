@@ -54,13 +54,13 @@ const CORRECT = "verify, match, simulated";
 const ENDPOINTS: readonly Endpoint[] = [
   ["GET /v1/labs", () => ({ path: "/v1/labs" })],
   ["GET /healthz", () => ({ path: "/healthz" })],
-  ["expected, kept by the isolate", (one) => ({ path: at(one, `expected?${queryOf(one)}`) })],
+  ["expected, cached", (one) => ({ path: at(one, `expected?${queryOf(one)}`) })],
   [
     "expected, simulated",
     (one, seed) => ({ path: at(one, `expected?${queryOf(reseeded(one, seed))}`) }),
   ],
   [
-    "verify, match, kept by the isolate",
+    "verify, match, cached",
     (one) => ({ path: at(one, `verify?${queryOf(one)}`), body: simulate(one) }),
   ],
   [CORRECT, (one, seed) => verifyRequest(reseeded(one, seed), "", simulate)],
@@ -155,7 +155,7 @@ export async function benchEndpoints(): Promise<void> {
   ] as const;
   for (const [what, bindings, endpoints, requests] of deployments) {
     console.log(`CPU of a request with ${what}, in ms`);
-    console.log(`${"".padEnd(62)}${"all".padStart(8)}${"own".padStart(8)}  the dearest`);
+    console.log(`${"".padEnd(62)}${"all".padStart(8)}${"own".padStart(8)}  slowest`);
     const oracle = await startMeteredOracle(bindings);
     try {
       const means = new Map<string, number>();

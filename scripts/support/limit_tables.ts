@@ -56,15 +56,15 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
     proto_files: "a `.proto` file and its imports; over HTTP, the limits of a layout apply",
     proto_fields: "fields of one message; several long messages share it",
     served_proto_fields: "the same over HTTP",
-    waiting_elements: "elements of a list in which another order is looked for",
+    waiting_elements: "list elements checked for reordering",
     binary_values: "values of a file in a binary format",
     served_binary_values: "the same over HTTP",
-    nested_values: "values in each other",
+    nested_values: "nesting depth of values",
     unpacked_bytes: "a packed file, unpacked",
     served_unpacked_bytes: "the same over HTTP",
     all_unpacked_bytes: "all that one comparison unpacks",
     served_all_unpacked_bytes: "the same over HTTP",
-    nested_files: "files packed in each other",
+    nested_files: "nesting depth of packed files",
   },
 };
 

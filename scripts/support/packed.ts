@@ -19,7 +19,8 @@ export function pack(base: string): string {
     stdio: ["ignore", "ignore", "inherit"],
   });
   const [file, ...others] = readdirSync(folder);
-  if (file === undefined || others.length > 0) throw new Error("npm pack made no one file");
+  if (file === undefined || others.length > 0)
+    throw new Error("npm pack didn't write exactly one file");
   return join(folder, file);
 }
 

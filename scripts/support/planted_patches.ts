@@ -77,7 +77,7 @@ function headersOf(head: string, parseError: (what: string) => Error): Map<Heade
     if (header === undefined) {
       throw parseError(`${JSON.stringify(line)} is none of the headers ${HEADERS.join(", ")}`);
     }
-    if (headers.has(header)) throw parseError(`${header} stands twice`);
+    if (headers.has(header)) throw parseError(`${header} appears twice`);
     headers.set(header, value);
   }
   return headers;

@@ -86,7 +86,7 @@ function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count
       count(({ detections }) => detections.get(group) === "dump"),
     ],
     [
-      `detected by ${group}, by hash or listing`,
+      `detected by ${group}, by hash or digests`,
       count(({ detections }) => detections.get(group) !== "nothing"),
     ],
   ]);
@@ -100,7 +100,7 @@ function totalsOf(all: readonly PlantedResult[]): (readonly [what: string, count
     return [
       [`${when}: proven, rightly`, countClaims(["proven"], true)],
       [`${when}: proven, wrongly`, countClaims(["proven"], false)],
-      [`${when}: reproduced by what it is`, countClaims(["reproduces"], true)],
+      [`${when}: reproduced by the planted bug`, countClaims(["reproduces"], true)],
       [`${when}: reproduced by something else`, countClaims(["reproduces"], false)],
       [`${when}: consistent, or likely`, countClaims(["consistent", "likely"], null)],
       [`${when}: nothing`, count((one) => one.isDetected && claimOf(one) === null)],

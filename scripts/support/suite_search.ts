@@ -115,7 +115,7 @@ class Search {
       const { variant } = this.targets[index] as VariantOfBug;
       const cheapestFirst = (killers[index] ?? []).toSorted((a, b) => a.cost - b.cost);
       if (cheapestFirst.length === 0) {
-        throw new Error(`${variant.bug}, reading ${variant.variant}: no scenario found shows it`);
+        throw new Error(`${variant.bug}, variant ${variant.variant}: no scenario found shows it`);
       }
       for (const killer of cheapestFirst.slice(0, CANDIDATES_TO_SHRINK))
         this.simplify(killer, () => true, [index]);

@@ -178,7 +178,7 @@ function replicatedLogRows(id: string): RequestRow[] {
       headers: DUMP_HEADERS,
     },
     {
-      name: `${id} verify of one byte, every bug, logs that part`,
+      name: `${id} verify of one byte, every bug, diverging logs`,
       path: `${base}/verify?${diverging}`,
       body: () => "x",
       headers: DUMP_HEADERS,
@@ -253,7 +253,7 @@ export const LAB_ROWS: readonly RequestRow[] = [
     path: `/v1/labs/zab/trace.svg?${BURST}&from=500&until=530`,
   },
   {
-    name: "zab events, as many as are told",
+    name: "zab events, as many as are allowed",
     path: `/v1/labs/zab/events?seed=7&nodes=5&rounds=200000&proposals=20000&until=35000`,
   },
   {
@@ -273,7 +273,7 @@ export const LAB_ROWS: readonly RequestRow[] = [
     headers: TEXT_HEADERS,
   },
   {
-    name: "zab trace of all fields, as many rows as are told",
+    name: "zab trace of all fields, as many rows as are allowed",
     path: `/v1/labs/zab/trace?seed=1&nodes=64&rounds=156&proposals=100&fields=all&format=ndjson`,
   },
   {

@@ -84,7 +84,7 @@ const LESS_WORK: Remedy = {
 export class WorkLimitError extends Problem {
   constructor(what: string, limit: number, reached: string, remedy: Remedy = LESS_WORK) {
     const { expected, ...place } = remedy;
-    const whose = remedy === LESS_WORK ? "the scenario needs" : "the answer needs";
+    const whose = remedy === LESS_WORK ? "the scenario needs" : "the response needs";
     const detail = `${whose} more than ${limit} ${what} (the limit was reached at ${reached}); expected ${expected}`;
     super("work-limit-exceeded", [{ ...place, detail }]);
     this.name = "WorkLimitError";

@@ -140,7 +140,7 @@ function describeReplacement(node: Node, text: string, site: MutationSite): Phra
   const parent = site.ancestors.at(-1);
   const named = parent && nameOf(parent["id"] ?? parent["key"] ?? parent["left"] ?? parent);
   if (parent !== undefined && DECLARING.test(parent.type) && named !== null) {
-    return phrase`${named as string} is ${text} in place of ${code(node, site)}`;
+    return phrase`${named as string} is ${text} instead of ${code(node, site)}`;
   }
   const shows = /^(Binary|Logical|Assignment|Call|Unary|Member|Conditional|New)Expression$/;
   if (parent !== undefined && shows.test(parent.type) && isShort(code(parent, site))) {

@@ -34,7 +34,7 @@ export function listFiles(folder: string, patterns: readonly FilePattern[]): Lis
       else {
         const bytes = withReadErrors(path, () => readFileSync(file));
         if (isLfsPointer(bytes))
-          throw new LabFileError(`${path}: a pointer of Git LFS; run git lfs pull`);
+          throw new LabFileError(`${path}: a Git LFS pointer; run git lfs pull`);
         listed.push({ path, size_bytes: bytes.length, sha256: hash("sha256", bytes) });
       }
     }

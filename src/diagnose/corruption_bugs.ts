@@ -62,9 +62,9 @@ export const HEX_DUMP = defineDetectedBug({
 export const GZIP = defineDetectedBug({
   id: "gzip",
   title: "The dump is compressed by gzip",
-  description: "The dump was compressed, and nothing says so.",
+  description: "The dump is compressed, but was sent as raw bytes.",
   effect: "The submission begins with 1F 8B.",
-  cause: "A file of an archive or of a cache, or curl without its header.",
+  cause: "A compressed file from an archive or cache, or a missing Content-Encoding header.",
   runbook: "sent-gzip",
   fix: "Unpack it first: gunzip. Over HTTP the header Content-Encoding: gzip will do.",
 });
@@ -74,7 +74,7 @@ export const CURL_FORM_DATA = defineDetectedBug({
   title: "The dump was sent with curl -d, which strips bytes",
   description: "Every 00, 0A and 0D is gone; before version 8 of curl also what follows them.",
   effect: "Far fewer bytes: most dumps are mostly zeros.",
-  cause: "curl -d @dump.bin, which takes a file for a form.",
+  cause: "curl -d @dump.bin, which treats the file as form data.",
   runbook: null,
   fix: "Send it with --data-binary, not -d.",
 });

@@ -58,7 +58,7 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
     effect: "One byte too many at the end.",
     cause: "println, echo, console.log or print instead of writing raw bytes.",
     runbook: "end",
-    fix: "Write the bytes alone: no line is being printed.",
+    fix: "Write the raw bytes, without a newline.",
     variants: [(dump) => followedBy(dump, "\n")],
   },
   {
@@ -76,7 +76,7 @@ const TRANSFORM_BUGS: readonly BugDefinition<DumpTransform>[] = [
     title: "The dump as hex text",
     description: "The dump is written as lower-case hex text, with or without newlines.",
     effect: "Twice as many bytes, all of them hex digits.",
-    cause: "The output that was meant for a person.",
+    cause: "The program printed its human-readable output.",
     runbook: "sent-hex-text",
     fix: "Write the raw bytes.",
     variants: [
@@ -152,8 +152,8 @@ const HASHING_BUGS: readonly BugDefinition<HashInput>[] = [
 export const TRUNCATED = defineDetectedBug({
   id: "truncated",
   title: "The dump was cut off",
-  description: "The dump is right as far as it goes, but its end is missing.",
-  effect: "It agrees as far as it goes, and then ends.",
+  description: "The dump is correct as far as it goes, but its end is missing.",
+  effect: "The bytes match, but the dump ends early.",
   cause:
     "A buffer not flushed before exit, a full disk or pipe, a crash, or curl -d, which strips bytes.",
   runbook: "ends-early",
@@ -163,7 +163,7 @@ export const TRUNCATED = defineDetectedBug({
 export const EMPTY = defineDetectedBug({
   id: "empty",
   title: "Nothing was submitted",
-  description: "The submission has no bytes.",
+  description: "The submission has 0 bytes.",
   effect: "There is nothing to compare.",
   cause: "The file does not exist or is empty, or the program printed nothing to standard output.",
   runbook: "empty",
@@ -173,8 +173,8 @@ export const EMPTY = defineDetectedBug({
 export const WRONG_SCENARIO = defineDetectedBug({
   id: "wrong-scenario",
   title: "The dump of another scenario",
-  description: "The submission is the right dump of another scenario of this lab.",
-  effect: "Everything is right, but for another question.",
+  description: "The submission is the expected dump of another scenario of this lab.",
+  effect: "The dump is correct for a different scenario.",
   cause:
     "Files mixed up, a flag that the program ignores, or a default instead of the given value.",
   runbook: null,
@@ -184,21 +184,21 @@ export const WRONG_SCENARIO = defineDetectedBug({
 export const WRONG_STEP = defineDetectedBug({
   id: "wrong-step",
   title: "The state after another step",
-  description: "The submission is the right dump of this scenario after another step.",
-  effect: "The run is right, and ends too early or too late.",
+  description: "The submission is the expected dump of this scenario after another step.",
+  effect: "The run is correct, and ends too early or too late.",
   cause: "An off-by-one in the loop, or a dump taken before the last step.",
   runbook: null,
-  fix: "Steps count from 0; the state after a step is the one when it has ended.",
+  fix: "Steps count from 0; dump the state after the step has finished.",
 });
 
 export const WRONG_LAB = defineDetectedBug({
   id: "wrong-lab",
   title: "The dump of another lab",
-  description: "The submission is the right dump of another lab.",
-  effect: "Already the magic differs.",
+  description: "The submission is the expected dump of another lab.",
+  effect: "The magic differs.",
   cause: "Files mixed up, or a wrong address.",
   runbook: "magic",
-  fix: "Name the lab whose magic it bears, with --lab or in the address.",
+  fix: "Select the dump's lab with --lab or in the URL.",
 });
 
 const transformBugs = TRANSFORM_BUGS.map((bug) => ({

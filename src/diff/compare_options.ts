@@ -64,11 +64,11 @@ const OPTIONS = {
     forms: [
       [
         "FORMAT",
-        `reads both files as one of ${FORMAT_NAMES.join(", ")} (default: recognised by their names and contents). A layout or a lab wins`,
+        `reads both files as one of ${FORMAT_NAMES.join(", ")} (default: recognised by their names and contents). A layout or lab takes precedence`,
       ],
       [
         "ENCODING",
-        "hex, base64 or numbers: compares the bytes that the texts stand for. A binary format does that too. A format may follow: base64,json",
+        "hex, base64 or numbers: decodes the texts and compares their bytes. Naming a binary format also decodes them. A format may follow: base64,json",
       ],
     ],
   },
@@ -95,17 +95,17 @@ const OPTIONS = {
     forms: [
       [
         "FIELD",
-        "this field of a layout, or member of JSON or of a binary format, may differ: units[2].x, or units[].x for all units. In files with a JSON text on each line, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
+        "this field of a layout, or member of JSON or of a binary format, may differ: units[2].x, or units[].x for all units. In JSON Lines, line[].x. In CSV, a column by its name. In CSV and other text, a line such as line[3]",
       ],
       [
         "member order",
-        "the members of objects and maps, and the entries of archives, may stand in any order",
+        "the members of objects and maps, and the entries of archives, may be in any order",
       ],
       [
         "value spelling",
         "the same value may be written in another way: 1.0 for 1, another width, another compression, a default value of protobuf",
       ],
-      ["line ends", "lines may end in LF or CR LF, and the last one in nothing"],
+      ["line ends", "lines may end in LF or CR LF, and the final newline is optional"],
       ["text encoding", "a text may be UTF-8 or UTF-16, with or without a byte order mark"],
       ["timestamps", "times such as 2026-01-31T10:00:00Z or 10:00:00.123 may differ in text"],
       ["NAME=", "the value of a word may differ in text: pid= for pid=4033"],
@@ -131,9 +131,12 @@ const OPTIONS = {
     label: "Tolerance",
     expected: TOLERANCE_FORMS,
     forms: [
-      ["rel=NUMBER", "floats may differ by this part of the larger one, such as rel=1e-9"],
+      ["rel=NUMBER", "floats may differ by this fraction of the larger value, such as rel=1e-9"],
       ["abs=NUMBER", "floats may differ by this much"],
-      ["ulp=NUMBER", "floats may be so many floats apart. Of several bounds, one is enough"],
+      [
+        "ulp=NUMBER",
+        "floats may differ by this many units in the last place. With several bounds, meeting one is enough",
+      ],
     ],
   },
   lab: {
@@ -144,7 +147,7 @@ const OPTIONS = {
     forms: [
       [
         "LAB",
-        "the lab that the dumps are from (default: recognised by their first bytes). It names the fields. If only the second file reads as its dump, that is the expected one",
+        "the lab that the dumps are from (default: recognised by their first bytes). It names the fields. If only the second file is a valid dump, it is used as the expected file",
       ],
     ],
   },

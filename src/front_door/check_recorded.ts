@@ -80,7 +80,7 @@ export function checkRecordedHash(
 ): Report {
   const isMatch = sha256 === expected.sha256;
   if (!isMatch && lab.ignored.length > 0) {
-    const detail = `this isn't the hash of the right dump, but ${describeIgnoredFields(lab)}; send the dump itself`;
+    const detail = `the hash differs from the expected dump's, but ${describeIgnoredFields(lab)}; send the dump itself`;
     throw new Problem("invalid-parameters", [{ parameter: "sha256", detail }]);
   }
   return {

@@ -80,7 +80,11 @@ export class Comparer {
       kind === "list" ? (given[name] as string[] | undefined)?.flatMap(listItems) : given[name],
     );
     if (options.lab !== undefined && options.layout?.length) {
-      throw new OptionError("lab", null, "is given beside a layout; expected one or the other");
+      throw new OptionError(
+        "lab",
+        null,
+        "can't be combined with a layout; expected one or the other",
+      );
     }
     const { options: implied, reader } = await withProto(options, runContext);
     const lab = options.lab === undefined ? null : await findLabIn(registry, options.lab).load();

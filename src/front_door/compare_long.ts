@@ -134,7 +134,7 @@ class BlockComparer {
     const last = Math.max(...after.map((entries) => endOf(entries).line));
     return this.reportOn(cut(longer, Math.max(0, matching - 1), wrong + ENTRIES_AFTER), [
       other === undefined ? "the first lines differ" : `${before}: ${shownLine(other)}`,
-      `nothing was compared after line ${last}; the hashes are those of the bytes read until there`,
+      `nothing was compared after line ${last}; the hashes cover only the bytes read`,
     ]);
   }
 

@@ -122,7 +122,7 @@ function nameError(
 /** Says what is wrong with a text that matches no name but looks like a range of bytes. Returns null for any other text. */
 function rangeError(option: FilterOption, text: string): string | null {
   if (!/^(\.\.)?(0x[0-9a-f]+|\d+)($|\s*(\.\.|[-:,]))/i.test(text)) return null;
-  if (option === "only") return "means bytes, and bytes can only be ignored; expected a name";
+  if (option === "only") return "is a byte range, which only works with ignore; expected a name";
   const issue = text.endsWith("..")
     ? "has no last byte"
     : text.startsWith("..")

@@ -75,6 +75,6 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
   // If no name was found, assume that the dumps have a format whose names can't be checked here.
   if (absent.length === only.length) return;
   throw new LabFileError(
-    `${CONFIG_FILE}: only has ${JSON.stringify(absent[0])}, which is in no expected dump`,
+    `${CONFIG_FILE}: "only" names ${JSON.stringify(absent[0])}, which no expected dump has`,
   );
 }

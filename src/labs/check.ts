@@ -48,13 +48,13 @@ function findParameterIssues(declaration: ParameterDeclarations): string[] {
       found.push(`parameter ${JSON.stringify(name)} isn't a name; expected a-z, 0-9 and _`);
     }
     if (RESERVED_PARAMETERS.has(name)) {
-      found.push(`parameter ${name} has a name that endpoints, the page or the command line use`);
+      found.push(`parameter ${name} has a name that endpoints, the web UI or the command line use`);
     }
     if (!/^--[a-z][a-z0-9-]*$/.test(flag)) {
       found.push(`parameter ${name} has the flag ${JSON.stringify(flag)}; expected --word`);
     }
     if (CONTRACT_FLAGS.has(flag)) {
-      found.push(`parameter ${name} has the flag ${flag}, by which a program is asked for output`);
+      found.push(`parameter ${name} has the flag ${flag}, which is reserved for output`);
     }
     if (type.parse(example) === null) {
       found.push(
@@ -89,10 +89,10 @@ function findSuiteIssues(suites: readonly Suite[], bugs: readonly Bug[]): string
     found.push(...findDuplicateIds("scenario", scenarios));
     for (const [bug, rows] of Object.entries(kills)) {
       const known = bugs.find((candidate) => candidate.id === bug);
-      if (known === undefined) found.push(`suite ${id} knows the bug ${bug}, which is none`);
+      if (known === undefined) found.push(`suite ${id} names the unknown bug ${bug}`);
       else if (rows.length !== known.variants) {
         found.push(
-          `suite ${id} has ${rows.length} rows for ${bug}; expected ${known.variants}, one for each reading`,
+          `suite ${id} has ${rows.length} rows for ${bug}; expected ${known.variants}, one for each variant`,
         );
       }
       if (rows.some((row) => row.length !== scenarios.length)) {
@@ -152,7 +152,9 @@ function findDumpInvariantIssues({ invariants, dump_invariants = [] }: Lab): str
     ...findDuplicateIds("invariant of a dump,", dump_invariants),
     ...dump_invariants
       .filter(({ id, statement }) => (stated.get(id) ?? statement) !== statement)
-      .map(({ id }) => `invariant ${id} has another statement as an invariant of a dump`),
+      .map(
+        ({ id }) => `invariant ${id} has different statements in invariants and dump_invariants`,
+      ),
   ];
 }
 
@@ -160,9 +162,7 @@ function findBugIssues({ bugs, runbook }: Lab): string[] {
   const rows = new Set(runbook.map(({ id }) => id));
   return bugs.flatMap(({ id, kind, variants, runbook: row }) => [
     ...(kind === "transport" ? [`bug ${id} is of transport; expected protocol or encoding`] : []),
-    ...(variants < 1 ? [`bug ${id} has no reading`] : []),
-    ...(row !== null && !rows.has(row)
-      ? [`bug ${id} names the runbook row ${row}, which is none`]
-      : []),
+    ...(variants < 1 ? [`bug ${id} has no variant`] : []),
+    ...(row !== null && !rows.has(row) ? [`bug ${id} names the unknown runbook row ${row}`] : []),
   ]);
 }

@@ -14,6 +14,10 @@ export interface DumpNames {
 /** Follows every match whose scenario the user didn't name. */
 export const RECOGNISED_SCENARIO = "The scenario was recognised, so check that you ran it.";
 
+export function describeEqualBytes(count: number): string {
+  return count === 1 ? "the only byte agrees" : `all ${plural(count, "byte")} agree`;
+}
+
 /** The report in one plain sentence: the first thing that a person reads. */
 export function sentenceOf(report: Report, { actual: name, right }: DumpNames): string {
   const { verdict, first_divergence: first, expected, actual, differences } = report;
@@ -21,8 +25,8 @@ export function sentenceOf(report: Report, { actual: name, right }: DumpNames): 
   if (verdict === "match") {
     const agrees =
       actual.size_bytes === null
-        ? "This is the hash of the right dump."
-        : `${name} is ${right}: all ${size} agree.`;
+        ? "This is the hash of the expected dump."
+        : `${name} is ${right}: ${describeEqualBytes(expected.size_bytes)}.`;
     return report.guess ? `${agrees} ${RECOGNISED_SCENARIO}` : agrees;
   }
   if (first === null) {
@@ -33,7 +37,7 @@ export function sentenceOf(report: Report, { actual: name, right }: DumpNames): 
     const missing = differences?.missing_bytes ?? 0;
     if (first.offset > 0 && report.files === undefined) {
       const whose = report.scenario === null ? "the" : `scenario ${report.scenario}'s`;
-      return `${name} is the first ${first.offset} of ${size} of ${whose} right dump: it was cut off.`;
+      return `${name} is the first ${first.offset} of ${size} of ${whose} expected dump: it was cut off.`;
     }
     const begin = first.offset === 0 ? `${name} is empty` : `${name} ends before ${place}`;
     return `${begin}: ${missing} of ${size} are missing, from ${describeField(first)} on.`;

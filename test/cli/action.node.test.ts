@@ -312,7 +312,7 @@ describe.concurrent("scripts/action.sh", () => {
     const inputs = { program: RIGHT, package: from === "URL" ? await serveFile(content) : file };
     const acted = await act({ ...inputs, integrity });
     expect(acted).toMatchObject({ code: 2, log: "" });
-    expect(acted.stderr).toContain(`the package has the hash sha512-${hash}; expected that of`);
+    expect(acted.stderr).toContain(`the package has the hash sha512-${hash}, which doesn't match`);
   });
 
   const HOSTILE = "\"; touch pwned; $(touch pwned) `touch pwned` ' --help\n::error::x\nname=value";

@@ -19,7 +19,7 @@ describe("assay bugs", () => {
     expect(stdout).toMatch(/^zab: 45 known bugs$/m);
     expect(stdout).toMatch(/^ {2}propose-no-try-commit {2,}\S.* {2,}published D$/m);
     expect(stdout).toMatch(
-      /^ {2}quorum-minus-one {2,}\S.* published A C E \(F in some readings\)$/m,
+      /^ {2}quorum-minus-one {2,}\S.* published A C E \(F in some variants\)$/m,
     );
     expect(stdout).not.toMatch(/^kv/m);
   });

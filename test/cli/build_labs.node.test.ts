@@ -47,7 +47,7 @@ test("an error names a file that can't be served", async () => {
   const pointer = "version https://git-lfs.github.com/spec/v1\n";
   writeOrchard(join(labs, "orchard"), orchardFiles().set("golden/spring.bin", pointer));
   await expect(buildLabs(labs, page)).rejects.toThrow(
-    `${labs}/orchard: golden/spring.bin: a pointer of Git LFS, not the dump; run git lfs pull`,
+    `${labs}/orchard: golden/spring.bin: a Git LFS pointer, not the dump; run git lfs pull`,
   );
   truncateSync(join(labs, "orchard/golden/spring.bin"), 25 * 1024 * 1024 + 1);
   await expect(buildLabs(labs, page)).rejects.toThrow(

@@ -163,14 +163,14 @@ describe("assay expected", () => {
 
 describe("assay verify", () => {
   test.each([
-    ["the right dump", DUMP, 0, /^MATCH {2}zab scenario A: all 366 bytes agree\n {2}next /],
+    ["the expected dump", DUMP, 0, /^MATCH {2}zab scenario A: all 366 bytes agree\n {2}next /],
     [
       "a wrong dump",
       WRONG_DUMP,
       1,
       /^MISMATCH {2}zab scenario A: first divergence at 0x1d \(byte 29\), nodes\[0\]\.last_zxid\.counter is 4, expected 5\n/,
     ],
-    ["the right hash", `--sha256 ${HASH_OF_A.toUpperCase()}`, 0, /^MATCH /],
+    ["the expected hash", `--sha256 ${HASH_OF_A.toUpperCase()}`, 0, /^MATCH /],
     [
       "a wrong hash",
       `--sha256 ${"0".repeat(64)}`,
@@ -206,7 +206,7 @@ describe("assay verify", () => {
     const run = scenarioOfFlags(findLab("raft"), "--seed 5 --nodes 5 --rounds 1200 --proposals 8");
     const ended = await runCli(["verify", write(folder, "guess.bin", simulate(run))]);
     expect(ended).toMatchObject({ code: 1, stdout: expect.stringMatching(/^MISMATCH {2}raft /) });
-    expect(ended.stderr).toContain("so it may be the right dump of other parameters");
+    expect(ended.stderr).toContain("so it may be the expected dump of other parameters");
     expect((await runCli(["verify", WRONG_DUMP, "--scenario", "A"])).stderr).not.toContain(
       "may be",
     );
@@ -215,7 +215,7 @@ describe("assay verify", () => {
   test.each([
     [NO_DUMP, "the file doesn't begin like a dump of any lab, so name its scenario"],
     [`--sha256 ${"0".repeat(64)}`, "no listed scenario has this hash, so name its scenario"],
-    [`--lab raft ${DUMP}`, `${DUMP} is of zab, not of raft; leave out --lab`],
+    [`--lab raft ${DUMP}`, `${DUMP} belongs to lab zab, not raft; leave out --lab`],
     [write(folder, "initial.bin", published("A", "kv").start().dump()), "identifies no scenario"],
     [NO_DUMP, ", or the folder of your own lab"],
     [`--lab zab ${NO_DUMP}`, "no scenario is given"],
@@ -238,7 +238,7 @@ describe("assay verify", () => {
       1,
       "TRAILING-BYTES",
     ],
-    ["the right dump", simulate(A), 0, "MATCH"],
+    ["the expected dump", simulate(A), 0, "MATCH"],
     ["an empty dump", "", 1, "TRUNCATED"],
   ])("checks %s from standard input", async (_, stdin, code, verdict) => {
     const line = "verify - --lab zab --seed 42 --nodes 3 --rounds 1000 --proposals 5";
@@ -252,7 +252,7 @@ describe("assay verify", () => {
     ["/", "/ is a folder; expected a dump file"],
     ["a.bin b.bin", 'unexpected word "b.bin"'],
     ["/dev/zero", "/dev/zero has more than 67108864 bytes; expected at most that"],
-    [`a.bin --sha256 ${HASH_OF_A}`, "--sha256 is given beside a file"],
+    [`a.bin --sha256 ${HASH_OF_A}`, "--sha256 can't be combined with a file"],
     [
       "--sha256 16af",
       '--sha256 is "16af"; expected 64 hex digits, or what sha256sum, Get-FileHash',
@@ -425,7 +425,7 @@ describe("assay exam", () => {
     [
       "prints its hash in upper case",
       `printf ${HASH_OF_A.toUpperCase()}`,
-      "bad-output: the program printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is right",
+      "bad-output: the program printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is correct",
     ],
     [
       "never ends",

@@ -165,7 +165,8 @@ test("a program that prints random hashes breaks the contract", async () => {
   const { failedChecks } = await failedChecksOf(
     `echo >>${folder}/runs; [ $# -gt 8 ] || { wc -l <${folder}/runs | sha256sum | head -c 64; exit; }`,
   );
-  const message = "the program is random: runs of the same command print different hashes";
+  const message =
+    "the program is nondeterministic: runs of the same command print different hashes";
   expect(failedChecks[0]).toEqual(["broken", "deterministic", message]);
 });
 
@@ -177,7 +178,7 @@ test("random states fail the first check even if the final state is always the s
   const { code, stdout } = await contract(program);
   expect(code).toBe(1);
   expect(stdout).toMatch(
-    /^broken {3}deterministic .*: the program is random: runs of the same command differ first in tick 2\n {2}command .* --digests\nkept {5}hash /,
+    /^broken {3}deterministic .*: the program is nondeterministic: runs of the same command differ first in tick 2\n {2}command .* --digests\nkept {5}hash /,
   );
 });
 
@@ -187,7 +188,7 @@ test("a program that can't start is an error, and only the first check runs", as
   expect(stdout).toMatch(
     /^trouble {2}hash .*could not start the program \(exit code 127\); there is no file .*zabctl; it said: .*not found\n/,
   );
-  expect(stdout).toMatch(/\n\ncontract of zab: 0 kept, 0 broken, 1 in trouble\n$/);
+  expect(stdout).toMatch(/\n\ncontract of zab: 0 kept, 0 broken, 1 error\n$/);
 });
 
 test.each([

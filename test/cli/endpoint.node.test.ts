@@ -446,7 +446,7 @@ describe("--endpoint", () => {
   });
 
   test.each([
-    ["the right dump", simulate(A), 0, /^MATCH /],
+    ["the expected dump", simulate(A), 0, /^MATCH /],
     ["a wrong dump", flip(9)(simulate(A), A), 1, /^MISMATCH .* at 0x09/],
   ])("lets the oracle verify %s", async (_, dump, code, stdout) => {
     const { url } = await serve(oracle);

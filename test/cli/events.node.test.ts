@@ -14,7 +14,7 @@ describe("assay events", () => {
 
   test("reports a match for a correct program", async () => {
     const { code, stdout } = await events("--program", `${MUTANT} none`);
-    expect([code, stdout]).toEqual([0, "MATCH  zab scenario A: all 306 lines are right\n"]);
+    expect([code, stdout]).toEqual([0, "MATCH  zab scenario A: all 306 lines are correct\n"]);
   });
 
   test("names the first wrong event, as text or JSON", async () => {

@@ -54,7 +54,7 @@ describe("a program that prints", () => {
     [
       "CR LF after the hash",
       `printf '${HASH_OF_A}\\r\\n'`,
-      "printed CR LF after the hash; expected exactly 64 lower-case hex digits; the hash itself is right",
+      "printed CR LF after the hash; expected exactly 64 lower-case hex digits; the hash itself is correct",
     ],
     [
       "a newline after a wrong hash",
@@ -64,12 +64,12 @@ describe("a program that prints", () => {
     [
       "the hash in upper case, and a newline",
       `printf '${HASH_OF_A.toUpperCase()}\\n'`,
-      "printed its hash in upper case, and a newline after the hash; expected exactly 64 lower-case hex digits; the hash itself is right",
+      "printed its hash in upper case, and a newline after the hash; expected exactly 64 lower-case hex digits; the hash itself is correct",
     ],
     [
       "the dump",
       `cat ${DUMP_OF_A}`,
-      "printed 366 bytes that read as a dump; expected exactly 64 lower-case hex digits, the SHA-256 of the dump: the dump itself is for --dump; the dump is right",
+      "printed 366 bytes that read as a dump; expected exactly 64 lower-case hex digits, the SHA-256 of the dump: the dump itself is for --dump; the dump is correct",
     ],
     [
       "the beginning of a dump",
@@ -84,7 +84,7 @@ describe("a program that prints", () => {
     [
       "the hash in upper case",
       `printf ${HASH_OF_A.toUpperCase()}`,
-      "printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is right",
+      "printed its hash in upper case; expected exactly 64 lower-case hex digits; the hash itself is correct",
     ],
     ["nothing", ":", "printed nothing to standard output; expected exactly 64"],
     ["63 digits", `printf ${HASH_OF_A.slice(1)}`, "printed 63 bytes"],
@@ -92,7 +92,7 @@ describe("a program that prints", () => {
     [
       "a log line before the hash",
       `printf 'x\\n${HASH_OF_A}'`,
-      'printed debug text beside its hash ("x")',
+      'printed debug text along with its hash ("x")',
     ],
     ["random bytes", "printf '\\0\\377'", 'printed 2 bytes beginning with "\\u0000ÿ"'],
   ])("%s is an error", async (_, body, message) => {
@@ -154,7 +154,7 @@ describe("a program that prints", () => {
 });
 
 test.each([
-  ["the right hash", HASH_OF_A, HASH_OF_A, null],
+  ["the expected hash", HASH_OF_A, HASH_OF_A, null],
   ["a wrong hash", "0".repeat(64), HASH_OF_A, `another hash, ${"0".repeat(64)}`],
   ["the program's wrong hash", "0".repeat(64), "0".repeat(64), "the program's hash"],
 ])("a note says if a suite file is wrong: it has %s", async (_, stated_sha256, hash, words) => {
@@ -162,7 +162,7 @@ test.each([
   const exam = { checker, timeoutMilliseconds: 30_000, program };
   const { note } = await examine(exam, { name: "x", scenario: A, stated_sha256 });
   if (words === null) expect(note).toBeNull();
-  else expect(note).toContain(`the suite's file has ${words}; the right one is ${HASH_OF_A}`);
+  else expect(note).toContain(`the suite's file has ${words}; the expected one is ${HASH_OF_A}`);
 });
 
 test.each([
@@ -305,7 +305,7 @@ test("only the first failures are diagnosed, and the others say so", async () =>
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
   const rows = await examineAll([examinerOf(exam)], named, { jobs: 4 });
   const notes = rows.map(([one]) => [one?.note, one?.report?.diagnosis === null]);
-  const said = "no cause was looked for: only the first 25 failures are diagnosed";
+  const said = "not diagnosed: only the first 25 failures are diagnosed";
   expect(notes).toEqual([
     ...Array.from({ length: LIMITS.diagnosed_cases }, () => [null, false]),
     [said, true],

@@ -107,7 +107,7 @@ describe("assay explain", () => {
     const { code, stdout, stderr } = await explaining(mutant("none"), ...OWN.split(" "));
     expect(code).toBe(0);
     expect(stderr).toContain("runs the program with --seed 77 ");
-    expect(stderr).toContain("the program is right in that scenario\n");
+    expect(stderr).toContain("the program is correct in that scenario\n");
     expect(stdout).toMatch(/^MATCH {2}nothing is wrong in \d+ scenarios of kv/);
     expect(stdout).not.toContain("wrong state");
     // The suggested command must be safe to paste, whatever the program's arguments are.
@@ -150,7 +150,9 @@ describe("assay explain", () => {
     const command = script(temporaryFolder(), "talks.sh", "echo hello");
     const { code, stdout } = await explaining(command);
     expect(code).toBe(2);
-    expect(stdout).toMatch(/^BROKEN {2}the program prints no hash as the contract asks/);
+    expect(stdout).toMatch(
+      /^BROKEN {2}the program doesn't print the hash that the contract requires/,
+    );
     expect(stdout).toContain("\n  broken    hash: ");
   });
 
@@ -203,7 +205,7 @@ describe("assay explain", () => {
     const { code, stdout, stderr } = await explaining(script(folder, "random.sh", body));
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^BROKEN {2}the program is random: runs of the same command differ first in operation 1\n {2}run twice .* --digests\n/,
+      /^BROKEN {2}the program is nondeterministic: runs of the same command differ first in operation 1\n {2}run twice .* --digests\n/,
     );
     expect(stdout).not.toContain("cause\n");
     expect(stderr).not.toContain("goes wrong first");

@@ -82,7 +82,7 @@ test.each([
       expect(Number(runs.exec(stdout)?.[1])).toBeLessThanOrEqual(maxRuns);
       expect(stdout).toContain("first divergence at 0x10 (byte 16), nodes[0].role");
       expect(stdout).toContain(`--dump-after ${wrong} > dump.bin`);
-      expect(stdout).toContain(`In tick ${wrong} a right run does this:\n  ${done}\n`);
+      expect(stdout).toContain(`In tick ${wrong} a correct run does this:\n  ${done}\n`);
       if (wrong > 0) expect(stdout).toContain("  nodes[0].history[0].payload: (none) -> zab-0\n");
     }
   },
@@ -98,12 +98,12 @@ test("says if the correct run does nothing in that tick", async () => {
 test("exits with 0 for a correct program", async () => {
   const whole = await bisect(programOf(states(1000)));
   expect(whole.stdout).toBe(
-    "MATCH  the states after all 200 ticks are right (3 runs of the program)\n",
+    "MATCH  the states after all 200 ticks are correct (3 runs of the program)\n",
   );
   expect(whole.code).toBe(0);
   const last = await bisect(programOf(states(1000), { digests: false }));
   expect(last.stdout).toBe(
-    "MATCH  the state after the last tick is right; without --digests no other was compared (4 runs of the program)\n",
+    "MATCH  the state after the last tick is correct; without --digests no other was compared (4 runs of the program)\n",
   );
   expect(last.code).toBe(0);
 });
@@ -112,7 +112,7 @@ test("reports a wrong final hash after correct states", async () => {
   const before = `[ $# -gt 8 ] || { printf ${"0".repeat(64)}; exit 0; }`;
   const { code, stdout } = await bisect(programOf(states(1000), { before }));
   expect(code).toBe(1);
-  expect(stdout).toContain("the states after all 200 ticks are right");
+  expect(stdout).toContain("the states after all 200 ticks are correct");
   expect(stdout).toContain("but the final output is wrong");
 });
 
@@ -134,7 +134,7 @@ test.each<[string, Powers, RegExp]>([
       before:
         'case "$*" in *--digests) for i in $(seq 0 199); do printf "%s " $i; [ $i = 7 ] && date +%N | sha256sum | cut -c1-64 || printf "%064d\\n" 0; done; exit 0;; esac',
     },
-    /the program is random: runs of the same command differ first in tick 7/,
+    /the program is nondeterministic: runs of the same command differ first in tick 7/,
   ],
   ["crashes", { before: "exit 9" }, /ended with exit code 9/],
   [
@@ -192,7 +192,7 @@ test("says if the states become correct again", async () => {
   const { code, stdout } = await bisect(programOf(once));
   expect(code).toBe(1);
   expect(stdout).toContain(
-    "after tick 20 (7 runs of the program); the one after tick 21 is right again\n",
+    "after tick 20 (7 runs of the program); the one after tick 21 is correct again\n",
   );
 });
 
@@ -222,7 +222,7 @@ test("exits with 2 if --digests is wrong but --dump-after is correct", async () 
   expect(code).toBe(2);
   expect(stdout).toMatch(/^TROUBLE {2}zab\/D$/m);
   expect(stdout).toMatch(
-    /bad-output: the program contradicts itself: its --digests has [0-9a-f]{60}beef after tick 20, but its --dump-after 20 has [0-9a-f]{64}, which is right/,
+    /bad-output: the program contradicts itself: its --digests has [0-9a-f]{60}beef after tick 20, but its --dump-after 20 has [0-9a-f]{64}, which is correct/,
   );
   expect(stdout).not.toMatch(/^MATCH|the first state that is wrong/m);
 });
@@ -231,7 +231,7 @@ test("exits with 2 if --digests and --dump-after are wrong in different ways", a
   const before = withDigestsBy("zab none", "21s/....$/beef/");
   const { code, stdout } = await bisect(programOf(states(5), { before }));
   expect(code).toBe(2);
-  expect(stdout).toMatch(/its --dump-after 20 has [0-9a-f]{64}, which is wrong as well/);
+  expect(stdout).toMatch(/its --dump-after 20 has [0-9a-f]{64}, which is a different wrong state/);
 });
 
 describe("if a digest covers several dumps", () => {
@@ -246,7 +246,7 @@ describe("if a digest covers several dumps", () => {
     const { code, stdout } = await ofKv(kvProgram(withDigestsBy("kv none", "21s/....$/beef/")));
     expect(code).toBe(2);
     expect(stdout).toMatch(
-      /contradicts itself: its --digests has [0-9a-f]{60}beef after operation 20, but all 5 dumps behind it are right/,
+      /contradicts itself: its --digests has [0-9a-f]{60}beef after operation 20, but all 5 dumps behind it are correct/,
     );
   });
 

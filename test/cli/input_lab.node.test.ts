@@ -86,11 +86,11 @@ test.each<[string, Files, string]>([
   ["input: **/*.in", {}, "put the value in quotes"],
   ["input: ok/**.in", {}, "** within a name"],
   ["input: ok/**/*.in\nexpected: ok/*.out", {}, "the same stars"],
-  ["input: '*/*.in'\nrejected: bad/*", {}, "bad/no.in: both input and rejected find it"],
+  ["input: '*/*.in'\nrejected: bad/*", {}, "bad/no.in: matches both input and rejected"],
   [PATTERNS, { "cases.tsv": "-n\ta" }, "expected one source of cases"],
   [`${PATTERNS}\ntolerance: much`, {}, 'lab.yaml: tolerance is "much"'],
   [`${PATTERNS}\nlayout: a.ksy`, {}, "a.ksy: no such file"],
-  ["input: j\nexpected: j\nonly: [a, c]", { j: '{"a":1,"b":2}' }, 'only has "c"'],
+  ["input: j\nexpected: j\nonly: [a, c]", { j: '{"a":1,"b":2}' }, '"only" names "c"'],
   ["", { "lab.yaml": PATTERNS }, "the version is missing"],
   ["", { "lab.yaml": "assay: 2\nnew: key" }, "A newer Assay may read it"],
 ])("%j with %j is an error", async (config, files, message) => {

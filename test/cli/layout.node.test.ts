@@ -216,7 +216,7 @@ test.each([
   [`/* 0 | 8 */ long a;\n${TOTAL(4)}`, "don't add up to its 4 bytes: a ends at byte 8"],
   ["/* 0 | 8 */ long a;\n", "gdb's text has no size for State"],
   ["  target: core::option::Option<u32>,\n}\n", "gdb's text has no size for State"],
-  [TOTAL(0), "State has no bytes"],
+  [TOTAL(0), "State is empty"],
 ])("a struct that doesn't add up is refused: %j", async (members, reason) => {
   const types = write(folder, "wrong.txt", `type = struct State {\n${members}`);
   expect(await runCli(["layout", types, "State"])).toEqual({

@@ -60,7 +60,7 @@ describe("assay mutant", () => {
     [["nosuch", "none"], 'there is no lab "nosuch"'],
     [["zab", "no-such-bug"], "expected none or one of vigna-constant, "],
     [["zab", "role-u32+role-padded", ...flags], "has more than one bug of encoding"],
-    [["zab", "current-on-newepoch:4", ...flags], 'the reading is "4"; expected'],
+    [["zab", "current-on-newepoch:4", ...flags], 'the variant is "4"; expected'],
     [["zab", "none", "--seed"], "--seed has no value"],
     [["zab", "none", "--scenario", "A", "--rounds", "9"], "--scenario is given with --rounds; "],
     [["zab", "none", "--scenario", "A", "--format", "dump"], "--format is unknown; use --dump"],
@@ -142,7 +142,7 @@ describe("assay mutant --events", () => {
   });
 
   test.each([
-    [["--events-from", "3"], "expected --events beside it"],
+    [["--events-from", "3"], "expected --events with it"],
     [["--events", "--events-from", "1001"], "--events-from is"],
     [["--events", "--events-until", "x"], '--events-until is "x"'],
     [["--events", "--events-from", "3", "--events-until", "2"], "expected at most --events-until"],

@@ -188,9 +188,9 @@ describe("the scenario of a command line", () => {
     ["--lab zab --nodes 3", "seed is missing"],
     [
       "--lab zab --scenario A --seed 1",
-      "--seed is given beside --scenario; expected one or the other",
+      "--seed can't be combined with --scenario; expected one or the other",
     ],
-    ["--lab kv --scenario A --cut-from 1", "--cut-from is given beside --scenario"],
+    ["--lab kv --scenario A --cut-from 1", "--cut-from can't be combined with --scenario"],
     [
       "--lab zab --seed 1 --nodes 3 --rounds 5 --proposals 0 --ops 3",
       '"ops" is not a parameter of this lab',

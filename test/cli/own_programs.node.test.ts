@@ -186,7 +186,7 @@ test.each([
   ["[1]", ["--ignore", "0x2.."], "has no last byte; expected FROM..TO"],
   [GAME, ["--ignore", "..2", "--layout", layout], "has no first byte; expected FROM..TO"],
   [GAME, ["--ignore", "2-5"], "is not a range of bytes; expected FROM..TO"],
-  [GAME, ["--only", "2..5"], "means bytes, and bytes can only be ignored; expected a name"],
+  [GAME, ["--only", "2..5"], "is a byte range, which only works with ignore; expected a name"],
   [
     GAME,
     ["--only", "x"],
@@ -368,7 +368,7 @@ test("assay diff compares only the chosen fields of a layout", async () => {
 test.each([
   [["--ignore", "x"], "--ignore x needs a layout"],
   [["--ignore", "9..3"], "--ignore 9..3 ends before it begins"],
-  [["--layout", layout, "--lab", "kv"], "--lab is given beside a layout"],
+  [["--layout", layout, "--lab", "kv"], "--lab can't be combined with a layout"],
   [["--layout", layout, "--only", "x"], "--only x is not a field of the layout"],
   [
     ["--layout", layout, "--only", "units[].hp", "--ignore", "units"],
@@ -422,12 +422,17 @@ describe("assay diff of two folders", () => {
       { "1-rust.bin": GAME, "2-rust.bin": GAME },
       "paired by the rest of their names: without rust",
     ],
-    ["their case", { "Step.bin": GAME }, { "step.bin": GAME }, "in another case: step.bin"],
+    [
+      "their case",
+      { "Step.bin": GAME },
+      { "step.bin": GAME },
+      "and step.bin differ in letter case",
+    ],
     [
       "their accents",
       { "\u00e9t\u00e9.bin": GAME },
       { "e\u0301te\u0301.bin": GAME },
-      "with its accents written otherwise",
+      "differ in Unicode normalisation",
     ],
   ])("pairs files whose names differ in %s, and says so", async (name, a, b, note) => {
     const { code, stdout } = await runCli(["diff", ...folders(a, b, name.replaceAll(" ", "-"))]);
@@ -494,7 +499,7 @@ describe("assay diff of two folders", () => {
     };
     const files = folders(steps(1), steps(2), "partly");
     const { stdout } = await runCli(["diff", ...files, "--only", "a", "--only", "B"]);
-    expect(stdout).toContain("  2 files differ in what isn't compared\n");
+    expect(stdout).toContain("  2 files differ only in ignored parts\n");
     expect(stdout).toContain("  1 and 1 more: neither file has B\n");
     const mistyped = await runCli(["diff", ...files, "--only", "a", "--only", "c"]);
     expect(mistyped).toMatchObject({ code: 2, stderr: expect.stringContaining("--only c comp") });

@@ -142,7 +142,7 @@ test.each([
   [["./a", "./b", " ./a"], [], "--program  ./a is given twice; expected a different program"],
   [["./a", "./b", ""], [], "--program is missing; expected the command"],
   [["", "./b"], [], "--program number 1 is empty; expected a command"],
-  [["./a", "./b"], ["--names", "a"], "--names has 1 for 2 of --program; expected one for each"],
+  [["./a", "./b"], ["--names", "a"], "--names has 1 name for 2 programs; expected one for each"],
   [["./a", "./b"], ["--names", "a,a"], '--names has "a" twice'],
   [["./a", "./b"], ["--names", "a,b:c"], '--names has "b:c"; expected up to 40 letters'],
   [["./a", "./b"], ["--names", "a,"], '--names has ""; expected up to 40 letters'],

@@ -81,7 +81,7 @@ const REPLY = 'raft.md, "AppendReply{term, ok, match, n}"';
 
 test.each<[string, SuspectedRules, string]>([
   [
-    "a check that stops the rule, if a right run keeps the value",
+    "a check that stops the rule, if a correct run keeps the value",
     setting(APPEND, "commit_index", false),
     "3. If prev_index > length",
   ],

@@ -118,7 +118,7 @@ describe("exam", () => {
     expect(code).toBe(1);
     expect(stdout).toContain("orchard/spring  failed           (step 11)\n");
     expect(stdout).toContain(
-      "the final dump is right, but --digests is not: the first wrong step is 11, and step 12 is right again\n" +
+      "the final dump is correct, but --digests is not: the first wrong step is 11, and step 12 is correct again\n" +
         `  rerun     ${detour} --days 30 --digests\n`,
     );
     expect(stdout).toContain(`assay bisect --lab ${lab} --scenario spring`);
@@ -159,13 +159,13 @@ describe("exam", () => {
       `--digests can't be read: line 1 is "step hash"; expected a number and a word for each step\n`,
     );
     const ended = await exam("--program", with1("ended", ":", "echo; echo"));
-    expect(ended.stdout).toContain("the first wrong step is 11, and step 12 is right again\n");
+    expect(ended.stdout).toContain("the first wrong step is 11, and step 12 is correct again\n");
   });
 
   test("compares digests whose lines end with CR alone", async () => {
     const body = `case $* in *--digests) ${detour} "$@" | tr '\\n' '\\r' ;; *) ${detour} "$@" ;; esac`;
     const { stdout } = await exam("--program", script(folder, "mac.sh", body));
-    expect(stdout).toContain("the first wrong step is 11, and step 12 is right again\n");
+    expect(stdout).toContain("the first wrong step is 11, and step 12 is correct again\n");
   });
 
   test("reads digests in any usual form", async () => {
@@ -181,7 +181,7 @@ describe("exam", () => {
     expect(recorded.stdout).toContain("11 bytes, digests of 30 steps, all the same\n");
     const { stdout } = await runCli(["exam", "--lab", other, "--program", constant(late)]);
     expect(stdout).toContain(
-      "note      --digests is right in every step, so it leaves out what differs in the dump\n",
+      "note      --digests is correct in every step, so it leaves out what differs in the dump\n",
     );
   });
 
@@ -271,7 +271,9 @@ describe("exam", () => {
   test("says that a nondeterministic program has no first wrong field", async () => {
     const random = orchardProgram(folder, "random", "height=$((100 + $$ % 99))");
     const { stdout } = await exam("--program", random, "--scenario", "spring");
-    expect(stdout).toContain("the program is random: trees[0].height changed between two runs");
+    expect(stdout).toContain(
+      "the program is nondeterministic: trees[0].height changed between two runs",
+    );
   });
 
   test("gives no verdict on what isn't recorded", async () => {
@@ -318,7 +320,7 @@ describe("bisect", () => {
     expect(short.stdout).toMatch(/^the first wrong step is 2\n/);
     const long = await bisect(silent(twice), reference, "--scenario", "summer");
     expect(long.stdout).toMatch(
-      /^step 50 is wrong and step 49 right; earlier steps may be wrong too. To be sure, give both/,
+      /^step 50 is wrong and step 49 correct; earlier steps may be wrong too. To be sure, give both/,
     );
     const early = orchardProgram(folder, "early", '[ "$day" -gt 1 ] && height=$((height + 1))');
     const second = await bisect(silent(early), reference, "--scenario", "summer");
@@ -327,7 +329,7 @@ describe("bisect", () => {
     expect(right).toMatchObject({
       code: 0,
       stdout:
-        "MATCH  the state after the last step is right; without --digests no other was compared\n",
+        "MATCH  the state after the last step is correct; without --digests no other was compared\n",
     });
   });
 
@@ -358,15 +360,15 @@ describe("bisect", () => {
       `assay bisect --lab ${lab} --scenario spring --reference '${reference}'`,
     );
     expect((await runCli([...options, detour])).stdout).toMatch(
-      /^the first wrong step is 11, by --digests; step 12 is right again; the final dump is right\n/,
+      /^the first wrong step is 11, by --digests; step 12 is correct again; the final dump is correct\n/,
     );
     expect(await runCli([...options, reference])).toMatchObject({
       code: 0,
-      stdout: "MATCH  all 30 steps are right, by --digests\n",
+      stdout: "MATCH  all 30 steps are correct, by --digests\n",
     });
     const alone = await runCli([...options, silent(late)]);
     expect(alone.code).toBe(2);
-    expect(alone.stderr).toContain("--reference is missing; expected the right program, such");
+    expect(alone.stderr).toContain("--reference is missing; expected the reference program, such");
     const always = orchardProgram(folder, "always", "height=$((height + 1))");
     const { stderr } = await runCli([...options, always]);
     expect(stderr).toContain("None of your program's digests is like a recorded one");
@@ -379,7 +381,7 @@ describe("bisect", () => {
     const right = await bisect(reference, reference, "--", "--days", "5");
     expect(right).toMatchObject({
       code: 0,
-      stdout: "MATCH  the states after all 5 steps are right\n",
+      stdout: "MATCH  the states after all 5 steps are correct\n",
     });
     const unknown = await bisect(silent(late), silent(reference), ...spring);
     expect(unknown.stderr).toContain("--steps is missing; expected the number of steps in a run");
@@ -415,7 +417,7 @@ describe("bisect without a layout", () => {
     const written = await bisect(same, right, "--ignore", "id");
     expect(written.code).toBe(1);
     expect(written.stdout).toMatch(
-      /^all values are right, but from step 0 on they are written in another way\n\nMISMATCH /,
+      /^all values are correct, but from step 0 on they are written in another way\n\nMISMATCH /,
     );
     expect((await bisect(right, right, "--ignore", "id")).code).toBe(0);
   });
@@ -455,7 +457,7 @@ describe("bisect without a layout", () => {
   test("exam skips ignored members too", async () => {
     const exam = (program: string, ...options: string[]) =>
       runCli(["exam", "--lab", texts, "--reference", right, "--program", program, ...options]);
-    expect((await exam(right)).stdout).toContain("the program is random: id changed");
+    expect((await exam(right)).stdout).toContain("the program is nondeterministic: id changed");
     expect((await exam(right, "--ignore", "id")).code).toBe(0);
     const wrong = writing(
       "wrong",

@@ -78,7 +78,7 @@ test.each([
   [
     1,
     "replicate",
-    / It sent the right value in tick \d+, and no rule changes next_index in between\.$/,
+    / It sent the correct value in tick \d+, and no rule changes next_index in between\.$/,
   ],
   [2, 'raft.md, "AppendReply{term, ok, match, n}"', /runs out\.$/],
 ])("a wrong next_index in AppendEntries %i leads to %s", async (nth, name, sentence) => {

@@ -17,7 +17,7 @@ import {
 } from "../support/evidence.ts";
 
 const PATIENT = { work: 40_000_000, bytes: 400_000_000 };
-const SPREAD = "`ELECTION_SPREAD` is `151` in place of `150`.";
+const SPREAD = "`ELECTION_SPREAD` is `151` instead of `150`.";
 
 const named = ({ findings }: Diagnosis): string[] =>
   findings.map(({ certainty, bugs, changes }) => {

@@ -74,7 +74,7 @@ test("a different encoding is shown with the original bytes, and reported after 
     { path: "line[2]", expected_offset: 3, actual_offset: 6 },
   ]);
   expect(files?.besides).toEqual([
-    "the text is UTF-16LE, expected UTF-8; in PowerShell, > may write it so; to ignore that: --ignore 'text encoding'",
+    "the text is UTF-16LE, expected UTF-8; PowerShell's > may cause this; to ignore that: --ignore 'text encoding'",
   ]);
 });
 

@@ -51,7 +51,7 @@ describe("a lab is rejected", () => {
     [
       "with the name of an endpoint's parameter",
       { parameters: { ...lab.parameters, stride: parameter } },
-      "parameter stride has a name that endpoints, the page or the command line use",
+      "parameter stride has a name that endpoints, the web UI or the command line use",
     ],
     [
       "with an invalid example for a parameter",
@@ -66,7 +66,7 @@ describe("a lab is rejected", () => {
     [
       "with a flag that already asks for output",
       { parameters: { ...lab.parameters, extra: { ...parameter, flag: "--dump" } } },
-      "parameter extra has the flag --dump, by which a program is asked for output",
+      "parameter extra has the flag --dump, which is reserved for output",
     ],
     ["without a suite", { suites: [] as unknown as Lab["suites"] }, "it has no suite"],
     [
@@ -78,7 +78,7 @@ describe("a lab is rejected", () => {
     [
       "with a suite that names an unknown bug",
       { suites: [{ ...suite, kills: { "no-such": ["......"] } }] },
-      `suite ${suite.id} knows the bug no-such, which is none`,
+      `suite ${suite.id} names the unknown bug no-such`,
     ],
     [
       "with a suite's row that is too short",
@@ -89,7 +89,7 @@ describe("a lab is rejected", () => {
     [
       "with a bug that names an unknown runbook row",
       { bugs: [{ ...bug, runbook: "nowhere" }] },
-      `bug ${bug.id} names the runbook row nowhere, which is none`,
+      `bug ${bug.id} names the unknown runbook row nowhere`,
     ],
     ["with a duplicate runbook row", { runbook: [row, row], bugs: [] }, `runbook row ${row.id} is`],
     [
@@ -103,7 +103,7 @@ describe("a lab is rejected", () => {
         invariants: [{ id: "at-all", statement: "Something else." }],
         dump_invariants: [ofDump],
       },
-      "invariant at-all has another statement as an invariant of a dump",
+      "invariant at-all has different statements in invariants and dump_invariants",
     ],
     [
       "with an unknown column as its state",

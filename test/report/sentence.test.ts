@@ -2,11 +2,11 @@ import { describe, expect, test } from "vitest";
 import { scenarioById } from "../../src/labs/define.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
-import { sentenceOf } from "../../src/report/sentence.ts";
+import { describeEqualBytes, sentenceOf } from "../../src/report/sentence.ts";
 import { HANDLERS } from "../../src/web/engine/engine.ts";
 import type { InputFile } from "../../src/web/engine/protocol.ts";
 
-const NAMING = { actual: "Your dump", right: "right" };
+const NAMING = { actual: "Your dump", right: "correct" };
 const subject = { lab: "zab", scenario: "D", parameters: {}, after: null };
 const expected = simulate(scenarioById(findLab("zab"), "D"));
 
@@ -18,7 +18,7 @@ async function sentence(change: (dump: Uint8Array) => Uint8Array): Promise<strin
 
 describe("the sentence", () => {
   test.each<[string, (dump: Uint8Array) => Uint8Array, string]>([
-    ["a right dump", (dump) => dump, "Your dump is right: all 130 bytes agree."],
+    ["a correct dump", (dump) => dump, "Your dump is correct: all 130 bytes agree."],
     [
       "a wrong field of a node",
       (dump) => dump.with(29, 4),
@@ -37,7 +37,7 @@ describe("the sentence", () => {
     [
       "too few bytes",
       (dump) => dump.slice(0, 100),
-      "Your dump is the first 100 of 130 bytes of scenario D's right dump: it was cut off.",
+      "Your dump is the first 100 of 130 bytes of scenario D's expected dump: it was cut off.",
     ],
     [
       "additional bytes in the middle",
@@ -105,4 +105,8 @@ describe("the engine", () => {
     expect(await compared(b, a)).toEqual(["lab", "truncated", true]);
     expect(await compared(b, b)).toEqual(["bytes", "match", false]);
   });
+});
+
+test("a match of one byte is in the singular", () => {
+  expect(describeEqualBytes(1)).toBe("the only byte agrees");
 });

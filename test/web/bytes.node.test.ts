@@ -124,12 +124,12 @@ describe("a link", () => {
     expect(link).toMatch(/&sha256=[0-9a-f]{64}&finding=900:/);
     const page = await open(link);
     await page.getByText("According to the link, the dump first differs at byte 900").waitFor();
-    await page.getByText("The expected value in the link is right").waitFor();
+    await page.getByText("The expected value in the link is correct").waitFor();
     expect(await violations(page)).toEqual([]);
     await page.getByRole("treeitem", { selected: true }).waitFor();
     // The link is for scenario B. Scenario A has another value there.
     await page.goto(`${ORACLE}/${link.replace("scenario=B", "scenario=A")}`);
-    await page.getByText("the right dump has another value in this field").waitFor();
+    await page.getByText("the expected dump has another value in this field").waitFor();
   });
 
   test("to a large dump holds its first difference; the browser keeps the dump until the user clears it", {
@@ -151,7 +151,7 @@ describe("a link", () => {
     await page.getByRole("button", { name: "copied" }).waitFor();
     expect(copied).toMatch(/&sha256=[0-9a-f]{64}&finding=300000:.*&at=\d+$/);
     await page.reload();
-    await page.getByText("the kept dump").waitFor();
+    await page.getByText("the stored dump").waitFor();
     await page.locator(".verdict", { hasText: "byte 300000" }).waitFor();
     await page.getByText("Files, commands and background").click();
     await page.getByRole("button", { name: "Forget the dump" }).click();

@@ -370,7 +370,7 @@ enums: { mode: { 1: steady, 2: blinking } }`;
     // The expected dump is recognised, whatever its file name.
     const wrong = dumpWith(published(raft, "A"), { bug: "append-no-reset", variant: 0 });
     await dropFiles(page, { "a.bin": wrong, "b.bin": dump });
-    await page.getByText("b.bin is the right dump of Raft, scenario A").waitFor();
+    await page.getByText("b.bin is the expected dump of Raft, scenario A").waitFor();
     await expect.poll(() => textOf(verdict(page))).toContain("MISMATCH a.bin first differs");
     await page
       .getByRole("heading", { name: "An AppendEntries does not reset the timer" })

@@ -82,7 +82,7 @@ describe("from the verdict to the run", () => {
     const page = await open(
       "#explore?lab=raft&scenario=K03&tick=715&from=707&until=723&bug=commit-any-term",
     );
-    const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
+    const [right, wrong] = [side(page, "The correct run"), side(page, "With the bug")];
     await page
       .getByRole("heading", {
         name: "Tick 715, in both runs: Node 1 gets AppendReply from node 0",
@@ -134,7 +134,7 @@ describe("from the verdict to the run", () => {
     await expect
       .poll(() => page.locator(".message-line mark").allTextContents())
       .toEqual(["current_epoch 0", "current_epoch 1"]);
-    const right = side(page, "The right run");
+    const right = side(page, "The correct run");
     expect(await right.locator(".whose").allInnerTexts()).toEqual(["node 0", "node 1", "node 2"]);
     expect(await right.locator(".ids").textContent()).toBe("");
     expect(await page.locator(".signs").textContent()).toMatch(/by epoch.*differs from the other/);
@@ -152,7 +152,7 @@ describe("from the verdict to the run", () => {
     const name = "With this bug the run stays wrong from tick 1275 on";
     await page.getByRole("heading", { name }).waitFor();
     await expect.poll(() => tickIn(page)).toBe("1275");
-    await side(page, "The right run").locator("mark", { hasText: "granted false" }).waitFor();
+    await side(page, "The correct run").locator("mark", { hasText: "granted false" }).waitFor();
     await side(page, "With the bug").locator("mark", { hasText: "granted true" }).waitFor();
   });
 
@@ -205,7 +205,7 @@ describe("from the verdict to the run", () => {
     await way.click();
     await page.getByRole("heading", { name: `The bug first shows in tick ${tick}` }).waitFor();
     await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe("departure");
-    const [right, wrong] = [side(page, "The right run"), side(page, "With the bug")];
+    const [right, wrong] = [side(page, "The correct run"), side(page, "With the bug")];
     await settled(page);
     // Each run has its own description of that tick.
     const said = [right, wrong].map((one) => one.locator(".does p").textContent());
@@ -223,7 +223,7 @@ describe("from the verdict to the run", () => {
     await page.getByRole("link", { name: "Verify" }).click();
     await page.locator(".finding.reproduces").first().waitFor();
     await expect.poll(() => tickIn(other)).toBe("99");
-    await other.getByRole("button", { name: "Show the right run alone" }).click();
+    await other.getByRole("button", { name: "Show only the correct run" }).click();
     await other.getByRole("region", { name: "What happens in this run" }).waitFor();
     expect(other.url()).not.toContain("bug=");
     await settled(other);

@@ -132,7 +132,7 @@ testRows(1, [
     const both = await HANDLERS.explain({ subject: of(id), submission, beside, origin: null });
     expect(causesOf(diagnosis).length).toBeGreaterThan(1);
     expect(summarizeReport(both.report).causes.map(({ id }) => id)).toEqual([bug]);
-    expect(both.dumpSetNote).toContain("all 2 dumps, and judged them together");
+    expect(both.dumpSetNote).toContain("all 2 dumps, and diagnosed them together");
   },
 );
 
@@ -147,7 +147,7 @@ test("no cause is certain if another dump in the set contradicts it", async () =
   expect(await labelWith("A,X9")).toEqual(["found", null]);
   expect(await labelWith(`B:${"0".repeat(64)}`)).toEqual([
     "likely",
-    "Assay found no single bug that gives all 2 dumps, so it judged this one alone.",
+    "Assay found no single bug that gives all 2 dumps, so it diagnosed this dump separately.",
   ]);
 });
 

@@ -359,7 +359,7 @@ describe("a dropped file", () => {
     const text = `\ufeff${String.fromCharCode(...dump).replaceAll("\n", "\r\n")}\r\n`;
     const page = await open();
     await dropFile(page, "dump.bin", Buffer.from(text, "utf16le"));
-    const said = "Your program's dump is right, but it was changed on its way";
+    const said = "Your program's dump is correct, but it was changed on its way";
     await page.getByRole("heading", { name: said }).waitFor();
     await page.getByText('cmd /c "raftctl --seed 42').waitFor();
   });
@@ -407,10 +407,10 @@ test("a dump is checked against its own lab, and a match asks for all scenarios"
   await page.getByText("Recognised: Raft, scenario B").waitFor();
   await expect
     .poll(() => seen(page.locator(".verdict")))
-    .toBe(`MATCH Your dump is right: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`);
+    .toBe(`MATCH Your dump is correct: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`);
   const announced = page.locator(".verify > [aria-live]");
   expect(await seen(announced)).toBe(
-    `Match. Your dump is right: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
+    `Match. Your dump is correct: all 1927 bytes agree. ${RECOGNISED_SCENARIO}`,
   );
   expect(await page.locator(".panes").count()).toBe(0);
   expect(await violations(page)).toEqual([]);

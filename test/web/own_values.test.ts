@@ -31,7 +31,7 @@ function expectOwnValues(sides: Sides, alone: Sides): void {
       expect(value, place).toBe(own.get(place));
       own.delete(place);
     }
-    if (right !== "(this value is additional)") same.delete(path);
+    if (right !== "(no such value)") same.delete(path);
   }
   // Elements that follow a missing or an extra one have another index. Empty texts have no bytes to mark.
   const rest = (values: Map<string, string>) =>
@@ -153,10 +153,10 @@ test.each<[string, Rec[], string[][]]>([
     [[7, "x", 1], A, B, [4, "del a"]],
     [
       ["count", "3", "4"],
-      ["recs[0].term", "(this value is additional)", "7"],
-      ["recs[0].len", "(this value is additional)", "1"],
-      ["recs[0].cmd", "(this value is additional)", '"x"'],
-      ["recs[0].role", "(this value is additional)", "leader (1)"],
+      ["recs[0].term", "(no such value)", "7"],
+      ["recs[0].len", "(no such value)", "1"],
+      ["recs[0].cmd", "(no such value)", '"x"'],
+      ["recs[0].role", "(no such value)", "leader (1)"],
       ["recs[2].term", "3", "4 (at recs[3].term)"],
     ],
   ],

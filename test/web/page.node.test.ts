@@ -52,7 +52,7 @@ describe("a dropped event log", () => {
       .getByText("node 2 sends NewEpoch to node 0, but with epoch 2 instead of 1")
       .waitFor();
     await page.locator(".why[aria-busy=false]").waitFor();
-    await page.getByText("The wrong lines, and the right run there").click();
+    await page.getByText("The wrong lines, compared with the correct run").click();
     await expect.poll(() => textOf(row(page, "expected"))).toContain('NewEpoch {"epoch":1,');
     await expect.poll(() => textOf(row(page, "actual"))).toContain('NewEpoch {"epoch":2,');
     await expect.poll(() => textOf(row(page, "wrong"))).toBe("contents.epoch is 2, expected 1");
@@ -62,7 +62,7 @@ describe("a dropped event log", () => {
     await expect.poll(() => textOf(page.locator(".held"))).toContain("events.txt");
     expect(requests.filter((url) => !url.includes("/assets/"))).toEqual([]);
     expect(await violations(page)).toEqual([]);
-    await page.getByText("See the right run in tick 4").click();
+    await page.getByText("See the correct run at tick 4").click();
     await page.getByRole("heading", { name: /^Tick 4\b/ }).waitFor();
     expect(page.url()).toContain("tick=4");
 
@@ -87,9 +87,9 @@ describe("a dropped event log", () => {
     await page.locator(".verdict.match").waitFor();
     await expect
       .poll(() => textOf(sentence(page)))
-      .toBe("MATCH Your event log: all 2000 lines are right.");
+      .toBe("MATCH Your event log: all 2000 lines are correct.");
     await dropFile(page, "dump.bin", await dumpOf("scenario=B", "kv"));
-    await page.getByRole("heading", { name: "Your dump is right" }).waitFor();
+    await page.getByRole("heading", { name: "Your dump is correct" }).waitFor();
     await expect.poll(() => page.locator(".events dd").count()).toBe(0);
   });
 });

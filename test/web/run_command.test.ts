@@ -55,7 +55,7 @@ test("each invalid part of a command gets an error", () => {
   expect(command?.errors).toEqual([
     "raftctl has no --rouds; did you mean --rounds?",
     '"6" belongs to no flag.',
-    "--seed is there twice.",
+    "--seed is given twice.",
     "--nodes has no value.",
     expect.stringMatching(/^raftctl has no --verbose; its flags are --seed --nodes /),
   ]);

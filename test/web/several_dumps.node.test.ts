@@ -52,13 +52,13 @@ test("several dumps narrow the causes to the one that gives them all, and a link
   const ids = ["A", "C", "K01", "K02", "K03"];
   const files = ids.map((id) => [`raft-${id}.bin`, dumpOf(id, "commit-any-term")]);
   await dropFiles(page, { ...Object.fromEntries(files), "raft-K04.bin": new Uint8Array() });
-  await page.getByText("3 of 6 dumps are right.").waitFor();
+  await page.getByText("3 of 6 dumps are correct.").waitFor();
   expect(await page.locator(".dump-set button").allInnerTexts()).toEqual([
     "K02",
     "K03",
     "K04 (empty)",
   ]);
-  const together = "one program wrote all 5 dumps, and judged them together";
+  const together = "one program wrote all 5 dumps, and diagnosed them together";
   await page.getByText(together).waitFor();
   await page.getByText("Checked as Raft, scenario K02").waitFor();
   expect(await page.locator(".finding h3").allInnerTexts()).toEqual([
@@ -118,7 +118,7 @@ test("correct dumps get no match if the events that came with them are wrong", {
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C", true) });
   await page.getByRole("heading", { name: /Your event log, line/ }).waitFor();
   expect(await page.locator(".dump-set").textContent()).toMatch(
-    /All 2 dumps are right.*unreadable:C$/,
+    /All 2 dumps are correct.*unreadable:C$/,
   );
   expect((await results()).filter((text) => text.startsWith("MATCH"))).toEqual([]);
   await dropFiles(page, { ...files, "raft-C.events": eventsOf("C") });
@@ -165,9 +165,7 @@ test("files with any names are recognised, but two dumps of one run are compared
 }, async () => {
   const page = await open();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("B") });
-  await page
-    .getByText("All 2 dumps are right, with scenarios that were recognised: A, B.")
-    .waitFor();
+  await page.getByText("All 2 dumps are correct; recognised scenarios: A, B.").waitFor();
   await dropFiles(page, { "one.bin": dumpOf("A"), "two.bin": dumpOf("A", "heartbeat-no-commit") });
   await page.waitForURL(/#compare/);
 });
@@ -200,7 +198,7 @@ test("events that can no longer be read are not called correct", { tags: "deep" 
   await dropFiles(page, { ...dumps, "raft-B.events": eventsOf("B") });
   await page.getByRole("alert").getByText("raft-B.events cannot be read").waitFor();
   await settled(page);
-  expect(await page.locator(".dump-set").textContent()).toMatch(/right\.But .* unreadable:B$/);
+  expect(await page.locator(".dump-set").textContent()).toMatch(/correct\.But .* unreadable:B$/);
 });
 
 test("three dumps of one scenario are compared with each other", { tags: "deep" }, async () => {

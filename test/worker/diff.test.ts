@@ -157,7 +157,7 @@ test.each<[string, readonly Part[], string]>([
   [
     "a parameter is a part",
     [...BOTH, ["format", "text"]],
-    "400 format is a part; expected it in the URL: /v1/diff?format=…",
+    "400 format was sent as a form field; expected it in the URL: /v1/diff?format=…",
   ],
   [
     "a dump is too large",

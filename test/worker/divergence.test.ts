@@ -139,7 +139,7 @@ describe("a list of digests", () => {
     );
     const right = await post(path("zab", "scenario=A&fail=1&format=text"), OF_A);
     expect(right.status).toBe(200);
-    expect(await right.text()).toMatch(/^MATCH {2}zab scenario A: all 1000 lines are right\n/);
+    expect(await right.text()).toMatch(/^MATCH {2}zab scenario A: all 1000 lines are correct\n/);
   });
 
   test.each([
@@ -234,7 +234,7 @@ describe("a bisection", () => {
       status: "divergence",
       first_divergence: { step: 500, agrees_again: 999, is_first: false },
     });
-    expect(answer.message).toContain("; tick 999 is right again");
+    expect(answer.message).toContain("; tick 999 is correct again");
   });
 
   test("is answered as text", async () => {

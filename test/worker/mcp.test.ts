@@ -149,7 +149,7 @@ describe("an MCP client", () => {
       "a listing after a step",
       "verify",
       { lab: "zab", scenario: "A", digests: "", after: 3 },
-      /after is given beside digests/,
+      /after can't be combined with digests/,
     ],
     [
       "an answer that is too large",

@@ -192,7 +192,9 @@ describe("the score of a suite", () => {
       "passed",
     ]);
     const asText = await (await post(`${PUBLISHED}/score?format=text`, given, TEXT)).text();
-    expect(asText).toContain("A  failed: the final dump is right, but an earlier state is wrong\n");
+    expect(asText).toContain(
+      "A  failed: the final dump is correct, but an earlier state is wrong\n",
+    );
     const json = JSON.stringify({ hashes: { A: a.sha256 }, digests: { A: ZERO } });
     const byJson = await (await post(`${PUBLISHED}/score`, json, JSON_TYPE)).json<Scored>();
     expect(byJson.scenarios[0]).toMatchObject({ verdict: "failed", diagnosis: null });

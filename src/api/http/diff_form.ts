@@ -104,7 +104,9 @@ function partIssue(name: string, what: string): ProblemItem {
 /** Validates all form parts with this name. */
 function validateParts(name: string, parts: readonly FormPart[]): ProblemItem[] {
   if (QUERY_ONLY_NAMES.includes(name)) {
-    return [partIssue(name, `is a part; expected it in the URL: /v1/diff?${name}=…`)];
+    return [
+      partIssue(name, `was sent as a form field; expected it in the URL: /v1/diff?${name}=…`),
+    ];
   }
   const limits = PARTS.get(name);
   if (limits === undefined) {

@@ -12,7 +12,7 @@ export function createFallbackApp(paths: ReadonlyMap<string, PathAccess>): Hono 
       const allow = methods.join(", ");
       throw new Problem(
         "method-not-allowed",
-        [{ detail: `${c.req.method.slice(0, 80)} is not answered here; expected ${allow}` }],
+        [{ detail: `${c.req.method.slice(0, 80)} is not allowed here; expected ${allow}` }],
         { Allow: allow },
       );
     };

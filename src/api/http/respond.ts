@@ -97,7 +97,7 @@ function createStream(
 ): ReadableStream<Uint8Array> {
   let stream: ReadableStreamDefaultController<Uint8Array> | null = null;
   const abort = (): void => {
-    stream?.error(new Error("the client took this answer too slowly while others waited"));
+    stream?.error(new Error("the client read the response too slowly while others waited"));
     whenSent();
   };
   const whenSent = size > LARGE_BODY ? runContext.beginStreaming(abort) : () => {};

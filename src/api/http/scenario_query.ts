@@ -46,7 +46,7 @@ function wholeScenario(lab: Lab, given: ReadonlyMap<string, string>): Scenario {
       "invalid-parameters",
       others.map((name) => ({
         parameter: name,
-        detail: `${name} is given beside scenario, which sets all parameters; expected one or the other`,
+        detail: `${name} can't be combined with scenario, which sets all parameters; expected one or the other`,
       })),
     );
   }

@@ -24,7 +24,7 @@ export type CallApi = (request: ApiRequest) => Promise<Response>;
 const INSTRUCTIONS =
   "Assay is a conformance oracle: it runs a deterministic simulation itself and knows what the bytes of a program's dump must be. " +
   "Start with list_labs. verify says where a dump first differs and what explains it; explain leads from several observations " +
-  "to the rule that the program gets wrong. Answers say how much is known: only what is called proven is.";
+  'to the rule that the program gets wrong. Each finding states its certainty; only "proven" means proven.';
 
 const SERVER = { name: "assay", title: "Assay", version: ENGINE_VERSION };
 const SERVER_DESCRIPTION = {

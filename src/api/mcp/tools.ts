@@ -62,7 +62,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "expected",
       title: "Expected dump",
       description:
-        "Simulates a scenario and returns the right dump: its hash and size, or every field with its offset.",
+        "Simulates a scenario and returns the expected dump: its hash and size, or every field with its offset.",
       input: objectOf(
         {
           lab,
@@ -81,7 +81,7 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
       name: "verify",
       title: "Verify a dump, a hash or digests",
       description:
-        "Compares a program's output with the right one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For --digests or --events: the first wrong tick or event, and its cause. Give exactly one of sha256, dump_hex, dump_base64, digests, events.",
+        "Compares a program's output with the expected one. For a dump: the verdict, the first divergence (offset, node, field, both values) and its likely cause. For --digests or --events: the first wrong tick or event, and its cause. Give exactly one of sha256, dump_hex, dump_base64, digests, events.",
       input: objectOf(
         {
           lab,
@@ -114,7 +114,10 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
         "Finds where two files first differ, and what was inserted or lost. Needs no lab. A layout in the language of Kaitai Struct names the fields.",
       input: objectOf(
         {
-          expected_base64: { type: "string", description: "The right dump (RFC 4648, section 4)" },
+          expected_base64: {
+            type: "string",
+            description: "The expected dump (RFC 4648, section 4)",
+          },
           actual_base64: { type: "string", description: "The dump that may be wrong" },
           ...Object.fromEntries(COMPARE_OPTIONS.map((one) => [one.name, argumentOf(one)])),
           format: FORMAT,
@@ -170,9 +173,9 @@ export function toolsOf(labs: readonly string[]): readonly Tool[] {
     },
     {
       name: "trace",
-      title: "Trace a right run",
+      title: "Trace a correct run",
       description:
-        "Shows a right run: each node's state after every tick (operation) that changes something; with all=true after every tick. events=true adds messages, timers and proposals.",
+        "Shows a correct run: each node's state after every tick (operation) that changes something; with all=true after every tick. events=true adds messages, timers and proposals.",
       input: objectOf(
         {
           lab,
@@ -239,7 +242,7 @@ function verifyRequest(given: Arguments): ApiRequest {
   if (name === "digests" || name === "events") {
     if (given["after"] !== undefined) {
       throw new ArgumentError(
-        `after is given beside ${name}, which cover every step; leave it out`,
+        `after can't be combined with ${name}, which cover every step; leave it out`,
       );
     }
     const type = "application/octet-stream";

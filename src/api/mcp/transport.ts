@@ -185,6 +185,6 @@ function checkModern(headers: Headers, { method, params }: RpcRequest, meta: Arg
     const given = headers.get(header);
     if (given === value || (header === "Mcp-Name" && given === `=?base64?${btoa(bytes)}?=`))
       continue;
-    throw new RpcError("headers", `the header ${header} must say what the body says`);
+    throw new RpcError("headers", `the header ${header} must match the body`);
   }
 }

@@ -103,7 +103,7 @@ export const bisect = defineEndpoint({
   summary: "Find the first wrong tick from a few hashes",
   description:
     "Send the hashes that you know, as JSON or as lines; start with none. The answer names the next tick to send, or the first " +
-    "wrong tick and what a right run does in it. Nothing is remembered between requests. A run of n ticks takes about log2(n) of them.",
+    "wrong tick and what a correct run does in it. Nothing is remembered between requests. A run of n ticks takes about log2(n) of them.",
   query: {
     of: {
       type: choice("dump", "digest"),

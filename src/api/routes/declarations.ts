@@ -24,7 +24,7 @@ export function formatParameter<Name extends string>(offers: Offers<Name>, what 
 }
 
 /** Documents the request header for cacheable responses. */
-export const REVALIDATION = { "If-None-Match": "ETags of answers that you already have" };
+export const REVALIDATION = { "If-None-Match": "ETags of your cached responses" };
 export const ETAG = {
   ETag: "A strong entity tag of the parameters, the representation and the versions",
 };
@@ -42,7 +42,7 @@ export const FAIL = {
 
 export const DETAILS = {
   type: SWITCH,
-  description: "With 1, the text has everything that was found. JSON always has",
+  description: "With 1, the text includes all findings, as JSON always does",
 };
 
 /** Documents the responses of an endpoint that returns a verdict. `verdicts` lists the possible values. */

@@ -22,7 +22,7 @@ function optionParts() {
 /** The form of POST /v1/diff, for the OpenAPI document. */
 export const formSchema = z
   .strictObject({
-    expected: z.file().describe("The right dump"),
+    expected: z.file().describe("The expected dump"),
     actual: z.file().describe("The dump that may be wrong"),
   })
   .extend(optionParts())

@@ -33,9 +33,9 @@ export const getDigests = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/digests",
   operationId: "getDigests",
-  summary: "The right hash after every tick",
+  summary: "The expected hash after every tick",
   description:
-    "The right output of --digests: a line with number and SHA-256 for each tick (operation), or an object as NDJSON. " +
+    "The expected output of --digests: a line with number and SHA-256 for each tick (operation), or an object as NDJSON. " +
     `At most ${LIMITS.digest_lines} lines; ask for a longer run in parts.`,
   query: {
     from: FROM,
@@ -78,7 +78,7 @@ export const verifyDigests = defineEndpoint({
   operationId: "verifyDigests",
   summary: "Find the first wrong line of your --digests",
   description:
-    "Names the first tick (operation) after which your program's state is wrong, and what a right run does in it. " +
+    "Names the first tick (operation) after which your program's state is wrong, and what a correct run does in it. " +
     "from, until and stride select a part of the run. Without them, the verdict on correct but incomplete digests is `partial`. " +
     "The report says so if your lines are numbered from 1 or belong to a neighbouring tick.",
   query: {

@@ -26,17 +26,17 @@ export const scenarioSchema = z
     id: z.string(),
     title: z.string(),
     parameters: parametersSchema,
-    command: z.string().describe("The command line of a program under exam"),
+    command: z.string().describe("The command line of the program under test"),
     input: z
       .string()
       .optional()
       .describe("The path that returns the input file, if the scenario has one"),
-    sha256: sha256Schema.describe("The right hash, from the suite"),
+    sha256: sha256Schema.describe("The expected hash, from the suite"),
     size_bytes: z.int(),
     digests_sha256: sha256Schema
       .nullable()
       .describe(
-        "SHA-256 of the right program's whole output with --digests. Always computed. null for a lab with recorded dumps",
+        "SHA-256 of a correct program's whole output with --digests. Always computed. null for a lab with recorded dumps",
       ),
     provenance: servedProvenanceSchema,
     expected: z.string().describe("The path that returns the expected hash"),
@@ -45,7 +45,7 @@ export const scenarioSchema = z
 
 const parameterSchema = z.strictObject({
   name: z.string(),
-  flag: z.string().describe("The flag of a program under exam"),
+  flag: z.string().describe("The flag of the program under test"),
   type: z.string(),
   required: z.boolean(),
   default: z.string().nullable(),
@@ -112,7 +112,7 @@ export const labSchema = z
       }),
     ),
     invariants: z.array(z.strictObject({ id: z.string(), statement: z.string() })),
-    not_pinned: z.array(z.string()).describe("What the published hashes do not pin"),
+    not_pinned: z.array(z.string()).describe("Behaviour that the published hashes don't check"),
     versions: versionsSchema,
   })
   .meta({ id: "Lab" });
@@ -161,7 +161,7 @@ export const expectedSchema = z
       .optional()
       .describe("Fields that may differ (recorded labs only). Then compare dumps, not hashes"),
     provenance: servedProvenanceSchema,
-    command: z.string().describe("The command line of a program under exam"),
+    command: z.string().describe("The command line of the program under test"),
     versions: versionsSchema,
   })
   .meta({ id: "Expected" });

@@ -16,7 +16,7 @@ export const getEpisodes = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/episodes",
   operationId: "getEpisodes",
-  summary: "A right run in sentences: elections, leaders, cut links",
+  summary: "A correct run in words: elections, leaders, cut links",
   description: `What happens in the run, in the lab's own words. Lists at most ${LIMITS.listed_episodes} episodes and counts all.`,
   query: {
     format: formatParameter(JSON_OR_TEXT),

@@ -26,8 +26,8 @@ export const getEvents = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/events",
   operationId: "getEvents",
-  summary: "Every message, timer and proposal of a right run",
-  description: `The right output of --events, one line of JSON each. At most ${LIMITS.event_lines}; ask for a longer run in parts.`,
+  summary: "Every message, timer and proposal of a correct run",
+  description: `The expected output of --events, one line of JSON each. At most ${LIMITS.event_lines}; ask for a longer run in parts.`,
   query: { from: FROM, until: UNTIL },
   takes: "run",
   headers: REVALIDATION,
@@ -53,8 +53,8 @@ export const verifyEvents = defineEndpoint({
   operationId: "verifyEvents",
   summary: "Find the first wrong line of your --events",
   description:
-    "Says whether the event is missing, additional, different or in the wrong order. Also shows the last right events, the " +
-    "state of the node before the event, the rule in the specification, whether later events are right again, and the bug that gives your lines. " +
+    "Says whether the event is missing, additional, different or in the wrong order. Also shows the last correct events, the " +
+    "state of the node before the event, the rule in the specification, whether later events are correct again, and the bug that gives your lines. " +
     "from and until select a part of the run.",
   query: {
     from: FROM,

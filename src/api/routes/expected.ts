@@ -40,7 +40,7 @@ export const getExpected = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/expected",
   operationId: "getExpected",
-  summary: "The right hash or dump of a scenario",
+  summary: "The expected hash or dump of a scenario",
   description:
     "As JSON (hash, size, provenance), as text/plain (the 64 hex digits of the hash, without a newline) " +
     "or as application/octet-stream (the dump). `format` chooses, then Accept. The default is JSON.",

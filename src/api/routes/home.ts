@@ -20,10 +20,12 @@ export const home = defineEndpoint({
   path: "/",
   operationId: "home",
   summary: "What this is and how to call it",
-  description: "Browsers get the page, which shows reports, dumps and runs. Others get text.",
+  description: "Browsers get the web UI, which shows reports, dumps and runs. Others get text.",
   query: {},
   takes: "nothing",
-  responses: { 200: { description: "The page", content: plain("text/plain", "text/html") } },
+  responses: {
+    200: { description: "The web UI, or text", content: plain("text/plain", "text/html") },
+  },
   async handle({ c, registry }) {
     const headers = { Vary: "Accept" };
     if (hasWebUi(c) && negotiate(c.req.header("Accept"), OFFERS) === "html") {
@@ -58,7 +60,7 @@ function renderHomeText(labs: Labs, served: readonly ServedLab[], origin: string
     .map(([name, parameter]) => `${name}=${parameter.example}`);
   return `Assay ${ENGINE_VERSION}, a conformance oracle
 
-It simulates a deterministic program, compares your program's dump with the right one, and says
+It simulates a deterministic program, compares your program's dump with the expected one, and says
 where they first differ, in which node and field, and which mistake usually causes it.
 
 Labs
@@ -76,7 +78,7 @@ Where does my dump differ?
 In which ${lab.step_name} does my run go wrong? (what the program prints with --digests)
   curl -s --data-binary @digests.txt '${url}/digests/verify?scenario=${id}&format=text'
 
-What does a right run do?
+What does a correct run do?
   curl -s '${url}/trace?scenario=${id}&changes=1&events=1'   (and trace.svg draws it)
 
 The same in a CI job, which must fail if the dump is wrong

@@ -43,7 +43,7 @@ function overview(labs: Labs, served: readonly ServedLab[], origin: string): str
   ];
   return `# Assay
 
-> A conformance oracle for deterministic simulations. It runs the simulation itself, compares the right dump with a submitted one, and says where they first differ (offset, node, field, both values) and which bug causes it. Answers say how certain a finding is; only "proven" means proven.
+> A conformance oracle for deterministic simulations. It runs the simulation itself, compares the expected dump with a submitted one, and says where they first differ (offset, node, field, both values) and which bug causes it. Answers say how certain a finding is; only "proven" means proven.
 
 Name a scenario by \`scenario=ID\` or by the lab's parameters, as in \`seed=42&nodes=3&rounds=1000&proposals=5\`. A wrong dump is a result (200 with a verdict). A wrong request is a problem (RFC 9457) that names the parameter. You need no key, and nothing is remembered.
 
@@ -71,16 +71,16 @@ ${list.join("\n")}
 ## API
 
 - [Labs](${origin}/v1/labs): each with its parameters, scenarios, layout and invariants
-- [Expected](${url}/expected?${named}): the right hash; with format=dump, the right dump
+- [Expected](${url}/expected?${named}): the expected hash; with format=dump, the expected dump
 - [Annotated](${url}/expected/annotated?scenario=${id}): the expected dump field by field
-- [Events](${url}/events?scenario=${id}&until=30): the messages, timers and proposals of a right run
-- [Trace](${url}/trace?scenario=${id}&until=30&changes=1): what a right run does, ${lab.step_name} by ${lab.step_name}
+- [Events](${url}/events?scenario=${id}&until=30): the messages, timers and proposals of a correct run
+- [Trace](${url}/trace?scenario=${id}&until=30&changes=1): what a correct run does, ${lab.step_name} by ${lab.step_name}
 - [Bugs](${url}/bugs): known bugs and their effects
 - [Problems](${origin}/v1/problems): error codes and limits
 - [OpenAPI](${origin}/openapi.json): every request
 
 ## Optional
 
-- [The page](${origin}/): both dumps side by side in a browser
+- [The web UI](${origin}/): both dumps side by side in a browser
 `;
 }

@@ -40,7 +40,7 @@ function openApiDocument(endpoints: readonly Endpoint[], labs: Labs): Json {
       version: ENGINE_VERSION,
       summary: "A conformance oracle",
       description:
-        "It runs a deterministic simulation itself, returns the right dump, and names the first byte, node and field in which " +
+        "It runs a deterministic simulation itself, returns the expected dump, and names the first byte, node and field in which " +
         "a submitted dump differs.",
       license: { name: "MIT", identifier: "MIT" },
     },

@@ -80,7 +80,7 @@ export const scoreSuite = defineEndpoint({
   summary: "Score a program's hashes for a suite",
   description:
     "Says which scenarios pass, which known bugs that rules out, and which remain possible. If you also send the hash of a " +
-    "scenario's --digests, both must be right. If you send the scenarios of an earlier version of the suite, that version is " +
+    "scenario's --digests, both must be correct. If you send the scenarios of an earlier version of the suite, that version is " +
     "scored. With fail=1 the status is 422 unless every scenario passes.",
   query: {
     format: formatParameter(JSON_OR_TEXT),
@@ -175,7 +175,7 @@ function renderScored(
     ...scenarios.map(({ id, verdict, expected, actual, diagnosis }) => {
       const onlyDigestsDiffer = verdict === "failed" && actual === expected;
       const what = onlyDigestsDiffer
-        ? ": the final dump is right, but an earlier state is wrong"
+        ? ": the final dump is correct, but an earlier state is wrong"
         : "";
       return `${id}  ${verdict}${what}${causeSuffix(causesOf(diagnosis))}`;
     }),

@@ -93,7 +93,7 @@ export const getDiagram = defineEndpoint({
   method: "GET",
   path: "/v1/labs/:lab/trace.svg",
   operationId: "getDiagram",
-  summary: "A diagram of a part of a right run",
+  summary: "A diagram of a part of a correct run",
   description:
     "Each node is a line, with time from left to right. Each message is an arrow from its sender to its receiver, or to where it " +
     `was lost. At most ${LIMITS.diagram_steps} ticks and ${LIMITS.diagram_messages} messages.`,

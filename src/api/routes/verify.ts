@@ -50,7 +50,7 @@ export const verify = defineEndpoint({
   operationId: "verify",
   summary: "Check a dump or a hash",
   description:
-    "The status is 200 whether the dump is right or wrong; the report has the verdict, and so does the header Assay-Verdict. " +
+    "The status is 200 whether the dump is correct or wrong; the report has the verdict, and so does the header Assay-Verdict. " +
     "With fail=1, the status is 422 unless the verdict is `match`, for `curl --fail`.",
   query: {
     ...REPORT_QUERY,
@@ -81,7 +81,7 @@ export const verifyAny = defineEndpoint({
   operationId: "verifyAny",
   summary: "Check a dump or a hash without naming its scenario",
   description:
-    "Recognises the lab by the first bytes of the dump and the scenario by its contents, or both by the hash of a right dump. " +
+    "Recognises the lab by the first bytes of the dump and the scenario by its contents, or both by the hash of a correct dump. " +
     "The report names them. A wrong dump may look like another scenario's, so a CI job should name the scenario: " +
     "POST /v1/labs/{lab}/verify.",
   query: REPORT_QUERY,

@@ -54,9 +54,12 @@ async function bisectByRecordedDigests(
   const known = lab.manifest?.program ?? "";
   const example = known === "" ? "" : `, such as ${shellWord(known)}`;
   const refuse = (why: string): never => {
-    throw new UsageError(`--reference is missing; expected the right program${example}. ${why}`);
+    throw new UsageError(
+      `--reference is missing; expected the reference program${example}. ${why}`,
+    );
   };
-  if (!ignoresNothing(context.settings)) return refuse("Recorded digests cover what may differ");
+  if (!ignoresNothing(context.settings))
+    return refuse("Recorded digests can't be used, because they may include ignored fields");
   const expected = await expectedDumps.digestsOf(one);
   if (expected === null) return refuse("Without it, bisect needs recorded digests");
   const examined = new RecordedLabProgram(context, program);
@@ -73,7 +76,7 @@ async function bisectByRecordedDigests(
     );
   }
   if (result.outcome === "passed") {
-    return matchResult(result, `all ${expected.words.length} steps are right, by --digests`);
+    return matchResult(result, `all ${expected.words.length} steps are correct, by --digests`);
   }
   const { report, listing } = result;
   const step = listing?.first_step ?? null;
@@ -85,8 +88,8 @@ async function bisectByRecordedDigests(
   const isFinalDumpCorrect = isDigestsFailure(result);
   const sentence = [
     `the first wrong step is ${step}, by --digests`,
-    ...(again === null ? [] : [`step ${again} is right again`]),
-    ...(isFinalDumpCorrect ? ["the final dump is right"] : []),
+    ...(again === null ? [] : [`step ${again} is correct again`]),
+    ...(isFinalDumpCorrect ? ["the final dump is correct"] : []),
   ];
   const advice = labelled(
     "next",
@@ -170,14 +173,14 @@ class ReferenceSteps implements SteppedCase {
   async divergence(step: number, isComplete: boolean): Promise<BisectResult> {
     const place = isComplete
       ? `the first wrong step is ${step}`
-      : `step ${step} is wrong and step ${step - 1} right; earlier steps may be wrong too. To be sure, give both programs --digests`;
+      : `step ${step} is wrong and step ${step - 1} correct; earlier steps may be wrong too. To be sure, give both programs --digests`;
     return { ...(await this.reportOn(step, `${place}${this.remark}`)), ...this.digests };
   }
 
   async findFormatDifference(run: RunSteps): Promise<BisectResult | null> {
     this.comparesFormatting = true;
     const step = this.hasFormatDifference ? (await searchDumps(this, run)).step : null;
-    const note = `all values are right, but from step ${step} on they are written in another way`;
+    const note = `all values are correct, but from step ${step} on they are written in another way`;
     return step === null ? null : this.reportOn(step, note);
   }
 

@@ -189,7 +189,7 @@ export class SimulatedSteps implements SteppedCase {
     if (steps <= LIMITS.kept_lines) this.runs += COMPARED_RUNS;
     const { step, actual_sha256: sha256, agrees_again, shift } = first;
     const again =
-      agrees_again === null ? "" : `; the one after ${step_name} ${agrees_again} is right again`;
+      agrees_again === null ? "" : `; the one after ${step_name} ${agrees_again} is correct again`;
     const remark = shift === null ? again : `; ${describeShift(shift, step_name)}`;
     const account = report.account as StepSummary;
     this.wrong = { sha256, flag: "--digests", remark, account, diagnosis };
@@ -219,7 +219,7 @@ export class SimulatedSteps implements SteppedCase {
     const others = flag === "--digests" ? dumpsOfDigest(this.scenario, step).slice(1) : [];
     if (others.length === 0) {
       if (own.actual.sha256 === sha256) return own;
-      const how = own.verdict === "match" ? "is right" : "is wrong as well, and another";
+      const how = own.verdict === "match" ? "is correct" : "is a different wrong state";
       refuse(`${claim}, but its --dump-after ${step} has ${own.actual.sha256}, which ${how}`);
     }
     if (own.verdict !== "match") return own;
@@ -227,7 +227,7 @@ export class SimulatedSteps implements SteppedCase {
       const report = await this.reportAfter(other, step);
       if (report.verdict !== "match") return report;
     }
-    refuse(`${claim}, but all ${others.length + 1} dumps behind it are right`);
+    refuse(`${claim}, but all ${others.length + 1} dumps behind it are correct`);
   }
 }
 

@@ -95,8 +95,8 @@ async function checkFinalOutput(
   const { command, step_name } = stepped;
   const { remark = "", wrong_digests, ...end } = await stepped.checkEnd();
   const note = isComplete
-    ? `the states after all ${steps} ${step_name}s are right${remark}`
-    : `the state after the last ${step_name} is right; without --digests no other was compared${remark}`;
+    ? `the states after all ${steps} ${step_name}s are correct${remark}`
+    : `the state after the last ${step_name} is correct; without --digests no other was compared${remark}`;
   if (end.report.verdict !== "match") {
     return {
       ...mismatchResult(command, `${note}, but the final output is wrong`, end.report),

@@ -24,16 +24,16 @@ import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
 export const help = `assay bisect --program CMD --lab LAB (--scenario ID | parameters) [options]
 
 Finds the first tick (operation) after which your program's state is wrong. Prints which fields are wrong, and what a
-right run does in that tick.
+correct run does in that tick.
 
-Your program needs --dump-after. If it has --digests too, every state is compared. Without it, a long run is searched by
-halves: the tick found is wrong and the one before it right, but earlier ones may be wrong too.
-In dumps that are JSON, it looks past members in another order, to the first wrong value.
+Your program needs --dump-after. If it has --digests too, every state is compared. Without it, a long run gets a binary
+search: the tick found is wrong and the one before it correct, but earlier ones may be wrong too.
+In JSON dumps, a wrong value is reported before a different member order.
 
   --program CMD         the command that starts your program, as a shell takes it
   --endpoint URL        ask an oracle over HTTP instead of the built-in engine
-  --reference CMD       for a lab in a folder: the program that gives the right states. Both need --dump-after.
-                        Without it, recorded digests tell the first wrong step, but not its fields.
+  --reference CMD       for a lab in a folder: the program that gives the correct states. Both need --dump-after.
+                        Without it, recorded digests show the first wrong step, but not its fields.
   --steps N             for a lab in a folder: how many steps the run has. Needed if no program has --digests.
   --ignore NAME         for a lab in a folder: what may differ, as for assay diff
                         --tolerance, --as, --proto and --message apply too

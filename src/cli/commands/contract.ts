@@ -16,7 +16,7 @@ import { EXIT, type Invocation, UsageError } from "../usage.ts";
 export const help = `assay contract --program CMD --lab LAB [--scenario ID | parameters] [options]
 
 Checks that your program keeps the contract (conformance/README.md): its flags, the form of what it prints, and whether
-its outputs agree with each other. It doesn't check whether they are right. It runs one scenario, by default the lab's
+its outputs agree with each other. It doesn't check whether they are correct. It runs one scenario, by default the lab's
 first. Optional flags may be missing.
 
 Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
@@ -24,7 +24,7 @@ Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
   --program CMD         the command that starts your program, as a shell takes it
   --timeout SECONDS     for each run of the program (default 60)
   --format F            text or json
-  --output FILE         where the report goes in the format before it; repeat the pair for both formats
+  --output FILE         the file for the preceding --format; repeat the pair for both formats
 `;
 
 const RENDERERS: Renderers<[Contract]> = {
@@ -43,9 +43,7 @@ export async function run(call: Invocation): Promise<number> {
       ? scenarioOf(line, lab)
       : scenarioOfSuite(lab, first);
   if (scenario.steps === 0) {
-    throw new UsageError(
-      `the run has no ${lab.step_name}; expected one at least, to ask for states`,
-    );
+    throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);
   }
   const checks = await runContractChecks(
     { program, timeoutMilliseconds: timeoutOf(line) },

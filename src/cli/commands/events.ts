@@ -16,7 +16,7 @@ import { EXIT, type Invocation, notice } from "../usage.ts";
 
 export const help = `assay events --lab LAB (--scenario ID | parameters) [options]
 
-Prints every message, timer and proposal of a right run, one line of JSON each, as a program does with --events
+Prints every message, timer and proposal of a correct run, one line of JSON each, as a program does with --events
 (conformance/README.md). With --program, finds your program's first wrong event instead, and its cause.
 
 If a handler changes something and sends nothing, the first wrong event is the next message with the wrong value:

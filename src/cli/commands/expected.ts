@@ -9,7 +9,7 @@ import { EXIT, type Invocation, notice, UsageError } from "../usage.ts";
 
 export const help = `assay expected --lab LAB (--scenario ID | parameters) [--format hash|dump|annotated|digests] [--output FILE]
 
-Prints what a right program gives in a scenario: the hash, the dump's bytes, every field with its value, or a digest for
+Prints what a correct program gives in a scenario: the hash, the dump's bytes, every field with its value, or a digest for
 each step.
 With --after T, it is the state after tick (operation) T, counted from 0.
 For a lab in a folder, --reference CMD runs that program instead of reading recorded dumps. Any flags for it may follow --.

@@ -18,8 +18,8 @@ a program with this bug prints. Use it to see whether a suite or a CI job notice
 
   assay exam --lab LAB --program 'assay mutant LAB BUG'
 
-  BUG                   the id of a bug (assay bugs lists them), or none for a right program
-  BUG:N                 a bug that can be understood in several ways, understood in way N, counted from 0
+  BUG                   the id of a bug (assay bugs lists them), or none for a correct program
+  BUG:N                 variant N of the bug, counted from 0
   BUG+BUG               several bugs at once, at most one of them in the encoding of the dump
   timers-40-150-150     other timer constants: heartbeat interval, minimum election timeout, its random span
 `;
@@ -41,7 +41,7 @@ export async function run({ args }: Invocation): Promise<number> {
   const { flags, output, step } = splitOutputFlag(others);
   const scenario = scenarioIn(lab, flags);
   if (output !== "--events" && (from ?? until) !== undefined) {
-    throw new UsageError("--events-from or --events-until is given; expected --events beside it");
+    throw new UsageError("--events-from or --events-until is given; expected --events with it");
   }
   switch (output) {
     case "--events":
@@ -121,7 +121,7 @@ function parseBugVariant(
       `${JSON.stringify(id)} is not a bug of ${lab.id}; expected none or one of ${known}`,
     );
   }
-  const variant = readValue("the reading", variantText, u32(0, bug.variants - 1));
+  const variant = readValue("the variant", variantText, u32(0, bug.variants - 1));
   return { bug, bugVariant: { bug: id, variant } };
 }
 

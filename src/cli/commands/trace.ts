@@ -16,7 +16,7 @@ import { EXIT, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay trace --lab LAB (--scenario ID | parameters) [options]
 
-Shows what a right run does: the state of every node after each tick (operation).
+Shows what a correct run does: the state of every node after each tick (operation).
 
   --from T, --until T   from tick T, up to before tick T (default: the whole run)
   --step N              every N-th tick

@@ -26,7 +26,7 @@ const MAX_DIGEST_LINE_BYTES = 80;
 /** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
 export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<CrossLab<SuiteCase>> {
   if (line.text("endpoint") !== undefined) {
-    throw new UsageError("--cross asks no oracle; expected no --endpoint beside it");
+    throw new UsageError("--cross asks no oracle; expected no --endpoint with it");
   }
   const context = { registry: REGISTRY, assay: line.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);

@@ -133,7 +133,7 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     const compareDigests = async () => {
       const isCovered = expected.digests !== null && !ignoresNothing(context.settings);
       const obstacle = isCovered
-        ? "digests also cover what may differ"
+        ? "digests may include ignored fields"
         : context.expectedDumps.digestsFailure(one);
       const compared =
         obstacle === null

@@ -90,7 +90,7 @@ export async function examineAndDiagnose(exam: Examination, one: SuiteCase): Pro
 function noteOnStatedHash({ expected, actual }: Report, stated: string | undefined): string | null {
   if (stated === undefined || stated === expected.sha256) return null;
   const which = stated === actual.sha256 ? "the program's hash" : `another hash, ${stated}`;
-  return `the suite's file has ${which}; the right one is ${expected.sha256}`;
+  return `the suite's file has ${which}; the expected one is ${expected.sha256}`;
 }
 
 /** Replaces the contract's example in a report with the program's own command line. */
@@ -170,10 +170,10 @@ async function fetchAndCheckDump(
   const again = await runProgram(exam, scenario.flags);
   if (again.kind === "trouble") return again;
   if (String(again.stdout) !== hash) {
-    return withoutDump("the program was right, but its hash changes between runs", "other-hash");
+    return withoutDump("the program was correct, but its hash changes between runs", "other-hash");
   }
   if (triesLeft > 1) return fetchAndCheckDump(exam, scenario, byHash, triesLeft - 1);
-  const message = `the program printed the hash ${hash}, but its --dump has ${report.actual.sha256}, which is right: ${why}`;
+  const message = `the program printed the hash ${hash}, but its --dump has ${report.actual.sha256}, which is correct: ${why}`;
   return { trouble: badOutput(message, dumped.stderr) };
 }
 
@@ -186,7 +186,7 @@ async function describeMalformedHash(
   if (intended === null) return message;
   const { verdict } = await checker.onHash(scenario, intended.sha256, "place");
   const what = intended.as === "dump" ? "the dump" : "the hash itself";
-  return `${message}; ${what} is ${verdict === "match" ? "right" : "wrong"}`;
+  return `${message}; ${what} is ${verdict === "match" ? "correct" : "wrong"}`;
 }
 
 /** The versions that checked the cases. A remote oracle's may differ from the local ones. */

@@ -337,8 +337,8 @@ export class Explainer {
       const isRight = await hasExpectedEvents(seen);
       logProgress(
         isRight
-          ? `the program is right in that scenario${more}`
-          : "every state is right in that scenario, but not every event",
+          ? `the program is correct in that scenario${more}`
+          : "every state is correct in that scenario, but not every event",
       );
     }
     return [];

@@ -105,11 +105,13 @@ export async function readLabContext(
   const isAdHocCase = end < args.length;
   if (isAdHocCase && line.text("reference") === undefined && !line.has("cross")) {
     throw new UsageError(
-      "flags after -- need --reference CMD, which gives the right dump for them",
+      "flags after -- need --reference CMD, which gives the expected dump for them",
     );
   }
   if (isAdHocCase && line.text("scenario") !== undefined) {
-    throw new UsageError("--scenario is given beside flags after --; expected one or the other");
+    throw new UsageError(
+      "--scenario can't be combined with flags after --; expected one or the other",
+    );
   }
   const lab = await openLabFolder(
     folder,

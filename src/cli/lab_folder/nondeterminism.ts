@@ -42,6 +42,6 @@ function describeNondeterminism(
   changed: string,
   command: string,
 ): Exam["differing_runs"] {
-  const message = `${who} is random: ${changed} changed between two runs of the same command`;
+  const message = `${who} is nondeterministic: ${changed} changed between two runs of the same command`;
   return { message, command };
 }

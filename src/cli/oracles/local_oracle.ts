@@ -25,7 +25,7 @@ export async function bundle(main: string): Promise<string> {
     const { code = "" } = error as NodeJS.ErrnoException;
     if (!["EACCES", "EPERM", "EROFS"].includes(code)) throw error;
     throw new UsageError(
-      `${ROOT} is read-only, and the page must be built there first: run this as its owner, or in a copy`,
+      `${ROOT} is read-only, and the web UI must be built there first: run this as its owner, or in a copy`,
     );
   }
 }

@@ -31,7 +31,8 @@ export async function findDifferingHashes(
 ): Promise<DifferingRuns | null> {
   const hashes = await outputsOf(timed, scenario.flags);
   if (new Set(hashes.map(String)).size < 2) return null;
-  const message = "the program is random: runs of the same command print different hashes";
+  const message =
+    "the program is nondeterministic: runs of the same command print different hashes";
   return { message, command: `${timed.program} ${scenario.flags}` };
 }
 
@@ -61,7 +62,7 @@ export async function findDifferingDigests(
   const outputs = await outputsOf(timed, args, isWellFormed);
   const step = firstDifferentLine(outputs.map(String));
   if (step === null) return null;
-  const message = `the program is random: runs of the same command differ first in ${lab.step_name} ${step}`;
+  const message = `the program is nondeterministic: runs of the same command differ first in ${lab.step_name} ${step}`;
   return { message, command: `${timed.program} ${args}` };
 }
 

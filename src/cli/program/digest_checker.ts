@@ -127,7 +127,7 @@ class PrintedDigests {
     };
     await this.print(pass);
     if (!this.printed.isEnded) await pass(Buffer.from("\n"));
-    if (this.lines === 0) this.parseError ??= "it has no line";
+    if (this.lines === 0) this.parseError ??= "it has no lines";
     if (this.parseError !== null) throw new Problem("invalid-body", [{ detail: this.parseError }]);
     this.sha256 = hash.digest("hex");
   };

@@ -29,7 +29,7 @@ export class DigestsValidator {
 
   /** The format error, or null. Read this after the last chunk. The number of lines isn't checked. */
   get parseError(): string | null {
-    if (this.lines === 0) return "it has no line";
+    if (this.lines === 0) return "it has no lines";
     if (!this.printed.isEnded) return "the last line does not end with a newline";
     if (this.wrong === null) return null;
     const { step, text } = this.wrong;

@@ -53,7 +53,7 @@ export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promi
   const [hashLine, secondHashLine] = text.match(/^[0-9a-f]{64}$/gm) ?? [];
   if (hashLine !== undefined && secondHashLine === undefined && hashLine !== text.trim()) {
     const debugText = JSON.stringify(text.replace(hashLine, "").trim().slice(0, 80));
-    const message = `the program printed debug text beside its hash (${debugText}), which belongs on standard error; ${EXPECTED}`;
+    const message = `the program printed debug text along with its hash (${debugText}), which belongs on standard error; ${EXPECTED}`;
     return { kind: "bad-output", message, intended: { sha256: hashLine, as: "digits" } };
   }
   return {

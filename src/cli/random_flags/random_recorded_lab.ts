@@ -63,7 +63,7 @@ export async function randomRecordedLab(
   };
   if (line.has("cross")) {
     if (line.has("keep"))
-      throw new UsageError("--keep records a reference's dumps; expected no --cross beside it");
+      throw new UsageError("--keep records a reference's dumps; expected no --cross with it");
     const { crossRandomFlags } = await import("../cross/cross_random.ts");
     return crossRandomFlags(plan, interruption);
   }
@@ -111,7 +111,7 @@ async function openLabContext(folder: string, line: CommandLine): Promise<Record
   const hint = recordedBy
     ? `, such as ${JSON.stringify(recordedBy)}, which wrote the recorded dumps`
     : "";
-  const expected = `the program that is right in ${basename(resolve(folder))}${hint}`;
+  const expected = `the reference program of ${basename(resolve(folder))}${hint}`;
   if (!line.has("cross")) requireText(line, "reference", expected);
   return createLabContext(line, folder, lab, true);
 }

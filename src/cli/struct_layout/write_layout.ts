@@ -18,7 +18,7 @@ const LIBRARY = /^(?:std|core|alloc)::/;
 
 /** Writes the layout of a struct. It ignores only pointers and known padding; all other bytes are compared. */
 export function writeLayout(name: string, { type, isLittleEndian }: ProgramStruct): StructLayout {
-  if (type.size === 0) throw new UsageError(`${name} has no bytes; expected a struct with data`);
+  if (type.size === 0) throw new UsageError(`${name} is empty; expected a struct with data`);
   const writer = new LayoutWriter();
   const fields = writer.fieldsOf(partsOf(type) ?? [], typeId(name));
   const order = isLittleEndian ? "le" : "be";

@@ -31,7 +31,7 @@ export async function findInputCases(
   const both = listed.find(({ path }) => input?.matches(path) && rejected?.matches(path));
   if (both !== undefined) {
     throw new LabFileError(
-      `${both.path}: both input and rejected find it; expected only one of them`,
+      `${both.path}: matches both input and rejected; expected only one of them`,
     );
   }
   const valid = input && expected ? pairedCases(listed, input, expected) : casesOf(listed, input);

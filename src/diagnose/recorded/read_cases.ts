@@ -111,9 +111,9 @@ function findAmbiguity(row: FlagRow, rows: readonly FlagRow[]): string | null {
   const [flags = ""] = row.cells;
   const [, sign = "", after = ""] = TAB_SUBSTITUTE.exec(row.isDivided ? "" : flags) ?? [];
   if (sign.startsWith(",")) {
-    return `a comma stands before ${after}; expected a tab. If ${after} belongs to the flags, write a tab and a name after it`;
+    return `found a comma before ${after}; expected a tab. If ${after} belongs to the flags, write a tab and a name after it`;
   }
-  if (sign !== "") return `spaces stand before ${after}; expected a tab`;
+  if (sign !== "") return `found spaces before ${after}; expected a tab`;
   if (flags.includes("\u00a0")) {
     return "a no-break space is in the flags, perhaps copied from a web page; type a plain one";
   }

@@ -187,7 +187,7 @@ export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promi
   if (dump === null) return refuse("no such file; restore it, or run assay record");
   const sha256 = await sha256Hex(dump);
   if (sha256 === known.sha256) return { dump, sha256, provenance: "recorded" };
-  if (isLfsPointer(dump)) refuse("a pointer of Git LFS, not the dump; run git lfs pull");
+  if (isLfsPointer(dump)) refuse("a Git LFS pointer, not the dump; run git lfs pull");
   const found =
     dump.length === known.size_bytes
       ? "other bytes than were recorded"

@@ -46,8 +46,5 @@ export async function openFile(
 }
 
 export function tooDeepError(): DecodeLimitError {
-  return new DecodeLimitError(
-    0,
-    `files are packed in each other more than ${LIMITS.nested_files} deep`,
-  );
+  return new DecodeLimitError(0, `packed files are nested more than ${LIMITS.nested_files} deep`);
 }

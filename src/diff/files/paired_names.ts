@@ -24,8 +24,8 @@ export function pairNames(a: readonly string[], b: readonly string[]): PairedNam
     const [other, ...more] = near.get(normaliseName(one)) ?? [];
     if (other === undefined || more.length > 0 || !right.has(other)) continue;
     const isCase = one.normalize("NFC") !== other.normalize("NFC");
-    const how = isCase ? "in another case" : "with its accents written otherwise";
-    notes.push(`${one} is there ${how}: ${other}`);
+    const how = isCase ? "letter case" : "Unicode normalisation";
+    notes.push(`${one} and ${other} differ in ${how}`);
     pair(one, other);
   }
   // If some names match exactly, job1.passed and job1.failed are a real difference, not a naming pattern.

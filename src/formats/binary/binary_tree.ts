@@ -281,9 +281,12 @@ function numberText(value: number | bigint | string): string {
   return isPadded ? String(BigInt(value)) : text;
 }
 
+/** An empty byte string, as paths and JSON reports show it. */
+export const NO_BYTES = "no bytes";
+
 /** Formats the bytes starting at `from` as `0x12ab`; `…` marks truncation. */
 export function hexText(bytes: Uint8Array, from = 0, max = SHOWN_BYTES / 2): string {
-  if (bytes.length <= from) return from === 0 ? "no bytes" : "no more bytes";
+  if (bytes.length <= from) return from === 0 ? NO_BYTES : "no more bytes";
   const digits = hex(bytes.subarray(from, from + max));
   return `${from > 0 ? "…" : "0x"}${digits}${from + max < bytes.length ? "…" : ""}`;
 }

@@ -127,7 +127,7 @@ function readChunks(input: Cursor, major: number): Uint8Array {
   while (!consumeBreak(input)) {
     const start = input.at;
     const first = input.byte();
-    if (first >> 5 !== major) throw new DecodeError(start, "a piece of a string has another type");
+    if (first >> 5 !== major) throw new DecodeError(start, "a string chunk has the wrong type");
     let at = input.skip(readArgument(input, first & 31, start));
     const needed = size + input.at - at;
     if (needed > joined.length) joined = enlarged(joined, 2 * needed);

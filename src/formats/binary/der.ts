@@ -166,9 +166,12 @@ function readChunks(input: Cursor, whole: Head): Uint8Array {
     const { start, type, isConstructed, size } = readHead(input);
     const isValid = (type === whole.type || (!isBits && type === OCTET_STRING)) && unused === 0;
     if (!isValid || (isBits && size === 0 && !isConstructed))
-      throw new DecodeError(start, "no piece of the string is there");
+      throw new DecodeError(start, "expected a chunk of the string");
     if (depth > MAX_CHUNK_DEPTH)
-      throw new DecodeLimitError(start, `pieces are nested more than ${MAX_CHUNK_DEPTH} deep`);
+      throw new DecodeLimitError(
+        start,
+        `string chunks are nested more than ${MAX_CHUNK_DEPTH} deep`,
+      );
     if (isConstructed) return readParts(input, size, () => readChunk(depth + 1));
     if (isBits) unused = input.byte();
     chunks.push(input.take((size as number) - Number(isBits)));

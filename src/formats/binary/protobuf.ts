@@ -117,7 +117,7 @@ class Reader {
       const { wireType } = field.kind;
       const until = this.wire.scalarEnd(wireType, from, limit);
       if (until < 0)
-        throw new DecodeError(from, `an element of ${field.name} is not a whole number`);
+        throw new DecodeError(from, `an element of ${field.name} is truncated or too long`);
       const record = { tag: wireType, start: from, tagEnd: from, from, until, end: until };
       this.readRecord(field, record, "element");
       from = until;

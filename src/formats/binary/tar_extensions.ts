@@ -143,7 +143,7 @@ function paxRecords(data: Uint8Array, start: number, scope: string): PaxRecord[]
     const record = data.subarray(at, at + Number(digits));
     const equals = record.indexOf(EQUALS);
     if (record.length < Number(digits) || equals < 0 || record.at(-1) !== LINE_FEED) {
-      throw new DecodeError(start + at, "no PAX record is there");
+      throw new DecodeError(start + at, "expected a PAX record");
     }
     const key = scope + escapeText(record.subarray(digits.length + 1, equals));
     records.push({ key, value: record.subarray(equals + 1, -1), at: start + at });

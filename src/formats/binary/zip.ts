@@ -241,7 +241,7 @@ function readDescriptor(input: Cursor, { checksum, packedSize, size }: ZipHeader
       return `a data descriptor${width === 8 ? " of zip64" : ""}${skipped ? "" : " without a signature"}`;
     }
   }
-  throw new DecodeError(at, "the data descriptor has another checksum or size than the directory");
+  throw new DecodeError(at, "the data descriptor's checksum or size differs from the directory's");
 }
 
 function packed(

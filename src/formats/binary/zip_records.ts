@@ -24,10 +24,7 @@ export function readHeader(input: Cursor, signature: number) {
   const uint = (size: number) => input.uint(size, true);
   const central = (size: number) => (isCentral ? uint(size) : 0);
   if (uint(4) !== signature) {
-    throw new DecodeError(
-      start,
-      `no ${isCentral ? "entry of the directory" : "local header"} is there`,
-    );
+    throw new DecodeError(start, `expected a ${isCentral ? "directory entry" : "local header"}`);
   }
   const [madeBy, system] = [central(1), central(1)];
   const [version, flags, method, time, checksum] = [uint(2), uint(2), uint(2), uint(4), uint(4)];

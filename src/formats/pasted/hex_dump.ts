@@ -105,7 +105,7 @@ function readRow(text: string, from: number, isXxd: boolean) {
   if (widest > 4 && !matchesCharacterColumn(bytes, characters)) {
     throw new NotationError(
       start,
-      "the characters aren't those of the bytes; expected the output of xxd without -e",
+      "the character column doesn't match the bytes; expected the output of xxd without -e",
     );
   }
   return { bytes, end };

@@ -171,11 +171,11 @@ class ElectionDescriber {
     const nodes = nodesOf(all);
     const numbers = `${noun}s ${streak[0]?.number} to ${streak.at(-1)?.number}`;
     const who = nounWithIdsOrCount("node", nodes);
-    const [stands, wins] = nodes.length === 1 ? ["stands", "wins"] : ["stand", "win"];
+    const [starts, wins] = nodes.length === 1 ? ["starts", "wins"] : ["start", "win"];
     const isIsolated = nodes.length === 1 && this.isIsolated(all);
     const title = isIsolated
-      ? `${who} is cut off and stands ${all.length} times`
-      : `${who} ${stands} ${all.length} times and never ${wins}`;
+      ? `${who} is cut off and starts ${all.length} elections`
+      : `${who} ${starts} ${all.length} elections and never ${wins}`;
     return {
       kind: "election",
       from: first.from,

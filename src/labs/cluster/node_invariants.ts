@@ -26,7 +26,7 @@ export function nodeInvariants<N extends { readonly id: number; readonly role: n
     idAndRoleInvariants: (roles: readonly [string, string, string]): DumpInvariant[] => [
       perNode(
         "ids-ascending",
-        "Nodes stand in ascending id order: 0, 1, 2 and so on.",
+        "Nodes are in ascending id order: 0, 1, 2 and so on.",
         function* ({ id }, index) {
           if (id !== index) yield `its id is ${id}`;
         },

@@ -51,7 +51,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   ),
   perEntry(
     "keys-ascending",
-    "Keys stand in strictly ascending byte order.",
+    "Keys are in strictly ascending byte order.",
     function* (entry, before) {
       // Each character of a key is one byte, so comparing strings compares bytes.
       if (before === undefined || before.key < entry.key) return;

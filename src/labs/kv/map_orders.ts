@@ -64,7 +64,7 @@ export const layoutChanges: readonly ByteChange[] = [
   {
     id: "entries:order-of-java-hash-map",
     kind: "entries",
-    sentence: "entries stand in the order of Java's HashMap, not sorted by key.",
+    sentence: "entries are in the order of Java's HashMap, not sorted by key.",
     layout: layoutWithEntries(byJavaHash)[0] as Layout<never>,
   },
 ];

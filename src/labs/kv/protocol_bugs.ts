@@ -83,7 +83,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "no-commit-count",
     title: "commit_index stays 0",
     description: "commit_index is 0 in the snapshot, though entries are applied.",
-    effect: "A snapshot doesn't say which entries it contains. Its keys and values are right.",
+    effect: "A snapshot doesn't say which entries it contains. Its keys and values are correct.",
     cause: "Entries are applied when they arrive, but not counted.",
     runbook: "commit_index",
     fix: "Count the entries as they are applied.",

@@ -101,7 +101,7 @@ export function resolveVariant<R>(
   { bug, variant }: BugVariant,
 ): R {
   const bugVariant = bugs.find(({ id }) => id === bug)?.variants[variant];
-  if (bugVariant === undefined) throw new Error(`${bug} has no reading ${variant} here`);
+  if (bugVariant === undefined) throw new Error(`${bug} has no variant ${variant} here`);
   return bugVariant;
 }
 

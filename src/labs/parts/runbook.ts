@@ -62,7 +62,7 @@ export const sharedRows: readonly RunbookRow[] = [
   },
   {
     id: "ends-early",
-    where: "the dump ends too early but is right up to there",
+    where: "the dump ends too early but is correct up to there",
     culprit:
       "The output was cut off: a buffer not flushed before exit, a partial write, a crash, or curl -d, which strips bytes (use --data-binary).",
     source: "assay",

@@ -217,7 +217,7 @@ export function describeDetection(suites: readonly Suite[], bug: Bug): string {
   const suite = firstSuiteDetecting(suites, bug);
   if (suite === null) return "";
   const { always, sometimes } = failingScenariosOf(suite, bug.id);
-  const some = sometimes.length > 0 ? `${sometimes.join(" ")} in some readings` : "";
+  const some = sometimes.length > 0 ? `${sometimes.join(" ")} in some variants` : "";
   if (always.length === 0) return `${suite.id} ${some}`;
   return `${suite.id} ${always.join(" ")}${some === "" ? "" : ` (${some})`}`;
 }

@@ -86,7 +86,7 @@ function* findUnproposedBallots(nodes: readonly Node[]): Iterable<string> {
       if (ballot.round === 0 || proposer === undefined) {
         yield `node ${index}: ${where} is ${formatBallot(ballot)}`;
       } else if (compare(proposer.my_ballot, ballot) < 0) {
-        yield `node ${index}: ${where} is ${formatBallot(ballot)}, and node ${ballot.proposer} has stood under ${formatBallot(proposer.my_ballot)} at most`;
+        yield `node ${index}: ${where} is ${formatBallot(ballot)}, but node ${ballot.proposer}'s my_ballot is only ${formatBallot(proposer.my_ballot)}`;
       }
     }
   }
@@ -95,7 +95,7 @@ function* findUnproposedBallots(nodes: readonly Node[]): Iterable<string> {
 function* findBallotsWithoutQuorum(nodes: readonly Node[]): Iterable<string> {
   const promised = nodes.map((node) => node.promised).sort((a, b) => compare(b, a));
   const highest = promised[quorumOf(nodes) - 1] ?? ZERO;
-  const limitText = `the highest that a quorum has promised is ${formatBallot(highest)}`;
+  const limitText = `a quorum has only promised ${formatBallot(highest)}`;
   for (const [index, { role, my_ballot, accepts }] of nodes.entries()) {
     if (role === LEADER && compare(my_ballot, highest) > 0) {
       yield `node ${index}: it leads under ${formatBallot(my_ballot)}; ${limitText}`;
@@ -197,7 +197,7 @@ function* findValuesInTwoSlots(nodes: readonly Node[]): Iterable<string> {
       const other = slots.get(value);
       if (other === undefined) slots.set(value, slot);
       else if (other !== slot) {
-        yield `node ${index}: ${quoted(value)} stands in slot ${slot}, and also in slot ${other}`;
+        yield `node ${index}: ${quoted(value)} is in slot ${slot}, and also in slot ${other}`;
       }
     }
   }
@@ -217,7 +217,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   }),
   acrossNodes(
     "ballot-was-stood-for",
-    "A ballot other than (0, 0) has a round of 1 at least, and its proposer a my_ballot of at least it; an accept's is not (0, 0).",
+    "Every ballot b except (0, 0) has round >= 1, and its proposer has my_ballot >= b. No accept has ballot (0, 0).",
     findUnproposedBallots,
   ),
   acrossNodes(
@@ -227,7 +227,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   ),
   perNode(
     "slots-ascending",
-    "The slots of accepts, and those of learned, stand in strictly ascending order.",
+    "The slots of accepts, and those of learned, are in strictly ascending order.",
     function* ({ accepts, learned }) {
       yield* findUnorderedSlots("accepts", accepts);
       yield* findUnorderedSlots("learned", learned);
@@ -242,7 +242,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   acrossNodesById("one-value-per-ballot", findConflictingAccepts),
   acrossNodes(
     "chosen-stays",
-    "What a quorum has accepted for a slot under one ballot is the value of every accept of the slot under a higher one.",
+    "Once a quorum accepts a value under one ballot, every accept of that slot under a higher ballot has the same value.",
     findReplacedChoices,
   ),
   acrossNodesById("agreement", findDisagreements),
@@ -253,7 +253,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   ),
   acrossNodes(
     "value-has-one-slot",
-    "A value other than the no-op stands in one slot only, whoever has accepted or learned it.",
+    "A value other than the no-op is in one slot only, whoever has accepted or learned it.",
     findValuesInTwoSlots,
   ),
   perNode(

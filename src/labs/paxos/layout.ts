@@ -87,7 +87,7 @@ export const layout: Layout<Cluster> = [
     "nodes",
     "node_count",
     nodes,
-    u32le("id", ({ node }) => node.id, "nodes stand in ascending id order"),
+    u32le("id", ({ node }) => node.id, "nodes are in ascending id order"),
     ballot("promised", ({ node }) => node.promised),
     enum8("role", ROLE_NAMES, ({ node }) => node.role),
     ballot("my_ballot", ({ node }) => node.my_ballot),

@@ -107,7 +107,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
   {
     id: "promise-not-recorded",
     title: "A promise is not recorded",
-    description: "A granted Prepare doesn't set the promised ballot. Role and timer are right.",
+    description: "A granted Prepare doesn't set the promised ballot. Role and timer are correct.",
     unsafe: "an acceptor that has promised still accepts values with a lower ballot.",
     unsafe_in:
       "seed=18446744073709551615&nodes=3&rounds=1180&proposals=67&partition=2,0,0,2&outage=383,703,1,0",
@@ -275,7 +275,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     id: "decide-on-first-accepted",
     title: "The first Accepted decides, even without a quorum",
     description:
-      "Any Accepted for a slot that isn't learned yet decides it, whatever the number of acceptors. try_decide in propose_at is right.",
+      "Any Accepted for a slot that isn't learned yet decides it, whatever the number of acceptors. try_decide in propose_at is correct.",
     effect:
       "Unsafe if a quorum is more than two: a value is decided although too few nodes have accepted it.",
     cause: "The check of the quorum is missing.",

@@ -97,7 +97,7 @@ function* findEntriesWithoutLeader(nodes: readonly Node[]): Iterable<string> {
     for (const [place, { term }] of log.entries()) {
       if (term === 0n) yield `node ${index}: log[${place}] is of term 0`;
       else if (term > highest) {
-        yield `node ${index}: log[${place}] is of term ${term}; the highest that a quorum is in is ${highest}`;
+        yield `node ${index}: log[${place}] is of term ${term}; a quorum has only reached term ${highest}`;
       }
     }
   }
@@ -184,13 +184,13 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   perNodeById("terms-ascend", findUnorderedTerms),
   acrossNodes(
     "entry-is-of-elected",
-    "An entry's term is 1 at least, and a quorum of nodes has a current_term of at least it.",
+    "An entry's term is at least 1, and a quorum has reached that term.",
     findEntriesWithoutLeader,
   ),
   acrossNodesById("logs-match", findLogMismatches),
   acrossNodes(
     "leader-has-committed",
-    "A Leader's log has every entry that a node has committed whose current_term is not above the Leader's.",
+    "A Leader's log has every entry committed by a node whose current_term is at most the Leader's.",
     findIncompleteLeaders,
   ),
   perNodeById("committed-within-log", function* ({ commit_index, log }) {

@@ -517,7 +517,7 @@ export const protocolBugs: readonly BugDefinition<Rules>[] = [
     title: "After a refusal, next_index wrongly jumps to the follower's length",
     description:
       "AppendReply, not ok: next_index[f] = max(0, min(next_index[f] - 1, n)), where n is the length in the reply.",
-    effect: `A follower that is far behind catches up sooner and with fewer messages than in the right run. ${STAYS_SAFE}`,
+    effect: `A follower that is far behind catches up sooner and with fewer messages than in a correct run. ${STAYS_SAFE}`,
     cause:
       "Section 5.3 of the Raft paper suggests a faster back-off, but this lab doesn't have one.",
     runbook: "log_len",

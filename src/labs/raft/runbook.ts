@@ -43,7 +43,7 @@ export const runbook: readonly RunbookRow[] = [
     id: "role",
     where: "a node's role",
     culprit:
-      "The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply, and a candidate on an AppendEntries of its own term. Two leaders, or a leader and a candidate, are right while one of them is cut off.",
+      "The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply, and a candidate on an AppendEntries of its own term. Two leaders, or a leader and a candidate, are valid while one of them is cut off.",
     source: "assay",
     matches: matchKinds("nodes[].role"),
   },

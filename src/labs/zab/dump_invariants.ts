@@ -130,7 +130,7 @@ function* findUnorderedZxids({ history }: Node): Iterable<string> {
   for (const [index, { zxid }] of history.entries()) {
     const successor = zxid.epoch === before.epoch ? before.counter + 1 : 1;
     if (compare(zxid, before) <= 0 || zxid.counter !== successor) {
-      const after = index === 0 ? "stands first" : `comes after ${formatZxid(before)}`;
+      const after = index === 0 ? "comes first" : `comes after ${formatZxid(before)}`;
       yield `history[${index}], ${formatZxid(zxid)}, ${after}`;
     }
     before = zxid;
@@ -149,7 +149,7 @@ export const dumpInvariants: readonly DumpInvariant[] = [
   }),
   acrossNodes(
     "one-discovered-leader-per-epoch",
-    "Of an epoch at most one node is Leading with current_epoch and accepted_epoch both at it.",
+    "For each epoch e, at most one Leading node has current_epoch = accepted_epoch = e.",
     findLeadersSharingEpoch,
   ),
   acrossNodes(

@@ -64,7 +64,7 @@ export const layout: Layout<Cluster> = [
     "nodes",
     "node_count",
     nodes,
-    u32le("id", ({ node }) => node.id, "nodes stand in ascending id order"),
+    u32le("id", ({ node }) => node.id, "nodes are in ascending id order"),
     enum8("role", ROLE_NAMES, ({ node }) => node.role),
     u32le("current_epoch", ({ node }) => node.current_epoch),
     u32le("accepted_epoch", ({ node }) => node.accepted_epoch),

@@ -15,7 +15,7 @@ import { columnLines } from "../words/labelled.ts";
 export const ALIAS_OF = z
   .string()
   .optional()
-  .describe("The suite's id today, where this one is older: the suite is listed under both");
+  .describe("The suite's current id, if this id is an old alias: the suite is listed under both");
 
 /** A known bug, in the JSON of the API and the command line. */
 export const bugDocumentSchema = z.strictObject({
@@ -27,19 +27,19 @@ export const bugDocumentSchema = z.strictObject({
   cause: z.string(),
   runbook: z.string().nullable().describe("The runbook row that points at it"),
   fix: z.string(),
-  readings: z.int().describe("In how many ways the description can be read; each is run"),
+  readings: z.int().describe("The number of variants of this bug; each is run"),
   is_observable: z.boolean().describe("Whether any known scenario detects it"),
   fails: z
     .array(
       z.strictObject({
         suite: z.string(),
         alias_of: ALIAS_OF,
-        always: z.array(z.string()).describe("Scenarios that catch every reading"),
-        sometimes: z.array(z.string()).describe("Scenarios that catch some readings only"),
+        always: z.array(z.string()).describe("Scenarios that catch every variant"),
+        sometimes: z.array(z.string()).describe("Scenarios that catch only some variants"),
       }),
     )
     .describe(
-      "The scenarios that catch a program with this bug alone, by suite; none for damage on the dump's way",
+      "The scenarios that catch a program with this bug alone, by suite; empty for transport bugs",
     ),
 });
 
@@ -72,7 +72,7 @@ export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocume
 export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
   const title =
     lab === null
-      ? `every lab: ${plural(bugs.length, "way")} a right dump is changed before it arrives`
+      ? `every lab: ${plural(bugs.length, "way")} a correct dump gets corrupted in transport`
       : `${lab.id}: ${plural(bugs.length, "known bug")}`;
   const rows = bugs.map((bug) => [bug.id, bug.title, lab ? describeCaughtBy(lab, bug) : ""]);
   const lines = columnLines(rows).map((line) => `  ${line}`);
@@ -82,7 +82,7 @@ export function bugListText(lab: Lab | null, bugs: readonly Bug[]): string {
 /** Everything about one bug. `assay` begins the command that tries it. */
 export function bugText(lab: Lab | null, bug: Bug, assay: string): string {
   const { id, title, description, effect, cause, fix, variants } = bug;
-  const variantsNote = variants > 1 ? ` This can be read in ${variants} ways; each is tried.` : "";
+  const variantsNote = variants > 1 ? ` It has ${variants} variants; each is tried.` : "";
   return [
     `${id} (${lab?.id ?? "every lab"}): ${title}`,
     `  what      ${description}${variantsNote}`,

@@ -252,8 +252,8 @@ function describeNext({ step_name }: Lab, next: NextObservation): string {
       return "Give your program --events: another bug may give the same states, but other messages.";
     case "fresh":
       return next.runs < REQUIRED_PREDICTIONS.runs
-        ? `Run assay explain: ${REQUIRED_PREDICTIONS.runs} right predictions in new scenarios prove the cause; so far there are ${next.runs}.`
-        : `All ${next.runs} predictions in new scenarios were right, but your program fails only ${next.wrong} of them; a proof needs ${REQUIRED_PREDICTIONS.wrong}.`;
+        ? `Run assay explain: ${REQUIRED_PREDICTIONS.runs} correct predictions in new scenarios prove the cause; so far there are ${next.runs}.`
+        : `All ${next.runs} predictions in new scenarios were correct, but your program fails only ${next.wrong} of them; a proof needs ${REQUIRED_PREDICTIONS.wrong}.`;
   }
 }
 
@@ -268,14 +268,14 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
     case "same-hash":
       return "gives exactly your hash";
     case "empty":
-      return "0 bytes came in";
+      return "0 bytes were received";
     case "empty-hash":
       return "this is the hash of 0 bytes: did the program run?";
     case "prefix":
-      return `your dump is the first ${support.size_bytes} of the right dump's ${support.of_bytes} bytes`;
+      return `your dump is the first ${support.size_bytes} of the expected dump's ${support.of_bytes} bytes`;
     case "listed-hash": {
       const { id, title } = support.scenario;
-      return `it is right for scenario ${id} of ${support.lab.id} (${title})`;
+      return `it is correct for scenario ${id} of ${support.lab.id} (${title})`;
     }
     case "other-magic": {
       const { lab: other, scenario } = support;
@@ -284,7 +284,7 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
     }
     case "other-scenarios": {
       const found = support.found.map(({ what, command }) => `${what}: ${command}`);
-      return `it is right for ${found.join("; and for ")}`;
+      return `it is correct for ${found.join("; and for ")}`;
     }
     case "other-steps":
       return `it is the state ${describeSteps(support.found, lab.step_name, support.total)} of the run`;
@@ -302,7 +302,7 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
       }
       return "the differences look like it, but nothing Assay tried fits";
     case "undone":
-      return "without that, your dump begins right";
+      return "with that undone, your dump starts correctly";
     case "runbook":
       return "the first difference lies there; nothing Assay tried fits";
   }
@@ -356,7 +356,7 @@ const PARTS: Readonly<Record<Extract<SearchPart, string>, string>> = {
   "extra-step": "a run that is one step too long",
   "more-scenarios": "some other scenarios",
   "more-pairs": "some pairs of bugs",
-  "more-carriers": "some kinds of damage on the way",
+  "more-carriers": "some kinds of transport corruption",
   "more-hashes": "some hashes",
   "every-change": "mutations",
   "more-changes": "some mutations",
@@ -364,7 +364,7 @@ const PARTS: Readonly<Record<Extract<SearchPart, string>, string>> = {
   "more-hypotheses": "some known bugs and mutations",
   "more-observations": "some of the scenarios",
   "more-events": "the events of some scenarios",
-  "more-sets": "some sets of changes",
+  "more-sets": "some combinations of mutations",
   "more-lines": "the later lines",
   effects: "the effect and the harm of the cause",
 };
@@ -379,7 +379,7 @@ const REASONS: Readonly<Record<SkipReason, string>> = {
   "many-steps": "the run is too long",
   "large-run": "the run is too long",
   "small-budget":
-    "this oracle allows little work for a diagnosis; assay verify and the page in your browser try more",
+    "this oracle allows little work for a diagnosis; assay verify and the web UI try more",
   "not-closer":
     "the search extends a set of changes only while it gets closer to your program's output",
   ended: "it was stopped early",
@@ -393,5 +393,5 @@ function describePart(part: SearchPart): string {
   if (typeof part === "string") return PARTS[part];
   if ("scenario" in part) return part.scenario;
   const bugs = part.bugs.join(" with ");
-  return part.reading === null ? bugs : `${bugs}, reading ${part.reading + 1}`;
+  return part.reading === null ? bugs : `${bugs}, variant ${part.reading + 1}`;
 }

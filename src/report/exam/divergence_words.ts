@@ -124,7 +124,7 @@ function describeUnexpectedChange(
 ): string {
   const own = contentRuleOf(lab, first);
   if (!own || interval?.since == null || settersIn(interval, own).length > 0) return "";
-  return ` It sent the right value in ${lab.step_name} ${interval.since}, and no rule changes ${own.column} in between.`;
+  return ` It sent the correct value in ${lab.step_name} ${interval.since}, and no rule changes ${own.column} in between.`;
 }
 
 /** Says why a rule is quoted for a value that it doesn't name. Empty if it names the value. */

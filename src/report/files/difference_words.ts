@@ -1,5 +1,6 @@
 import { plural } from "../../base/text/plural.ts";
 import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
+import { NO_BYTES } from "../../formats/binary/binary_tree.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
 import { TIMESTAMPS } from "../../formats/lines/timestamps.ts";
@@ -153,7 +154,8 @@ export function textsOf({
 function describePair(difference: Difference, max = SHOWN_CHARACTERS, verb = "is"): string {
   const [expected, actual] = textsOf(difference);
   const [actualText, expectedText] = disambiguate(partsThatDiffer(actual, expected, max));
-  return `${verb} ${actualText}, expected ${expectedText}`;
+  const shown = (text: string) => (verb === "is" && text === NO_BYTES ? "empty" : text);
+  return `${verb} ${shown(actualText)}, expected ${shown(expectedText)}`;
 }
 
 function describeChange(difference: Difference): string {

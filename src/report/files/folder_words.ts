@@ -50,7 +50,7 @@ export function describePartlyEqual(files: readonly PartlyEqual[]): string[] {
   });
   const hidden = notes.length - SHOWN_NOTES;
   return [
-    `${plural(files.length, "file")} ${files.length === 1 ? "differs" : "differ"} in what isn't compared`,
+    `${plural(files.length, "file")} ${files.length === 1 ? "differs" : "differ"} only in ignored parts`,
     ...notes.slice(0, SHOWN_NOTES),
     ...(hidden > 0 ? [`and ${plural(hidden, "more note")}`] : []),
   ];

@@ -61,7 +61,7 @@ export function reportedDifferences({ diff, format, start }: FormatDiff): Diff {
 function describeEncoding(expected: Content, actual: Content): string {
   const ignore = "to ignore that: --ignore 'text encoding'";
   if (expected.encoding !== actual.encoding) {
-    const shell = expected.encoding === "UTF-8" ? "in PowerShell, > may write it so; " : "";
+    const shell = expected.encoding === "UTF-8" ? "PowerShell's > may cause this; " : "";
     return `the text is ${actual.encoding}, expected ${expected.encoding}; ${shell}${ignore}`;
   }
   return actual.hasMark
@@ -127,7 +127,7 @@ export function describeNote(note: FormatNote): string {
     case "all-lines":
       return `all lines were compared: --only ${note.name} needs two files of JSON or CSV`;
     case "spans":
-      return "your text was read with the expected bytes in place of the ignored ones";
+      return "your text was read with the expected bytes instead of the ignored ones";
     case "spans-break-json":
       return "the ranges of bytes were not ignored, because they cover different parts of the JSON in the two files; ignore members by name instead";
     case "not-found":

@@ -78,7 +78,7 @@ function verdict(exam: Exam): string {
   }
   if (exam.stale_entries.length > 0) return "the known-failing list has stale entries";
   const known = exam.totals.known_failing;
-  if (known > 0) return `passed, but for ${plural(known, "known failure")}`;
+  if (known > 0) return `passed, except for ${plural(known, "known failure")}`;
   return cases.length === 1 ? "the case passed" : `all ${cases.length} cases passed`;
 }
 
@@ -115,7 +115,10 @@ export function table(
   const lines = [line(head), line(head.map(() => "---")), ...rows.filter((_, i) => shown.has(i))];
   const hidden = rows.length - shown.size;
   if (hidden > 0) {
-    lines.push("", `${plural(hidden, "more case")} left out of the table: a summary has 1 MiB.`);
+    lines.push(
+      "",
+      `${plural(hidden, "more case")} left out of the table: a summary is limited to 1 MiB.`,
+    );
   }
   return lines.join("\n");
 }
@@ -165,7 +168,7 @@ function details(cases: readonly Case[], bytes: number): string[] {
     );
   }
   if (tooLong > 0) {
-    blocks.push(`${plural(tooLong, "report")} left out: a summary has 1 MiB.`);
+    blocks.push(`${plural(tooLong, "report")} left out: a summary is limited to 1 MiB.`);
   }
   return blocks;
 }
@@ -224,7 +227,7 @@ function programsVerdict({ programs }: ProgramsExam): string {
   if (programs.every(({ exam }) => exam.cases.length === 0)) return "no case was examined";
   const known = programs.reduce((sum, { exam }) => sum + exam.totals.known_failing, 0);
   return known > 0
-    ? `passed, but for ${plural(known, "known failure")}`
+    ? `passed, except for ${plural(known, "known failure")}`
     : `all ${programs.length} programs passed`;
 }
 

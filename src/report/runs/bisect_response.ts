@@ -53,10 +53,10 @@ export const bisectResponseSchema = z
     of: z.enum(["dump", "digest"]),
     known: z
       .array(z.strictObject({ step, agrees: z.boolean() }))
-      .describe("The ticks that were sent, and whether they are right"),
+      .describe("The ticks that were sent, and whether they are correct"),
     next: z
       .strictObject({
-        step: step.describe("The tick whose hash to send next, beside all others"),
+        step: step.describe("The tick whose hash to send next, along with all others"),
         at_most: z.int().describe("Hashes still to be sent at most, this one included"),
         command: z
           .string()
@@ -70,11 +70,13 @@ export const bisectResponseSchema = z
         actual_sha256: sha256Schema,
         agrees_again: step
           .nullable()
-          .describe("A later tick that is right again: then an earlier one may be wrong too"),
-        is_first: z.boolean().describe("Whether every tick before it is known to be right"),
+          .describe("A later tick that is correct again: then an earlier one may be wrong too"),
+        is_first: z.boolean().describe("Whether every tick before it is known to be correct"),
       })
       .nullable(),
-    account: stepSummarySchema.nullable().describe("What a right run does in the first wrong tick"),
+    account: stepSummarySchema
+      .nullable()
+      .describe("What a correct run does in the first wrong tick"),
     diagnosis: diagnosisSchema
       .nullable()
       .describe(
@@ -155,15 +157,15 @@ function describeFinding(
       return `send the hash of the state after ${step_name} ${finding.step} too (${finding.at_most} at most to go)`;
     case "agreement":
       return finding.is_complete
-        ? `the states after all ${steps} ${step_name}s are right`
-        : `the state after the last ${step_name} is right, and so is every other that was sent`;
+        ? `the states after all ${steps} ${step_name}s are correct`
+        : `the state after the last ${step_name} is correct, and so is every other that was sent`;
     case "divergence": {
       const found = `the first state that is wrong is the one after ${step_name} ${finding.step}`;
       // Each question halves what is left, assuming that a wrong state stays wrong.
       const first = finding.is_first ? found : `${found}, if a wrong state stays wrong`;
       if (finding.agrees_again === null) return first;
       const doubt = finding.is_first ? "" : `, so an earlier ${step_name} may be wrong too`;
-      return `${first}; ${step_name} ${finding.agrees_again} is right again${doubt}`;
+      return `${first}; ${step_name} ${finding.agrees_again} is correct again${doubt}`;
     }
   }
 }
@@ -196,7 +198,7 @@ export function renderBisectResponse(
       block("actual", first?.actual_sha256),
       block(
         "known",
-        known.length === 0 ? null : `${plural(known.length, "state")}, ${right} of them right`,
+        known.length === 0 ? null : `${plural(known.length, "state")}, ${right} of them correct`,
       ),
       block("tried", diagnosis && describeTried(diagnosis)),
       block("versions", first && describeVersions(versions)),

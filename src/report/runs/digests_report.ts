@@ -32,7 +32,7 @@ export const digestsReportSchema = z
     verdict: z
       .enum(["match", "mismatch", "truncated", "partial", "trailing-lines"])
       .describe(
-        "truncated: every line is right, but the digests end too early; partial: every line is right, but lines are missing before or between them; trailing-lines: every line of the run is right, but more follow",
+        "truncated: every line is correct, but the digests end too early; partial: every line is correct, but lines are missing before or between them; trailing-lines: every line of the run is correct, but more follow",
       ),
     ...subjectFields,
     steps: z.int().describe("Ticks (operations) of the run"),
@@ -60,13 +60,13 @@ export const digestsReportSchema = z
         is_exact: z
           .boolean()
           .describe(
-            "Whether the tick before it is known to be right: then this is the first wrong one",
+            "Whether the tick before it is known to be correct: then this is the first wrong one",
           ),
         expected_sha256: sha256Schema,
         actual_sha256: sha256Schema,
         last_agreeing_step: step.nullable(),
         differing_lines: z.int().min(1),
-        agrees_again: step.nullable().describe("The first tick after it that is right again"),
+        agrees_again: step.nullable().describe("The first tick after it that is correct again"),
         shift: z
           .strictObject({
             steps: z
@@ -89,7 +89,7 @@ export const digestsReportSchema = z
     account: stepSummarySchema
       .nullable()
       .describe(
-        "What a right run does in the first wrong tick; null if that tick is not known exactly",
+        "What a correct run does in the first wrong tick; null if that tick is not known exactly",
       ),
     diagnosis: diagnosisSchema
       .nullable()
@@ -222,13 +222,13 @@ export function digestsVerdict(
   }
   switch (verdict) {
     case "match":
-      return `all ${plural(lines, "line")} are right`;
+      return lines === 1 ? "the only line is correct" : `all ${plural(lines, "line")} are correct`;
     case "truncated":
-      return `every line is right, but ${step_name} ${missing_from} and all after it are missing`;
+      return `every line is correct, but ${step_name} ${missing_from} and all after it are missing`;
     case "partial":
-      return `every line is right, but ${missing_lines} of ${lines + missing_lines} are missing`;
+      return `every line is correct, but ${missing_lines} of ${lines + missing_lines} are missing`;
     default:
-      return `all lines of the run are right, but ${plural(extra_lines, "line")} too many ${extra_lines === 1 ? "follows" : "follow"}`;
+      return `all lines of the run are correct, but ${plural(extra_lines, "line")} too many ${extra_lines === 1 ? "follows" : "follow"}`;
   }
 }
 
@@ -256,7 +256,7 @@ function placeBlocks(
 ): Block[] {
   if (first === null) return [];
   const { last_agreeing_step: before, agrees_again, shift, differing_lines, step: at } = first;
-  const again = agrees_again === null ? "" : `; ${step_name} ${agrees_again} is right again`;
+  const again = agrees_again === null ? "" : `; ${step_name} ${agrees_again} is correct again`;
   const where = `the first wrong ${step_name} is one of ${(before ?? -1) + 1} .. ${at}: send all their lines to see which`;
   return [
     block("shifted", shift && describeShift(shift, step_name)),

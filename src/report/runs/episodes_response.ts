@@ -28,7 +28,7 @@ export const episodesSchema = z
     episodes_total: z.int(),
     versions: versionsSchema,
   })
-  .meta({ id: "Episodes", description: "A right run, told as episodes" });
+  .meta({ id: "Episodes", description: "A correct run, divided into episodes" });
 
 export function episodesResponse(
   { lab, listed, parameters }: Scenario,

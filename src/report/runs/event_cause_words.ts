@@ -36,10 +36,10 @@ export function describeTimer(
     case "kept":
       return `${who} did not reset it in ${step_name} ${tick}${doing}${or}`;
     case "set":
-      return `${who} reset it in ${step_name} ${tick}${doing}; a right run doesn't${or}`;
+      return `${who} reset it in ${step_name} ${tick}${doing}; a correct run doesn't${or}`;
     case "reckoned":
       if (constants) return describeConstants(constants);
-      return `${who} sets it to another ${step_name} than a right run`;
+      return `${who} sets it to another ${step_name} than a correct run`;
     case "compared":
       return `it is one ${step_name} off, as with > instead of >= or the other way round${constants ? `; or ${describeConstants(constants)}` : ""}`;
   }
@@ -65,7 +65,7 @@ export function describeClues(
       one.kind === "off" ? `your value for ${member} is 1 too ${one.by > 0 ? "high" : "low"}` : [],
     ),
     ...equal("message", `the incoming ${cause.event?.["type"]}`),
-    ...equal("state", `a right ${scope.row_name} ${when}`),
+    ...equal("state", `a correct ${scope.row_name} ${when}`),
   ];
 }
 
@@ -86,5 +86,5 @@ export function describeFoundation({ step_name, scope }: Lab, defect: Foundation
   const { tick, first, second } = defect;
   const describe = ({ type, from, to, seq }: ArrivedMessage): string =>
     `${type} of ${scope.row_name} ${from} to ${scope.row_name} ${to} (seq ${seq})`;
-  return `in ${step_name} ${tick}, ${describe(first)} is handled before ${describe(second)}; the right order is by sender, then by seq`;
+  return `in ${step_name} ${tick}, ${describe(first)} is handled before ${describe(second)}; the correct order is by sender, then by seq`;
 }

@@ -74,7 +74,7 @@ export const stepSummarySchema = z
       .describe(`The first ${LIMITS.listed_changes} fields that the step changes`),
     changes_total: z.int(),
   })
-  .meta({ id: "Account", description: "What a right run does in one step" });
+  .meta({ id: "Account", description: "What a correct run does in one step" });
 
 /** Converts a step's summary to JSON. */
 export function stepSummaryDocument(account: StepSummary): z.infer<typeof stepSummarySchema> {

@@ -8,7 +8,7 @@ export function stepSummaryLines(lab: Lab, account: StepSummary): string[] {
   const { step, events, events_total, changes, changes_total } = account;
   const quiet = `no message arrives and no timer runs out${changes_total === 0 ? "" : "; the nodes act by themselves"}`;
   return [
-    `In ${lab.step_name} ${step} a right run does this:`,
+    `In ${lab.step_name} ${step} a correct run does this:`,
     ...events.map((event) => `  ${eventAsRow(lab, event)}`),
     ...(events_total === 0 ? [`  ${quiet}`] : []),
     ...more(events_total - events.length, "event"),

@@ -104,13 +104,13 @@ export const HANDLERS = {
       exam?.diagnosis ? "alignment" : "diagnosis",
     );
     if (exam?.diagnosis) {
-      const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and judged them together.`;
+      const dumpSetNote = `Assay assumes that one program wrote all ${exam.dumps} dumps, and diagnosed them together.`;
       return { report: { ...report, diagnosis: exam.diagnosis }, otherMatches: [], dumpSetNote };
     }
     const { findOtherMatches } = await import("./other_matches.ts");
     const otherMatches = await findOtherMatches(findings, input.submission.dump);
     if (exam === null) return { report, otherMatches, dumpSetNote: null };
-    const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it judged this one alone.`;
+    const dumpSetNote = `Assay found no single bug that gives all ${exam.dumps} dumps, so it diagnosed this dump separately.`;
     return { report: withoutSureCause(report), otherMatches, dumpSetNote };
   },
 

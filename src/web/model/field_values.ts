@@ -121,7 +121,7 @@ export function describeDifference(
     const actual = describeValue(sides.parsedActual, "expected", added.field);
     return {
       field: describePath(sides.parsedActual, added.field),
-      expected: "(this value is additional)",
+      expected: "(no such value)",
       actual,
     };
   }

@@ -60,7 +60,7 @@ export function parseRunCommand(text: string, lab: LabFlags): ParsedCommand | nu
       hasListedFlags ||= hint === flags;
       errors.push(`${program} has no ${word}; ${hint}`);
     } else if (value === null) errors.push(`${word} has no value.`);
-    else if (given.has(name)) errors.push(`${word} is there twice.`);
+    else if (given.has(name)) errors.push(`${word} is given twice.`);
     else given.set(name, value);
   }
   const after = given.get(AFTER_FLAG) ?? null;

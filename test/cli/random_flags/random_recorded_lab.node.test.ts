@@ -106,7 +106,9 @@ describe("random flags", () => {
     const before = readFileSync(join(lab, "cases.tsv"), "utf8");
     const { code, stdout } = await random(hasty, "--keep", "--", "--days", "0..200");
     expect(code).toBe(1);
-    expect(stdout).toMatch(/^FAILED {2}the program is random: trees\[0\]\.height changed/);
+    expect(stdout).toMatch(
+      /^FAILED {2}the program is nondeterministic: trees\[0\]\.height changed/,
+    );
     expect(stdout).toMatch(/\n\d+ of 20 random runs agree; \d+ differ/);
     expect(readFileSync(join(lab, "cases.tsv"), "utf8")).toBe(before);
   });

@@ -183,7 +183,7 @@ test("if the bytes show the cause, the rows are named without advice", async () 
   const scenario = await scenarioOf("zab");
   const report = await reportOn(scenario, scenario.dump.subarray(0, 0x21));
   expect(describeRunbook(report)).toEqual([
-    `Published row "a node's last_committed"; Assay's row "the dump ends too early but is right up to there"`,
+    `Published row "a node's last_committed"; Assay's row "the dump ends too early but is correct up to there"`,
   ]);
 });
 

@@ -124,7 +124,7 @@ const TABLE: readonly [
     B,
     "history-contiguous",
     { "nodes[2].history[0].zxid.counter": 0 },
-    "node 2: history[0], 1:0, stands first",
+    "node 2: history[0], 1:0, comes first",
   ],
   [
     zab,
@@ -237,7 +237,7 @@ const TABLE: readonly [
     RAFT,
     "entry-is-of-elected",
     { "nodes[2].log[19].term": 2 },
-    "node 2: log[19] is of term 2; the highest that a quorum is in is 1",
+    "node 2: log[19] is of term 2; a quorum has only reached term 1",
   ],
   [
     raft,
@@ -341,7 +341,7 @@ const TABLE: readonly [
     PAXOS,
     "ballot-was-stood-for",
     { "nodes[2].promised.round": 2 },
-    "node 2: promised is (2, 3), and node 3 has stood under (1, 3) at most",
+    "node 2: promised is (2, 3), but node 3's my_ballot is only (1, 3)",
   ],
   [
     paxos,
@@ -362,7 +362,7 @@ const TABLE: readonly [
     PAXOS,
     "ballot-promised-by-quorum",
     { "nodes[0].promised.round": 0, "nodes[1].promised.round": 0, "nodes[2].promised.round": 0 },
-    "node 0: accepts[0].ballot is (1, 3); the highest that a quorum has promised is (0, 3)",
+    "node 0: accepts[0].ballot is (1, 3); a quorum has only promised (0, 3)",
   ],
   [
     paxos,
@@ -418,7 +418,7 @@ const TABLE: readonly [
     PAXOS,
     "value-has-one-slot",
     { "nodes[2].accepts[4].value": "val-9" },
-    'node 2: "val-9" stands in slot 4, and also in slot 9',
+    'node 2: "val-9" is in slot 4, and also in slot 9',
   ],
   [
     paxos,

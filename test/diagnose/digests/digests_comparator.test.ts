@@ -256,7 +256,7 @@ describe("a digest list that is shifted by one step", () => {
     ],
     ["is late if it has a line for step 0", `0 ${OF_A[0]}\n${fromOne(OF_A)}`, "run"],
     [
-      "is late if its first lines are right",
+      "is late if its first lines are correct",
       fromOne([...OF_A.slice(1, 170), OF_A[169] as string, ...OF_A.slice(170)]),
       "run",
     ],
@@ -349,7 +349,7 @@ describe("the text report", () => {
 
   test("is short for a match", async () => {
     expect(await rendered(D, digestText(OF_D))).toBe(
-      "MATCH  zab scenario D: all 200 lines are right\n",
+      "MATCH  zab scenario D: all 200 lines are correct\n",
     );
   });
 
@@ -358,9 +358,9 @@ describe("the text report", () => {
     expect(text).toContain(
       "MISMATCH  zab scenario D: the first wrong line is line 34, of tick 33\n",
     );
-    expect(text).toContain("  wrong     1 of 200 lines; tick 34 is right again\n");
+    expect(text).toContain("  wrong     1 of 200 lines; tick 34 is correct again\n");
     expect(text).toContain(
-      "In tick 33 a right run does this:\n              node 0 proposes zab-0\n",
+      "In tick 33 a correct run does this:\n              node 0 proposes zab-0\n",
     );
     expect(text).toContain("    nodes[0].history_len: 0 -> 1\n");
     expect(text).toContain(
@@ -373,7 +373,7 @@ describe("the text report", () => {
     const text = await rendered(D, digestText(OF_D.with(40, NOBODY), 0, 200, 10));
     expect(text).toContain("20 lines, ticks 0 .. 190 of 0 .. 199, 10 apart");
     expect(text).toContain("one of 31 .. 40: send all their lines to see which");
-    expect(text).not.toContain("right run does this");
+    expect(text).not.toContain("correct run does this");
   });
 
   test("says that the program is one tick behind", async () => {
@@ -388,14 +388,14 @@ describe("the text report", () => {
     expect(text).toMatch(
       /shifted {3}every line has the hash of the tick before: number the lines from 0, not from 1\n/,
     );
-    expect(text).not.toContain("right run does this");
+    expect(text).not.toContain("correct run does this");
     expect(text).not.toMatch(/behind|missing|too many/);
   });
 
   test("says which lines are missing, and how to ask for this part only", async () => {
     const text = await rendered(D, digestText(OF_D, 120, 200, 2));
     expect(text).toMatch(
-      /^PARTIAL {2}zab scenario D: every line is right, but 160 of 200 are missing\n/,
+      /^PARTIAL {2}zab scenario D: every line is correct, but 160 of 200 are missing\n/,
     );
     expect(text).toContain("only this part, say so in the query: from=120&stride=2\n");
   });

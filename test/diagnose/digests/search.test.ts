@@ -85,7 +85,7 @@ describe("a bisection", () => {
       { kind: "ask", step: 2, at_most: 3 },
     ],
     [
-      "a wrong state between right ones",
+      "a wrong state between correct ones",
       [
         [9, true],
         [5, false],

@@ -464,7 +464,7 @@ describe("the report", () => {
     expect(words).toContain("during    node 2 gets Vote from node 0");
     expect(words).toContain('rule      zab.md, "Vote{l}"');
     expect(words).toContain(
-      "state     node 2 before tick 4 of a right run: role Looking, current_epoch 0",
+      "state     node 2 before tick 4 of a correct run: role Looking, current_epoch 0",
     );
     expect(words).toContain("'http://x/v1/labs/zab/events/verify?scenario=A&format=text'");
   });

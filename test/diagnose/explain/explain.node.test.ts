@@ -162,7 +162,7 @@ describe("an answer", () => {
     ["nothing seen", {}, 0],
     ["a single bug", having("gap-refused"), 3],
     ["two", having("draws-on-demand", "no-commit-count"), 3],
-    ["a right program", {}, 3],
+    ["a correct program", {}, 3],
   ])("fits its schema, and renders as text and Markdown: %s", async (_, options, rounds) => {
     const answers = await conversation(kv, options);
     const found = answers[Math.min(rounds, answers.length - 1)] as ProgramExplanation;
@@ -241,10 +241,13 @@ test("the report starts with the first mismatch, its rule and how often it was s
     '  rule      kv.md, "Operations": propose',
     "            | 1. …",
   ]);
-  const differing_runs = { message: "the program is random", command: "./kvctl --digests" };
+  const differing_runs = {
+    message: "the program is nondeterministic",
+    command: "./kvctl --digests",
+  };
   expect(screen({ differing_runs, faults: [{ ...divergence, rule: quoted }] }).slice(0, 4)).toEqual(
     [
-      "BROKEN  the program is random",
+      "BROKEN  the program is nondeterministic",
       "  run twice ./kvctl --digests",
       "  one run   In operation 3 this is missing: Put k0 = 1.",
       '  rule      kv.md, "Operations": propose',

@@ -92,7 +92,7 @@ test.each([
   [
     "golden/spring.bin",
     "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 11\n",
-    "golden/spring.bin: a pointer of Git LFS, not the dump; run git lfs pull",
+    "golden/spring.bin: a Git LFS pointer, not the dump; run git lfs pull",
   ],
 ])("%s with %j is refused", async (file, content, message) => {
   const files = orchardFiles();
@@ -151,7 +151,7 @@ test("an already recorded case is accepted even if its line is ambiguous", async
   const flags = "--fruit apple,pear";
   const recorded = new Map([["fruit-apple-pear", { flags }]]);
   expect(readCases("c", flags, { recorded })).toEqual([{ name: "fruit-apple-pear", flags }]);
-  expect(() => readCases("c", flags)).toThrow("a comma stands before pear");
+  expect(() => readCases("c", flags)).toThrow("found a comma before pear");
   const files = orchardFiles();
   files.set("cases.tsv", Buffer.from("--name Zo\xeb\tzoe", "latin1"));
   await expect(open(files)).rejects.toThrow("cases.tsv:1: the file isn't Unicode, so");
@@ -161,9 +161,9 @@ test.each([
   ["-a\tone\n-b\tOne", "c:2: line 1 has the name one too; expected another one"],
   ["-a\tbig map", 'c:1: "big map" can\'t be the name of a file'],
   ["-a\t../x", 'c:1: "../x" can\'t be the name of a file'],
-  ["-a 1    one", "c:1: spaces stand before one; expected a tab"],
-  ["-a 1,one", "c:1: a comma stands before one; expected a tab. If one belongs to the flags"],
-  ["-a 1\tone\n-a 2, two", "c:2: a comma stands before two; expected a tab"],
+  ["-a 1    one", "c:1: found spaces before one; expected a tab"],
+  ["-a 1,one", "c:1: found a comma before one; expected a tab. If one belongs to the flags"],
+  ["-a 1\tone\n-a 2, two", "c:2: found a comma before two; expected a tab"],
   ["Arguments\tFall\n-a 1\tone", 'c:1: "Arguments" may be a heading, because all other lines'],
   ["My orchard\n-a 1\tone", 'c:1: "My orchard" may be a heading'],
   ["#NAME?\tone\n-a 1\ttwo", "c:1: a spreadsheet has replaced the flags of one with #NAME?"],

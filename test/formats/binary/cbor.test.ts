@@ -59,7 +59,7 @@ test.each([
   ],
   ["82 01 ff", 2, "no value begins with 0xff"],
   ["1c", 0, "no value begins with 0x1c"],
-  ["5f 61 61 ff", 1, "a piece of a string has another type"],
+  ["5f 61 61 ff", 1, "a string chunk has the wrong type"],
   ["f8 14", 0, "a simple value below 32 has two bytes"],
   ["81".repeat(1000), LIMITS.nested_values, "values are nested more than 200 deep"],
 ])("the parse error for %.20s", (digits, offset, message) => {
@@ -159,4 +159,12 @@ test.each([
 
 test.each(["a", "tag55799.a"])("--ignore %s leads through the tag 55799", async (name) => {
   expect(await verdictOn("d9d9f7 a1616101", "d9d9f7 a1616102", { ignore: [name] })).toBe("match");
+});
+
+test("an empty byte string is called empty in the sentence, and keeps its value in JSON", async () => {
+  const { files } = await reportOn("a1616b 4101", "a1616b 40", { as });
+  expect(files).toMatchObject({
+    finding: "k is empty, expected 0x01",
+    differences: [{ actual: "no bytes" }],
+  });
 });

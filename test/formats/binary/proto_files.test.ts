@@ -208,7 +208,7 @@ test("a malformed declared message or list is a parse error", async () => {
   });
   expect((await read(ORDER.proto, "2a02 0180")).parseError).toMatchObject({
     offset: 3,
-    message: "an element of sizes is not a whole number",
+    message: "an element of sizes is truncated or too long",
   });
 });
 
@@ -251,7 +251,10 @@ test.each([
     'message is "X", which fits several messages; expected one of p.A.X, p.B.X',
   ],
   [{ message: "A" }, 'message is "A", which needs a .proto file that declares it'],
-  [{ proto: TWO, as: "cbor" }, "proto is given beside another format; expected one or the other"],
+  [
+    { proto: TWO, as: "cbor" },
+    "proto can't be combined with another format; expected one or the other",
+  ],
   [{ proto: proto3("") }, "a.proto declares no message"],
   [{ proto: proto3("message M {\n int32 a 1; }") }, "a.proto:3: illegal token '1', '=' expected"],
   [{ proto: proto3("message M {") }, "a.proto:2: the file ends too early"],

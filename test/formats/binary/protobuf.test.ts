@@ -76,11 +76,11 @@ test.each([
 test.each([
   ["0801 0001", 2, "no valid tag begins there"],
   ["0801 0f", 2, "no valid tag begins there"],
-  ["0801 1080", 2, "field 2 has no whole number"],
-  ["08 ffffffffffffffffffff01", 0, "field 1 has no whole number"],
+  ["0801 1080", 2, "field 2 has a truncated or overlong number"],
+  ["08 ffffffffffffffffffff01", 0, "field 1 has a truncated or overlong number"],
   ["0801 120501", 2, "field 2 has a length of 5, but the file has 1 byte left"],
   ["0801 13 0801", 2, "group 2 has no end"],
-  ["13 1c", 0, "a group ends that hasn't begun"],
+  ["13 1c", 0, "an end-group tag has no matching start"],
   ["0b".repeat(1000), 0, "values are nested more than 200 deep"],
 ])("the parse error for %.24s", (digits, offset, message) => {
   expect(readAs(PROTOBUF, digits).parseError).toMatchObject({ offset, message });

@@ -203,7 +203,7 @@ test.each([
 test.each([
   ["the header's checksum is wrong", A.with(0, 0x62)],
   ["the header's mode is not a number", entry({ mode: "rw" })],
-  ["no PAX record is there", Buffer.concat([entry({ type: "x" }, "9 a=b\n"), A])],
+  ["expected a PAX record", Buffer.concat([entry({ type: "x" }, "9 a=b\n"), A])],
 ])("a parse error: %s", (message, broken) => {
   expect(readAs(TAR, tar(broken)).parseError.message).toBe(message);
 });

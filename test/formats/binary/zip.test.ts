@@ -213,7 +213,11 @@ test("an encrypted content is compared as bytes", async () => {
 
 test.each([
   ["its checksum is wrong", WIDE, WIDE.replace("68690a", "686a0a")],
-  ["the data descriptor has another", PLAIN, PLAIN.replace("0708 7a7a", "0708 7a7b")],
+  [
+    "the data descriptor's checksum or size differs",
+    PLAIN,
+    PLAIN.replace("0708 7a7a", "0708 7a7b"),
+  ],
   ["the end record counts 2 entries", PLAIN, PLAIN.replace("0100 0100 48", "0200 0200 48")],
 ])("a parse error: %s", async (message, one, other) => {
   const { verdict, files } = await reportOn(one, other, { ignore: ["value spelling"] });

@@ -52,7 +52,7 @@ const COSTLY: readonly [string, string, RegExp | null][] = [
   [
     "long sums of instances that need each other",
     `seq: [{id: a, size: i0}]\ninstances:\n${rows(100, (i) => `  i${i}: {value: 'i${i + 1}${"+0".repeat(1800)}'}`).join("\n")}\n  i100: {value: 0}`,
-    /too many operators and instances need each other/,
+    /operators and instances are nested too deeply/,
   ],
 ];
 

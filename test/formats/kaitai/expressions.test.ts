@@ -71,7 +71,7 @@ test.each([
   ["pair._sizeof == 2", /pair may be longer or shorter/],
   ["there == 1", /there is used before it is read/],
   ["low / 0 == 1", /a division by 0/],
-  ["pair[2] == 1", /there is no element 2 in 2/],
+  ["pair[2] == 1", /there is no element 2 in a list of 2/],
   ["word + 1 == 1", /\+ needs two numbers, not a text and the number 1/],
   ["1 << 100000 == 0", /a shift by 100000 bits/],
   ["1 +", /t\.ksy:10: the expression "1 \+" can't be read: it ends too early/],

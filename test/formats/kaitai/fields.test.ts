@@ -183,7 +183,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ],
     [
       "seq:\n  - id: a\n    type:\u00a0u1",
-      "t.ksy:3: this is not YAML: a no-break space stands in this line; type a plain one",
+      "t.ksy:3: this is not YAML: this line has a no-break space; use a plain space",
     ],
     [
       "seq:\n  - {id: a, type: u1, doc: Old, or new.}",
@@ -258,7 +258,7 @@ describe("the error for an invalid layout has the line and a remedy", () => {
     ["seq:\n  - id: a\n   type: u1", "t.ksy:3: this is not YAML: this line doesn't fit below"],
     ["seq:\n  - id: a\n     type: u1", "t.ksy:3: this is not YAML: this line doesn't fit below"],
     ["seq:\n  - id: a\n    if: b ? 1 : 2", "t.ksy:3: this is not YAML: there is a second colon"],
-    ["seq:\n  - id: a\n    if: 'b' == c", 't.ksy:3: this is not YAML: "=" can\'t stand here'],
+    ["seq:\n  - id: a\n    if: 'b' == c", 't.ksy:3: this is not YAML: "=" isn\'t allowed here'],
     ["seq: [\n{id: a, type: u1}]", "t.ksy:2: this is not YAML: this line is inside [ ]"],
     ["seq: []\n---\nseq: []", "t.ksy:2: a second document begins here"],
     [`seq: ${"[".repeat(100_000)}`, "t.ksy:1: this is not YAML: more than 64 levels"],
@@ -286,10 +286,10 @@ describe("if a dump can't be read, the error names the field", () => {
     [
       "seq: [{id: n, type: u4le}, {id: a, size: 0, repeat: expr, repeat-expr: n}]",
       "ffffffff",
-      "the layout asks for far more than the dump has bytes; it stopped at a[",
+      "the layout needs too many steps for a dump of this size; it stopped at a[",
     ],
-    ["seq: [{id: a, size: 0, repeat: eos}]", "00", "far more than the dump has bytes"],
-    ["meta: {id: t}\nseq: [{id: a, type: t}]", "00", "stands in more than 250 structures"],
+    ["seq: [{id: a, size: 0, repeat: eos}]", "00", "too many steps for a dump of this size"],
+    ["meta: {id: t}\nseq: [{id: a, type: t}]", "00", "is nested in more than 250 structures"],
     [
       "seq: [{id: a, size: b}]\ninstances: {b: {size: 1, process: zlib}}",
       "00",

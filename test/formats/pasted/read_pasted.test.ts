@@ -108,7 +108,7 @@ test.each([
   ["00000000: 0a04 080  ...", '1:16 found "0"'],
   ["00000000: 0a04  0803  ....", '1:17 found "0"'],
   ["0000000 040a 0308\n0000004", "1:9 these are words"],
-  ["00000000: 64636261  abcd", "1:21 the characters aren't those of the bytes"],
+  ["00000000: 64636261  abcd", "1:21 the character column doesn't match the bytes"],
 ])("%j is refused at %s", (text, parseError) => {
   expect(read([text])[0][1].slice(0, parseError.length)).toBe(parseError);
 });

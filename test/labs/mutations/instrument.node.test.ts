@@ -44,8 +44,8 @@ function sentences(text: string): string[] {
 }
 
 test.each([
-  ["const SPREAD = 150;", "`SPREAD` is `151` in place of `150`."],
-  ["const SPREAD = 150;", "`SPREAD` is `149` in place of `150`."],
+  ["const SPREAD = 150;", "`SPREAD` is `151` instead of `150`."],
+  ["const SPREAD = 150;", "`SPREAD` is `149` instead of `150`."],
   ["function f(a) { if (a < 2) g(); }", "f: the condition `a < 2` is always true."],
   ["function f(a) { if (a < 2) g(); }", "f: `a <= 2` instead of `a < 2`."],
   ["function f(a) { if (a.ok) g(); }", "f: the condition `a.ok` is negated."],
@@ -79,7 +79,7 @@ test.each([
 
 test("a rule is called by its name", () => {
   expect(sentences("export const RIGHT = { commits: true };")).toEqual([
-    "The rule `commits` is `false` in place of `true`.",
+    "The rule `commits` is `false` instead of `true`.",
   ]);
 });
 

@@ -17,7 +17,7 @@ test("numbers round-trip through delta encoding", () => {
 
 test.each([
   "f: `a <= 2` instead of `a < 2`.",
-  "`SPREAD` is `151` in place of `150`.",
+  "`SPREAD` is `151` instead of `150`.",
   "The rule `f` is off.",
   "f: `$.x` and `$&` change places.",
   "f: nothing is done.",

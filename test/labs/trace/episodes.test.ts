@@ -93,7 +93,7 @@ function checkNumbers(lab: Cluster, elections: readonly Episode[], seen: Witness
   const all = seen.candidacies(lab);
   const numbers = [...new Set(all.map(({ number }) => number))].sort(compareDottedNumbers);
   const reported = elections.flatMap(({ title }) => {
-    const several = title.match(/^\w+s ([\d.]+) to ([\d.]+): nodes? .+ stands? (\d+) times/);
+    const several = title.match(/^\w+s ([\d.]+) to ([\d.]+): nodes? .+ starts? (\d+) elections/);
     if (several === null) return [title.match(/^\w+ ([\d.]+):/)?.[1] as string];
     const [, first = "", last = "", times] = several;
     const own = numbers.slice(numbers.indexOf(first), numbers.indexOf(last) + 1);
@@ -251,7 +251,7 @@ test("each term has its own election, and the reason if it fails", () => {
   const links = [0, 1, 3].flatMap((id) => [`0,5000,2,${id}`, `0,5000,${id},2`]);
   const flags = `--seed 1 --nodes 4 --rounds 5000 --proposals 0 --outage ${links.join()}`;
   expect(reported(episodesOf(scenarioOfFlags(raft, flags))).at(-1)).toBe(
-    "535-5000 Terms 2 to 21: node 2 is cut off and stands 20 times",
+    "535-5000 Terms 2 to 21: node 2 is cut off and starts 20 elections",
   );
 });
 

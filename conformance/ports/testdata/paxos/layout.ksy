@@ -73,7 +73,7 @@ types:
     seq:
       - id: id
         type: u4
-        doc: nodes stand in ascending id order
+        doc: nodes are in ascending id order
         -assay-culprit: The nodes aren't sorted by id, or the bytes before them are too many or too few.
       - id: promised
         type: nodes_promised

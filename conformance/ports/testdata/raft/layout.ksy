@@ -20,19 +20,19 @@ types:
         -assay-culprit: The check that a candidate's log is up to date in RequestVote, or the check of prev_term in AppendEntries.
       - id: payload_len
         type: u4
-        doc: 0 of a no-op
+        doc: 0 for a no-op
         -assay-culprit: The payload is cmd-<i>, not p<i> with two digits, and has no NUL. A no-op has an empty payload.
       - id: payload
         type: str
         size: payload_len
         encoding: ASCII
-        doc: 'ASCII: the client command, cmd-0, cmd-1, …; nothing of a no-op'
+        doc: 'ASCII: the client command, cmd-0, cmd-1, …; empty for a no-op'
         -assay-culprit: The payload is cmd-<i>, not p<i> with two digits, and has no NUL. A no-op has an empty payload.
   nodes:
     seq:
       - id: id
         type: u4
-        doc: nodes stand in ascending id order
+        doc: nodes are in ascending id order
         -assay-culprit: The nodes aren't sorted by id (a map has its own order), or the bytes before them are too many or too few.
       - id: current_term
         type: u8
@@ -45,7 +45,7 @@ types:
         type: u1
         enum: nodes_role
         doc: Follower = 0, Candidate = 1, Leader = 2
-        -assay-culprit: 'The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply, and a candidate on an AppendEntries of its own term. Two leaders, or a leader and a candidate, are right while one of them is cut off.'
+        -assay-culprit: 'The enum mapping: Follower = 0, Candidate = 1, Leader = 2. A node must step down on a higher term, even in a reply, and a candidate on an AppendEntries of its own term. Two leaders, or a leader and a candidate, are valid while one of them is cut off.'
       - id: commit_index
         type: u8
         -assay-culprit: propose must call advance_commit (the n = 1 case). The majority for match_index includes the leader itself, and only entries of the current term count. Followers learn of a commit from the next AppendEntries, even one without entries.

@@ -54,13 +54,13 @@ types:
     seq:
       - id: id
         type: u4
-        doc: nodes stand in ascending id order
+        doc: nodes are in ascending id order
         -assay-culprit: The nodes aren't sorted by id, or the bytes before them are too many or too few.
       - id: role
         type: u1
         enum: nodes_role
         doc: Looking = 0, Following = 1, Leading = 2
-        -assay-culprit: 'Row "a node''s role, which is one of the three": The node is in another state because of an election, a timer or a message. The numbers of the roles look right. Row "a node''s role": The enum mapping: Looking = 0, Following = 1, Leading = 2.'
+        -assay-culprit: 'Row "a valid but wrong role": The node is in another state because of an election, a timer or a message. The numbers of the roles look correct. Row "a node''s role": The enum mapping: Looking = 0, Following = 1, Leading = 2.'
       - id: current_epoch
         type: u4
         -assay-culprit: 'The discovery handshake: the leader''s new epoch must also be above its current_epoch.'

@@ -65,7 +65,8 @@ export class Wire {
     if (wireType === GROUP) return this.groupAt(tag, start, tagEnd, limit, depth);
     // A LEN begins with a varint too.
     let end = wireType === END_GROUP ? tagEnd : this.scalarEnd(wireType, tagEnd, limit);
-    if (end < 0) return { offset: start, message: `field ${tag >>> 3} has no whole number` };
+    if (end < 0)
+      return { offset: start, message: `field ${tag >>> 3} has a truncated or overlong number` };
     let from = tagEnd;
     if (wireType === LEN) {
       const size = this.varint(tagEnd, end);
@@ -143,5 +144,5 @@ export class Wire {
   }
 }
 
-const UNMATCHED_END_GROUP = "a group ends that hasn't begun";
+const UNMATCHED_END_GROUP = "an end-group tag has no matching start";
 const UTF8 = new TextDecoder();

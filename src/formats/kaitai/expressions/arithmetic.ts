@@ -126,7 +126,7 @@ export function describeValue(value: LayoutValue): string {
   if (typeof value === "string") return "a text";
   if (typeof value === "boolean") return String(value);
   if (value instanceof Uint8Array) return "bytes";
-  if (value instanceof FloatValue) return "a fraction";
+  if (value instanceof FloatValue) return "a float";
   if (value instanceof EnumValue) return "a member of an enum: write .to_i";
   return Array.isArray(value) ? "a list" : "a structure";
 }

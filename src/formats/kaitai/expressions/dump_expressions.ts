@@ -224,7 +224,7 @@ export class DumpExpressions implements ExpressionHost {
 function expressionErrorMessage(error: unknown): string | null {
   if (error instanceof DumpParseError || !(error instanceof Error)) return null;
   if (error instanceof LayoutError || error.name === "Error") return error.message;
-  return isStackOverflow(error) ? "too many operators and instances need each other" : null;
+  return isStackOverflow(error) ? "operators and instances are nested too deeply" : null;
 }
 
 /** The stream that an instance reads from, positioned at its `pos`. */

@@ -178,7 +178,7 @@ function element(of: LayoutValue, index: LayoutValue): LayoutValue {
   const found = list?.[index];
   if (found === undefined) {
     throw new Error(
-      `there is no element ${index} in ${list === null ? describeValue(of) : list.length}`,
+      `there is no element ${index} in ${list === null ? describeValue(of) : `a list of ${list.length}`}`,
     );
   }
   return found;

@@ -137,7 +137,7 @@ class Parser {
   private type(): string {
     let type = "";
     while (!this.take(">")) {
-      if (this.token.kind === "end") throw new Error("expected > behind a type");
+      if (this.token.kind === "end") throw new Error("expected > after a type");
       type += this.token.text;
       this.at++;
     }

@@ -142,7 +142,7 @@ export function checkKeysOfType(id: string, members: Members, type: FieldType, w
 
 const TYPE_DESCRIPTIONS: Readonly<Record<FieldType["kind"], string>> = {
   integer: "whole numbers",
-  float: "fractions",
+  float: "floats",
   bits: "bits",
   text: "texts",
   bytes: "bytes",

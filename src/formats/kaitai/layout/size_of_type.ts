@@ -36,7 +36,7 @@ export function bytesOfFields(
 
 function bitsOfStruct(type: LayoutType, files: Files, level: number): number {
   if (level > LIMITS.layout_levels) {
-    throw new Error(`${type.name} stands in more than ${LIMITS.layout_levels} types`);
+    throw new Error(`${type.name} is nested in more than ${LIMITS.layout_levels} types`);
   }
   const found = sizeCache.get(type);
   if (typeof found === "number") return found;

@@ -61,7 +61,7 @@ function explainYamlError(
   if (reason.startsWith("nesting"))
     return errorHere(`more than ${MAX_YAML_DEPTH} levels; expected fewer`);
   if (/^.*\u00a0/.test(text.slice(lineStart(at)))) {
-    return errorHere("a no-break space stands in this line; type a plain one");
+    return errorHere("this line has a no-break space; use a plain space");
   }
   const open = openAt(text, at);
   if (open !== null && (before.trim() === "" || reason.startsWith("unexpected end"))) {
@@ -84,7 +84,9 @@ function explainYamlError(
   }
   return sign === ":" || (before.trim() === "" && /[\w-]/.test(sign))
     ? errorHere("this line doesn't fit below the one above it; check its indentation and its dash")
-    : errorHere(`${JSON.stringify(sign)} can't stand here; expected quotes around the whole text`);
+    : errorHere(
+        `${JSON.stringify(sign)} isn't allowed here; expected quotes around the whole text`,
+      );
 }
 
 /** The innermost bracket or quote that is still open at `end`; null if there is none. */

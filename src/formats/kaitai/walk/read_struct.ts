@@ -56,7 +56,7 @@ export class StructReader {
   ): ParsedStruct {
     const type = this.layout.names.typeOf(path, struct.type, field);
     if (struct.depth === LIMITS.layout_levels) {
-      const reason = `stands in more than ${LIMITS.layout_levels} structures (layout_levels)`;
+      const reason = `is nested in more than ${LIMITS.layout_levels} structures (layout_levels)`;
       const { message, place } = parseErrorAt(struct, field, index, reason);
       throw new DumpLimitError(message, place);
     }

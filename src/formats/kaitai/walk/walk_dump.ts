@@ -340,8 +340,8 @@ export class DumpWalk {
     const last = found.field === null ? "" : `; it stopped at ${found.path()}, byte ${found.start}`;
     throw new DumpLimitError(
       budget.isCapped
-        ? `the dump takes more than ${layout.max_steps} steps to read${last}. Only that many are made here (served_layout_steps)`
-        : `the layout asks for far more than the dump has bytes${last} (layout_steps). Is a count read from the wrong place?`,
+        ? `the dump takes more than ${layout.max_steps} steps to read${last}. That is the limit here (served_layout_steps)`
+        : `the layout needs too many steps for a dump of this size${last} (layout_steps). Is a count read from the wrong place?`,
     );
   }
 

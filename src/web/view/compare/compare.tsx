@@ -227,7 +227,7 @@ function Progress({
           {...(share === null ? {} : { value: share })}
         />{" "}
         <span role="status">
-          {isParsing ? "Reading both files by the layout…" : "Comparing…"}
+          {isParsing ? "Parsing both files with the layout…" : "Comparing…"}
           {isShown && ` The first byte that differs is ${at} (${hexOffset(at)}).`}
         </span>
         {share !== null && ` about ${share} %`}

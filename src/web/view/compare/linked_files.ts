@@ -93,7 +93,7 @@ export async function readInputFile(file: File): Promise<InputFile> {
   const { name, size } = file;
   if (size > LIMITS.body_bytes) {
     throw new Error(
-      `${name} has ${size} bytes; the page takes up to ${LIMITS.body_bytes}. Run assay diff for larger files.`,
+      `${name} has ${size} bytes; the web UI takes up to ${LIMITS.body_bytes}. Run assay diff for larger files.`,
     );
   }
   try {

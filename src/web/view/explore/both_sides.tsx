@@ -31,7 +31,7 @@ export function BothSides({
       {shown.handled !== null && shown.sides.every(({ messages }) => messages.length > 0) && (
         <MessageLine message={shown.handled} />
       )}
-      <Side {...{ lab, shown }} name="right" title="The right run" planned={planned[0]} />
+      <Side {...{ lab, shown }} name="right" title="The correct run" planned={planned[0]} />
       <Side
         {...{ lab, shown }}
         name="wrong"

@@ -84,7 +84,9 @@ function NotableSteps({
       step,
       words: first > step ? "A hidden value begins to differ." : "The runs begin to differ.",
     },
-    ...(first === step ? [] : [{ step: first, words: earlier ?? "The difference shows." }]),
+    ...(first === step
+      ? []
+      : [{ step: first, words: earlier ?? "The difference becomes visible." }]),
     ...(harm?.isHere ? [{ step: harm.tick, words: harm.sentence }] : []),
     { step: timeline.steps - 1, words: "The run ends." },
   ].sort((a, b) => a.step - b.step);

@@ -22,7 +22,7 @@ export function Diagram({ lab, subject, tick, state }: RunProps & Pick<ViewProps
           {/* As an image, its styles can't affect the page. */}
           <img
             src={`data:image/svg+xml,${encodeURIComponent(result.svg)}`}
-            alt={`A line for each ${lab.scope.row_name}, time from left to right. The player above tells the same events.`}
+            alt={`A line for each ${lab.scope.row_name}, time from left to right. The player above describes the same events.`}
             onLoad={({ currentTarget }) =>
               reveal(currentTarget, (tick - result.from) / (result.until - result.from))
             }

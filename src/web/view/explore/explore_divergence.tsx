@@ -38,11 +38,11 @@ function describeDivergence({ kind, steps, divergence }: BugComparison, step_nam
     return `${run} stays wrong from ${step_name} ${step} on`;
   }
   if (steps !== null) {
-    return `${run} is right, but has ${plural(steps.other, step_name)} instead of ${steps.right}`;
+    return `${run} is correct, but has ${plural(steps.other, step_name)} instead of ${steps.right}`;
   }
   return kind === "written"
-    ? `${run} is right: only its dump is written differently`
-    : `${run} is right in this scenario`;
+    ? `${run} is correct: only its dump is written differently`
+    : `${run} is correct in this scenario`;
 }
 
 /** Explains the bug, and names the first step in which its run differs. */
@@ -82,7 +82,7 @@ export function DivergenceHeader({
           {describeDivergence(comparison, step_name)}
         </h2>
         <button type="button" class="quiet" onClick={onEnd}>
-          Show the right run alone
+          Show only the correct run
         </button>
         <CopyLink link={() => location.href} />
       </div>

@@ -16,7 +16,7 @@ export function BothDumps({ subject, state, change, comparison }: DumpProps) {
   return (
     <DumpBrowser
       sides={result.sides}
-      names={["Right dump", "Wrong dump"]}
+      names={["Expected dump", "Wrong dump"]}
       at={state.at}
       onSelect={(at) => change({ at })}
     />

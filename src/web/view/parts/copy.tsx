@@ -102,7 +102,7 @@ export function DownloadButton({
   };
   return (
     <button type="button" onClick={save} disabled={isWaiting}>
-      {isWaiting ? `${children}: waits for the search…` : children}
+      {isWaiting ? `${children}: waiting for the search…` : children}
     </button>
   );
 }

@@ -96,7 +96,7 @@ export function SubjectForm({
               }
             >
               {subject.scenario !== null && chosen === undefined && (
-                <option value={subject.scenario}>{subject.scenario}: there is none</option>
+                <option value={subject.scenario}>{subject.scenario}: no such scenario</option>
               )}
               {[...Map.groupBy(lab.scenarios, ({ suite }) => suite)].map(([suite, own]) => (
                 <optgroup key={suite} label={suite}>

@@ -27,7 +27,7 @@ export function SuitesView({ labs, subject, change }: ViewProps) {
     <div class="suites">
       <h1>Suites</h1>
       <p class="about">
-        Run your program in all scenarios of a suite. Each scenario catches other bugs.
+        Run your program in all scenarios of a suite. Each scenario catches different bugs.
       </p>
       <div class="subject">
         <LabSelect labs={labs} value={lab} onChange={(next) => change({ subject: next }, "push")} />

@@ -12,8 +12,8 @@ export function linkTo(tab: Tab, lab: string, scenario: string, bug: string | nu
 export function KnownBugs({ lab, suite: { id, bugs } }: { lab: string; suite: SuiteSummary }) {
   const { protocol, format, unseen } = bugGroups(bugs);
   const groups = [
-    ["Bugs of the protocol", protocol],
-    ["Bugs of the dump's format", format],
+    ["Protocol bugs", protocol],
+    ["Dump format bugs", format],
     [`${plural(unseen.length, "bug")} that no scenario here catches`, unseen],
   ] as const;
   return (
@@ -57,7 +57,7 @@ function bugEntry(lab: string, bug: SuiteSummary["bugs"][number]) {
             href={linkTo("explore", lab, one, id)}
           >
             {one}
-            {sometimes.includes(one) && <span class="unseen"> in some readings of the bug</span>}
+            {sometimes.includes(one) && <span class="unseen"> in some variants of the bug</span>}
           </a>
         ))}
       </span>

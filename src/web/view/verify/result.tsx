@@ -107,8 +107,8 @@ export function ResultHead({
 /** The sentence beside the verdict. */
 export function describeVerdict(report: Report): string {
   return wasDamaged(report)
-    ? "Your program's dump is right, but it was changed on its way here."
-    : sentenceOf(report, { actual: "Your dump", right: "right" });
+    ? "Your program's dump is correct, but it was changed on its way here."
+    : sentenceOf(report, { actual: "Your dump", right: "correct" });
 }
 
 /** Whether a correct dump was corrupted in transport. Its first difference means nothing then. */
@@ -124,11 +124,11 @@ function describeLinkedFinding(
   finding: LinkedFinding,
 ): string {
   const ask = "Drop the dump to see its bytes.";
-  const differs = "The hash in the link is not that of the right dump";
+  const differs = "The link's hash doesn't match the expected dump";
   if (sides === null) return `${differs}. ${ask}`;
   return matchesExpectedDump(sides, expected, finding)
-    ? `${differs}. The expected value in the link is right. ${ask}`
-    : `${differs}, but the right dump has another value in this field: the link may be for another version or scenario. ${ask}`;
+    ? `${differs}. The expected value in the link is correct. ${ask}`
+    : `${differs}, but the expected dump has another value in this field: the link may be for another version or scenario. ${ask}`;
 }
 
 function matchesExpectedDump(

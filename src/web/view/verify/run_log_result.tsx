@@ -83,7 +83,7 @@ export function RunLogResult({
                   class="button primary"
                   href={fragmentOf({ ...EMPTY_STATE, tab: "explore", subject, tick })}
                 >
-                  See the right run in {lab.step_name} {tick}
+                  See the correct run at {lab.step_name} {tick}
                 </a>
               </p>
             )}
@@ -92,7 +92,7 @@ export function RunLogResult({
       )}
       {tick !== null && (
         <details class="note" open={isUnexplained && divergence === null}>
-          <summary>The wrong lines, and the right run there</summary>
+          <summary>The wrong lines, compared with the correct run</summary>
           {rest}
         </details>
       )}

@@ -30,9 +30,8 @@ export function DumpSet({
     <p class="actions dump-set">
       <b>
         {isAllCorrect ? `All ${correctCount}` : `${correctCount} of ${set.length}`} dumps{" "}
-        {correctCount === 1 ? "is" : "are"} right
-        {recognised.length > 0 && `, with scenarios that were recognised: ${recognised.join(", ")}`}
-        .
+        {correctCount === 1 ? "is" : "are"} correct
+        {recognised.length > 0 && `; recognised scenarios: ${recognised.join(", ")}`}.
       </b>
       {others.length > 0 && label}
       {isAllCorrect && eventLogCount === 0 && "No events came with them."}

@@ -403,7 +403,7 @@ function useStoredDump(
     let isCurrent = true;
     loadStoredDump(wanted).then((stored) => {
       if (!isCurrent) return;
-      if (stored !== null) setHeld({ name: "the kept dump", dump: stored, sha256: wanted });
+      if (stored !== null) setHeld({ name: "the stored dump", dump: stored, sha256: wanted });
       setFirst(false);
     });
     return () => {
