@@ -58,7 +58,7 @@ export async function examEvidence(
   lab: Lab,
   program: Program,
   suite: string,
-  { listings: withRunLogs = true } = {},
+  { withRunLogs = true } = {},
 ): Promise<Evidence> {
   const cases: CaseEvidence[] = [];
   for (const listed of suiteById(lab.suites, suite)?.scenarios ?? []) {
