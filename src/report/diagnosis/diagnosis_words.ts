@@ -393,5 +393,5 @@ function describePart(part: SearchPart): string {
   if (typeof part === "string") return PARTS[part];
   if ("scenario" in part) return part.scenario;
   const bugs = part.bugs.join(" with ");
-  return part.reading === null ? bugs : `${bugs}, variant ${part.reading + 1}`;
+  return part.reading === null ? bugs : `${bugs}, variant ${part.reading}`;
 }
