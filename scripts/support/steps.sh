@@ -32,7 +32,8 @@ tests() {
   vitest run --project page --project worker "${options[@]}" --outputFile.json=build/tests_web.json >build/tests_web.log 2>&1 &
   vitest run --project '!core' --project '!page' --project '!worker' "${options[@]}" --outputFile.json=build/tests_cli.json || true
   wait "$core" "$!" || true
-  cat build/tests_{core,web}.log
+  # workerd warns whenever a test reads NDJSON as text.
+  sed '/^console warning; message = Called .text() on an HTTP body/d' build/tests_{core,web}.log
   {
     read -r tests_passed tests_failed left
     while IFS= read -r failure; do failures+=("$failure"); done
