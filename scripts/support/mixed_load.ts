@@ -49,7 +49,7 @@ async function kindsOf(url: string): Promise<RequestKind[]> {
       request: (serial) => [`${lab}/expected?seed=${serial}&${own}&format=text`],
     },
     {
-      name: "right dump",
+      name: "correct dump",
       share: 8,
       isCheap: true,
       request: () => [`${lab}/verify?scenario=F`, dump],
