@@ -48,7 +48,7 @@ export async function readWholeBody(
   });
 }
 
-/** Reads a body of text. Throws like {@link readWhole}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */
+/** Reads a body of text. Throws like {@link readWholeBody}, and `invalid-body` if the text is neither UTF-8 nor UTF-16. */
 export async function readText(
   request: Request,
   max: number,
