@@ -1,10 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { transformSync } from "rolldown/utils";
+import { findLayoutBugs } from "../labs/mutations/layout_mutations.ts";
 import { differencesOf } from "../labs/mutations/mutation_columns.ts";
 import { type MutationTable, parseMutationTable } from "../labs/parts/mutation_table.ts";
 import type { Places } from "../labs/parts/places.ts";
 import type { SimulationSources } from "../labs/parts/simulation_sources.ts";
+import { REGISTRY } from "../labs/registry.ts";
 import { importsOf, parse, type Source } from "./ast.ts";
 import { BuildStamp, filesIn } from "./build_stamp.ts";
 import {
@@ -48,8 +50,15 @@ export interface InstrumentedSources {
 /** Generates the instrumented simulations of all labs and the table of their rules, unless they are up to date. */
 export async function buildMutants(): Promise<void> {
   const index = join(GENERATED, "index.js");
-  const tables = filesIn("data").filter((path) => path.endsWith("/changes.json"));
-  const folders = ["src/base", "src/build", SPECIFICATION, PUBLISHED_NAMES, PUBLISHED_IDS];
+  const tables = filesIn("data").filter((path) => /\/(changes|suites)\.json$/.test(path));
+  const folders = [
+    "src/base",
+    "src/build",
+    "src/formats/dump",
+    SPECIFICATION,
+    PUBLISHED_NAMES,
+    PUBLISHED_IDS,
+  ];
   const written = filesIn("src/labs").filter((path) => !path.includes("/generated/"));
   const stamp = new BuildStamp(index, ["package-lock.json", ...written, ...folders, ...tables]);
   if (stamp.isCurrent) return;
@@ -66,13 +75,7 @@ export async function buildMutants(): Promise<void> {
     ...columnModules("ids", sites, idRow),
     ...columnModules("texts", sites, textRow),
   ];
-  const entries = labs.map(
-    (lab) => `${lab}: {
-simulation: () => import("./${lab}/index.js"),
-texts: () => import("./${lab}/texts.js"),
-classes: () => import("./${lab}/classes.js"),
-},`,
-  );
+  const entries = await Promise.all(labs.map(indexEntry));
   for (const [path, text] of columns) modules.set(path, text);
   modules.set("rules.js", await rulesModule(labs));
   modules.set("index.js", `export const GENERATED = {\n${entries.join("\n")}\n};\n`);
@@ -82,6 +85,17 @@ classes: () => import("./${lab}/classes.js"),
     if (path.endsWith(".js") && !modules.has(relative(GENERATED, file))) rmSync(file);
   }
   stamp.write();
+}
+
+/** Generates a lab's entry in the index module: a GeneratedLab. */
+async function indexEntry(id: string): Promise<string> {
+  const lab = await REGISTRY.find((entry) => entry.id === id)?.load();
+  return `${id}: {
+simulation: () => import("./${id}/index.js"),
+texts: () => import("./${id}/texts.js"),
+classes: () => import("./${id}/classes.js"),
+layoutBugs: ${JSON.stringify(lab === undefined ? null : findLayoutBugs(lab))},
+},`;
 }
 
 /** Reads the lab's mutation table, written by `node scripts/mutants.ts classify`; null if it doesn't exist. */

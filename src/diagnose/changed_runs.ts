@@ -13,10 +13,14 @@ import type {
   ScopeValue,
 } from "../labs/lab.ts";
 import { type MutationCoverage, type Mutations, mutationsOf } from "../labs/mutations/index.ts";
+import {
+  findLayoutBugs,
+  type LayoutBugs,
+  layoutChangesOf,
+} from "../labs/mutations/layout_mutations.ts";
 import type { Bug, BugVariant, Encoding } from "../labs/parts/bug.ts";
 import type { Observer, SendObserver } from "../labs/parts/events.ts";
 import type { ParameterChange } from "../labs/parts/parameter_changes.ts";
-import { EncodingBugMatcher } from "./encoding_bug_matcher.ts";
 import type { TransportBug } from "./transports.ts";
 
 /** A change that makes a program wrong. One run can have several. */
@@ -60,7 +64,7 @@ const runsByLab = new WeakMap<Lab, ChangedRuns>();
 export class ChangedRuns {
   readonly lab: Lab;
   readonly mutations: Mutations | null;
-  private readonly bugMatcher: EncodingBugMatcher;
+  private layoutBugs: LayoutBugs | null = null;
   /** The layout mutations that are equivalent to known encoding bugs, by bug id. Computed when encodings are first combined. */
   private changesByBug: ReadonlyMap<string, ByteChange> | null = null;
   private readonly layouts = new Map<string, Encoding | null>();
@@ -70,7 +74,6 @@ export class ChangedRuns {
   private constructor(lab: Lab, mutations: Mutations | null) {
     this.lab = lab;
     this.mutations = mutations;
-    this.bugMatcher = new EncodingBugMatcher(lab);
   }
 
   static async of(lab: Lab): Promise<ChangedRuns> {
@@ -172,9 +175,11 @@ export class ChangedRuns {
     }
   }
 
-  /** The known encoding bug that is equivalent to a layout mutation, or null. The first call simulates a few scenarios. */
+  /** The known encoding bug that is equivalent to a layout mutation, or null. */
   bugOf(change: ByteChange): Bug | null {
-    return this.bugMatcher.bugOf(change);
+    this.layoutBugs ??= this.mutations?.layoutBugs ?? findLayoutBugs(this.lab);
+    const id = this.layoutBugs[change.id];
+    return this.lab.bugs.find((bug) => bug.id === id) ?? null;
   }
 
   /** The combined encoding of all parts that change the layout; null if there are none or they don't fit together. */
@@ -229,11 +234,6 @@ export class ChangedRuns {
     if (change === undefined) return null;
     return byteChangesOf(layout).find(({ id }) => id === change.id) ?? null;
   }
-}
-
-/** The generic layout mutations, plus those that the lab declares. */
-export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly ByteChange[] {
-  return [...byteChangesOf(layout), ...layout_changes];
 }
 
 function mutationNumbers(parts: readonly ProgramChange[]): number[] {

@@ -1,14 +1,10 @@
 import { Problem } from "../base/errors.ts";
 import type { Scenario } from "../labs/lab.ts";
+import { layoutChangesOf } from "../labs/mutations/layout_mutations.ts";
 import { type Bug, type BugVariant, variantsOf } from "../labs/parts/bug.ts";
 import { withoutFullStop } from "../labs/parts/narration.ts";
 import { parameterChangesOf } from "../labs/parts/parameter_changes.ts";
-import {
-  ChangedRuns,
-  isEncodingChange,
-  layoutChangesOf,
-  type ProgramChange,
-} from "./changed_runs.ts";
+import { ChangedRuns, isEncodingChange, type ProgramChange } from "./changed_runs.ts";
 import { displayableRun } from "./displayable_run.ts";
 import { scenarioOfName } from "./other_scenario.ts";
 

@@ -2,17 +2,13 @@ import type { RunContext } from "../base/run_context.ts";
 import type { ByteChange } from "../formats/dump/layout.ts";
 import type { Lab, Run, Scenario } from "../labs/lab.ts";
 import type { MutationClass, Mutations } from "../labs/mutations/index.ts";
+import { layoutChangesOf } from "../labs/mutations/layout_mutations.ts";
 import type { Misreading } from "../labs/parts/bug.ts";
 import { type Bug, variantsOf } from "../labs/parts/bug.ts";
 import { isWrongDumpLetter, letterOf } from "../labs/parts/mutation_table.ts";
 import { type ParameterChange, parameterChangesOf } from "../labs/parts/parameter_changes.ts";
 import type { BrokenRule } from "../labs/parts/places.ts";
-import {
-  type ChangedRunOptions,
-  ChangedRuns,
-  layoutChangesOf,
-  type ProgramChange,
-} from "./changed_runs.ts";
+import { type ChangedRunOptions, ChangedRuns, type ProgramChange } from "./changed_runs.ts";
 import { PROGRAM_TRANSPORT_BUGS } from "./transports.ts";
 
 /** Describes a mutation of a correct program. */
@@ -177,11 +173,13 @@ function bugVariantsOf(runs: ChangedRuns, bug: Bug): Hypothesis[] {
 
 function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
   const { id, kind, sentence } = change;
-  const made = createHypothesis(
+  const bug = runs.bugOf(change);
+  return createHypothesis(
     runs,
     `layout:${id}`,
     { of: "layout", change },
     {
+      bugs: bug === null ? [] : [bug],
       change: {
         id,
         of: "layout",
@@ -195,14 +193,6 @@ function layoutHypothesis(runs: ChangedRuns, change: ByteChange): Hypothesis {
       },
     },
   );
-  return {
-    ...made,
-    // Lazy, because few mutations are ever reported, and the first lookup simulates several scenarios.
-    get bugs() {
-      const bug = runs.bugOf(change);
-      return bug === null ? [] : [bug];
-    },
-  };
 }
 
 function parameterHypothesis(runs: ChangedRuns, change: ParameterChange): Hypothesis {

@@ -60,8 +60,6 @@ export async function prepareLookUps(lab: Lab): Promise<void> {
   const { searched } = await numberingOf(lab);
   // The texts of all mutations load together.
   await searched.at(-1)?.describe();
-  // Reading `bugs` of one layout mutation simulates the runs that all others reuse.
-  searched.find((one) => one.part.of === "layout" && one.bugs.length > 0);
 }
 
 const fingerprints = new WeakMap<SuiteScenario, string>();

@@ -3,6 +3,7 @@ import type { Lab, RunOptions, Scenario } from "../lab.ts";
 import type { BugVariant } from "../parts/bug.ts";
 import type { BrokenRule } from "../parts/places.ts";
 import type { ClassColumns, GeneratedLab, InstrumentedLab, TextColumn } from "./generated/index.js";
+import type { LayoutBugs } from "./layout_mutations.ts";
 import { joinSentence, readColumns, sumsOf } from "./mutation_columns.ts";
 import { INSTRUMENTED_SLOWDOWN, MAX_FUEL, MutantAborted, MutantRun } from "./run.ts";
 
@@ -78,6 +79,7 @@ async function load(lab: Lab): Promise<Mutations | null> {
 export class Mutations {
   /** Mutations are numbered 1 .. count. */
   readonly count: number;
+  readonly layoutBugs: LayoutBugs | null;
   private readonly generated: GeneratedLab;
   private readonly simulation: InstrumentedLab;
   private readonly ids: readonly string[];
@@ -90,6 +92,7 @@ export class Mutations {
     const { name, mutator, hash } = readColumns(simulation.ids);
     this.ids = ["", ...name.map((one, i) => `${one}:${mutator[i]}:${hash[i]}`)];
     this.count = name.length;
+    this.layoutBugs = generated.layoutBugs;
   }
 
   idOf(number: number): string {

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { hex } from "../../../src/base/hex.ts";
-import { EncodingBugMatcher } from "../../../src/diagnose/encoding_bug_matcher.ts";
 import { byteChangesOf } from "../../../src/formats/dump/byte_changes.ts";
 import { encode } from "../../../src/formats/dump/encode.ts";
 import {
@@ -127,14 +126,4 @@ test.each(LABS)("the changes of $id have unique ids and sentences", (lab) => {
   expect(changes.length).toBeGreaterThan(50);
   expect(new Set(changes.map(({ id }) => id)).size).toBe(changes.length);
   expect(new Set(changes.map(({ sentence }) => sentence)).size).toBe(changes.length);
-});
-
-test.each(LABS)("changes of $id that are known bugs have the bugs' names", (lab) => {
-  const names = new EncodingBugMatcher(lab);
-  const bugs = byteChangesOf(lab.layout).map((change) => [change.id, names.bugOf(change)?.id]);
-  expect(Object.fromEntries(bugs)).toMatchObject({
-    "all:big-endian": "big-endian",
-    "magic:nul": "magic-nul",
-    "magic:twice": undefined,
-  });
 });

@@ -1,5 +1,6 @@
 import type { Run, RunOptions } from "../../lab.ts";
 import type { BugVariant } from "../../parts/bug.ts";
+import type { LayoutBugs } from "../layout_mutations.ts";
 import type { MutationColumns } from "../mutation_columns.ts";
 import type { Switch } from "../switch.ts";
 
@@ -42,6 +43,8 @@ export interface GeneratedLab {
   readonly simulation: () => Promise<InstrumentedLab>;
   readonly texts: () => Promise<{ readonly texts: MutationColumns<TextColumn> }>;
   readonly classes: () => Promise<{ readonly classes: ClassColumns }>;
+  /** Null for a new lab that isn't in the registry yet. */
+  readonly layoutBugs: LayoutBugs | null;
 }
 
 export const GENERATED: Readonly<Record<string, GeneratedLab>>;

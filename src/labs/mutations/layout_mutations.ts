@@ -1,0 +1,52 @@
+import { areEqual } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { byteChangesOf } from "../../formats/dump/byte_changes.ts";
+import type { ByteChange } from "../../formats/dump/layout.ts";
+import { listedScenarios, scenarioOfSuite } from "../define.ts";
+import { runOf } from "../expected.ts";
+import type { Lab, Run } from "../lab.ts";
+import { bugsOf, type Encoding, variantsOf } from "../parts/bug.ts";
+
+/** Maps the id of a layout mutation to the id of the known bug that it is equivalent to. Most mutations have none. */
+export type LayoutBugs = Readonly<Record<string, string>>;
+
+/** The generic layout mutations, plus those that the lab declares. */
+export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly ByteChange[] {
+  return [...byteChangesOf(layout), ...layout_changes];
+}
+
+/**
+ * Finds the known encoding bugs that are equivalent to layout mutations, because a bug's text explains more. Both must give the same
+ * final dumps in the lab's first short scenarios, and at least one dump must be wrong. So these scenarios should have varied states:
+ * uncommitted history, deleted keys, ten items of a kind.
+ *
+ * This is too slow for a Worker's startup, so the build stores the result with the lab's mutations.
+ */
+export function findLayoutBugs(lab: Lab): LayoutBugs {
+  const states = listedScenarios(lab)
+    .map((listed) => scenarioOfSuite(lab, listed))
+    .filter(({ steps }) => steps <= LIMITS.naming_steps)
+    .slice(0, LIMITS.naming_states)
+    .map((scenario) => cachedDumps(runOf(scenario)));
+  const variants = bugsOf(lab.bugs, "encoding").flatMap((bug) => variantsOf(bug));
+
+  const bugs: Record<string, string> = {};
+  for (const change of layoutChangesOf(lab)) {
+    const equivalent = variants.find((variant) =>
+      states.every((dump) => areEqual(dump(change), dump(variant))),
+    );
+    if (equivalent === undefined) continue;
+    if (states.some((dump) => !areEqual(dump(change), dump()))) bugs[change.id] = equivalent.bug;
+  }
+  return bugs;
+}
+
+/** Returns a function that dumps a finished run, once for each encoding. */
+function cachedDumps(run: Run): (encoding?: Encoding) => Uint8Array {
+  const dumps = new Map<Encoding | undefined, Uint8Array>();
+  return (encoding) => {
+    const dump = dumps.get(encoding) ?? run.dump(encoding);
+    dumps.set(encoding, dump);
+    return dump;
+  };
+}
