@@ -8,8 +8,12 @@ import { join } from "node:path";
 import { MAX_KIB, MAX_TOTAL_KIB, workerSize } from "./support/worker_size.ts";
 import { CAN_MEASURE_CPU, measureStartupCpu } from "./support/workerd_cpu.ts";
 
-/** The CPU limit for startup, including warm-up. The platform rejects a Worker that needs 1000 ms. */
-const MAX_STARTUP_MS = 500;
+/** Our CPU budget for startup, including warm-up. */
+const STARTUP_BUDGET_MS = 500;
+/** The budget is for a machine that starts an empty Worker in this time. On a slower or busy one, it grows in proportion. */
+const REFERENCE_BASELINE_MS = 165;
+/** The platform rejects a Worker that needs more, so the budget never exceeds this. */
+const PLATFORM_STARTUP_MS = 1000;
 
 const ENVIRONMENTS = [
   ["the free plan", ""],
@@ -22,6 +26,14 @@ function checkLimit(what: string, value: number, unit: string, max: number): voi
   const verdict = value <= max ? `at most ${max}` : `MORE THAN ${max}`;
   if (value > max) isOverLimit = true;
   console.log(`  ${what.padEnd(44)}${value.toFixed(1).padStart(7)} ${unit}  ${verdict}`);
+}
+
+async function checkStartup(): Promise<void> {
+  const { baseline, oracle } = await measureStartupCpu();
+  const slowdown = Math.max(1, baseline / REFERENCE_BASELINE_MS);
+  const max = Math.min(Math.round(STARTUP_BUDGET_MS * slowdown), PLATFORM_STARTUP_MS);
+  console.log(`the start in workerd: an empty Worker takes ${baseline.toFixed(1)} ms of CPU`);
+  checkLimit("CPU that the oracle adds", oracle, "ms ", max);
 }
 
 function wrangler(...args: string[]): string {
@@ -50,7 +62,6 @@ for (const [name, environment] of ENVIRONMENTS) {
   checkLimit("the largest of the other modules, gzip", largest, "KiB", MAX_KIB);
   checkLimit("all modules, gzip", all, "KiB", MAX_TOTAL_KIB);
 }
-if (CAN_MEASURE_CPU)
-  checkLimit("CPU of the start, in workerd", await measureStartupCpu(), "ms ", MAX_STARTUP_MS);
+if (CAN_MEASURE_CPU) await checkStartup();
 else console.log("  CPU of the start: left out, there is no /proc here");
 if (isOverLimit) process.exitCode = 1;

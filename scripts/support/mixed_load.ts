@@ -2,6 +2,7 @@ import { scenarioById } from "../../src/labs/define.ts";
 import { zab } from "../../src/labs/zab/index.ts";
 import { formOf } from "../worst/two_files.ts";
 import { fullOrShort } from "./bench_size.ts";
+import { median } from "./median.ts";
 import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
 import { wrongDumps } from "./wrong_dumps.ts";
 
@@ -121,7 +122,7 @@ async function measure(
 
 function medianOf(kind: RequestKind, { responses }: LoadResult): number {
   const latencies = responses.filter((one) => one.kind === kind).map(({ latency }) => latency);
-  return latencies.sort((a, b) => a - b)[latencies.length >> 1] ?? 0;
+  return median(latencies);
 }
 
 function print(cells: readonly string[]): void {

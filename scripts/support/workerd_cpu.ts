@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { compatibility, ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { type Oracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
 import { freePlanBindings } from "./free_plan.ts";
+import { median } from "./median.ts";
 
 /**
- * The CPU time of workerd, as the scheduler counts it. Other processes don't add to it but slow it down, so the lowest of several
- * measurements is the best.
+ * The CPU time of workerd, as the scheduler counts it. Other processes don't add to it but slow it down, so measure several
+ * times.
  */
 
 /** Whether this system counts CPU time per thread. */
@@ -94,25 +95,33 @@ function startEmpty(): Promise<MeteredWorker> {
   );
 }
 
-/** How often to start each Worker. The lowest time counts, because other processes can only increase it. */
-const STARTS = 5;
+/** How often to start each Worker. The medians count: on a busy machine, their ratio is steadier than that of the lowest times. */
+const STARTS = 15;
 
-/**
- * The CPU time that starting the Worker takes beyond an empty one, in milliseconds of the thread that runs it. The platform limits
- * this time.
- */
-export async function measureStartupCpu(): Promise<number> {
-  const fastest = async (start: () => Promise<MeteredWorker>): Promise<number> => {
-    const times: number[] = [];
-    for (let i = 0; i < STARTS; i++) {
-      const { cpu, stop } = await start();
-      times.push(cpu().own);
-      await stop();
-    }
-    return Math.min(...times);
-  };
+/** CPU times in milliseconds, of the thread that runs the Worker. */
+export interface StartupCpu {
+  /** Starting workerd with an empty Worker. It shows how fast the machine is at the moment. */
+  readonly baseline: number;
+  /** The time that the oracle adds to the baseline. The platform limits it. */
+  readonly oracle: number;
+}
+
+export async function measureStartupCpu(): Promise<StartupCpu> {
   // The free plan has the longest warm-up. The static assets don't count towards startup.
-  const start = () =>
-    startMetered(() => startOracle({ bindings: freePlanBindings(), hasPage: false }));
-  return (await fastest(start)) - (await fastest(startEmpty));
+  const settings = { bindings: freePlanBindings(), hasPage: false };
+  const emptyTimes: number[] = [];
+  const oracleTimes: number[] = [];
+  // Alternate, so that a change in the machine's load affects both.
+  for (let i = 0; i < STARTS; i++) {
+    emptyTimes.push(await readCpuAndStop(await startEmpty()));
+    oracleTimes.push(await readCpuAndStop(await startMetered(() => startOracle(settings))));
+  }
+  const baseline = median(emptyTimes);
+  return { baseline, oracle: median(oracleTimes) - baseline };
+}
+
+async function readCpuAndStop({ cpu, stop }: MeteredWorker): Promise<number> {
+  const { own } = cpu();
+  await stop();
+  return own;
 }
