@@ -10,7 +10,7 @@ import { CAN_MEASURE_CPU, measureStartupCpu } from "./support/workerd_cpu.ts";
 
 /** Our CPU budget for startup, including warm-up. */
 const STARTUP_BUDGET_MS = 500;
-/** The budget is for a machine that starts an empty Worker in this time. On a slower or busy one, it grows in proportion. */
+/** The budget is for a machine that starts an empty Worker in this time. Slower machines get proportionally more. */
 const REFERENCE_BASELINE_MS = 165;
 /** The platform rejects a Worker that needs more, so the budget never exceeds this. */
 const PLATFORM_STARTUP_MS = 1000;

@@ -5,10 +5,7 @@ import { type Oracle, startWorker } from "../../src/cli/oracles/miniflare_oracle
 import { freePlanBindings } from "./free_plan.ts";
 import { median } from "./median.ts";
 
-/**
- * The CPU time of workerd, as the scheduler counts it. Other processes don't add to it but slow it down, so measure several
- * times.
- */
+/** The CPU time of workerd, as the scheduler counts it. The same work takes more of it on a busy machine, so measure several times. */
 
 /** Whether this system counts CPU time per thread. */
 export const CAN_MEASURE_CPU = existsSync("/proc/self/schedstat");
@@ -95,7 +92,7 @@ function startEmpty(): Promise<MeteredWorker> {
   );
 }
 
-/** How often to start each Worker. The medians count: on a busy machine, their ratio is steadier than that of the lowest times. */
+/** How often to start each Worker. We compare medians, because the ratio of the lowest times varies more on a busy machine. */
 const STARTS = 15;
 
 /** CPU times in milliseconds, of the thread that runs the Worker. */

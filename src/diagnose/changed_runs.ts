@@ -175,7 +175,7 @@ export class ChangedRuns {
     }
   }
 
-  /** The known encoding bug that is equivalent to a layout mutation, or null. */
+  /** The known encoding bug that is equivalent to a layout mutation, or null. If the build stored no table, the first call simulates. */
   bugOf(change: ByteChange): Bug | null {
     this.layoutBugs ??= this.mutations?.layoutBugs ?? findLayoutBugs(this.lab);
     const id = this.layoutBugs[change.id];

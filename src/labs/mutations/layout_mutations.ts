@@ -20,7 +20,7 @@ export function layoutChangesOf({ layout, layout_changes = [] }: Lab): readonly 
  * final dumps in the lab's first short scenarios, and at least one dump must be wrong. So these scenarios should have varied states:
  * uncommitted history, deleted keys, ten items of a kind.
  *
- * This is too slow for a Worker's startup, so the build stores the result with the lab's mutations.
+ * The build stores the result with the lab's mutations, so that the Worker needn't run these scenarios at startup.
  */
 export function findLayoutBugs(lab: Lab): LayoutBugs {
   const states = listedScenarios(lab)
