@@ -22,6 +22,9 @@ export interface RunContext {
   giveWay?(): Promise<void>;
 }
 
+/** Thrown by `pause` if the user wants the results so far. */
+export class InterruptedError extends Error {}
+
 /** Adapts a context for work that needs little memory. Such work yields to other requests, but never waits for them to finish. */
 export function lightRunContext(runContext: RunContext | undefined): RunContext | undefined {
   return runContext?.giveWay === undefined

@@ -1,5 +1,4 @@
 import { LIMITS } from "../../base/limits.ts";
-import { plural } from "../../base/text/plural.ts";
 import { withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence } from "../../diagnose/evidence.ts";
@@ -21,7 +20,7 @@ import { checkOutputs } from "../output.ts";
 import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
-import { type Invocation, notice } from "../usage.ts";
+import type { Invocation } from "../usage.ts";
 import { defaultSuite, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
 import { DivergenceFinder, type WrongRun } from "./divergence_finder.ts";
 import type { ExamFindings, ExaminedCase, ExaminedLab } from "./examine.ts";
@@ -32,6 +31,7 @@ import {
   examinerOf,
   oracleVersions,
 } from "./examine_scenario.ts";
+import { ProofProgress } from "./proof_progress.ts";
 import { findRefusedFlags } from "./refused_flags.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
@@ -124,16 +124,15 @@ async function findCommonCause(
   };
   const isOver = (): boolean => interruption.isOver || performance.now() > end;
   let observer = new ProgramObserver(examination, lacks.length > 0, isOver);
+  const progress = new ProofProgress(lab);
   const program: RunnableProgram = {
     isOver,
     async observe(scenarios) {
       // If the printed hashes don't belong to the dumps, more of them would wrongly rule out the real cause.
       if (results.some(({ result }) => result.dump_fault === "other-hash")) return [];
       if (end === Number.POSITIVE_INFINITY) resetDeadline(DIAGNOSIS_SECONDS);
-      const fresh = scenarios.filter(({ listed }) => listed === null).length;
-      if (fresh > 1) notice(`assay exam: tests the cause on ${plural(fresh, "new scenario")}`);
       const known = observer.observations.length;
-      await observer.observe(scenarios, jobs);
+      await progress.observe(observer, scenarios, jobs);
       return observer.observations.slice(known).filter(({ sha256 }) => sha256 !== null);
     },
   };
@@ -142,7 +141,8 @@ async function findCommonCause(
   const seen = evidenceOfExam(lab, results);
   const diagnose = (evidence: Evidence) =>
     interruption.unlessInterrupted(async () => {
-      const found = await diagnoseAndConfirm(evidence, program, options);
+      const found = await diagnoseAndConfirm(evidence, program, options, progress);
+      if (interruption.isOver) return found;
       return found && withFirstFailureEffects(evidence, found, interruption.runContext);
     });
   let diagnosis = await diagnose(seen);

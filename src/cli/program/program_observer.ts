@@ -1,8 +1,9 @@
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import { LineParseError, readEvent } from "../../diagnose/events/read_event.ts";
+import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
+import { LineParseError } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
-import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { Scenario } from "../../labs/lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
 import { digestsParseError } from "./output_validators.ts";
@@ -160,33 +161,13 @@ async function hashProgramEvents(
 ): Promise<string | "none" | null> {
   const printed = await runProgram(timed, `${flags} --events`);
   if (printed.kind === "trouble") return printed.trouble.kind === "refused" ? "none" : null;
-  const lines = printed.stdout.toString("latin1").split("\n");
-  if (lines.at(-1) === "") lines.pop();
-  if (lines.length > LIMITS.verified_events) return null;
-  const normaliser = new EventNormaliser(lab);
+  const log = printed.stdout.toString("latin1");
   try {
-    const text = lines.map((line) => `${normaliser.normalise(line)}\n`).join("");
-    return await sha256Hex(Buffer.from(text, "latin1"));
+    const text = normaliseEvents(lab, log);
+    if (text === null) return null;
+    return await sha256Hex(text === log ? printed.stdout : Buffer.from(text, "latin1"));
   } catch (error) {
     if (!(error instanceof LineParseError)) throw error;
     return "none";
-  }
-}
-
-/** Normalises events to the contract's format. Most lines already conform, so a shape that conformed once isn't parsed again. */
-class EventNormaliser {
-  private readonly lab: Lab;
-  private readonly conformingShapes = new Set<string>();
-
-  constructor(lab: Lab) {
-    this.lab = lab;
-  }
-
-  normalise(line: string): string {
-    const shape = line.replace(/\d+/g, "0");
-    if (this.conformingShapes.has(shape)) return line;
-    const written = JSON.stringify(readEvent(this.lab, line));
-    if (written === line) this.conformingShapes.add(shape);
-    return written;
   }
 }

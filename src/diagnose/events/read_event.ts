@@ -17,7 +17,9 @@ export class LineParseError extends Error {
   }
 }
 
-type Members = Readonly<Record<string, ValueForm | "id" | readonly string[] | "text or null">>;
+export type Members = Readonly<
+  Record<string, ValueForm | "id" | readonly string[] | "text or null">
+>;
 
 const ID_LIMIT = 0xffff_ffff;
 const MAX_MAGNITUDE = 2 ** 64;
@@ -39,6 +41,16 @@ export function readEvent(lab: Lab, line: string): EventRecord {
     throw new LineParseError(`is ${quote(line)}`, "an event as one JSON object");
   const members = membersOf(lab, value);
   return readMembers(members, value, "");
+}
+
+/** The members of each kind of event that a lab has, and of each type of message. */
+export function eventForms(lab: Lab): Members[] {
+  const { messages = [], timers = [], events } = lab;
+  return [
+    ...MESSAGE_EVENT_KINDS.flatMap((kind) => messages.map(({ name }) => ({ kind, type: name }))),
+    ...(timers.length > 0 ? [{ kind: "timer" }] : []),
+    ...events.map(({ kind }) => ({ kind })),
+  ].map((event) => membersOf(lab, event));
 }
 
 /** The members that an event must have, by its kind and, for a message, its type. */

@@ -1,3 +1,4 @@
+import { InterruptedError } from "../../base/run_context.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { ChangedRuns } from "../changed_runs.ts";
 import { checkProgram } from "../check/check_program.ts";
@@ -23,6 +24,14 @@ export interface RunnableProgram {
   isOver(): boolean;
 }
 
+/** Is told the cause while a proof is attempted, which takes much longer than finding it. */
+export interface ProofListener {
+  /** Called with the first diagnosis, before the program is run again. */
+  onCause(diagnosis: EvidenceDiagnosis): void;
+  /** Called if no cause is left after those runs. */
+  onWithdrawn(): void;
+}
+
 /** The maximum number of scenarios to rerun for their events. It doesn't apply if a proof is possible. */
 const MAX_RERUNS = 40;
 
@@ -35,8 +44,9 @@ export async function diagnoseAndConfirm(
   evidence: Evidence,
   program: RunnableProgram,
   options?: ReproductionOptions,
+  listener?: ProofListener,
 ): Promise<EvidenceDiagnosis | null> {
-  return new Confirmation(evidence, program, options).run();
+  return new Confirmation(evidence, program, options).run(listener);
 }
 
 class Confirmation {
@@ -45,6 +55,7 @@ class Confirmation {
   private readonly options: ReproductionOptions;
   private readonly checker = new ObservationChecker(undefined, UNLIMITED);
   private readonly cases: Map<string, CaseEvidence>;
+  private latest: EvidenceDiagnosis | null = null;
 
   constructor(evidence: Evidence, program: RunnableProgram, options: ReproductionOptions = {}) {
     this.evidence = evidence;
@@ -53,13 +64,24 @@ class Confirmation {
     this.cases = new Map(evidence.cases.map((one) => [one.scenario.flags, one]));
   }
 
-  async run(): Promise<EvidenceDiagnosis | null> {
+  async run(listener: ProofListener | undefined): Promise<EvidenceDiagnosis | null> {
+    try {
+      return await this.confirm(listener);
+    } catch (error) {
+      // The cause that was known by then still holds for the runs that it covers.
+      if (this.latest !== null && error instanceof InterruptedError) return this.latest;
+      throw error;
+    }
+  }
+
+  private async confirm(listener: ProofListener | undefined): Promise<EvidenceDiagnosis | null> {
     const { evidence, program } = this;
     let diagnosis = await this.diagnose();
     if (diagnosis === null || diagnosis.candidates.length === 0 || program.isOver()) {
       return diagnosis;
     }
     const isProvable = coversAllSuites(evidence);
+    if (isProvable) listener?.onCause(diagnosis);
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();
     if (!isProvable) return diagnosis;
     const runs = await ChangedRuns.of(evidence.lab);
@@ -74,6 +96,7 @@ class Confirmation {
       for (const { flags } of fresh) asked.add(flags);
       diagnosis = await this.diagnose();
     }
+    if (diagnosis === null || diagnosis.candidates.length === 0) listener?.onWithdrawn();
     return diagnosis;
   }
 
@@ -81,8 +104,9 @@ class Confirmation {
     return { ...this.evidence, cases: [...this.cases.values()] };
   }
 
-  private diagnose(): Promise<EvidenceDiagnosis | null> {
-    return checkProgram(this.seen, this.options);
+  private async diagnose(): Promise<EvidenceDiagnosis | null> {
+    this.latest = await checkProgram(this.seen, this.options);
+    return this.latest;
   }
 
   /** Runs scenarios. Returns false if the program gave no answer in any. */

@@ -1,11 +1,15 @@
 import { describe, expect, test } from "vitest";
+import { InterruptedError } from "../../../src/base/run_context.ts";
 import {
   diagnoseEvidence,
   type EvidenceDiagnosis,
 } from "../../../src/diagnose/diagnose_evidence.ts";
 import { eventsSha256 } from "../../../src/diagnose/events/events_of_run.ts";
 import type { CaseEvidence, Evidence } from "../../../src/diagnose/evidence.ts";
-import { diagnoseAndConfirm } from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
+import {
+  diagnoseAndConfirm,
+  type RunnableProgram,
+} from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
 import { REQUIRED_PREDICTIONS } from "../../../src/diagnose/findings.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -148,4 +152,39 @@ test("a program isn't run in fresh scenarios unless it was run in all suites", {
   });
   expect(diagnosis?.findings[0]?.certainty).toBe("reproduces");
   expect(asked.filter(({ listed }) => listed === null)).toEqual([]);
+});
+
+describe("the cause is told before the program runs again", () => {
+  async function told(observe: RunnableProgram["observe"]) {
+    const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
+    const evidence = await examEvidence(kv, program, "thorough", { withRunLogs: false });
+    const log: string[] = [];
+    const logged: RunnableProgram = {
+      isOver: () => false,
+      observe(scenarios) {
+        if (log.at(-1) !== "runs") log.push("runs");
+        return observe(scenarios);
+      },
+    };
+    const diagnosis = await diagnoseAndConfirm(evidence, logged, PATIENT, {
+      onCause: ({ findings }) => log.push(`${findings[0]?.bugs[0]?.id}`),
+      onWithdrawn: () => log.push("withdrawn"),
+    });
+    return { log, certainty: diagnosis?.findings[0]?.certainty };
+  }
+
+  test("and is kept, unproven, if the proof is interrupted", async () => {
+    expect(await told(() => Promise.reject(new InterruptedError()))).toEqual({
+      log: ["commit-late", "runs"],
+      certainty: "reproduces",
+    });
+  });
+
+  test("and is withdrawn if the new runs contradict it", async () => {
+    const other = { sha256: "0".repeat(64), digests_sha256: "0".repeat(64), digests: null };
+    expect(await told(async (all) => all.map((scenario) => ({ scenario, ...other })))).toEqual({
+      log: ["commit-late", "runs", "withdrawn"],
+      certainty: undefined,
+    });
+  });
 });

@@ -1,0 +1,52 @@
+import { plural } from "../../base/text/plural.ts";
+import type { ProofListener } from "../../diagnose/explain/diagnose_and_confirm.ts";
+import type { Diagnosis } from "../../diagnose/findings.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { summaryBlocks } from "../../report/blocks.ts";
+import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
+import { summarizeDiagnosis } from "../../report/next_step.ts";
+import { linesOf } from "../../report/words/block.ts";
+import type { ProgramObserver } from "../program/program_observer.ts";
+import { ProgressLine } from "../progress_line.ts";
+import { notice } from "../usage.ts";
+import { inParallel } from "./examine.ts";
+
+/** Shows an exam's cause before it is proven, and then how far the proof is. Uses standard error, so that reports stay clean. */
+export class ProofProgress implements ProofListener {
+  private readonly lab: Lab;
+  private isProving = false;
+
+  constructor(lab: Lab) {
+    this.lab = lab;
+  }
+
+  onCause(diagnosis: Diagnosis): void {
+    this.isProving = true;
+    const summary = summarizeDiagnosis(diagnosisDocument(this.lab, diagnosis), "the suite", true);
+    const lines = linesOf(summaryBlocks({ ...summary, next: null }), {});
+    const heading = "assay exam: this fits so far. More runs test it; press Ctrl-C to skip them";
+    notice([heading, ...lines].join("\n  "));
+  }
+
+  onWithdrawn(): void {
+    notice("assay exam: these runs don't confirm that cause");
+  }
+
+  /** Runs the program on scenarios, and counts them if they are part of a proof. */
+  async observe(
+    observer: ProgramObserver,
+    scenarios: readonly Scenario[],
+    jobs: number,
+  ): Promise<void> {
+    const { length } = scenarios;
+    if (!this.isProving || length < 2) return observer.observe(scenarios, jobs);
+    const which = scenarios.some(({ listed }) => listed !== null)
+      ? `every step of ${plural(length, "scenario")}`
+      : plural(length, "new scenario");
+    const line = new ProgressLine(`assay exam: tests the cause on ${which}`, length);
+    await inParallel(scenarios, jobs, async (scenario) => {
+      await observer.observe([scenario], 1);
+      if (observer.fullObservation(scenario) !== null) line.advance();
+    }).finally(() => line.end());
+  }
+}

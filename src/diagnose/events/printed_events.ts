@@ -1,0 +1,58 @@
+import { LIMITS } from "../../base/limits.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { eventForms, type Members, readEvent } from "./read_event.ts";
+
+/**
+ * Rewrites a program's event log in the contract's format. Returns `log` itself if it conforms, and null if it has too many lines.
+ * Throws a LineParseError if a line isn't an event.
+ */
+export function normaliseEvents(lab: Lab, log: string): string | null {
+  const conforming = conformingLine(lab);
+  let rewritten = "";
+  let copied = 0;
+  for (let start = 0, lines = 1; start < log.length; lines++) {
+    if (lines > LIMITS.verified_events) return null;
+    conforming.lastIndex = start;
+    if (conforming.test(log)) {
+      start = conforming.lastIndex;
+      continue;
+    }
+    const newline = log.indexOf("\n", start);
+    const end = newline < 0 ? log.length : newline;
+    const event = readEvent(lab, log.slice(start, end));
+    rewritten += `${log.slice(copied, start)}${JSON.stringify(event)}\n`;
+    start = end + 1;
+    copied = start;
+  }
+  return rewritten + log.slice(copied);
+}
+
+const patternByLab = new WeakMap<Lab, RegExp>();
+
+/** Matches lines that needn't be parsed. It leaves out rare ones, with very large numbers or escapes. */
+function conformingLine(lab: Lab): RegExp {
+  const pattern =
+    patternByLab.get(lab) ?? new RegExp(`(?:${eventForms(lab).map(patternOf).join("|")})\n`, "y");
+  patternByLab.set(lab, pattern);
+  return pattern;
+}
+
+const PLAIN_TEXT = String.raw`"[ !#-[\]-~]*"`;
+const VALUE_PATTERNS: Readonly<Record<Extract<Members[string], string>, string>> = {
+  id: String.raw`0|[1-9]\d{0,8}`,
+  integer: String.raw`0|-?[1-9]\d{0,14}`,
+  flag: "true|false",
+  text: PLAIN_TEXT,
+  "text or null": `${PLAIN_TEXT}|null`,
+};
+
+function patternOf(form: Members | Members[string]): string {
+  if (typeof form === "string") return `(?:${VALUE_PATTERNS[form]})`;
+  if (Array.isArray(form)) return `(?:${form.map(literal).join("|")})`;
+  const members = Object.entries(form).map(([name, one]) => `${literal(name)}:${patternOf(one)}`);
+  return String.raw`\{${members.join(",")}\}`;
+}
+
+function literal(text: string): string {
+  return JSON.stringify(text).replace(/\W/g, String.raw`\$&`);
+}
