@@ -6,9 +6,9 @@ export class OpenQuoteError extends Error {
   }
 }
 
-/** A quoted string or one character. A backslash doesn't escape letters or digits, so `\d` and `C:\saves` stay intact. */
+/** A quoted string, ordinary text, or one character. A backslash doesn't escape letters or digits, so `\d` and `C:\saves` stay intact. */
 const TOKEN =
-  /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>[^A-Za-z0-9])|(?<bare>.)/gs;
+  /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\.)*)"|\\(?<escaped>[^A-Za-z0-9])|(?<bare>[\w,:./-]+|.)/gs;
 
 /**
  * Splits flags into words. Quotes and backslashes keep a word together as in a shell, but nothing is expanded: `$`, `*` and `>` are

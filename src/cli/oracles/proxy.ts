@@ -1,4 +1,4 @@
-import http from "node:http";
+import type { IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import { notice } from "../usage.ts";
 
@@ -10,6 +10,9 @@ export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | nul
   if (!proxy) return null;
   return proxy.includes("://") ? proxy : `http://${proxy}`;
 }
+
+/** Loaded on demand: importing it also loads Node's whole `fetch`, which commands without an endpoint don't need. */
+const loadHttp = () => process.getBuiltinModule("node:http");
 
 /** Set on the first request, since a command talks to only one oracle. */
 let hasProxy: boolean | undefined;
@@ -30,6 +33,7 @@ function configureProxy(protocol: string): boolean {
     notice("assay: connecting without the proxy, because its address is not an http(s) URL");
     return false;
   }
+  const http = loadHttp();
   if (http.setGlobalProxyFromEnv === undefined) {
     notice(
       "assay: connecting without the proxy; use Node 24.14, or Node 22.21 with NODE_USE_ENV_PROXY=1",
@@ -46,8 +50,8 @@ function configureProxy(protocol: string): boolean {
 async function fetchWithoutTunnel(url: string, init: RequestInit): Promise<Response> {
   const { method, signal, body } = init;
   const headers = Object.fromEntries(new Headers(init.headers));
-  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
-    http
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    loadHttp()
       .request(url, { method, headers, signal: signal ?? undefined }, resolve)
       .on("error", reject)
       .end(body);

@@ -21,6 +21,9 @@ export interface DigestCheckResult extends ComparedDigests {
 /** The UTF-8 bytes, read as Latin-1. */
 const BYTE_ORDER_MARK = "\xef\xbb\xbf";
 
+/** No line in the contract's format is longer. */
+const MAX_LINE_BYTES = 80;
+
 const NO_DIGESTS: DigestCheckResult = { note: null, check: null, report: null };
 
 /**
@@ -46,7 +49,7 @@ export class DigestChecker {
     const digests = new PrintedDigests(print, steps);
     try {
       // Most outputs match the hash in the suite, so short ones are buffered and hashed first, which avoids a simulation.
-      const feed = steps > LIMITS.kept_lines ? digests.feed : await digests.buffer();
+      const feed = steps > LIMITS.kept_lines ? digests.feed : await digests.buffer(expected_sha256);
       const isKnown = expected_sha256 !== null && digests.sha256 === expected_sha256;
       const report = isKnown ? null : await this.oracle.onDigests(scenario, feed, false);
       this.isRefused = false;
@@ -102,6 +105,7 @@ class PrintedDigests {
   private readonly printed = new LineSplitter((line, index) => this.take(line, index));
   private readonly steps: number;
   private readonly count = new StepLineCounter();
+  private readonly hash = createHash("sha256");
   private read: string[] = [];
 
   constructor(print: Feed, steps: number) {
@@ -116,21 +120,30 @@ class PrintedDigests {
 
   /** Throws a Problem if a line can't be read. */
   readonly feed: Feed = async (push) => {
-    const hash = createHash("sha256");
-    const pass = async (chunk: Uint8Array): Promise<void> => {
-      this.printed.push(chunk as Buffer);
-      if (this.read.length === 0) return;
-      const text = Buffer.from(this.read.join(""), "latin1");
-      this.read = [];
-      hash.update(text);
-      await push(text);
+    const pass = async (text: Uint8Array): Promise<void> => {
+      if (text.length > 0) await push(text);
     };
-    await this.print(pass);
-    if (!this.printed.isEnded) await pass(Buffer.from("\n"));
+    await this.print((chunk) => pass(this.normalise(chunk)));
+    await pass(this.finish());
+  };
+
+  /** The lines that this chunk completes, in the contract's format. */
+  private normalise(chunk: Uint8Array): Uint8Array {
+    this.printed.push(chunk as Buffer);
+    const text = Buffer.from(this.read.join(""), "latin1");
+    this.read = [];
+    this.hash.update(text);
+    return text;
+  }
+
+  /** Returns the last line if it has no LF. Throws a Problem if any line couldn't be read. */
+  private finish(): Uint8Array {
+    const text = this.normalise(Buffer.from("\n"));
     if (this.lines === 0) this.parseError ??= "it has no lines";
     if (this.parseError !== null) throw new Problem("invalid-body", [{ detail: this.parseError }]);
-    this.sha256 = hash.digest("hex");
-  };
+    this.sha256 = this.hash.digest("hex");
+    return text;
+  }
 
   private take(whole: string, index: number): void {
     const text = index === 0 ? whole.replace(BYTE_ORDER_MARK, "") : whole;
@@ -147,13 +160,29 @@ class PrintedDigests {
     }
   }
 
-  /** Buffers the whole output, and returns a feed that replays it. */
-  async buffer(): Promise<Feed> {
+  /** Buffers the whole output, and returns a feed that replays it. Output with the expected hash needn't be parsed. */
+  async buffer(expected_sha256: string | null): Promise<Feed> {
+    const unparsed: Uint8Array[] = [];
     const chunks: Uint8Array[] = [];
-    await this.feed(async (chunk) => void chunks.push(chunk));
-    return async (push) => {
-      for (const chunk of chunks) await push(chunk);
+    const parse = (): void => {
+      for (const chunk of unparsed.splice(0)) chunks.push(this.normalise(chunk));
     };
+    const asPrinted = createHash("sha256");
+    let size = 0;
+    await this.print(async (chunk) => {
+      asPrinted.update(chunk);
+      unparsed.push(chunk);
+      size += chunk.length;
+      // Parsing drops what isn't a digest, so endless output doesn't fill the memory.
+      if (size > this.steps * MAX_LINE_BYTES) parse();
+    });
+    if (asPrinted.digest("hex") === expected_sha256) {
+      [this.sha256, this.lines] = [expected_sha256, this.steps];
+      return (push) => push(Buffer.concat(unparsed));
+    }
+    parse();
+    chunks.push(this.finish());
+    return (push) => push(Buffer.concat(chunks));
   }
 }
 
