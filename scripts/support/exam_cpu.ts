@@ -1,68 +1,96 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../../src/cli/oracles/local_oracle.ts";
+import { findLab } from "../../src/labs/index.ts";
+import { PORTS, programOf } from "../exam/ports.ts";
 import { fullOrShort } from "./bench_size.ts";
+import { cpuSeconds, measureExam } from "./measured_exam.ts";
+import { buildPlanted } from "./planted_builds.ts";
+import { readPlantedBugs } from "./planted_patches.ts";
 
 const CASES = fullOrShort(1_000, 10);
+const ROUNDS = fullOrShort(3, 1);
+const SUITE = fullOrShort("thorough", "published");
 
-/** Measures an exam of small input files beside a bash loop with cmp. The program is `cat`, so nearly all the time is overhead. */
-export function benchExam(): void {
+/** Measures the CPU time of exams. `bug` is the planted bug of the failing one, and so chooses the lab and the port. */
+export async function benchExam(bug = "zab/go/counter-after-use"): Promise<void> {
   if (!existsSync("/proc/self/stat")) {
     console.log("assay exam: left out, because its CPU time is read from /proc");
     return;
   }
   execFileSync(process.execPath, ["scripts/support/build_commands.js"], { cwd: ROOT });
-  const lab = mkdtempSync(join(tmpdir(), "assay-bench-"));
+  const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   try {
-    writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: case*.in\nexpected: case*.out\n");
-    for (let i = 0; i < CASES; i++) {
-      for (const end of ["in", "out"]) writeFileSync(join(lab, `case${i}.${end}`), `{"n":${i}}\n`);
-    }
-    const loop = cpuSeconds(lab, `for f in *.in; do cat <$f | cmp - \${f%.in}.out; done`);
-    const exam = examSeconds(lab);
-    console.log(`assay exam, ${CASES} cases: ${exam.toFixed(1)} s of CPU`);
-    console.log(
-      `a bash loop with cmp: ${loop.toFixed(1)} s; the exam takes ${(exam / loop).toFixed(2)} times as much (goal: at most 1.5)`,
-    );
+    benchInputFiles(folder);
+    await benchSuite(folder, bug);
   } finally {
-    rmSync(lab, { recursive: true });
+    rmSync(folder, { recursive: true });
   }
 }
 
-/** The launcher ends after the exam, so `times` misses it and the programs. The exam saves its figures as it exits. */
-const SAVE_LAUNCHER = `
-  const { readFileSync, writeFileSync } = require("node:fs");
-  const children = [];
-  require("node:diagnostics_channel").subscribe("child_process", (one) => children.push(one.process));
-  process.on("exit", () => {
-    const { pid } = children.find(({ connected }) => connected);
-    writeFileSync("launcher.stat", readFileSync("/proc/" + pid + "/stat"));
-  });`;
-const TICKS_PER_SECOND = 100;
-
-function examSeconds(lab: string): number {
-  writeFileSync(join(lab, "save.cjs"), SAVE_LAUNCHER);
-  const assay = [
-    process.execPath,
-    "--require",
-    "./save.cjs",
-    join(ROOT, "build/commands/start.js"),
-  ];
-  const own = cpuSeconds(lab, '"$@" exam --lab . --program cat', assay);
-  const fields = readFileSync(join(lab, "launcher.stat"), "utf8")
-    .replace(/^.*\) /, "")
-    .split(" ");
-  // User and system time, of the launcher and of its children.
-  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks) / TICKS_PER_SECOND, own);
+/** An exam of small input files beside a bash loop with cmp. The program is `cat`, so nearly all the time is overhead. */
+function benchInputFiles(lab: string): void {
+  writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: case*.in\nexpected: case*.out\n");
+  for (let i = 0; i < CASES; i++) {
+    for (const end of ["in", "out"]) writeFileSync(join(lab, `case${i}.${end}`), `{"n":${i}}\n`);
+  }
+  const loop = cpuSeconds(lab, `for f in *.in; do cat <$f | cmp - \${f%.in}.out; done`);
+  const { seconds } = measureExam(lab, ["--lab", ".", "--program", "cat"]);
+  console.log(`assay exam, ${CASES} input files`);
+  printRow("a bash loop with cmp", loop);
+  printRow("the exam", seconds, `${times(seconds, loop)} the loop (goal: at most 1.5)`);
 }
 
-function cpuSeconds(cwd: string, script: string, words: readonly string[] = []): number {
-  const line = `${script} >/dev/null; LC_ALL=C; times`;
-  const times = execFileSync("bash", ["-ec", line, "bash", ...words], { cwd, encoding: "utf8" });
-  return [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
-    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
-    0,
-  );
+/** A port's passing exam beside a bash loop that repeats its starts, and beside the exam of that port with a bug. */
+async function benchSuite(folder: string, bug: string): Promise<void> {
+  const plant = readPlantedBugs().find(({ id }) => id === bug);
+  const port = PORTS.find(({ name }) => name === plant?.port);
+  if (plant === undefined || port === undefined) throw new Error(`there is no planted bug ${bug}`);
+  const lab = findLab(plant.lab);
+  const correct = programOf(port, lab.program);
+  if (!existsSync(correct)) {
+    console.log(`${port.name}: not built, left out`);
+    return;
+  }
+  const wrong = (await buildPlanted(plant, lab)).program;
+  const options = ["--lab", lab.id, "--suite", SUITE, "--program"];
+  // This first exam also fills Node's compile cache.
+  const { starts } = measureExam(folder, [...options, correct]);
+  const rounds = Array.from({ length: ROUNDS }, () => ({
+    bare: cpuSeconds(folder, 'for line; do eval "$line"; done', starts),
+    hashing: cpuSeconds(folder, 'for line; do eval "$line" | sha256sum; done', starts),
+    passing: measureExam(folder, [...options, correct]).seconds,
+    failing: measureExam(folder, [...options, wrong], 1),
+  }));
+  const [bare, hashing, passing] = [
+    median(rounds, (one) => one.bare).bare,
+    median(rounds, (one) => one.hashing).hashing,
+    median(rounds, (one) => one.passing).passing,
+  ];
+  const { failing } = median(rounds, (one) => one.failing.seconds);
+  const { seconds, causeSeconds, output } = failing;
+  console.log(`assay exam --suite ${SUITE}, without and with ${bug}; medians of ${ROUNDS}`);
+  printRow(`passing, ${starts.length} starts`, passing);
+  const beside = (loop: number): string => `the exam takes ${times(passing, loop)} as much`;
+  printRow("a bash loop that hashes their output", hashing, beside(hashing));
+  printRow("a bash loop that discards it", bare, `${beside(bare)} (goal: at most 2)`);
+  const goal = `${times(seconds, passing)} the passing exam (goal: 8)`;
+  printRow(`failing, ${failing.starts.length} starts`, seconds, goal);
+  if (causeSeconds !== null)
+    printRow("until it shows the cause", causeSeconds, times(causeSeconds, passing));
+  console.log(`  ${/^cause .*/m.exec(output)?.[0] ?? "it names no cause"}`);
+}
+
+function median<T>(items: readonly T[], by: (item: T) => number): T {
+  return items.toSorted((a, b) => by(a) - by(b))[items.length >> 1] as T;
+}
+
+function times(seconds: number, baseline: number): string {
+  return `${(seconds / baseline).toFixed(2)} times`;
+}
+
+function printRow(what: string, seconds: number, ratio = ""): void {
+  console.log(`  ${what.padEnd(38)}${seconds.toFixed(2).padStart(6)} s of CPU  ${ratio}`.trimEnd());
 }

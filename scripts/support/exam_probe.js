@@ -1,0 +1,45 @@
+/**
+ * The bench loads this into an exam, which then saves what can't be seen from outside into probe.json: see measured_exam.ts. Plain
+ * JavaScript, because loading Node's type stripping would be measured too.
+ */
+const { subscribe } = process.getBuiltinModule("node:diagnostics_channel");
+const { readFileSync, writeFileSync } = process.getBuiltinModule("node:fs");
+
+const TICKS_PER_SECOND = 100;
+const starts = [];
+let launcher = null;
+let causeSeconds = null;
+
+/** User and system time, of the launcher and of the programs that have ended. */
+function launcherSeconds() {
+  const stat = readFileSync(`/proc/${launcher.pid}/stat`, "utf8");
+  const fields = stat.replace(/^.*\) /, "").split(" ");
+  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_SECOND;
+}
+
+// Node announces a child before it gives it `send`. Only the launcher gets one.
+subscribe("child_process", ({ process: child }) => {
+  let send;
+  const record = (message) => {
+    if ("line" in message) starts.push(message.line);
+    return send.call(child, message);
+  };
+  Object.defineProperty(child, "send", {
+    get: () => record,
+    set(original) {
+      [launcher, send] = [child, original];
+    },
+  });
+});
+
+const write = process.stderr.write.bind(process.stderr);
+process.stderr.write = (text) => {
+  const { user, system } = process.cpuUsage();
+  if (/^ +cause /m.test(text)) causeSeconds ??= (user + system) / 1e6 + launcherSeconds();
+  return write(text);
+};
+
+process.on("exit", (code) => {
+  const found = { code, starts, causeSeconds, launcherSeconds: launcherSeconds() };
+  writeFileSync("probe.json", JSON.stringify(found));
+});
