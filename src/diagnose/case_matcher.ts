@@ -1,9 +1,9 @@
 import { mixHash } from "../base/bytes.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
-import { sha256Hex, textSha256 } from "../base/sha256.ts";
+import { sha256Hex } from "../base/sha256.ts";
 import { unitsOfDump } from "../base/work.ts";
 import type { StateKind } from "../labs/digests/search.ts";
-import { StateHashes, stateSha256 } from "../labs/digests/state_hashes.ts";
+import { digestListSha256, StateHashes, stateSha256 } from "../labs/digests/state_hashes.ts";
 import { advance, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
@@ -245,11 +245,7 @@ export class CaseMatcher {
       bytesOf: (state) => state.digestInput(),
     });
     try {
-      const lines: string[] = [];
-      for (let step = 0; step < run.steps; step++) {
-        lines.push(`${step} ${await hashes.after(step)}\n`);
-      }
-      return await textSha256(lines.join(""));
+      return await digestListSha256(await hashes.between(0, run.steps));
     } finally {
       hashes.end();
     }

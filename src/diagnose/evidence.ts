@@ -20,7 +20,7 @@ export interface CaseEvidence {
   /** The hash of the scenario's dump; null if unknown. */
   readonly final: ObservedHash | null;
   /** The hash of the whole output of --digests; null if unknown, or if `states` has its lines. */
-  readonly digestsHash: ObservedHash | null;
+  readonly digestsHash: ObservedDigests | null;
   /** Single states, sorted by step. */
   readonly states: readonly ObservedState[];
   /** The SHA-256 of the output of --events, in the contract's form; absent or null if unknown. It needn't be correct. */
@@ -33,19 +33,22 @@ export interface ObservedHash {
   readonly agrees: boolean;
 }
 
+export interface ObservedDigests {
+  readonly sha256: string;
+  /** Null if they weren't compared with the correct run, because the final dump already shows that the case is wrong. */
+  readonly agrees: boolean | null;
+}
+
 export interface ObservedState extends ObservedHash {
   readonly step: number;
   readonly of: StateKind;
 }
 
-/** All hashes of one scenario. */
-function hashesOf({ final, digestsHash, states }: CaseEvidence): readonly ObservedHash[] {
-  return [...states, ...[final, digestsHash].filter((one) => one !== null)];
-}
-
 /** Whether any hash of the case is wrong. */
-export function isWrong(one: CaseEvidence): boolean {
-  return hashesOf(one).some(({ agrees }) => !agrees);
+export function isWrong({ final, digestsHash, states }: CaseEvidence): boolean {
+  return (
+    final?.agrees === false || digestsHash?.agrees === false || states.some(({ agrees }) => !agrees)
+  );
 }
 
 /** Whether the state after every step is known. */

@@ -1,15 +1,16 @@
 import { LIMITS } from "../base/limits.ts";
 import { type RunContext, runInSlices } from "../base/run_context.ts";
-import { textSha256 } from "../base/sha256.ts";
 import type { StateKind } from "../labs/digests/search.ts";
-import { StateHashes } from "../labs/digests/state_hashes.ts";
+import { digestListSha256, StateHashes } from "../labs/digests/state_hashes.ts";
 import { runScenario, workOf } from "../labs/expected.ts";
 import type { Run, Scenario } from "../labs/lab.ts";
 import { isRunAborted } from "../labs/mutations/run.ts";
+import type { Bug } from "../labs/parts/bug.ts";
 import type { SkippedSearch } from "./budget.ts";
 import { type EventsMatch, type RunStarter, reproducesEvents } from "./certainty.ts";
 import { type ChangedRunOptions, HIGH_PATIENCE, MIN_RUNS, scaledLimits } from "./changed_runs.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence, isWrong } from "./evidence.ts";
+import { REQUIRED_PREDICTIONS } from "./findings.ts";
 import { type Hypothesis, hypothesesOf, timerHypotheses } from "./hypotheses.ts";
 
 /** The hypotheses that reproduce all of some evidence, and how many were tried. */
@@ -47,6 +48,9 @@ const HASHING_COST_FACTOR = 8;
 
 /** The cost multiplier for a run whose events are formatted and hashed. */
 const EVENTS_COST_FACTOR = 4;
+
+/** In this many fresh scenarios, an alias is compared in every state and event. Those that tell causes apart are run first. */
+const FULL_ALIAS_CHECKS = 20;
 
 /** The fixed cost of a run: it has to be prepared, and may fail late in a step that isn't counted. */
 export const UNITS_PER_RUN = 500;
@@ -99,10 +103,17 @@ class Reproducer {
   private bytes: number;
   private readonly leftOut: SkippedSearch[] = [];
   private readonly memory: ReproductionCache;
+  /** The known bugs that reproduce all states and events. A mutation that does the same in all suites is an alias, not a rival. */
+  private readonly confirmedBugs = new Set<Bug>();
+  /** The cases in which an alias only has to give the final dump. */
+  private readonly skimmed: ReadonlySet<CaseEvidence>;
 
   constructor(evidence: Evidence, { runContext, work, bytes, memory }: ReproductionOptions) {
     this.memory = memory ?? new WeakMap();
     this.evidence = evidence;
+    const fresh = evidence.cases.filter(({ scenario }) => scenario.listed === null);
+    const late = fresh.slice(FULL_ALIAS_CHECKS, REQUIRED_PREDICTIONS.runs);
+    this.skimmed = new Set(late.length > 0 && coversAllSuites(evidence) ? late : []);
     this.runContext = runContext;
     this.work = work ?? LIMITS.changed_work;
     this.bytes = bytes ?? LIMITS.changed_bytes;
@@ -139,6 +150,7 @@ class Reproducer {
       else for (const { id } of hypothesis.bugs) tried.bugs.add(id);
       if (matching !== null) found.push(matching.hypothesis);
       if (isSpent) break;
+      if (matching !== null) await this.confirmKnownBug(hypothesis, cases);
     }
     const byEvents = await this.filterByEvents(found, cases);
     // If a listed hypothesis does the same as fitted constants in all suites, they are one cause, not rivals.
@@ -152,6 +164,21 @@ class Reproducer {
     };
   }
 
+  /** Records a known bug that reproduces all states, if it gives the events too. */
+  private async confirmKnownBug(
+    hypothesis: Hypothesis,
+    cases: readonly CostedCase[],
+  ): Promise<void> {
+    if (hypothesis.changes > 0 || this.skimmed.size === 0) return;
+    if (!(await this.matchesEvents(hypothesis, cases.filter(hasEvents)))) return;
+    for (const bug of hypothesis.bugs) this.confirmedBugs.add(bug);
+  }
+
+  private isSkimmed({ changes, bugs }: Hypothesis, seen: CaseEvidence): boolean {
+    const isAlias = changes > 0 && bugs.length === 1 && this.confirmedBugs.has(bugs[0] as Bug);
+    return isAlias && this.skimmed.has(seen);
+  }
+
   /**
    * Keeps the hypotheses that also reproduce the program's events, or all of them if none does. If the budget runs out, unchecked
    * hypotheses stay, and `messages` is "unseen".
@@ -160,7 +187,7 @@ class Reproducer {
     found: readonly Hypothesis[],
     cases: readonly CostedCase[],
   ): Promise<Pick<Reproduction, "found" | "messages">> {
-    const listed = cases.filter(({ seen }) => (seen.events ?? null) !== null);
+    const listed = cases.filter(hasEvents);
     if (listed.length === 0 || found.length === 0) return { found, messages: "unseen" };
     const wrong = listed.filter(({ seen }) => isWrong(seen));
     const matching: Hypothesis[] = [];
@@ -188,6 +215,7 @@ class Reproducer {
     cases: readonly CostedCase[],
   ): Promise<boolean | null> {
     for (const { seen, work } of cases) {
+      if (this.isSkimmed(hypothesis, seen)) continue;
       const start: RunStarter = (scenario) =>
         hypothesis.start(scenario, scaledLimits(work, HIGH_PATIENCE));
       const key = `${hypothesis.id} events`;
@@ -251,8 +279,14 @@ class Reproducer {
         if (this.work < one.work || this.bytes < 0) return { hypothesis: remaining, cases: index };
         // A hypothesis gets higher limits once it has reproduced a case.
         const patience = index === 0 ? 1 : HIGH_PATIENCE;
-        const key = `${member.id} ${patience}`;
-        const find = () => this.matchesCase(member, one, patience);
+        const isSkimmed = this.isSkimmed(member, one.seen);
+        const key = `${member.id} ${patience} ${isSkimmed}`;
+        const find = () =>
+          this.matchesCase(
+            member,
+            isSkimmed ? { ...one, seen: onlyFinal(one.seen) } : one,
+            patience,
+          );
         if (await this.memoise(one.seen, key, find)) matching.push(member);
       }
       if (matching.length === 0) return null;
@@ -268,7 +302,9 @@ class Reproducer {
     { seen, work }: CostedCase,
     patience: number,
   ): Promise<boolean> {
-    const first = firstWrong(seen);
+    // Scenarios beyond the suites come late, when the remaining hypotheses nearly always match.
+    const isLikely = patience === HIGH_PATIENCE && seen.scenario.listed === null;
+    const first = isLikely ? null : firstWrong(seen);
     const options = scaledLimits(work, patience);
     for (const part of first === null ? [seen] : [first, seen]) {
       if (!(await this.matchesPart(hypothesis, part, options))) return false;
@@ -306,12 +342,10 @@ class Reproducer {
       dump: this.hashes(run, (state) => state.dump()),
       digest: this.hashes(run, (state) => state.digestInput()),
     };
-    const lines: string[] = [];
+    const digests: string[] = [];
     const list = async (until: number): Promise<void> => {
       if (digestsHash === null) return;
-      for (let step = lines.length; step < until; step++) {
-        lines.push(`${step} ${await hashes.digest.after(step)}\n`);
-      }
+      for (const hash of await hashes.digest.between(digests.length, until)) digests.push(hash);
     };
     const end = scenario.after ?? run.steps - 1;
     const finalStates = final === null ? [] : [{ ...final, step: end, of: "dump" as const }];
@@ -323,7 +357,7 @@ class Reproducer {
     }
     if (digestsHash === null) return true;
     await list(run.steps);
-    return (await textSha256(lines.join(""))) === digestsHash.sha256;
+    return (await digestListSha256(digests)) === digestsHash.sha256;
   }
 
   private hashes(run: Run, bytesOf: (run: Run) => Uint8Array): StateHashes {
@@ -353,6 +387,14 @@ function isContradicted(hypothesis: Hypothesis, seen: CaseEvidence): boolean {
   return isAlone && hypothesis.mayGive?.(listed?.id ?? "", final.sha256) === false;
 }
 
+function hasEvents({ seen }: CostedCase): boolean {
+  return (seen.events ?? null) !== null;
+}
+
+function onlyFinal(seen: CaseEvidence): CaseEvidence {
+  return { ...seen, digestsHash: null, states: [] };
+}
+
 /** The first wrong state of a case and the correct one before it; null if no state is wrong. */
 function firstWrong(seen: CaseEvidence): CaseEvidence | null {
   const { states, final } = seen;
@@ -365,6 +407,6 @@ function firstWrong(seen: CaseEvidence): CaseEvidence | null {
       states: states.slice(Math.max(0, at - 1), at + 1),
     };
   }
-  if (final !== null && !final.agrees) return { ...seen, digestsHash: null, states: [] };
+  if (final !== null && !final.agrees) return onlyFinal(seen);
   return null;
 }

@@ -1,11 +1,12 @@
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { textSha256 } from "../../base/sha256.ts";
+import { sha256Hex } from "../../base/sha256.ts";
 import { type Work, YieldCounter } from "../../base/work.ts";
 import { advance } from "../../labs/expected.ts";
 import type { Lab, Run, RunOptions, Scenario } from "../../labs/lab.ts";
-import { eventLine, type LoggedEvent } from "./event_lines.ts";
+import { eventLine, eventRecord, type LoggedEvent } from "./event_lines.ts";
+import { JsonLineWriter } from "./json_line_writer.ts";
 
 /** The steps `from` .. `until` - 1. */
 export interface EventRange {
@@ -92,19 +93,23 @@ export async function eventsSha256(
   run: Run,
   runContext: RunContext | undefined,
 ): Promise<string | null> {
-  const text = await runInSlices(listEvents(lab, run), runContext);
-  return text === null ? null : textSha256(text);
+  const log = new JsonLineWriter();
+  try {
+    const isComplete = await runInSlices(writeEvents(lab, run, log), runContext);
+    return isComplete ? await sha256Hex(log.bytes) : null;
+  } finally {
+    log.release();
+  }
 }
 
-function* listEvents(lab: Lab, run: Run): Work<string | null> {
-  const lines: string[] = [];
-  observeAll(run, (event) => void lines.push(eventLine(lab, event)));
+function* writeEvents(lab: Lab, run: Run, log: JsonLineWriter): Work<boolean> {
+  observeAll(run, (event) => log.write(eventRecord(lab, event)));
   const counter = new YieldCounter();
   while (run.step_index < run.steps) {
-    const before = lines.length;
+    const before = log.lines;
     run.step();
-    if (lines.length > LIMITS.verified_events) return null;
-    if (counter.shouldYieldAfter((lines.length - before) * UNITS_PER_EVENT + 1)) yield;
+    if (log.lines > LIMITS.verified_events) return false;
+    if (counter.shouldYieldAfter((log.lines - before) * UNITS_PER_EVENT + 1)) yield;
   }
-  return lines.join("");
+  return true;
 }

@@ -12,6 +12,7 @@ import {
   isWrong,
 } from "../evidence.ts";
 import { freshScenarios } from "../fresh_scenarios.ts";
+import { candidateKey } from "../outcome.ts";
 import type { ReproductionOptions } from "../reproduction.ts";
 import { distinguishEquivalents } from "./decide.ts";
 import { type Observation, ObservationChecker, UNLIMITED } from "./observations.ts";
@@ -85,12 +86,20 @@ class Confirmation {
     if (await this.completeEvidence(isProvable)) diagnosis = await this.diagnose();
     if (!isProvable) return diagnosis;
     const runs = await ChangedRuns.of(evidence.lab);
+    const { runContext } = this.options;
     const asked = new Set<string>();
+    /** Causes that no scenario told from their equivalents. The search has a fixed seed, so it would fail again. */
+    const inseparable = new Set<string>();
     while (diagnosis !== null && diagnosis.candidates.length > 0 && !program.isOver()) {
       const { candidates } = diagnosis;
       const of = [...this.cases.values()].some(hasAllStates) ? "states" : "end";
-      const deciding = await distinguishEquivalents(runs, diagnosis, { seen: asked, of });
-      const drawn = await freshScenarios(this.seen, candidates, runs, { asked });
+      const equivalents = diagnosis.findings[0]?.changes.map(({ id }) => id);
+      const key = JSON.stringify([candidates.map(candidateKey), equivalents, of]);
+      const deciding = inseparable.has(key)
+        ? null
+        : await distinguishEquivalents(runs, diagnosis, { seen: asked, of }, runContext);
+      if (deciding === null) inseparable.add(key);
+      const drawn = await freshScenarios(this.seen, candidates, runs, { asked, runContext });
       const fresh = deciding === null ? drawn : [deciding.scenario, ...drawn];
       if (fresh.length === 0 || !(await this.observe(fresh))) break;
       for (const { flags } of fresh) asked.add(flags);

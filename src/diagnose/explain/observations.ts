@@ -1,8 +1,7 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { textSha256 } from "../../base/sha256.ts";
-import { StateHashes, stateSha256 } from "../../labs/digests/state_hashes.ts";
+import { digestListSha256, StateHashes, stateSha256 } from "../../labs/digests/state_hashes.ts";
 import { advance, workOf } from "../../labs/expected.ts";
 import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { CaseEvidence, Evidence } from "../evidence.ts";
@@ -83,7 +82,11 @@ export class ObservationChecker {
     const digestsHash =
       digests_sha256 === null || digests !== null
         ? null
-        : { sha256: digests_sha256, agrees: digests_sha256 === expected.digests_sha256 };
+        : {
+            sha256: digests_sha256,
+            agrees:
+              expected.digests_sha256 === null ? null : digests_sha256 === expected.digests_sha256,
+          };
     const final = sha256 === null ? null : { sha256, agrees: sha256 === expected.sha256 };
     const wrong = states.find(({ agrees }) => !agrees);
     return {
@@ -111,17 +114,29 @@ export class ObservationChecker {
     if (this.steps < 0) {
       throw new WorkLimitError("steps", this.limits.steps, scenario.command, LIMIT_REMEDY);
     }
+    if (digests !== null) return this.simulate(scenario, true);
+    const end = await this.simulate(scenario, false);
+    // Hashing every state takes several times as long as the run, and adds nothing if the final dump is wrong.
+    const isOpen =
+      digests_sha256 !== null && !end.digests_sha256 && (sha256 ?? end.sha256) === end.sha256;
+    if (!isOpen) return end;
+    // The limit counts each scenario's messages once.
+    this.work += end.work - steps;
+    return this.simulate(scenario, true);
+  }
+
+  private async simulate(scenario: Scenario, needsStates: boolean): Promise<ExpectedHashes> {
+    const { listed, steps } = scenario;
     const run = scenario.start({ message_limit: Math.min(this.work, LIMITS.messages) });
     try {
-      const needsStates = digests !== null || (digests_sha256 !== null && !listed?.digests_sha256);
       const lines = needsStates ? await this.statesOf(run, scenario) : null;
       if (lines === null) await runInSlices(advance(run, steps), this.runContext);
       this.work -= run.messages;
-      const text = lines?.map((hash, step) => `${step} ${hash}\n`).join("") ?? null;
       return {
         sha256: listed?.sha256 ?? (await stateSha256(run.dump())),
         digests: lines,
-        digests_sha256: text === null ? (listed?.digests_sha256 ?? null) : await textSha256(text),
+        digests_sha256:
+          lines === null ? listed?.digests_sha256 || null : await digestListSha256(lines),
         work: workOf(run),
       };
     } finally {
@@ -129,7 +144,7 @@ export class ObservationChecker {
     }
   }
 
-  private async statesOf(run: Run, { command }: Scenario): Promise<string[]> {
+  private statesOf(run: Run, { command }: Scenario): Promise<string[]> {
     const hashes = new StateHashes(run, {
       runContext: this.runContext,
       bytesOf: (state) => state.digestInput(),
@@ -140,9 +155,7 @@ export class ObservationChecker {
         }
       },
     });
-    const lines: string[] = [];
-    for (let step = 0; step < run.steps; step++) lines.push(await hashes.after(step));
-    return lines;
+    return hashes.between(0, run.steps);
   }
 }
 

@@ -1,4 +1,4 @@
-import { release } from "../../base/memory.ts";
+import { releaseLarge } from "../../base/memory.ts";
 import { utf8Bytes } from "../../base/utf8_bytes.ts";
 import type { Work } from "../../base/work.ts";
 import { compileElements, type EncodeElements, MAX_BATCH_ELEMENTS } from "./encode_elements.ts";
@@ -229,7 +229,7 @@ function copySharedPrefix(
     while (next < common && ids[next] === before.ids[next]) next++;
     offsets.set(before.offsets.subarray(0, next + 1));
     offset = writer.repeat(start, before.start, before.offsets[next] as number);
-    release(before.offsets);
+    releaseLarge(before.offsets);
   }
   writer.written.set(field, { ids, start, offsets });
   return { start, next, offset, offsets };

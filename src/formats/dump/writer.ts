@@ -1,6 +1,6 @@
 import { WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import { release } from "../../base/memory.ts";
+import { releaseLarge } from "../../base/memory.ts";
 
 /** Where in the dump a sequence was written. */
 export interface WrittenSequence {
@@ -62,18 +62,18 @@ export class Writer {
   /** Frees the buffer of an unfinished dump. */
   release(): void {
     this.releaseOffsets();
-    release(this.bytes);
+    releaseLarge(this.bytes);
   }
 
   private releaseOffsets(): void {
-    for (const { offsets } of this.written.values()) release(offsets);
+    for (const { offsets } of this.written.values()) releaseLarge(offsets);
     this.written.clear();
   }
 
   private resize(written: number, size: number): void {
     const larger = new Uint8Array(size);
     larger.set(this.bytes.subarray(0, written));
-    release(this.bytes);
+    releaseLarge(this.bytes);
     this.bytes = larger;
     this.view = new DataView(larger.buffer);
   }

@@ -1,7 +1,7 @@
 import { type Remedy, WorkLimitError } from "../../base/errors.ts";
 import { releaseLarge } from "../../base/memory.ts";
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
-import { sha256Hex } from "../../base/sha256.ts";
+import { sha256Hex, textSha256 } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { advance, workOf } from "../expected.ts";
 import type { Run } from "../lab.ts";
@@ -19,6 +19,11 @@ export async function stateSha256(state: Uint8Array): Promise<string> {
   const hash = await sha256Hex(state);
   hashes.set(state, hash);
   return hash;
+}
+
+/** The SHA-256 of what --digests prints for these digests, one for each step. */
+export function digestListSha256(digests: readonly string[]): Promise<string> {
+  return textSha256(digests.map((hash, step) => `${step} ${hash}\n`).join(""));
 }
 
 interface HashingOptions {
@@ -52,9 +57,32 @@ export class StateHashes {
    * or the simulation exceeds its limits.
    */
   async after(step: number): Promise<string> {
-    const { limit, runContext, bytesOf, spend } = this.options;
+    const { runContext } = this.options;
     const before = workOf(this.run);
     await runInSlices(advance(this.run, step + 1), runContext);
+    if (this.takeState(step, before)) await runContext?.pause();
+    return stateSha256(this.last as Uint8Array);
+  }
+
+  /** The hashes after the steps `from` .. `until` - 1. Most steps change nothing, and for those it awaits nothing. */
+  async between(from: number, until: number): Promise<string[]> {
+    if (from >= until) return [];
+    let hash = await this.after(from);
+    const found = [hash];
+    for (let step = from + 1; step < until; step++) {
+      const { run, last } = this;
+      const before = workOf(run);
+      run.step();
+      if (this.takeState(step, before)) await this.options.runContext?.pause();
+      if (this.last !== last) hash = await sha256Hex(this.last as Uint8Array);
+      found.push(hash);
+    }
+    return found;
+  }
+
+  /** Writes the current state into `last`, and counts that and the run's work since `before`. Returns whether it is time to pause. */
+  private takeState(step: number, before: number): boolean {
+    const { limit, runContext, bytesOf, spend } = this.options;
     let units = workOf(this.run) - before;
     const bytes = bytesOf(this.run);
     this.hashed += bytes.length;
@@ -67,8 +95,7 @@ export class StateHashes {
       if (this.last !== null) releaseLarge(this.last);
     }
     this.last = bytes;
-    if (runContext?.counter.shouldYieldAfter(units)) await runContext.pause();
-    return stateSha256(bytes);
+    return runContext?.counter.shouldYieldAfter(units) ?? false;
   }
 
   /** Releases the run. No more hashes can be asked for. */
