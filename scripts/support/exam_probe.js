@@ -17,11 +17,15 @@ function launcherSeconds() {
   return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_SECOND;
 }
 
+function shellLine({ line, env: { MALLOC_PERTURB_: fill } }) {
+  return fill === undefined ? line : `MALLOC_PERTURB_=${fill} ${line}`;
+}
+
 // Node announces a child before it gives it `send`. Only the launcher gets one.
 subscribe("child_process", ({ process: child }) => {
   let send;
   const record = (message) => {
-    if ("line" in message) starts.push(message.line);
+    if ("line" in message) starts.push(shellLine(message));
     return send.call(child, message);
   };
   Object.defineProperty(child, "send", {

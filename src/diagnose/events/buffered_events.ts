@@ -2,9 +2,9 @@ import { IntList } from "../../base/int_list.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { enlarged, releaseLarge } from "../../base/memory.ts";
 import type { EventRecord } from "./event_lines.ts";
+import { JsonLineWriter } from "./json_line_writer.ts";
 
 const ENCODER = new TextEncoder();
-const DECODER = new TextDecoder();
 
 /** Buffers an event log for a diagnosis. It stores bytes, because they can be freed immediately and strings can't. */
 export class BufferedEvents {
@@ -15,6 +15,7 @@ export class BufferedEvents {
   private readonly steps: number[] = [];
   /** By timer and node: the steps in which it expires. */
   private readonly timers = new Map<string, number[]>();
+  private readonly compared = new JsonLineWriter();
 
   get count(): number {
     return this.steps.length;
@@ -49,9 +50,13 @@ export class BufferedEvents {
   /** Whether the event at `index` is this one. */
   isAt(index: number, event: EventRecord): boolean {
     const start = index === 0 ? 0 : this.ends.at(index - 1);
-    return (
-      DECODER.decode(this.bytes.subarray(start, this.ends.at(index))) === JSON.stringify(event)
-    );
+    const length = this.ends.at(index) - start;
+    this.compared.clear();
+    this.compared.write(event);
+    const line = this.compared.bytes;
+    if (line.length !== length + "\n".length) return false;
+    for (let i = 0; i < length; i++) if (line[i] !== this.bytes[start + i]) return false;
+    return true;
   }
 
   /** The step of the event at `index`; infinite after the last. */

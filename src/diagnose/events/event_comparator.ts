@@ -9,7 +9,8 @@ import type { EventRecord } from "./event_lines.ts";
 import { type DifferingMember, differingMembers, keyWithoutSeq } from "./event_lines.ts";
 import type { EventRange } from "./events_of_run.ts";
 import { ExpectedEvents } from "./expected_events.ts";
-import { LineParseError, readEvent } from "./read_event.ts";
+import { readPrintedEvent } from "./printed_events.ts";
+import { LineParseError } from "./read_event.ts";
 import { type RemainderComparison, RemainingEvents } from "./remaining_events.ts";
 
 /** How an event log compares with the expected log. Only `mismatch` means that a line is wrong. */
@@ -253,7 +254,7 @@ export class EventComparator {
 
   private read(text: string): EventRecord {
     try {
-      return readEvent(this.lab, text);
+      return readPrintedEvent(this.lab, text);
     } catch (error) {
       if (error instanceof LineParseError)
         throw this.submitted.malformed(error.found, error.expected);

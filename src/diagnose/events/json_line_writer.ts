@@ -28,6 +28,11 @@ export class JsonLineWriter {
     this.lines++;
   }
 
+  clear(): void {
+    this.end = 0;
+    this.lines = 0;
+  }
+
   release(): void {
     releaseLarge(this.buffer);
   }

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Lab } from "../../labs/lab.ts";
+import type { EventRecord } from "./event_lines.ts";
 import { eventForms, type Members, readEvent } from "./read_event.ts";
 
 /**
@@ -27,9 +28,16 @@ export function normaliseEvents(lab: Lab, log: string): string | null {
   return rewritten + log.slice(copied);
 }
 
+/** Like {@link readEvent}, and faster for a line in the contract's format. */
+export function readPrintedEvent(lab: Lab, line: string): EventRecord {
+  const conforming = conformingLine(lab);
+  conforming.lastIndex = 0;
+  return conforming.test(`${line}\n`) ? JSON.parse(line) : readEvent(lab, line);
+}
+
 const patternByLab = new WeakMap<Lab, RegExp>();
 
-/** Matches lines that needn't be parsed. It leaves out rare ones, with very large numbers or escapes. */
+/** Matches lines that are valid and in the contract's format. It leaves out rare ones, with very large numbers or escapes. */
 function conformingLine(lab: Lab): RegExp {
   const pattern =
     patternByLab.get(lab) ?? new RegExp(`(?:${eventForms(lab).map(patternOf).join("|")})\n`, "y");

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { LIMITS } from "../../../src/base/limits.ts";
 import { streamEventLog } from "../../../src/diagnose/events/events_of_run.ts";
-import { normaliseEvents } from "../../../src/diagnose/events/printed_events.ts";
+import { normaliseEvents, readPrintedEvent } from "../../../src/diagnose/events/printed_events.ts";
 import { readEvent } from "../../../src/diagnose/events/read_event.ts";
 import { LABS } from "../../../src/labs/index.ts";
 import { Draws } from "../../../src/labs/kernel/draws.ts";
@@ -37,6 +37,9 @@ describe.each(LABS)("the events that a program of $id prints", (lab) => {
       const line = draws.pick(lines);
       const at = draws.below(line.length + 1);
       const damaged = line.slice(0, at) + draws.pick(INSERTIONS) + line.slice(at + draws.below(2));
+      expect(resultOrError(() => readPrintedEvent(lab, damaged))).toEqual(
+        resultOrError(() => readEvent(lab, damaged)),
+      );
       expect(resultOrError(() => normaliseEvents(lab, `${line}\n${damaged}\n`))).toBe(
         resultOrError(() => `${line}\n${JSON.stringify(readEvent(lab, damaged))}\n`),
       );

@@ -10,6 +10,7 @@ import {
   diagnoseAndConfirm,
   type RunnableProgram,
 } from "../../../src/diagnose/explain/diagnose_and_confirm.ts";
+import type { Observation } from "../../../src/diagnose/explain/observations.ts";
 import { REQUIRED_PREDICTIONS } from "../../../src/diagnose/findings.ts";
 import { listedScenarios } from "../../../src/labs/define.ts";
 import { kv } from "../../../src/labs/kv/index.ts";
@@ -28,7 +29,12 @@ const PATIENT = { work: 60_000_000, bytes: 2 ** 30 };
 /** The findings for a program after an exam of all suites and of the fresh scenarios. */
 async function said(
   program: Program,
-  { withRunLogs = true, isOver = (): boolean => false, budget = PATIENT } = {},
+  {
+    withRunLogs = true,
+    isOver = (): boolean => false,
+    budget = PATIENT,
+    damage = (seen: Observation, _index: number) => seen,
+  } = {},
 ): Promise<{ readonly diagnosis: EvidenceDiagnosis; readonly asked: readonly Scenario[] }> {
   const evidence = await examEvidence(kv, program, "thorough", { withRunLogs });
   const asked: Scenario[] = [];
@@ -46,7 +52,7 @@ async function said(
             : null;
           return { scenario, sha256: dump_sha256, digests_sha256, digests: null, events_sha256 };
         });
-        return Promise.all(seen);
+        return (await Promise.all(seen)).map(damage);
       },
     },
     budget,
@@ -153,6 +159,17 @@ test("a program isn't run in fresh scenarios unless it was run in all suites", {
   expect(diagnosis?.findings[0]?.certainty).toBe("reproduces");
   expect(asked.filter(({ listed }) => listed === null)).toEqual([]);
 });
+
+test.for(["digests_sha256", "events_sha256"])(
+  "another %s in one late scenario rules out a known bug and its aliases",
+  { tags: "deep" },
+  async (output) => {
+    const program = programWith(await findHypothesis(kv, "bug:commit-late/0"));
+    const damage = (seen: Observation, index: number) =>
+      index === 150 ? { ...seen, [output]: "0".repeat(64) } : seen;
+    expect((await said(program, { damage })).diagnosis.candidates).toEqual([]);
+  },
+);
 
 describe("the cause is told before the program runs again", () => {
   async function told(observe: RunnableProgram["observe"]) {
