@@ -9,7 +9,7 @@ import { DATA } from "../src/build/build_cause_index.ts";
 import { buildMutants } from "../src/build/build_mutants.ts";
 import { indexPath } from "../src/diagnose/cause_index/index_file.ts";
 import { makeIndex } from "../src/diagnose/cause_index/make_index.ts";
-import { listedScenarios, scenarioOfSuite } from "../src/labs/define.ts";
+import { offeredScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { LABS } from "../src/labs/index.ts";
 
 const { values, positionals } = parseArgs({
@@ -25,7 +25,7 @@ if (labs.length === 0) {
 await buildMutants();
 for (const lab of labs) {
   const files = new Map<string, string>();
-  for (const listed of listedScenarios(lab)) {
+  for (const listed of offeredScenarios(lab)) {
     const path = join(DATA, indexPath(lab.id, listed.id));
     files.set(path, await makeIndex(scenarioOfSuite(lab, listed)));
   }

@@ -1,6 +1,6 @@
 /**
  * The main CI job. It starts the oracle under Miniflare, builds the ports, runs their own tests, and examines them on all published
- * scenarios, the suite `catalogue` and the vectors in fixtures/. The oracle checks the hashes over HTTP. It must find one damaged
+ * scenarios, the suites `catalogue` and `basic`, and the vectors in fixtures/. The oracle checks the hashes over HTTP. It must find one damaged
  * byte in a dump of each port, and the manual's curl job must pass the ports and fail a broken port. deep_exam.ts has the slower
  * checks.
  */

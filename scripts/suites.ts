@@ -3,9 +3,9 @@
  * and the result of every known bug in every scenario. Options:
  *   -- keep: keeps the suites, but adds the scenarios of fixtures/<lab>/rare.tsv, which always belong to `thorough`, and updates
  *      the hashes and results.
- *   -- catalogue, -- thorough: only searches for that suite, and keeps the other.
- *   -- --candidates N: how many scenarios to try for `thorough` (400).
- *   -- --seconds N: ends that search after this time, with what it has (3600 for each lab). Results are cached in build/suites/, so
+ *   -- catalogue, -- thorough, -- basic: only searches for that suite, and keeps the others. `basic` is in data/<lab>/basic.json.
+ *   -- --candidates N: how many scenarios to try for `thorough` (400) or `basic` (8000).
+ *   -- --seconds N: ends the search for `thorough` after this time, with what it has (3600 for each lab). Results are cached in build/suites/, so
  *      the next call continues from there.
  *   -- FOLDER…: only these labs' folders instead of all in src/labs.
  * A new lab needs neither these files nor fixtures. The same sources, seed, fixtures and number of candidates always give the
@@ -20,8 +20,10 @@ import { ROOT } from "../src/cli/oracles/local_oracle.ts";
 import { scenarioOfFlags, scenarioOfSuite } from "../src/labs/define.ts";
 import type { Lab, Scenario } from "../src/labs/lab.ts";
 import { mutationsOf } from "../src/labs/mutations/index.ts";
-import type { SuiteScenario } from "../src/labs/parts/suite.ts";
+import { isBasic, type SuiteScenario } from "../src/labs/parts/suite.ts";
 import { REGISTRY } from "../src/labs/registry.ts";
+import { basicFileBeside, writeBasic } from "./basic/basic_file.ts";
+import { searchBasic } from "./basic/search.ts";
 import { ambiguousScenarios, bugVariantsOf } from "./support/bug_kills.ts";
 import {
   currentSuites,
@@ -42,25 +44,28 @@ const MAX_FLAGS_LENGTH = 3000;
 
 /** The maximum number of scenarios in `thorough`: a larger suite wouldn't be run often. */
 const MAX_THOROUGH = 30;
+const MAX_BASIC = 40;
+const THOROUGH_CANDIDATES = 400;
+const BASIC_CANDIDATES = 8000;
 
 const USAGE =
-  "usage: npm run suites [-- [keep | catalogue | thorough] [--candidates N] [--seconds N] [folder]…]";
+  "usage: npm run suites [-- [keep | catalogue | thorough | basic] [--candidates N] [--seconds N] [folder]…]";
 const { values: options, positionals: words } = parseArgs({
   allowPositionals: true,
   options: {
-    candidates: { type: "string", default: "400" },
+    candidates: { type: "string" },
     seconds: { type: "string", default: "3600" },
   },
 });
-const TASKS = ["keep", "catalogue", "thorough"];
-const task = words.find((word) => TASKS.includes(word)) ?? "both";
+const TASKS = ["keep", "catalogue", "thorough", "basic"];
+const task = words.find((word) => TASKS.includes(word)) ?? "all";
 const given = words.filter((word) => !TASKS.includes(word)).map((word) => resolve(word));
 const unknown = given.find((folder) => !existsSync(join(folder, "index.ts")));
 if (unknown !== undefined) {
   console.error(`${unknown} is not a lab's folder; ${USAGE}`);
   process.exit(2);
 }
-if (![options.candidates, options.seconds].every((text) => /^[0-9]{1,6}$/.test(text))) {
+if (![options.candidates ?? "0", options.seconds].every((text) => /^[0-9]{1,6}$/.test(text))) {
   console.error(USAGE);
   process.exit(2);
 }
@@ -94,6 +99,10 @@ function extraRareScenarios(lab: Lab, others: readonly Scenario[]): Scenario[] {
   return scenariosIn(lab, "rare.tsv", 0).filter(({ flags }) => !listed.has(flags));
 }
 
+function progress(text: string): void {
+  console.error(`${(performance.now() / 1000).toFixed(0).padStart(5)} s  ${text}`);
+}
+
 function search(lab: Lab): readonly Scenario[] {
   const { scenarios, candidates, confused } = searchSuite(
     lab,
@@ -111,15 +120,13 @@ function search(lab: Lab): readonly Scenario[] {
 async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly Scenario[]> {
   const mutations = await mutationsOf(lab);
   if (mutations === null) return [];
-  const start = performance.now();
   const found = searchThorough(lab, mutations, {
     base,
-    candidates: Number(options.candidates),
+    candidates: Number(options.candidates ?? THOROUGH_CANDIDATES),
     seconds: Number(options.seconds),
     seed: SEED,
     max: MAX_THOROUGH,
-    progress: (text) =>
-      console.error(`${((performance.now() - start) / 1000).toFixed(0).padStart(5)} s  ${text}`),
+    progress,
   });
   const describeCounts = ({ dump, all }: Counts): string => `${all} (${dump} in a final dump)`;
   console.log(
@@ -130,7 +137,7 @@ async function thorough(lab: Lab, base: readonly Scenario[]): Promise<readonly S
 
 async function write(lab: Lab, file: string): Promise<void> {
   const before = currentSuites(lab);
-  const isSought = (suite: string): boolean => task === "both" || task === suite;
+  const isSought = (suite: string): boolean => task === "all" || task === suite;
   const scenariosOf = (list: readonly SuiteScenario[]): Scenario[] =>
     list.map((one) => scenarioOfSuite(lab, one));
   const catalogue = await suiteOf(
@@ -149,13 +156,29 @@ async function write(lab: Lab, file: string): Promise<void> {
   };
   const all = [...lab.scenarios, ...found.catalogue.scenarios, ...found.thorough.scenarios];
   writeSuites(file, found, killsOfScenarios(lab, all), await ambiguousScenarios(lab, all));
+  const basicBefore = lab.suites.find(isBasic);
+  if (basicBefore === undefined) return;
+  const candidates = Number(options.candidates ?? BASIC_CANDIDATES);
+  const basic = isSought("basic")
+    ? await searchBasic(lab, { candidates, seed: SEED, max: MAX_BASIC, progress })
+    : scenariosOf(basicBefore.scenarios);
+  await writeBasic(basicFileBeside(file), lab, await suiteOf(basicBefore, basic, "B"));
 }
 
-if (task !== "keep" && task !== "catalogue") await buildMutants();
+/** Makes a lab loadable. Returns a function that restores its files. */
+function prepareLab(folder: string): () => void {
+  const file = suiteFileOf(folder);
+  const restores = [file, ...[basicFileBeside(file)].filter(existsSync)].map(prepare);
+  return () => {
+    for (const restore of restores) restore();
+  };
+}
+
 const folders = given.length > 0 ? given : REGISTRY.map(({ id }) => join(ROOT, "src/labs", id));
 // Loading one lab may load others, so prepare all of them first.
-const restores = new Map(folders.map((folder) => [folder, prepare(suiteFileOf(folder))]));
+const restores = new Map(folders.map((folder) => [folder, prepareLab(folder)]));
 try {
+  await buildMutants();
   for (const folder of folders) {
     await write(await importLab(folder), suiteFileOf(folder));
     restores.delete(folder);

@@ -17,7 +17,7 @@ export interface RunGroup {
   readonly runs: readonly RecordedRun[];
 }
 
-/** The scenarios for a lab's programs: the published ones, the suite `catalogue`, and the vectors of fixtures/. */
+/** The scenarios for a lab's programs: the published ones, the suites `catalogue` and `basic`, and the vectors of fixtures/. */
 export function recordedGroups(lab: Lab): RunGroup[] {
   const recorded = (one: SuiteScenario): RecordedRun => ({
     scenario: scenarioOfSuite(lab, one),
@@ -29,7 +29,10 @@ export function recordedGroups(lab: Lab): RunGroup[] {
       name: `${lab.id} ${one.id}`,
       runs: [recorded(one)],
     })),
-    { name: `${lab.id} catalogue`, runs: scenarios("catalogue").map(recorded) },
+    ...["catalogue", "basic"].map((id) => ({
+      name: `${lab.id} ${id}`,
+      runs: scenarios(id).map(recorded),
+    })),
     ...["vectors", "requests"].flatMap((name) => {
       const file = join(ROOT, "fixtures", lab.id, `${name}.tsv`);
       const isMissing = name === "requests" && !("request" in lab.parameters);

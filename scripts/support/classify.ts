@@ -9,6 +9,7 @@ import {
   type MutationTable,
 } from "../../src/labs/parts/mutation_table.ts";
 import type { MutationScore } from "../../src/labs/parts/suite.ts";
+import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
 import { MutationGroups } from "./mutation_groups.ts";
 import {
   type MutationResult,
@@ -39,7 +40,7 @@ export function scoresOf(
   const count = (isCounted: (row: MutationClassRow) => boolean): number =>
     classes.filter(isCounted).reduce((sum, { members }) => sum + members.length, 0);
   const scores: Record<string, MutationScore> = {};
-  for (const suite of suites) {
+  for (const suite of diagnosticSuites(suites)) {
     const ids = new Set(suite.scenarios.map(({ id }) => id));
     const columns = scenarios.flatMap((id, column) => (ids.has(id) ? [column] : []));
     const countShown = (isShown: (letter: string) => boolean): number =>

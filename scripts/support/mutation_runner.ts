@@ -89,14 +89,29 @@ export class MutationRunner {
     }
   }
 
+  /** Whether a mutation's run ends with a wrong dump. Faster than {@link outcomeOf}, because it encodes no other state. */
+  hasWrongDump(number: number): boolean {
+    if (!this.reach.mutations.has(number)) return false;
+    try {
+      return !areEqual(this.finalDump(number), this.dump);
+    } catch (error) {
+      if (error instanceof MutantAborted) return false;
+      throw error;
+    }
+  }
+
   /**
    * The letter for the final dump in data/<lab>/changes.json. Like a diagnosis, this encodes no intermediate state: if a mutation
    * affects the data that dumps are made from, each dump may depend on earlier ones.
    */
   letterOfDump(number: number): string {
+    return letterOf(createHash("sha256").update(this.finalDump(number)).digest("hex"));
+  }
+
+  private finalDump(number: number): Uint8Array {
     const run = this.start(number);
     while (run.step_index < run.steps) run.step();
-    return letterOf(createHash("sha256").update(run.dump()).digest("hex"));
+    return run.dump();
   }
 
   runBug(bug: BugVariant): MutationResult {

@@ -1,5 +1,6 @@
 import { scenarioOfFlags, scenarioOfSuite } from "../../src/labs/define.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
 import type { BuiltProgram } from "./planted_builds.ts";
 import {
   type CachedEngine,
@@ -49,7 +50,7 @@ export interface PlantedResult {
 
 /** All suites of the lab, followed by the random scenarios. */
 export function planScenarios(lab: Lab, random: readonly Scenario[]): ScenarioPlan {
-  const suites = lab.suites.map(({ id, scenarios }) => ({
+  const suites = diagnosticSuites(lab.suites).map(({ id, scenarios }) => ({
     name: id,
     scenarios: scenarios.map((one) => scenarioOfSuite(lab, one)),
   }));

@@ -13,6 +13,7 @@ import {
   suiteById,
 } from "../../src/labs/parts/suite.ts";
 import {
+  type BasicSuiteData,
   EMPTY_SUITE_DATA,
   type GeneratedSuiteData,
   type MutationScoreData,
@@ -58,7 +59,7 @@ function read(file: string): SuiteData {
   return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : EMPTY_SUITE_DATA;
 }
 
-function writeData(file: string, data: SuiteData): void {
+export function writeData(file: string, data: SuiteData | BasicSuiteData): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(data, null, 2)}\n`);
 }
@@ -70,24 +71,31 @@ export function writeSuites(
   kills: Kills,
   ambiguous: readonly string[],
 ): void {
-  const serialize = ({ version, scenarios }: FoundSuite): GeneratedSuiteData => ({
-    version,
-    scenarios: scenarios.map(({ id, title, parameters, sha256, digests_sha256, size_bytes }) =>
-      [id, size_bytes, sha256, digests_sha256, queryOf(parameters), title].join(" "),
-    ),
-  });
   const before = read(file);
-  const [catalogue, thorough] = [serialize(found.catalogue), serialize(found.thorough)];
+  const [catalogue, thorough] = [serializeSuite(found.catalogue), serializeSuite(found.thorough)];
   const isUnchanged = catalogue.version === before.catalogue.version;
   const earlier = isUnchanged ? earlierVersionSizes(before.thorough, thorough) : {};
   writeData(file, {
     listings: found.digestHashes,
     catalogue,
     thorough: { version: thorough.version, earlier, scenarios: thorough.scenarios },
-    kills: Object.fromEntries(Object.entries(kills).map(([bug, rows]) => [bug, rows.join(" ")])),
+    kills: serializeKills(kills),
     ambiguous: ambiguous.join(" "),
     mutation: before.mutation,
   });
+}
+
+export function serializeSuite({ version, scenarios }: FoundSuite): GeneratedSuiteData {
+  return {
+    version,
+    scenarios: scenarios.map(({ id, title, parameters, sha256, digests_sha256, size_bytes }) =>
+      [id, size_bytes, sha256, digests_sha256, queryOf(parameters), title].join(" "),
+    ),
+  };
+}
+
+export function serializeKills(kills: Kills): SuiteData["kills"] {
+  return Object.fromEntries(Object.entries(kills).map(([bug, rows]) => [bug, rows.join(" ")]));
 }
 
 /** The scenario count of each earlier version that is a prefix of the new version. */
@@ -123,7 +131,7 @@ export function writeScores(file: string, scores: Readonly<Record<string, Mutati
   writeData(file, { ...read(file), mutation });
 }
 
-function queryOf(values: Readonly<Record<string, string | number>>): string {
+export function queryOf(values: Readonly<Record<string, string | number>>): string {
   return Object.entries(values)
     .map(([name, value]) => `${name}=${value}`)
     .join("&");
@@ -149,7 +157,7 @@ export function currentSuites(lab: Lab): FoundSuites {
 export async function suiteOf(
   before: FoundSuite,
   found: readonly Scenario[],
-  letter: "K" | "T" = "K",
+  letter: "K" | "T" | "B" = "K",
 ): Promise<FoundSuite> {
   let last = Math.max(0, ...before.scenarios.map(({ id }) => Number(id.slice(1))));
   const scenarios: SuiteScenario[] = [];

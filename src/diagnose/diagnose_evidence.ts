@@ -1,5 +1,5 @@
 import type { Bug } from "../labs/parts/bug.ts";
-import { distinguishingScenarios } from "../labs/parts/suite.ts";
+import { diagnosticSuites, distinguishingScenarios } from "../labs/parts/suite.ts";
 import type { EventsMatch } from "./certainty.ts";
 import { certaintyOf } from "./certainty.ts";
 import { bestDistinguishingScenario } from "./distinguish_causes.ts";
@@ -112,7 +112,7 @@ function distinguishedBy(evidence: Evidence, classes: readonly EquivalenceClass[
   if (classes.length < 2 || classes.some((one) => one.bugs.length !== 1)) return [];
   const seen = seenScenarios(evidence);
   const ids = bugs.map(({ id }) => id);
-  return evidence.lab.suites
+  return diagnosticSuites(evidence.lab.suites)
     .flatMap((suite) => [...distinguishingScenarios(suite, ids)])
     .filter((id) => !seen.has(id));
 }

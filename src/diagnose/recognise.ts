@@ -5,7 +5,7 @@ import { type RunContext, runInSlices } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
 import { utf8Bytes } from "../base/utf8_bytes.ts";
 import { dumpParseError, endsEarly } from "../formats/dump/fields.ts";
-import { listedScenarios, scenarioOfSuite } from "../labs/define.ts";
+import { basicScenarios, listedScenarios, scenarioOfSuite } from "../labs/define.ts";
 import { runScenario, simulateInSlices } from "../labs/expected.ts";
 import type { Lab, Run } from "../labs/lab.ts";
 import { findLabByMagic, type LabEntry, loadLabs, type Registry } from "../labs/lab_entry.ts";
@@ -163,10 +163,14 @@ export async function recogniseHash(
 
 /** Null if no listed scenario of the lab expects this hash. */
 function recogniseByExpectedHash(lab: Lab, sha256: string): Recognition | null {
-  const scenario = listedScenarios(lab).find((one) => one.sha256 === sha256);
+  const isAmbiguous = ({ id }: SuiteScenario) =>
+    lab.suites.some(({ ambiguous }) => ambiguous?.includes(id));
+  const scenario =
+    listedScenarios(lab).find((one) => one.sha256 === sha256) ??
+    basicScenarios(lab).find((one) => one.sha256 === sha256 && !isAmbiguous(one));
   if (scenario === undefined) return null;
   const found = { lab, is_certain: true, is_guess: false, shown: [] };
-  return lab.suites.some(({ ambiguous }) => ambiguous?.includes(scenario.id))
+  return isAmbiguous(scenario)
     ? { ...found, scenario: null, is_right: false, ambiguous_with: scenario.id }
     : { ...found, scenario, is_right: true };
 }

@@ -11,7 +11,7 @@ import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
-import { listedScenarios, scenarioById } from "../../src/labs/define.ts";
+import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
@@ -70,7 +70,7 @@ async function expectSameAsSearch(lab: Lab, id: string, max: number): Promise<vo
 
 describe.each(LABS)("the cause index of $id", (lab) => {
   test("was built for the current mutations and scenarios", async () => {
-    for (const { id } of listedScenarios(lab)) {
+    for (const { id } of offeredScenarios(lab)) {
       const fingerprint = await fingerprintOf(scenarioById(lab, id));
       expect(readHeader(stored(indexPath(lab.id, id)), fingerprint), REMEDY).not.toBeNull();
     }
@@ -78,7 +78,7 @@ describe.each(LABS)("the cause index of $id", (lab) => {
 
   test("gives the same diagnosis as the search", () => expectSameAsSearch(lab, "T04", 8));
 
-  test.each(["A", "T05"])("is what the search finds in %s", { tags: "deep" }, async (id) => {
+  test.each(["A", "T05", "B05"])("is what the search finds in %s", { tags: "deep" }, async (id) => {
     expect(await makeIndex(scenarioById(lab, id)), REMEDY).toBe(stored(indexPath(lab.id, id)));
     await expectSameAsSearch(lab, id, 70);
   });

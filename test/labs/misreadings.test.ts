@@ -18,6 +18,7 @@ import type { Replica } from "../../src/labs/kv/replica.ts";
 import { RIGHT as KV, RULES_OF_RUN } from "../../src/labs/kv/rules.ts";
 import type { Lab, Run, Scenario } from "../../src/labs/lab.ts";
 import { rulesWith } from "../../src/labs/parts/bug.ts";
+import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
 import { Cluster as PaxosCluster } from "../../src/labs/paxos/cluster.ts";
 import { layout as paxosLayout } from "../../src/labs/paxos/layout.ts";
 import { CONTENT_WORDS as PAXOS_WORDS } from "../../src/labs/paxos/messages.ts";
@@ -33,7 +34,7 @@ import { RIGHT as ZAB } from "../../src/labs/zab/rules.ts";
 
 /** Listed scenarios that run quickly, the quickest first. */
 function shortScenarios(lab: Lab): Scenario[] {
-  return lab.suites
+  return diagnosticSuites(lab.suites)
     .flatMap(({ scenarios }) => scenarios.map((listed) => scenarioOfSuite(lab, listed)))
     .filter(({ steps }) => steps <= 5000)
     .toSorted((a, b) => a.weight - b.weight);

@@ -13,6 +13,7 @@ import { LABS } from "../../src/labs/index.ts";
 import { Draws } from "../../src/labs/kernel/draws.ts";
 import type { Lab, Scenario } from "../../src/labs/lab.ts";
 import {
+  diagnosticSuites,
   failingScenariosOf,
   isRuledOut,
   type MutationScore,
@@ -35,8 +36,10 @@ function suiteNamed({ suites }: Lab, id: string): Suite {
 test.each(LABS)(
   "$id lists the scenarios whose dump equals a known bug's dump in a published scenario",
   async (lab) => {
-    const { scenarios, ambiguous } = suiteNamed(lab, "thorough");
-    expect(ambiguous).toEqual(await ambiguousScenarios(lab, scenarios));
+    for (const id of ["basic", "thorough"]) {
+      const { scenarios, ambiguous } = suiteNamed(lab, id);
+      expect(ambiguous).toEqual(await ambiguousScenarios(lab, scenarios));
+    }
   },
 );
 
@@ -62,8 +65,8 @@ describe.each(SUITES)("the suite $name", ({ lab, suite }) => {
 
   test("fails exactly the bugs in its table, in every variant", () => {
     const bugVariants = bugVariantsOf(lab);
-    // The thorough suite includes the others, so only a sample of it runs.
-    const isLarge = suite.id === "thorough";
+    // Only a sample of a large suite runs.
+    const isLarge = suite.scenarios.length > 12;
     const indices = [...suite.scenarios.keys()].filter((i) => !isLarge || i % 6 === 5);
     const columns = indices.map((i) => {
       const scenario = scenarioById(lab, suite.scenarios[i]?.id as string);
@@ -116,7 +119,9 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
     const suite = suiteNamed(lab, "thorough");
 
     test("has the scenarios of the other suites, and at most forty more", () => {
-      const others = lab.suites.filter((one) => one !== suite).flatMap((one) => one.scenarios);
+      const others = diagnosticSuites(lab.suites)
+        .filter((one) => one !== suite)
+        .flatMap((one) => one.scenarios);
       expect(suite.scenarios.slice(0, others.length)).toEqual(others);
       expect(suite.scenarios.length - others.length).toBeLessThanOrEqual(40);
     });
@@ -128,7 +133,9 @@ describe.each(LABS.filter(({ suites }) => suites.some(({ id }) => id === "thorou
     });
 
     test("reveals most visible mutations, and more than the other suites", () => {
-      const [first, ...others] = lab.suites.map(({ mutation }) => mutation?.by_listing ?? 0);
+      const [first, ...others] = diagnosticSuites(lab.suites).map(
+        ({ mutation }) => mutation?.by_listing ?? 0,
+      );
       expect(others.toSorted((a, b) => a - b)).toEqual(others);
       expect(others[0]).toBeGreaterThan(first ?? 0);
       const { by_listing, seen } = suite.mutation as MutationScore;

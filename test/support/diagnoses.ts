@@ -4,6 +4,7 @@ import { diagnose } from "../../src/diagnose/diagnose.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
 import type { Scenario } from "../../src/labs/lab.ts";
+import { diagnosticSuites } from "../../src/labs/parts/suite.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../src/report/schema.ts";
@@ -53,7 +54,7 @@ export const joined = (...parts: Uint8Array[]): Uint8Array =>
 
 /** The scenarios of the small suites. */
 export const SCENARIOS = LABS.flatMap((lab) =>
-  lab.suites
+  diagnosticSuites(lab.suites)
     .filter(({ id }) => id !== "thorough")
     .flatMap(({ scenarios }) => scenarios.map(({ id }) => published(lab, id))),
 );

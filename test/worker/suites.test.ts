@@ -352,7 +352,7 @@ describe("known bugs", () => {
 });
 
 test.each([
-  ["/v1/labs/zab/suites/other", "suite", "expected one of published, catalogue, thorough"],
+  ["/v1/labs/zab/suites/other", "suite", "expected one of published, catalogue, basic, thorough"],
   ["/v1/labs/zab/bugs/other", "bug", "/v1/labs/zab/bugs"],
   ["/v1/labs/zab/bugs/constructor", "bug", "no known bug"],
 ])("%s isn't found, and the error names it", async (path, parameter, words) => {

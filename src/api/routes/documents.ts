@@ -1,7 +1,13 @@
 import * as z from "zod";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
-import { type Suite, type SuiteScenario, suiteById } from "../../labs/parts/suite.ts";
+import {
+  diagnosticSuites,
+  isBasic,
+  type Suite,
+  type SuiteScenario,
+  suiteById,
+} from "../../labs/parts/suite.ts";
 import { suiteSha256, type Versions } from "../../labs/version.ts";
 import { ALIAS_OF } from "../../report/diagnosis/bug_document.ts";
 import { mutationScoreSchema } from "../../report/exam/exam.ts";
@@ -246,11 +252,13 @@ export function labDocument(lab: Lab, versions: Versions): LabDocument {
       example: parameter.example,
     })),
     scenarios: lab.scenarios.map((scenario) => scenarioDocument(lab, scenario)),
-    suites: lab.suites.map(({ id, title }) => ({
-      id,
-      title,
-      href: `/v1/labs/${lab.id}/suites/${id}`,
-    })),
+    suites: [...diagnosticSuites(lab.suites), ...lab.suites.filter(isBasic)].map(
+      ({ id, title }) => ({
+        id,
+        title,
+        href: `/v1/labs/${lab.id}/suites/${id}`,
+      }),
+    ),
     layout: layoutTable(lab),
     scope: {
       row_name: lab.scope.row_name,

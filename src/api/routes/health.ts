@@ -3,6 +3,7 @@ import { scenarioOfSuite } from "../../labs/define.ts";
 import { simulate, toExpected } from "../../labs/expected.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
+import { diagnosticSuites } from "../../labs/parts/suite.ts";
 import { ENGINE_VERSION } from "../../labs/version.ts";
 import { jsonResponse } from "../http/respond.ts";
 import { json } from "./declarations.ts";
@@ -54,7 +55,9 @@ const checkedByRegistry = new WeakMap<Registry, CheckedHashes>();
 
 /** Simulates a lab's smallest scenario. Throws if the hash isn't the suite's. */
 async function checkLab(lab: Lab): Promise<CheckedHashes[number]> {
-  const all = lab.suites.flatMap(({ id, scenarios }) => scenarios.map((one) => ({ id, one })));
+  const all = diagnosticSuites(lab.suites).flatMap(({ id, scenarios }) =>
+    scenarios.map((one) => ({ id, one })),
+  );
   const [smallest] = all.toSorted((a, b) => a.one.size_bytes - b.one.size_bytes);
   if (smallest === undefined) throw new Error(`${lab.id} has no scenario`);
   const scenario = scenarioOfSuite(lab, smallest.one);

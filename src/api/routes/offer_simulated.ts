@@ -3,7 +3,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { annotate } from "../../formats/dump/annotate.ts";
 import { type DumpOrHash, verifyWithFindings } from "../../front_door/verify.ts";
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import { digestsOf, type StepRange } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
@@ -33,7 +33,7 @@ export function offerSimulated(
 ): OfferedLab {
   const documentOf = (one: SuiteScenario) => scenarioDocument(lab, one);
   const listed = (id: string) =>
-    findOrThrow(listedScenarios(lab), id, "id", `${lab.id} has no scenario`);
+    findOrThrow(offeredScenarios(lab), id, "id", `${lab.id} has no scenario`);
   return {
     id: lab.id,
     simulation: lab,

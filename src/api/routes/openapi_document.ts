@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { catalogueOf } from "../../diagnose/transports.ts";
-import { listedScenarios } from "../../labs/define.ts";
+import { offeredScenarios } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Labs } from "../../labs/lab_entry.ts";
 import { type ParameterType, u32 } from "../../labs/parts/parameter_types.ts";
@@ -115,7 +115,7 @@ const ANY_LAB = {
 
 /** The valid values of path parameters other than the lab. */
 const PATH_VALUES: Readonly<Record<string, (lab: Lab) => string[]>> = {
-  id: (lab) => listedScenarios(lab).map(({ id }) => id),
+  id: (lab) => offeredScenarios(lab).map(({ id }) => id),
   suite: ({ suites }) => suites.map(({ id }) => id),
   bug: (lab) => catalogueOf(lab).map(({ id }) => id),
 };
@@ -164,7 +164,7 @@ function scenarioParameters(lab: Lab | null): Json[] {
     "scenario",
     "query",
     "A scenario of a suite. Send either this or the lab's parameters.",
-    { type: "string", enum: listedScenarios(lab).map(({ id }) => id) },
+    { type: "string", enum: offeredScenarios(lab).map(({ id }) => id) },
   );
   const labParameters = Object.entries(lab.parameters).map(([name, parameter]) => {
     const { description, type, required, example } = parameter;

@@ -28,7 +28,7 @@ export const listSuites = defineEndpoint({
   operationId: "listSuites",
   summary: "The suites of a lab",
   description:
-    "Sets of scenarios that are run together, the published one first. Renamed suites are listed again at the end under their " +
+    "Sets of scenarios that are run together, the published one first. Renamed suites are listed again under their " +
     "older id, with `alias_of`.",
   query: {},
   takes: "lab",

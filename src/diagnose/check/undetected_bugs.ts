@@ -1,5 +1,11 @@
 import type { Scenario } from "../../labs/lab.ts";
-import { failingScenariosOf, isKnownTo, type Suite } from "../../labs/parts/suite.ts";
+import {
+  diagnosticSuites,
+  failingScenariosOf,
+  isBasic,
+  isKnownTo,
+  type Suite,
+} from "../../labs/parts/suite.ts";
 
 /** The bugs that a program may have although it passes a scenario. */
 export interface UndetectedBugs {
@@ -26,7 +32,8 @@ export function bugsUndetectedBy({ lab, listed, after }: Scenario): UndetectedBu
     bugs,
     of: known.length,
     changes: countSurvivingMutations(suite, listed.id),
-    next: bestNextScenario(lab.suites, bugs),
+    // A program that runs `basic` may not know the flags of the other suites.
+    next: bestNextScenario(isBasic(suite) ? [suite] : diagnosticSuites(lab.suites), bugs),
   };
 }
 

@@ -1,3 +1,4 @@
+import basic from "../../../data/kv/basic.json" with { type: "json" };
 import suites from "../../../data/kv/suites.json" with { type: "json" };
 import { defineLab } from "../define.ts";
 import { knownBugs } from "../parts/bug.ts";
@@ -64,7 +65,7 @@ export const kv = defineLab({
     Array.from({ length: REPLICAS }, (_, id) => id)
       .filter((id) => id !== replica)
       .map((id) => ({ what: `replica ${id}, of the same run`, changes: { replica: String(id) } })),
-  suites: suitesOf(scenarios, suites),
+  suites: suitesOf(scenarios, suites, basic),
   random: randomScenario,
   directed: directedScenario,
   layout,

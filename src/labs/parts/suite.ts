@@ -65,6 +65,16 @@ export interface Suite {
   readonly mutation: MutationScore | null;
 }
 
+/** Whether this is the suite for programs that only know the published flags. */
+export function isBasic({ id }: Pick<Suite, "id">): boolean {
+  return id === "basic";
+}
+
+/** The suites that classify mutations, that a diagnosis suggests scenarios from, and that a proof covers: all but `basic`. */
+export function diagnosticSuites(suites: readonly Suite[]): Suite[] {
+  return suites.filter((suite) => !isBasic(suite));
+}
+
 /** Maps former ids of suites to their current ids. */
 const OLDER_IDS: Readonly<Record<string, string>> = { complete: "catalogue" };
 
@@ -110,7 +120,9 @@ export function withOlderIds(suites: readonly Suite[]): ListedSuite[] {
     const suite = suiteById(suites, id);
     return suite === null ? [] : [{ suite, alias_of }];
   });
-  return [...suites.map((suite) => ({ suite })), ...older];
+  const listed = (some: readonly Suite[]) => some.map((suite) => ({ suite }));
+  // `basic` is last, because clients may rely on the positions of the others.
+  return [...listed(diagnosticSuites(suites)), ...older, ...listed(suites.filter(isBasic))];
 }
 
 /** The scenarios of each suite that aren't in an earlier one, for lists that name each scenario once. */
@@ -136,7 +148,9 @@ export function idsPreferringSmallSuites(
   idsOf: (suite: Suite) => readonly string[],
 ): string[] {
   const large = suites.find(({ id }) => id === "thorough");
-  const small = suites.filter((suite) => suite !== large).flatMap(idsOf);
+  const small = diagnosticSuites(suites)
+    .filter((suite) => suite !== large)
+    .flatMap(idsOf);
   const ids = small.length === 0 && large !== undefined ? idsOf(large) : small;
   return [...new Set(ids)];
 }
@@ -205,7 +219,7 @@ export function isRuledOut(suite: Suite, { id }: Bug, passed: ReadonlySet<string
 
 /** The first suite that detects all variants of the bug; null if there is none. */
 export function firstSuiteDetecting(suites: readonly Suite[], bug: Bug): Suite | null {
-  const found = suites.find((suite) => {
+  const found = diagnosticSuites(suites).find((suite) => {
     const all = new Set(suite.scenarios.map(({ id }) => id));
     return isRuledOut(suite, bug, all);
   });

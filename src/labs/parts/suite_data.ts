@@ -48,10 +48,11 @@ export interface MutationScoreData {
   readonly by_scenario: string;
 }
 
-/** The suites of a lab: `published` if it has published hashes, `catalogue`, and `thorough` once it has been generated. */
+/** The suites of a lab: `published` if it has published hashes, `catalogue`, `basic` if given, and `thorough` once it has been generated. */
 export function suitesOf(
   published: readonly PublishedScenario[],
   { listings, catalogue, thorough, kills, ambiguous, mutation }: SuiteData,
+  basic?: BasicSuiteData,
 ): readonly [Suite, ...Suite[]] {
   const known = published.map((one) => ({ ...one, digests_sha256: listings[one.id] ?? "" }));
   const small = catalogue.scenarios.map(scenarioOf);
@@ -88,7 +89,10 @@ export function suitesOf(
     },
     0,
   );
-  const found = thorough.scenarios.length === 0 ? [] : [thoroughSuite];
+  const found = [
+    ...(basic === undefined ? [] : [basicSuiteOf(basic)]),
+    ...(thorough.scenarios.length === 0 ? [] : [thoroughSuite]),
+  ];
   if (known.length === 0) return [catalogueSuite, ...found];
   const publishedSuite = suite(
     {
@@ -100,6 +104,23 @@ export function suitesOf(
     0,
   );
   return [publishedSuite, catalogueSuite, ...found];
+}
+
+/** The contents of data/<lab>/basic.json. */
+export type BasicSuiteData = Omit<GeneratedSuiteData, "earlier"> &
+  Pick<SuiteData, "kills" | "ambiguous" | "mutation">;
+
+function basicSuiteOf({ version, kills, ambiguous, mutation, ...data }: BasicSuiteData): Suite {
+  const own = { id: "basic", scenarios: data.scenarios.map(scenarioOf) };
+  return {
+    ...own,
+    version,
+    title: "Scenarios with only the published flags, chosen to detect bugs by the final hash",
+    is_published: false,
+    kills: columnsOf(kills, 0, own.scenarios.length),
+    ambiguous: ambiguous === "" ? [] : ambiguous.split(" "),
+    mutation: mutation && scoreOf(mutation, own),
+  };
 }
 
 function scenarioOf(line: string): SuiteScenario {

@@ -1,3 +1,4 @@
+import basic from "../../../data/paxos/basic.json" with { type: "json" };
 import suites from "../../../data/paxos/suites.json" with { type: "json" };
 import { clusterLab } from "../cluster/cluster_lab.ts";
 import { commandsIn } from "../cluster/cluster_parameters.ts";
@@ -44,7 +45,7 @@ export const paxos = defineLab({
   start,
   // Each proposal needs two table rows, and for each node a message in flight, two slots and two entries in the dump.
   weigh: (parameters) => commandsIn(parameters) * (40 + parameters.nodes * 90),
-  suites: suitesOf(scenarios, suites),
+  suites: suitesOf(scenarios, suites, basic),
   random: randomScenario,
   layout,
   scope,

@@ -1,5 +1,5 @@
 import { sha256Hex } from "../../base/sha256.ts";
-import { listedScenarios } from "../../labs/define.ts";
+import { offeredScenarios } from "../../labs/define.ts";
 import { fileOfScenario } from "../model/dump_script.ts";
 import type { InputFile, SetDump } from "./protocol.ts";
 import { recogniseRun } from "./recognised_run.ts";
@@ -11,7 +11,7 @@ export async function recogniseDumpSet(input: {
   readonly files: readonly InputFile[];
 }): Promise<SetDump[] | null> {
   const lab = await labOf(input.lab);
-  const listed = listedScenarios(lab);
+  const listed = offeredScenarios(lab);
   const found: (SetDump & { readonly possible: readonly string[] })[] = [];
   for (const { name, bytes } of input.files) {
     const named = listed.find(({ id }) => name === fileOfScenario(lab.id, id))?.id;

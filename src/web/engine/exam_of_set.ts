@@ -1,6 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import { checkProgram, withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
-import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
 import type { DiagnosisDocument } from "../../report/schema.ts";
@@ -28,7 +28,7 @@ export async function diagnoseDumpSet(
   const hashes = new Map(
     beside.split(",").map((one) => one.split(":") as [string, string | undefined]),
   );
-  const others = listedScenarios(lab)
+  const others = offeredScenarios(lab)
     .filter(({ id }) => hashes.has(id) && id !== own.listed?.id)
     .map((listed) => {
       const hash = hashes.get(listed.id) ?? listed.sha256;

@@ -16,6 +16,7 @@ import type { Lab, Run, Scenario } from "../../../src/labs/lab.ts";
 import { type Mutations, mutationsOf } from "../../../src/labs/mutations/index.ts";
 import { MutantAborted } from "../../../src/labs/mutations/run.ts";
 import { keyOf, type MutationTable } from "../../../src/labs/parts/mutation_table.ts";
+import { diagnosticSuites } from "../../../src/labs/parts/suite.ts";
 
 async function ofLab(lab: Lab): Promise<Mutations> {
   return (await mutationsOf(lab)) as Mutations;
@@ -161,7 +162,7 @@ describe.each(LABS)("the mutations of $id", (lab) => {
     skip(table.scenarios.length < listed.length, "the table is older than the suites");
     expect(table.scenarios).toEqual(listed);
     const scores = scoresOf(lab, mutations.count, table);
-    for (const { id, mutation } of lab.suites)
+    for (const { id, mutation } of diagnosticSuites(lab.suites))
       expect([id, mutation]).toEqual([id, scores[id as keyof typeof scores]]);
   });
 

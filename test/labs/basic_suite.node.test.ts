@@ -1,0 +1,108 @@
+import { describe, expect, test } from "vitest";
+import { lastEffectsOf } from "../../scripts/basic/handshakes.ts";
+import { compareWithRandom } from "../../scripts/basic/held_out.ts";
+import { OpenTargets } from "../../scripts/basic/open_targets.ts";
+import { searchBasic } from "../../scripts/basic/search.ts";
+import { targetsOf } from "../../scripts/basic/targets.ts";
+import { endingsOf } from "../../scripts/basic/transitions.ts";
+import { Trial } from "../../scripts/basic/trial.ts";
+import { ChangedRuns } from "../../src/diagnose/changed_runs.ts";
+import { bugsUndetectedBy } from "../../src/diagnose/check/undetected_bugs.ts";
+import {
+  basicScenarios,
+  listedScenarios,
+  scenarioById,
+  scenarioOfSuite,
+} from "../../src/labs/define.ts";
+import { LABS } from "../../src/labs/index.ts";
+import { kv } from "../../src/labs/kv/index.ts";
+import type { Lab, Scenario } from "../../src/labs/lab.ts";
+import { isBasic } from "../../src/labs/parts/suite.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+
+function basicOf(lab: Lab): Scenario[] {
+  return basicScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+}
+
+describe.each(LABS)("the suite basic of $id", (lab) => {
+  const scenarios = basicOf(lab);
+
+  test("has at most 40 scenarios, with only published flags", () => {
+    expect(scenarios.length).toBeGreaterThan(0);
+    expect(scenarios.length).toBeLessThanOrEqual(40);
+    const names = scenarios.flatMap(({ query }) => query.map(([name]) => name));
+    expect(names.filter((name) => lab.parameters[name]?.extension)).toEqual([]);
+  });
+
+  test("isn't needed for a proof", () => {
+    expect(listedScenarios(lab)).toEqual(lab.suites.at(-1)?.scenarios);
+  });
+
+  test("suggests only its own scenarios, and no other suite suggests them", () => {
+    const next = (some: Scenario[]) =>
+      some.flatMap((one) => bugsUndetectedBy(one)?.next?.scenario ?? []);
+    const own = new Set(basicScenarios(lab).map(({ id }) => id));
+    const others = listedScenarios(lab).map((one) => scenarioOfSuite(lab, one));
+    expect(next(scenarios).filter((id) => !own.has(id))).toEqual([]);
+    expect(next(others).filter((id) => own.has(id))).toEqual([]);
+  });
+
+  test("is scored on the same mutations as the published suite, and catches more", () => {
+    const { tried, seen, by_dump = Infinity } = lab.suites[0].mutation ?? {};
+    const score = lab.suites.find(isBasic)?.mutation;
+    expect(score, "run npm run suites -- keep").toMatchObject({ tried, seen });
+    expect(score?.by_dump).toBeGreaterThan(by_dump);
+  });
+
+  test("catches what 100 other random scenarios catch", { tags: "deep" }, async () => {
+    const { missed } = await compareWithRandom(lab, scenarios, { count: 100, seed: 1 });
+    expect([...missed.keys()].map(({ id }) => id)).toEqual([]);
+  });
+});
+
+test.each(LABS.filter((lab) => lab.timer_constants))(
+  "basic of $id catches every timer constant from half to twice the correct one",
+  async (lab) => {
+    const runs = await ChangedRuns.of(lab);
+    const trials = basicOf(lab).map((one) => new Trial(runs, one));
+    const timers = (await targetsOf(runs)).filter(({ kind }) => kind === "timer");
+    expect(timers.map(({ id }) => id)).toContain("timers-50-200-150");
+    expect(timers.filter((one) => !trials.some((trial) => trial.catches(one)))).toEqual([]);
+  },
+);
+
+test("basic of zab has runs that end in each phase of a follower's handshake", () => {
+  const endings = basicOf(zab).flatMap(endingsOf);
+  for (const column of ["accepted_epoch", "current_epoch", "last_committed"]) {
+    expect(endings).toContainEqual(expect.stringMatching(`to Following: .*${column}`));
+  }
+});
+
+test("basic of zab has a run that ends just after a NewLeader has brought a history", () => {
+  expect(basicOf(zab).flatMap(lastEffectsOf)).toContainEqual(
+    expect.stringMatching(/^NewLeader .*history_len/),
+  );
+});
+
+test("mutations in groups are caught as they are alone", async () => {
+  const runs = await ChangedRuns.of(kv);
+  const targets = await targetsOf(runs);
+  const trial = () => new Trial(runs, scenarioById(kv, "K01"));
+  const alone = targets.filter((one) => trial().catches(one));
+  expect(new Set(new OpenTargets(runs, targets).caughtBy(trial()))).toEqual(new Set(alone));
+});
+
+test("random scenarios reveal what a weak suite misses", async () => {
+  const { missed } = await compareWithRandom(kv, basicOf(kv).slice(0, 1), { count: 5, seed: 1 });
+  expect(missed.size).toBeGreaterThan(0);
+});
+
+test("the search gives the same suite for the same seed", { tags: "deep" }, async () => {
+  const search = async (seed: number) => {
+    const found = await searchBasic(kv, { candidates: 20, seed, max: 40, progress: () => {} });
+    return found.map(({ flags }) => flags);
+  };
+  const first = await search(1);
+  expect(await search(1)).toEqual(first);
+  expect(await search(2)).not.toEqual(first);
+});
