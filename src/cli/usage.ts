@@ -1,5 +1,6 @@
 import { Problem } from "../base/errors.ts";
 import { OptionError } from "../front_door/option_error.ts";
+import { suiteOutcome } from "../front_door/verdict/decide_suite.ts";
 import type { Exam } from "../report/exam/exam.ts";
 import { visible } from "../report/words/visible.ts";
 
@@ -42,12 +43,12 @@ export function messagesOf(error: Error): string[] {
 /** Exit codes of every command. */
 export const EXIT = { match: 0, divergence: 1, noVerdict: 2 } as const;
 
-/** The exit code of an exam. A run failure takes precedence over a mismatch. An interrupted exam is never a success. */
+export const EXIT_CODES = { passed: EXIT.match, failed: EXIT.divergence, trouble: EXIT.noVerdict };
+
 export function exitCodeOf({ totals, stale_entries }: Exam, isInterrupted = false): number {
-  if (totals.trouble > 0) return EXIT.noVerdict;
-  const isWrong = totals.failed + totals.unexpectedly_passed + stale_entries.length > 0;
-  if (isWrong) return EXIT.divergence;
-  return isInterrupted ? EXIT.noVerdict : EXIT.match;
+  return EXIT_CODES[
+    suiteOutcome({ ...totals, stale_entries: stale_entries.length }, isInterrupted)
+  ];
 }
 
 /**

@@ -173,13 +173,17 @@ export function suggestExplain(examined: ProgramUnderTest, run: Options = []): S
   return { text, command: commandOf("explain", examined, run) };
 }
 
-export function suggestThoroughExam(
-  text: string,
+export function examCommand(
   examined: ProgramUnderTest,
-  morePrograms: readonly string[] = [],
-): SuggestedStep {
-  const more = morePrograms.map((program) => ` --program ${shellWord(program)}`).join("");
-  return { text, command: `${commandOf("exam", examined, [])}${more} --suite thorough` };
+  [program = "", ...others]: readonly string[],
+  suite: string,
+): string {
+  const more = others.map((other) => ` --program ${shellWord(other)}`).join("");
+  return `${commandOf("exam", { ...examined, program }, [])}${more} --suite ${suite}`;
+}
+
+export function suggestThoroughExam(text: string, examined: ProgramUnderTest): SuggestedStep {
+  return { text, command: examCommand(examined, [examined.program], "thorough") };
 }
 
 export function suggestRandomRuns(examined: ProgramUnderTest): SuggestedStep {

@@ -67,15 +67,15 @@ testRows<[string, string, number, unknown[]]>(4, [
     on("*--dump-after*|*--digests*", "exit 2"),
     0,
     [
-      ["absent", "dump-after", "the program refuses --dump-after, which is optional"],
-      ["absent", "digests", "the program refuses --digests, which is optional"],
+      ["absent", "dump-after", "the program doesn't have --dump-after, which is optional"],
+      ["absent", "digests", "the program doesn't have --digests, which is optional"],
     ],
   ],
   [
     "has no --events",
     on("*--events*", "exit 2"),
     0,
-    [["absent", "events", "the program refuses --events, which is optional"]],
+    [["absent", "events", "the program doesn't have --events, which is optional"]],
   ],
   [
     "has events without a type",
@@ -199,7 +199,7 @@ test.each([
   expect(ended).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining(message) });
 });
 
-test("an exam says that a program refuses --digests", async () => {
+test("an exam says that a program doesn't have --digests", async () => {
   const line = ["exam", "--lab", "zab", "--scenario", "D", "--program"];
   const without = await runCli([...line, programOf("no-digests", on("*--digests", "exit 2"))]);
   expect(without.code).toBe(0);

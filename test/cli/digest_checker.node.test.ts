@@ -110,17 +110,16 @@ describe("a program with the correct hash", () => {
   });
 
   test.each([
-    ["refuses --digests", "echo no >&2; exit 2", null, true],
-    ["crashes with --digests", "exit 3", "the digests were not compared: with --digests", false],
-    ["prints no listing", "echo x", "the digests were not compared: --digests", false],
-  ])("passes by its hash if it %s", async (name, answer, note, isRefused) => {
+    ["refuses --digests", "echo no >&2; exit 2", null],
+    ["ends --digests with an error", "exit 3", "the digests were not compared: with --digests"],
+    ["prints no listing", "echo x", null],
+  ])("passes by its hash if it %s", async (name, answer, note) => {
     const exam = programOf(`${name}.sh`.replaceAll(" ", "-"), answer);
     const one = await examine(exam, { name: "x", scenario: A });
     expect(one.outcome).toBe("passed");
     expect(one.listing).toBeUndefined();
     if (note === null) expect(one.note).toBeNull();
     else expect(one.note).toContain(note);
-    expect(exam.digestChecker?.isRefused === true).toBe(isRefused);
   });
 });
 

@@ -21,7 +21,7 @@ async function outcomeOf(command: string, scenario: Scenario = A) {
 }
 
 describe("a program that prints", () => {
-  test("the correct hash passes and isn't asked for its dump", async () => {
+  test("the correct hash for any flags passes", async () => {
     const one = await outcomeOf(`printf ${HASH_OF_A} #`);
     expect(one).toMatchObject({ outcome: "passed", trouble: null, note: null });
     expect(one.report).toMatchObject({ verdict: "match", actual: { size_bytes: null } });
@@ -303,7 +303,7 @@ test("only the first failures are diagnosed, and the others say so", async () =>
   const command = program(temporaryFolder(), "wrong", scenarios, flip(13));
   const exam = { program: command, checker, timeoutMilliseconds: 30_000 };
   const named = scenarios.map((scenario, i) => ({ name: `x${i}`, scenario }));
-  const rows = await examineAll([examinerOf(exam)], named, { jobs: 4 });
+  const { rows } = await examineAll([examinerOf(exam)], named, { jobs: 4 });
   const notes = rows.map(([one]) => [one?.note, one?.report?.diagnosis === null]);
   const said = "not diagnosed: only the first 25 failures are diagnosed";
   expect(notes).toEqual([

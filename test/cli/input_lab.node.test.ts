@@ -43,7 +43,7 @@ test.each(["COPY", "cat | COPY", "COPY {input}", 'COPY "{input}"', "sh -c 'COPY 
 );
 
 test.each([...EXIT_CASES, ["if", false]])("%s is a rejection: %s", async (program, isRejection) => {
-  const { outcomes } = await exam(suite, program, "--scenario", "bad/*");
+  const { outcomes } = await exam(writeLab("rejected: bad/*.in", FILES), program);
   expect(outcomes).toEqual([isRejection ? "passed" : "trouble"]);
 });
 
@@ -72,9 +72,10 @@ test.each(["text", "junit", "tap", "sarif", "markdown", "html", "github"])(
 test("wrong rejections and acceptances can be known failures, and the corrected list is valid", async () => {
   const known = (text: string) => ["--known-failing", write(folder, "known.txt", text)];
   expect((await exam(suite, "cat", ...known("bad/no"))).code).toBe(0);
-  const { outcomes, stderr } = await exam(suite, "false", ...known("*"));
+  expect((await exam(suite, "false", ...known("*"))).code).toBe(0);
+  const { outcomes, stderr } = await exam(suite, `${copy} && echo`, ...known("*"));
   expect(outcomes).toEqual(["known-failing", "known-failing", "unexpectedly-passed"]);
-  expect((await exam(suite, "false", ...known(stderr))).code).toBe(0);
+  expect((await exam(suite, `${copy} && echo`, ...known(stderr))).code).toBe(0);
 });
 
 test.each<[string, Files, string]>([
@@ -211,8 +212,8 @@ test.each([
   ["COPY", "COPY {input} || exit 3", "passed", "passed"],
   ["COPY", "COPY && echo", "failed", "passed"],
   ["COPY", "cat", "passed", "failed"],
-  ["COPY", "false", "failed", "passed"],
-  ["exit 1", "false", "failed", "passed"],
+  ["COPY", "false", "failed", "failed"],
+  ["exit 1", "false", "failed", "failed"],
   ["cat", "cat -", "passed", "failed"],
   ["cat", "exit 139", "trouble", "trouble"],
 ])(

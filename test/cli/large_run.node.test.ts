@@ -5,20 +5,19 @@ import { largeCaseOf } from "../../src/cli/exam/exam_simulated.ts";
 import { examineLargeRun } from "../../src/cli/exam/examine.ts";
 import { examinerOf } from "../../src/cli/exam/examine_scenario.ts";
 import { LocalChecker } from "../../src/front_door/local_checker.ts";
+import { EMPTY_TALLY } from "../../src/front_door/verdict/decide_suite.ts";
 import { simulate } from "../../src/labs/expected.ts";
 import { findLab } from "../../src/labs/index.ts";
 
 const raft = findLab("raft");
 const large = largeCaseOf(raft) as SuiteCase;
 
-async function outcomeOf(program: string): Promise<string | undefined> {
-  const exam = {
-    program,
-    checker: new LocalChecker(),
-    timeoutMilliseconds: 9000,
-  };
-  const [result] = await examineLargeRun([examinerOf(exam)], [], large);
-  return result?.outcome;
+/** The outcome of the large run, or why it has none. */
+async function outcomeOf(program: string, timeoutMilliseconds = 9000, before = "passed") {
+  const examiner = examinerOf({ program, checker: new LocalChecker(), timeoutMilliseconds });
+  const suite = { rows: [[{ outcome: before }]], tallies: [EMPTY_TALLY] };
+  const { rows, tallies } = await examineLargeRun([examiner], suite, large);
+  return rows[1][0]?.outcome ?? tallies[0].compared.large_run;
 }
 
 test("the large run is compared by its final hash", { tags: "deep" }, async () => {
@@ -29,12 +28,11 @@ test("the large run is compared by its final hash", { tags: "deep" }, async () =
   expect(await outcomeOf(`sh -c '${dumps}' ${wrong}`)).toBe("failed");
 });
 
-test("a program that prints no hash in the large run doesn't fail", async () => {
-  expect(await outcomeOf("false")).toBeUndefined();
+test("only a timeout skips the large run", async () => {
+  expect(await outcomeOf("false")).toBe("trouble");
+  expect(await outcomeOf("sleep 600 #", 10)).toBe("timed-out");
 });
 
 test("the large run needs a program that passes everything else", async () => {
-  const exam = { program: "false", checker: new LocalChecker(), timeoutMilliseconds: 9000 };
-  const failed = { outcome: "failed" } as never;
-  expect(await examineLargeRun([examinerOf(exam)], [[failed]], large)).toEqual([null]);
+  expect(await outcomeOf("false", 9000, "failed")).toBe("not-run");
 });

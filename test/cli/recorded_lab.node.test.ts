@@ -188,12 +188,12 @@ describe("exam", () => {
   test.each([
     ["refuses", 90, "exit 2", "the program refused its flags"],
     ["crashes", 30, "exit 3", "the program ended with exit code 3"],
-    ["is silent", 30, "exit 0", "the program printed nothing"],
+    ["is silent", 30, "exit 0", "it has no lines"],
   ])("doesn't pass a program that %s with --digests in one case", async (_, days, end, why) => {
     const body = `case $* in *" ${days} --digests") ${end} ;; esac; ${reference} "$@"`;
     const { code, stdout } = await exam("--program", script(folder, "once.sh", body), "--jobs=1");
     expect(code).toBe(2);
-    expect(stdout).toContain(`with --digests, ${why}`);
+    expect(stdout).toMatch(new RegExp(`--digests.* ${why}`));
     expect(stdout).toContain("1 passed, 0 failed, 1 in trouble");
   });
 

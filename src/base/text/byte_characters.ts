@@ -9,3 +9,10 @@ export function byteString(bytes: Uint8Array, start: number, end: number): strin
   for (let i = 0; i < codes.length; i++) codes[i] = bytes[start + i] as number;
   return String.fromCharCode(...codes);
 }
+
+/** Each byte as the character with its code. TextDecoder's "latin1" is Windows-1252, which has other characters from 80 to 9F. */
+export function latin1Text(bytes: Uint8Array): string {
+  return DECODER.decode(bytes).replace(/[\u0100-\uffff]/g, (_, at) =>
+    String.fromCharCode(bytes[at] as number),
+  );
+}

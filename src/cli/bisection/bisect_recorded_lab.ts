@@ -2,6 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { stateDifference } from "../../front_door/compare_states.ts";
+import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
@@ -10,15 +11,17 @@ import { block, textOf } from "../../report/words/block.ts";
 import { labelled, type Paint } from "../../report/words/labelled.ts";
 import { folderCommand } from "../../report/words/local_commands.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
+import { caseOfRun } from "../exam/examine.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
+  folderCase,
   folderInfoOf,
   ignoresNothing,
   type RecordedLabContext,
 } from "../lab_folder/lab_context.ts";
-import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { integerOption } from "../options.ts";
-import { badOutput, failureWithFlag, ProgramFailure } from "../program/program_feed.ts";
+import { collectDigests } from "../program/collect_case.ts";
+import { failureWithFlag, ProgramFailure } from "../program/program_feed.ts";
 import { outputFlag, type UserProgram } from "../program/user_program.ts";
 import { notice, UsageError } from "../usage.ts";
 import {
@@ -62,16 +65,14 @@ async function bisectByRecordedDigests(
     return refuse("Recorded digests can't be used, because they may include ignored fields");
   const expected = await expectedDumps.digestsOf(one);
   if (expected === null) return refuse("Without it, bisect needs recorded digests");
-  const examined = new RecordedLabProgram(context, program);
-  const { digests } = examined;
-  const result = await examined.examine(one);
+  const named = folderCase(context.lab, one);
+  const run = await new RecordedLabProgram(context, program).run(named);
+  const result = caseOfRun(named.name, run);
   if (result.outcome !== "trouble" && result.listing === undefined) {
-    const failure = digests.failureOf(one);
-    const hasFailed = failure !== null && digests.lacks.length === 0;
-    if (hasFailed) return refuse(`Without it, your program needs --digests; ${failure.message}`);
+    const { digests } = run.outputs;
     return refuse(
-      digests.lacks.length > 0
-        ? "Without it, your program needs --digests"
+      digests?.kind === "failed"
+        ? `Without it, your program needs --digests; ${digests.failure.message}`
         : "None of your program's digests is like a recorded one: it makes them in another way, or is wrong from the first step on",
     );
   }
@@ -147,11 +148,10 @@ class ReferenceSteps implements SteppedCase {
     const expected = await context.expectedDumps.digestsOf(one);
     const failure = context.expectedDumps.digestsFailure(one);
     if (failure !== null) notice(`assay bisect: only dumps are compared: ${failure}`);
-    const printed = await new ProgramDigests(program).of(one);
-    if (printed !== null && "kind" in printed && printed.kind === "bad-output") {
-      throw new ProgramFailure(printed);
+    const { output, list: actual = null } = (await collectDigests(program, one)) ?? {};
+    if (output?.kind === "failed" && output.failure.kind === "bad-output" && !output.isDeclined) {
+      throw new ProgramFailure(output.failure);
     }
-    const actual = printed !== null && "words" in printed ? printed : null;
     const run = this.stepsOf(expected ?? actual);
     const check = expected && actual && (await compareDigests(expected, actual));
     const isAlike =

@@ -2,6 +2,7 @@ import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { isReproducing } from "../../diagnose/findings.ts";
+import { badOutput } from "../../front_door/verdict/outputs.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { KnownState } from "../../labs/digests/search.ts";
 import type { Scenario } from "../../labs/lab.ts";
@@ -11,22 +12,17 @@ import { hasMoved } from "../../report/diagnosis/shift_words.ts";
 import { type DigestsReport, describeShift } from "../../report/runs/digests_report.ts";
 import { stepSummaryLines } from "../../report/runs/trace_words.ts";
 import type { DiagnosisDocument, Report } from "../../report/schema.ts";
-import { failedRunVerdict } from "../exam/examine.ts";
 import { commandOf, withProgramCommand } from "../exam/examine_scenario.ts";
 import type { Checker } from "../oracles/oracles.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
 import { COMPARED_RUNS, findDifferingDigests } from "../program/differing_runs.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
-import {
-  badOutput,
-  failureWithFlag,
-  ProgramFailure,
-  streamOutput,
-} from "../program/program_feed.ts";
+import { failureWithFlag, ProgramFailure, streamOutput } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import {
   type BisectResult,
+  failedRunVerdict,
   mismatchResult,
   type SteppedCase,
   type StepSearchResult,

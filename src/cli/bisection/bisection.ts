@@ -3,7 +3,6 @@ import type { Case, RunFailure } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
 import type { Paint } from "../../report/words/labelled.ts";
-import { type CaseVerdict, failedRunVerdict } from "../exam/examine.ts";
 import { ProgramFailure } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 
@@ -49,7 +48,7 @@ interface FinalOutput extends Pick<Case, "listing"> {
 }
 
 /** Without `text`, the result is printed like an exam. */
-export interface BisectResult extends CaseVerdict {
+export interface BisectResult extends UnnamedCase {
   readonly text?: (paint: Paint, isDetailed?: boolean) => string;
 }
 
@@ -121,7 +120,7 @@ export function mismatchResult(
   return { outcome: "failed", command, report, trouble: null, note, text };
 }
 
-export function matchResult(found: CaseVerdict, note: string): BisectResult {
+export function matchResult(found: UnnamedCase, note: string): BisectResult {
   const text = (paint: Paint) => `${paint("good", "MATCH")}  ${note}\n`;
   return { ...found, outcome: "passed", note, text };
 }
@@ -130,4 +129,10 @@ function runFailureOf(error: unknown): RunFailure {
   if (error instanceof ProgramFailure) return error.trouble;
   if (!(error instanceof OracleError)) throw error;
   return { kind: "oracle", message: `the oracle gave no answer: ${error.message}`, stderr: "" };
+}
+
+export type UnnamedCase = Omit<Case, "name" | "seconds">;
+
+export function failedRunVerdict(command: string, trouble: RunFailure): UnnamedCase {
+  return { outcome: "trouble", command, report: null, trouble, note: null };
 }

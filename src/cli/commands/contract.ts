@@ -1,7 +1,9 @@
+import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { type Contract, contractOf, renderContractText } from "../../report/contract.ts";
 import {
+  jobsOf,
   labOf,
   namesScenario,
   readScenarioCommandLine,
@@ -10,18 +12,21 @@ import {
 } from "../options.ts";
 import { checkOutputs, type Renderers, writeFormats } from "../output.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
+import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { programOf } from "../program/program_command.ts";
-import { EXIT, type Invocation, UsageError } from "../usage.ts";
+import { EXIT_CODES, type Invocation, UsageError } from "../usage.ts";
 
 export const help = `assay contract --program CMD --lab LAB [--scenario ID | parameters] [options]
 
 Checks that your program keeps the contract (conformance/README.md): its flags, the form of what it prints, and whether
-its outputs agree with each other. It doesn't check whether they are correct. It runs one scenario, by default the lab's
-first. Optional flags may be missing.
+its outputs agree with each other. It doesn't check whether they are correct. Flags are checked in the lab's first
+scenario, and hash, dump and digests in its largest suite. --scenario checks only that one.
+Optional flags may be missing.
 
 Exit codes: 0 the contract is kept, 1 it is broken, 2 no verdict.
 
   --program CMD         the command that starts your program, as a shell takes it
+  --jobs N              how many programs run at a time (default: one for each core)
   --timeout SECONDS     for each run of the program (default 60)
   --format F            text or json
   --output FILE         the file for the preceding --format; repeat the pair for both formats
@@ -33,7 +38,13 @@ const RENDERERS: Renderers<[Contract]> = {
 };
 
 export async function run(call: Invocation): Promise<number> {
-  const line = await readScenarioCommandLine(call, ["program", "timeout", "format", "output"]);
+  const line = await readScenarioCommandLine(call, [
+    "program",
+    "jobs",
+    "timeout",
+    "format",
+    "output",
+  ]);
   checkOutputs(line, RENDERERS);
   const lab = await labOf(line);
   const program = programOf(line);
@@ -45,13 +56,17 @@ export async function run(call: Invocation): Promise<number> {
   if (scenario.steps === 0) {
     throw new UsageError(`the run has no ${lab.step_name}; the checks need at least one`);
   }
-  const checks = await runContractChecks(
-    { program, timeoutMilliseconds: timeoutOf(line) },
-    scenario,
-  );
+  const timed = { program, timeoutMilliseconds: timeoutOf(line) };
+  let checks = await runContractChecks(timed, scenario);
+  if (checks.every(({ outcome }) => outcome !== "trouble")) {
+    const scenarios = namesScenario(line) ? [scenario] : contractScenarios(lab);
+    checks = withBadScenario(
+      checks,
+      await findBadScenario(timed, scenarios, { jobs: jobsOf(line) }),
+    );
+  }
   const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
   writeFormats(line, RENDERERS, contract);
-  const { trouble, broken } = contract.totals;
-  if (trouble > 0) return EXIT.noVerdict;
-  return broken > 0 ? EXIT.divergence : EXIT.match;
+  const { kept, broken, trouble } = contract.totals;
+  return EXIT_CODES[suiteOutcome({ passed: kept, failed: broken, trouble })];
 }

@@ -2,8 +2,12 @@ import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
+import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, shownName } from "../../report/exam/summary.ts";
+import { linesOf } from "../../report/words/block.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { matchingCases, select } from "../exam/cases.ts";
 import { inParallel } from "../exam/examine.ts";
@@ -15,7 +19,7 @@ import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { createLabContext, folderCase } from "../lab_folder/lab_context.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
-import { type Recording, recordCase } from "../lab_folder/record_case.ts";
+import { type Recording, recordCase, refusalOf } from "../lab_folder/record_case.ts";
 import {
   type CommandLine,
   jobsOf,
@@ -25,6 +29,7 @@ import {
   timeoutOf,
 } from "../options.ts";
 import { checkOutputs, showProgress } from "../output.ts";
+import { decideWithValidInput } from "../program/collect_case.ts";
 import { programOf } from "../program/program_command.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
@@ -90,18 +95,35 @@ async function recordIn(folder: string, line: CommandLine, program: UserProgram)
   const recorder = { context, golden, program, mayChange };
   const selected = select(all, { scenario: line.text("scenario") });
   let done = 0;
-  const recorded = await inParallel(selected, jobsOf(line), async ({ one, name }) => {
-    const recording = await recordCase(recorder, one);
+  const ran = await inParallel(selected, jobsOf(line), async (named) => {
+    const found = await recordCase(recorder, named.one);
     showProgress(++done, selected.length);
+    return { ...named, ...found };
+  });
+  const { verdicts, tally } = await decideWithValidInput(
+    program,
+    lab.cases,
+    ran.map(({ outputs }) => outputs),
+  );
+  const recorded = ran.map(({ name, one, recording: alone }, i) => {
+    const recording = refusalOf(verdicts[i] as CaseVerdict) ?? alone;
     return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
   });
+  const { notes } = findingsOf(tally);
   const regeneratedFiles =
     (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
   const cases = recorded.map(({ result }) => result);
-  const exam = examOfFolder(context, program, "recording", cases);
+  const exam = examOfFolder(context, program, "recording", cases, notes && { notes });
   warnOfOrphanDumps("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
-    renderRecordingText(recorded, regeneratedFiles, folder, paint, isDetailed),
+    renderRecordingText(
+      recorded,
+      linesOf(remarkBlocks(exam)),
+      regeneratedFiles,
+      folder,
+      paint,
+      isDetailed,
+    ),
   );
   return exitCodeOf(exam);
 }
@@ -142,6 +164,7 @@ function describeDigestChange({ first_step, extra_lines, agrees_again }: Digests
 
 function renderRecordingText(
   recorded: readonly RecordingResult[],
+  remarks: readonly string[],
   regeneratedFiles: number,
   folder: string,
   paint: Paint,
@@ -180,5 +203,5 @@ function renderRecordingText(
     ({ recording: { kind } }) => kind === "new" || kind === "updated",
   );
   const end = isWritten || regeneratedFiles > 0 ? [`Commit ${folder}/golden.`] : [];
-  return paragraphs([rows, ...blocks, next, end]);
+  return paragraphs([rows, ...blocks, remarks, next, end]);
 }

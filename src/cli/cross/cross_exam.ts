@@ -1,5 +1,6 @@
+import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
 import { joinList } from "../../labs/parts/narration.ts";
-import type { Case, Exam } from "../../report/exam/exam.ts";
+import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
 import { examOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { isBad } from "../../report/exam/summary.ts";
@@ -10,7 +11,7 @@ import { readKnownFailing } from "../exam/known_failing.ts";
 import { writeOutputs } from "../exam_output.ts";
 import type { Interruption } from "../interruption.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
-import { EXIT, exitCodeOf, notice } from "../usage.ts";
+import { exitCodeOf, notice } from "../usage.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 
 /** `assay exam --cross`. Returns the exit code. */
@@ -32,19 +33,15 @@ export async function runCrossExam<One extends NamedCase>(
     line.has("fail-fast") && isBad(check(result as Case).outcome);
   const results = await examiner.examineAll(selected, { jobs: jobsOf(line), interruption, isLast });
   const not_run = selected.length - results.size;
-  const notes: string[] = [];
-  if (large && lab.cases.every((one) => results.get(one)?.outcome === "passed")) {
-    const result = await examiner.examine(large, () => interruption.isOver);
-    // As in any exam, a program may be too slow for the large run.
-    if (result !== null && hasOnlyTimeouts(result))
-      notes.push(`${large.name} is left out: it took too long`);
-    else if (result !== null) results.set(large, result);
-  }
+  const isLargeDue = large && lab.cases.every((one) => results.get(one)?.outcome === "passed");
+  const largeResult = isLargeDue ? await examiner.examine(large, () => interruption.isOver) : null;
+  const large_run = large === undefined ? undefined : largeRunOf(largeResult);
+  if (large && largeResult && large_run === "compared") results.set(large, largeResult);
 
   const others = all.filter((one) => !results.has(one)).map(({ name }) => name);
   const checked = known?.apply([...results.values()].map(rowOf), others);
   const cases = [...results.values()].map(check);
-  const found = { suite, cases, not_run, notes, stale_entries: [...(checked?.stale ?? [])] };
+  const found = { suite, cases, not_run, large_run, stale_entries: [...(checked?.stale ?? [])] };
   const code = writeCrossExam(line, examiner, found, interruption);
   if (checked && known?.isWrong(checked)) {
     notice(
@@ -52,11 +49,6 @@ export async function runCrossExam<One extends NamedCase>(
     );
   }
   return code;
-}
-
-function hasOnlyTimeouts({ outcome, cross }: Case): boolean {
-  if (outcome !== "trouble" || cross?.differences.length !== 0) return false;
-  return (cross.failures ?? []).every(({ trouble }) => trouble.kind === "timed-out");
 }
 
 /**
@@ -75,15 +67,27 @@ function mergeOutcomes(row: ResultRow, names: readonly string[]): Case {
 }
 
 type CrossResults = Pick<Exam, "suite" | "cases" | "not_run"> &
-  Partial<Pick<Exam, "notes" | "stale_entries">> & { readonly isRandom?: boolean };
+  Partial<Pick<Exam, "notes" | "stale_entries">> &
+  Pick<Compared, "large_run"> & { readonly isRandom?: boolean };
 
 /** Writes the reports, and returns the exit code. */
 export function writeCrossExam<One extends NamedCase>(
   line: CommandLine,
-  { lab, programs }: CrossExaminer<One>,
-  { suite, cases, not_run, notes = [], stale_entries, isRandom = false }: CrossResults,
+  examiner: CrossExaminer<One>,
+  {
+    suite,
+    cases,
+    not_run,
+    large_run,
+    notes: runNotes = [],
+    stale_entries,
+    isRandom = false,
+  }: CrossResults,
   interruption: Interruption,
 ): number {
+  const { lab, programs } = examiner;
+  const found = examiner.findings(suite);
+  const notes = [...runNotes, ...found.notes];
   const program = joinList(programs.map(({ name }) => name));
   const facts = { program, lab: lab.id, suite, versions: lab.versions, assay: line.assay };
   const differing = cases.flatMap(({ cross }) => cross?.differences ?? [])[0]?.name;
@@ -95,8 +99,9 @@ export function writeCrossExam<One extends NamedCase>(
     },
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
     not_run,
+    compared: { ...found.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });
   writeOutputs(line, exam, (paint, isDetailed) => renderExamText(exam, { paint, isDetailed }));
-  return cases.length === 0 ? EXIT.noVerdict : exitCodeOf(exam, interruption.isOver);
+  return exitCodeOf(exam, interruption.isOver);
 }

@@ -1,25 +1,47 @@
+import { EMPTY_SHA256 } from "../../base/hash_text.ts";
 import { groupOutputs, type PairDifference } from "../../front_door/group_outputs.ts";
+import { decideCase, givenOutput } from "../../front_door/verdict/decide_case.ts";
+import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
+import { EMPTY_TALLY, findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { unreadableDigests } from "../../front_door/verdict/read_outputs.ts";
+import type { MissingFlags } from "../../report/exam/advice.ts";
+import { describeMissingFlags } from "../../report/exam/advice.ts";
 import { crossCase } from "../../report/exam/cross_case.ts";
-import type { Case, Cross } from "../../report/exam/exam.ts";
+import type { Case, Compared, Cross } from "../../report/exam/exam.ts";
 import type { NamedCase } from "../exam/cases.ts";
 import { type ExamSchedule, inParallel, joinedNotes } from "../exam/examine.ts";
 import { type NamedProgram, programsOf } from "../exam/program_names.ts";
-import { ProgramDigests } from "../lab_folder/program_digests.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { showProgress } from "../output.ts";
+import type { Collected } from "../program/collect_scenario.ts";
+import type { DifferingRuns } from "../program/differing_runs.ts";
+import { mayBeUninitialised } from "../program/uninitialised_memory.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_lab.ts";
 
 interface Participant extends NamedProgram {
   readonly program: UserProgram;
-  readonly digests: ProgramDigests;
+  /** Of the cases of `examineAll` so far. */
+  tally: SuiteTally;
+  /** Missing until it was looked for. */
+  uninitialised?: DifferingRuns | null;
+  missingFlags?: MissingFlags | undefined;
+}
+
+/** What each program gave in one case. */
+interface CollectedRow {
+  readonly runs: readonly Collected[];
+  readonly seconds: number;
 }
 
 /** Runs several programs on the cases of a lab, and groups them by their output. */
 export class CrossExaminer<One extends NamedCase> {
   readonly lab: CrossLab<One>;
   readonly programs: readonly Participant[];
+  /** The cases in which two programs computed their digests differently. */
+  private readonly withOtherDigests = new Set<One>();
 
   /** Throws a UsageError unless the command line has several programs and no reference. */
   constructor(lab: CrossLab<One>, line: CommandLine) {
@@ -29,7 +51,7 @@ export class CrossExaminer<One extends NamedCase> {
     this.lab = lab;
     this.programs = programsOf(line).map((named) => {
       const program = new UserProgram(named.command, timeoutOf(line));
-      return { ...named, program, digests: new ProgramDigests(program) };
+      return { ...named, program, tally: EMPTY_TALLY };
     });
     if (this.programs.length < 2) {
       throw new UsageError(
@@ -41,49 +63,131 @@ export class CrossExaminer<One extends NamedCase> {
   /** Returns the results in the order of the cases, without the cases that didn't run. */
   async examineAll(cases: readonly One[], schedule: ExamSchedule): Promise<Map<One, Case>> {
     const { jobs, interruption, isLast } = schedule;
-    const results = new Map<One, Case>();
-    let isStopped = false;
-    const examine = async (one: One): Promise<void> => {
-      const result = await this.examine(one, () => interruption?.isOver === true);
-      if (result === null) return;
-      results.set(one, result);
+    const isInterrupted = () => interruption?.isOver === true;
+    let [done, isStopped] = [0, false];
+    const all = await inParallel(cases, jobs, async (one) => {
+      const collected = isStopped ? null : await this.collect(one, isInterrupted);
+      if (collected === null) return [];
+      const result = await this.group(one, collected);
       isStopped ||= isLast?.([result]) === true;
-      showProgress(results.size, cases.length);
-    };
-    await inParallel(cases, jobs, async (one) => (isStopped ? undefined : examine(one)));
-    // Missing digests only count as a failure once the program has printed some in another case, so such cases run again.
-    const doubtful = [...results].flatMap(([one, { outcome, cross }]) => {
-      const lacksDigests = ({ digests }: Participant, i: number) =>
-        digests.hasPrintedDigests && cross?.outputs?.[i]?.digests_command === null;
-      const isAsked = outcome !== "trouble" && this.lab.comparesDigests(one);
-      return isAsked && this.programs.some(lacksDigests) ? [one] : [];
+      showProgress(++done, cases.length);
+      return { one, result, outputs: collected.runs.map(({ outputs }) => outputs) };
     });
-    await inParallel(doubtful, jobs, examine);
+    const ran = all.flat();
+    const revised = new Set<(typeof ran)[number]>();
+    for (const [i, participant] of this.programs.entries()) {
+      const own = new Map(ran.map(({ one, outputs }) => [one, outputs[i] as CaseOutputs]));
+      const before = participant.tally;
+      const { verdicts, tally } = await this.lab.decideAll(
+        participant.program,
+        [...own.values()],
+        before,
+      );
+      participant.tally = tally;
+      for (const [at, run] of ran.entries()) {
+        if (verdicts[at]?.outcome !== decideCase(run.outputs[i] as CaseOutputs, before).outcome)
+          revised.add(run);
+      }
+      const suspect = ran.find(({ result }) => mayBeUninitialised(result))?.one;
+      if (!isInterrupted()) await this.lookForCauses(participant, own, suspect);
+    }
+    // Dumps aren't kept, so the programs that still pass such a case run again to be grouped.
+    await inParallel([...revised], jobs, async (run) => {
+      const collected = await this.collect(run.one, isInterrupted, run.outputs);
+      if (collected !== null) run.result = await this.group(run.one, collected);
+    });
     showProgress(cases.length, cases.length);
-    return new Map(
-      cases.flatMap((one) => (results.has(one) ? [[one, results.get(one) as Case]] : [])),
+    return new Map(ran.map(({ one, result }) => [one, result]));
+  }
+
+  /** Runs every program on a case; null after Ctrl-C. */
+  async examine(one: One, isInterrupted: () => boolean): Promise<Case | null> {
+    const collected = await this.collect(one, isInterrupted);
+    return collected && this.group(one, collected);
+  }
+
+  /** The notes on each program, and how much of every program was compared. */
+  findings(suite: string): { notes: string[]; compared: Compared } {
+    const { programs } = this;
+    const notes = programs.flatMap(({ name, tally, uninitialised, missingFlags }) => [
+      ...[
+        ...(findingsOf(tally).notes ?? []),
+        ...(uninitialised ? [uninitialised.message] : []),
+      ].map((note) => `${name}: ${note}`),
+      ...describeMissingFlags({ ...missingFlags, suite }, name),
+    ]);
+    const min = (key: Exclude<keyof Compared, "large_run">) =>
+      Math.min(...programs.map(({ tally }) => tally.compared[key]));
+    const digests = Math.max(0, min("digests") - this.withOtherDigests.size);
+    const compared = {
+      cases: min("cases"),
+      hash: min("hash"),
+      dump: min("dump"),
+      digests,
+      rejections: min("rejections"),
+    };
+    return { notes: [...new Set(notes)], compared };
+  }
+
+  private async lookForCauses(
+    participant: Participant,
+    runs: ReadonlyMap<One, CaseOutputs>,
+    suspect: One | undefined,
+  ): Promise<void> {
+    participant.missingFlags = await this.lab.findMissingFlags?.(runs);
+    if (suspect === undefined || participant.uninitialised !== undefined) return;
+    participant.uninitialised = await this.lab.findUninitialisedMemory(
+      participant.program,
+      suspect,
     );
   }
 
-  /** Runs every program on a case; null after Ctrl-C, which ends the programs too. */
-  async examine(one: One, isInterrupted: () => boolean): Promise<Case | null> {
-    const { lab } = this;
+  /** null after Ctrl-C, which ends the programs too. A run failure among the `earlier` outputs stands. */
+  private async collect(
+    one: One,
+    isInterrupted: () => boolean,
+    earlier: readonly CaseOutputs[] = [],
+  ): Promise<CollectedRow | null> {
     const start = performance.now();
+    const runs: Collected[] = [];
+    for (const [i, { program, tally }] of this.programs.entries()) {
+      if (isInterrupted()) return null;
+      const outputs = earlier[i];
+      const stands = outputs !== undefined && decideCase(outputs, tally).trouble !== null;
+      runs.push(
+        stands ? { outputs, dump: null, digests: null } : await this.lab.collect(program, one),
+      );
+    }
+    if (isInterrupted()) return null;
+    const hasSteps = runs.some(({ digests }) => digests !== null);
+    return {
+      runs: hasSteps ? runs.map(withMissingDigests) : runs,
+      seconds: (performance.now() - start) / 1000,
+    };
+  }
+
+  /** Decides each program's outputs alone, and groups the programs that gave an answer. */
+  private async group(one: One, { runs, seconds }: CollectedRow): Promise<Case> {
+    const { lab } = this;
     const outputs: ProgramOutput[] = [];
     const failures: NonNullable<Cross["failures"]> = [];
-    for (const participant of this.programs) {
-      if (isInterrupted()) return null;
-      const output = await this.outputOf(participant, one);
-      if ("trouble" in output) failures.push(output);
-      else outputs.push(output);
-    }
     const notes = new Set<string>();
+    for (const [i, { name, program, tally }] of this.programs.entries()) {
+      const run = runs[i] as Collected;
+      const verdict = decideCase(run.outputs, tally);
+      const { trouble, note } = verdict;
+      // Programs that correctly reject an input agree, whatever they print.
+      const { sha256 = EMPTY_SHA256 } =
+        givenOutput(run.outputs, "hash") ?? givenOutput(run.outputs, "dump") ?? {};
+      if (trouble === null) outputs.push({ ...run, name, program, verdict, sha256 });
+      else failures.push({ name, command: lab.commandOf(program, one, verdict), trouble });
+      if (note !== null) notes.add(`${name}: ${note}`);
+    }
     const grouping = await groupOutputs(outputs, (a, b) => this.compare(one, a, b, notes));
     const baseline = await lab.baselineOf(one, outputs);
-    if (isInterrupted()) return null;
-    const ran = outputs.map(({ name, program, sha256, digests }) => ({
+    const ran = outputs.map(({ name, program, verdict, sha256, digests }) => ({
       name,
-      command: lab.commandOf(program, one),
+      command: lab.commandOf(program, one, verdict),
       sha256,
       digests_command: digests && program.digestsCommand(lab.caseOf(one)),
     }));
@@ -97,26 +201,14 @@ export class CrossExaminer<One extends NamedCase> {
       ...(baseline && { baseline }),
     };
     const shown = ran.find(({ name }) => name === grouping.differences[0]?.name) ?? ran[0];
-    return {
+    const result = {
       ...crossCase(one.name, shown?.command ?? "", cross),
       note: joinedNotes(...notes),
-      seconds: (performance.now() - start) / 1000,
+      seconds,
     };
-  }
-
-  private async outputOf({ name, program, digests }: Participant, one: One) {
-    const { lab } = this;
-    const state = await lab.run(program, one);
-    if ("kind" in state) return { name, command: lab.commandOf(program, one), trouble: state };
-    const output: ProgramOutput = { ...state, name, program, digests: null };
-    if (!lab.comparesDigests(one)) return output;
-    const given = lab.caseOf(one);
-    const list = await digests.of(given, state.dump);
-    if (list !== null && "words" in list) return { ...output, digests: list };
-    // --digests is optional, but must work for all cases or none. Otherwise some steps would silently go unchecked.
-    const failure = digests.hasPrintedDigests ? digests.failureOf(given) : null;
-    const trouble = failure ?? (list?.kind === "bad-output" ? list : null);
-    return trouble === null ? output : { name, command: program.digestsCommand(given), trouble };
+    // Agreement doesn't help programs that contradict themselves.
+    const failsAlone = outputs.some(({ verdict }) => verdict.outcome === "failed");
+    return failsAlone && result.outcome === "passed" ? { ...result, outcome: "failed" } : result;
   }
 
   /** Compares the final states and the digests. Adds to `notes` what couldn't be compared. */
@@ -127,14 +219,23 @@ export class CrossExaminer<One extends NamedCase> {
     notes: Set<string>,
   ): Promise<PairDifference | null> {
     const { lab } = this;
-    const atEnd = a.sha256 === b.sha256 ? null : await lab.compare(one, a, b);
+    const atEnd = await lab.compare(one, a, b);
     if (a.digests === null || b.digests === null) return atEnd;
     const step = await firstDifferentStep(a.digests, b.digests, lab.hasSpecifiedDigests);
     if (step === "incomparable") {
+      this.withOtherDigests.add(one);
       notes.add(`${a.name} and ${b.name} share no digest, so only their final dumps were compared`);
     }
     if (typeof step !== "number") return atEnd;
     const digests = { step_name: lab.stepName, first_step: step, has_equal_end: atEnd === null };
     return { report: null, is_swapped: false, ...atEnd, digests };
   }
+}
+
+/** Once another program shows that a case has steps, an empty answer to --digests is a missing output. */
+function withMissingDigests(run: Collected): Collected {
+  const {
+    digests = unreadableDigests({ parseError: "it has no lines", looksLikeDigests: false }),
+  } = run.outputs;
+  return { ...run, outputs: { ...run.outputs, digests } };
 }

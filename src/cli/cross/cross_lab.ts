@@ -5,9 +5,15 @@ import {
 } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { PairDifference } from "../../front_door/group_outputs.ts";
+import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import type { SuiteTally, SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Versions } from "../../labs/version.ts";
-import type { Cross, RunFailure } from "../../report/exam/exam.ts";
+import type { MissingFlags } from "../../report/exam/advice.ts";
+import type { Cross } from "../../report/exam/exam.ts";
+import type { Collected } from "../program/collect_scenario.ts";
+import type { DifferingRuns } from "../program/differing_runs.ts";
 import type { UserProgram } from "../program/user_program.ts";
 
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
@@ -19,25 +25,28 @@ export interface CrossLab<One> {
   readonly hasSpecifiedDigests: boolean;
   /** The flags or the input to run a program with. */
   caseOf(one: One): RecordedCase;
-  commandOf(program: UserProgram, one: One): string;
-  run(program: UserProgram, one: One): Promise<FinalState | RunFailure>;
-  comparesDigests(one: One): boolean;
-  /** Compares final states with different hashes; null if no difference counts. */
+  commandOf(program: UserProgram, one: One, verdict: CaseVerdict): string;
+  collect(program: UserProgram, one: One): Promise<Collected>;
+  decideAll(
+    program: UserProgram,
+    outputs: readonly CaseOutputs[],
+    before: SuiteTally,
+  ): Promise<SuiteVerdict>;
+  findUninitialisedMemory(program: UserProgram, one: One): Promise<DifferingRuns | null>;
+  /** The flags of the lab that a program seems to lack. */
+  findMissingFlags?(runs: ReadonlyMap<One, CaseOutputs>): Promise<MissingFlags>;
+  /** Compares the final states; null if no difference counts. */
   compare(one: One, a: ProgramOutput, b: ProgramOutput): Promise<PairDifference | null>;
   /** Which programs match the lab's own dump and digests, if it has them. */
   baselineOf(one: One, outputs: readonly ProgramOutput[]): Promise<Cross["baseline"]>;
 }
 
-interface FinalState {
-  readonly sha256: string;
-  /** null if the program was only asked for its hash. */
-  readonly dump: Uint8Array | null;
-}
-
-export interface ProgramOutput extends FinalState {
+export interface ProgramOutput extends Collected {
   readonly name: string;
   readonly program: UserProgram;
-  readonly digests: DigestList | null;
+  readonly verdict: CaseVerdict;
+  /** The printed hash, or else that of the dump. */
+  readonly sha256: string;
 }
 
 /** The first step whose digests differ, or that only one list has; null if the lists are equal. */

@@ -1,4 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
+import { errorSummary } from "../../front_door/verdict/ending.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { NamedCase, SuiteCase } from "../exam/cases.ts";
@@ -7,9 +8,8 @@ import { MAX_SHRUNK_FAILURES, shrink } from "../exam/shrink.ts";
 import type { Interruption } from "../interruption.ts";
 import { caseOfFlags, type FolderCase, folderCase } from "../lab_folder/lab_context.ts";
 import { type CommandLine, jobsOf } from "../options.ts";
-import { errorSummary } from "../program/program_failure.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "../random_flags/drawn_flags.ts";
-import { BATCH_SIZE, drawNewFlags, type RandomPlan } from "../random_flags/random_runs.ts";
+import { forEachBatch, type RandomPlan } from "../random_flags/random_runs.ts";
 import { writeCrossExam } from "./cross_exam.ts";
 import { CrossExaminer } from "./cross_examiner.ts";
 import { folderCrossLab } from "./cross_recorded_lab.ts";
@@ -49,24 +49,22 @@ export async function crossRandomFlags(
   plan: Omit<RandomPlan, "reference" | "programs">,
   interruption: Interruption,
 ): Promise<number> {
-  const { context, count, jobs } = plan;
+  const { context, jobs } = plan;
   const examiner = new CrossExaminer<DrawnCase>(folderCrossLab(context), context.line);
   const caseOf = (drawn: DrawnFlags) => ({
     ...folderCase(context.lab, caseOfFlags(flagText(drawn))),
     drawn,
   });
-  const tried = new Set<string>();
   const results = new Map<DrawnCase, Case>();
   const refused: Case[] = [];
-  while (tried.size < count && !plan.isOver()) {
-    const batch = drawNewFlags(plan, tried, Math.min(BATCH_SIZE, count - tried.size)).map(caseOf);
-    const found = await examiner.examineAll(batch, { jobs, interruption, isLast });
+  await forEachBatch(plan, async (batch) => {
+    const found = await examiner.examineAll(batch.map(caseOf), { jobs, interruption, isLast });
     for (const [one, result] of found) {
       if (isRefusedByAll(result)) refused.push(result);
       else results.set(one, result);
     }
-    if (batch.length === 0 || isLast([...found.values()])) break;
-  }
+    return !isLast([...found.values()]);
+  });
   const cases = await shrinkFailures(examiner, results, interruption, async ({ drawn }, fails) =>
     caseOf(await shrinkFlags(drawn, jobs, (simpler) => fails(caseOf(simpler)))),
   );
@@ -107,7 +105,8 @@ async function shrinkFailures<One extends NamedCase>(
   for (const [one, { name, cross }] of failures.slice(0, MAX_SHRUNK_FAILURES)) {
     const sameFailureIn = async (simpler: One): Promise<Case | null> => {
       const result = await examiner.examine(simpler, () => interruption.isOver);
-      return JSON.stringify(result?.cross?.groups) === JSON.stringify(cross?.groups)
+      return result?.outcome === "failed" &&
+        JSON.stringify(result.cross?.groups) === JSON.stringify(cross?.groups)
         ? result
         : null;
     };

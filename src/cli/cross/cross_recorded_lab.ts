@@ -1,4 +1,3 @@
-import { sha256Hex } from "../../base/sha256.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import { checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
@@ -9,7 +8,8 @@ import {
   ignoresNothing,
   type RecordedLabContext,
 } from "../lab_folder/lab_context.ts";
-import { checkRejection } from "../program/program_failure.ts";
+import { findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
+import { collectCase, commandForCase, decideWithValidInput } from "../program/collect_case.ts";
 import { UsageError } from "../usage.ts";
 import {
   type CrossLab,
@@ -28,17 +28,15 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
     stepName: "step",
     hasSpecifiedDigests: false,
     caseOf: ({ one }) => one,
-    commandOf: (program, { one }) => program.dumpCommand(one),
-    comparesDigests: () => ignoresNothing(settings),
-
-    async run(program, { one }) {
-      const ended = await program.dump(one);
-      // Programs that correctly reject an input agree, whatever they print.
-      const dump = one.isRejected ? (checkRejection(ended) ?? Buffer.alloc(0)) : ended;
-      return Buffer.isBuffer(dump) ? { dump, sha256: await sha256Hex(dump) } : dump;
-    },
+    commandOf: (program, { one }, verdict) => commandForCase(program, one)(verdict),
+    collect: (program, { one }) =>
+      collectCase(program, one, { wantsDigests: ignoresNothing(settings) }),
+    decideAll: (program, outputs, before) =>
+      decideWithValidInput(program, lab.cases, outputs, before),
+    findUninitialisedMemory: (program, { one }) => findUninitialisedMemoryOf(context, program, one),
 
     async compare({ one }, a, b) {
+      if (a.sha256 === b.sha256) return null;
       const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;
@@ -86,7 +84,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
   };
 }
 
-/** In a recorded lab, `dump` is never null. */
+/** In a recorded lab, only a rejection has no dump. */
 function dumpOf({ dump }: ProgramOutput): Uint8Array {
   return dump as Uint8Array;
 }

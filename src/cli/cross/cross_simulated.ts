@@ -1,27 +1,28 @@
 import { Problem } from "../../base/errors.ts";
-import { LIMITS } from "../../base/limits.ts";
 import { sha256Hex } from "../../base/sha256.ts";
 import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { Comparer } from "../../front_door/compare.ts";
 import { comparePeers } from "../../front_door/compare_peers.ts";
-import { expected } from "../../front_door/expected.ts";
+import { expectedHash } from "../../front_door/expected.ts";
+import { givenOutput } from "../../front_door/verdict/decide_case.ts";
+import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
+import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
+import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { REGISTRY } from "../../labs/registry.ts";
 import { versionsOf } from "../../labs/version.ts";
+import type { MissingFlags } from "../../report/exam/advice.ts";
 import type { SuiteCase } from "../exam/cases.ts";
 import { joinedNotes } from "../exam/examine.ts";
-import { commandOf } from "../exam/examine_scenario.ts";
+import { commandForVerdict, commandOf } from "../exam/examine_scenario.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { stateOracleOf } from "../oracles/oracles.ts";
-import { readPrintedHash } from "../program/printed_hash.ts";
-import { runProgram } from "../program/program.ts";
-import { badOutput } from "../program/program_feed.ts";
+import { collectScenario, withLargeRunTimeout } from "../program/collect_scenario.ts";
+import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, dumpFileOf, type ProgramOutput, saveDumpsCommand } from "./cross_lab.ts";
-
-/** A line of digests is shorter than this. All lines of a run must fit into memory. */
-const MAX_DIGEST_LINE_BYTES = 80;
 
 /** Adapts a built-in lab to --cross. The simulation doesn't affect the verdict; the report only lists the programs that match it. */
 export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<CrossLab<SuiteCase>> {
@@ -30,18 +31,9 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
   }
   const context = { registry: REGISTRY, assay: line.assay, arePeers: true };
   const comparer = await Comparer.of({ lab: lab.id }, context);
-  const timed = ({ command }: UserProgram, { is_large }: SuiteCase) => ({
-    program: command,
-    timeoutMilliseconds: Math.min(
-      timeoutOf(line),
-      is_large ? 1000 * LIMITS.large_run_seconds : Infinity,
-    ),
-  });
-  const dumps = new WeakMap<ProgramOutput, FetchedDump>();
-  const dumpOf = async (output: ProgramOutput, one: SuiteCase) => {
-    const fetched = dumps.get(output) ?? (await fetchDump(output, one));
-    dumps.set(output, fetched);
-    return fetched;
+  const timed = ({ command }: UserProgram, { is_large }: SuiteCase) => {
+    const usual = { program: command, timeoutMilliseconds: timeoutOf(line) };
+    return is_large ? withLargeRunTimeout(usual) : usual;
   };
   return {
     id: lab.id,
@@ -49,20 +41,17 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
     stepName: lab.step_name,
     hasSpecifiedDigests: true,
     caseOf,
-    commandOf: ({ command }, { scenario }) => commandOf(command, scenario),
-    comparesDigests: ({ scenario: { steps }, is_large }) =>
-      !is_large && steps > 0 && steps * MAX_DIGEST_LINE_BYTES <= LIMITS.file_bytes,
-
-    async run(program, one) {
-      const printed = await runProgram(timed(program, one), one.scenario.flags);
-      if (printed.kind === "trouble") return printed.trouble;
-      const read = await readPrintedHash(one.scenario, printed.stdout);
-      if (read.kind === "bad-output") return badOutput(read.message, printed.stderr);
-      return { sha256: read.sha256, dump: null };
-    },
+    commandOf: ({ command }, { scenario }, verdict) =>
+      commandForVerdict(commandOf(command, scenario))(verdict),
+    collect: (program, one) => collectScenario(timed(program, one), one.scenario, !one.is_large),
+    decideAll: async (_, outputs, before) => decideSuite(outputs, before),
+    findUninitialisedMemory: (program, one) =>
+      findUninitialisedMemoryIn(timed(program, one), one.scenario),
+    findMissingFlags: (runs) => findMissingFlags(lab, runs),
 
     async compare(one, a, b) {
-      const [first, second] = [await dumpOf(a, one), await dumpOf(b, one)];
+      const [first, second] = [dumpOf(a), dumpOf(b)];
+      if (a.sha256 === b.sha256 && first.sha256 === second.sha256) return null;
       const note = joinedNotes(first.note, second.note);
       const byHash = { report: null, is_swapped: false, ...(note !== null && { note }) };
       const found =
@@ -75,11 +64,14 @@ export async function simulatedCrossLab(lab: Lab, line: CommandLine): Promise<Cr
     },
 
     async baselineOf({ scenario }, outputs) {
-      const sha256 = await builtInHashOf(scenario);
+      const sha256 = await expectedHash(scenario);
       if (sha256 === null) return undefined;
       const agreeing: string[] = [];
       const verdicts = new Map<string, boolean>();
-      for (const { name, digests } of outputs.filter((output) => output.sha256 === sha256)) {
+      const withState = outputs.filter(
+        (output) => output.sha256 === sha256 && output.verdict.outcome === "passed",
+      );
+      for (const { name, digests } of withState) {
         const text = digests && digestText(digests).toLowerCase();
         if (text !== null && !verdicts.has(text))
           verdicts.set(text, await areBuiltInDigests(scenario, text));
@@ -94,14 +86,25 @@ function caseOf({ name, scenario }: SuiteCase) {
   return { name, flags: scenario.flags };
 }
 
-/** null if the run is beyond the simulation's limits. */
-async function builtInHashOf(scenario: Scenario): Promise<string | null> {
-  try {
-    return scenario.listed?.sha256 ?? (await expected(scenario)).sha256;
-  } catch (error) {
-    if (error instanceof Problem) return null;
-    throw error;
+/** Only the scenarios of suites show an ignored flag here: others would each need a simulation. */
+async function findMissingFlags(
+  lab: Lab,
+  runs: ReadonlyMap<SuiteCase, CaseOutputs>,
+): Promise<MissingFlags> {
+  const refused: Scenario[] = [];
+  const accepted: Scenario[] = [];
+  const hashes: HashedScenario[] = [];
+  for (const [{ scenario }, { hash }] of runs) {
+    const isRefused = hash?.kind === "failed" && hash.failure.kind === "refused";
+    (isRefused ? refused : accepted).push(scenario);
+    if (hash?.kind !== "given" || scenario.listed === null) continue;
+    hashes.push({
+      scenario,
+      sha256: hash.sha256,
+      isExpected: hash.sha256 === scenario.listed.sha256,
+    });
   }
+  return { ...findRefusedFlags(lab, refused, accepted), ...(await findIgnoredFlags(lab, hashes)) };
 }
 
 async function areBuiltInDigests(scenario: Scenario, text: string): Promise<boolean> {
@@ -117,21 +120,12 @@ async function areBuiltInDigests(scenario: Scenario, text: string): Promise<bool
   }
 }
 
-type FetchedDump = Awaited<ReturnType<typeof fetchDump>>;
-
-/** Runs a program again with --dump. The note says why there is no dump, or that it doesn't match the printed hash. */
-async function fetchDump(output: ProgramOutput, one: SuiteCase) {
-  const { name, program, sha256 } = output;
-  const missing = (why: string) => ({
-    file: null,
-    note: `${name} gave no dump: with --dump, ${why}`,
-  });
-  const bytes = await program.dump(caseOf(one));
-  if (!Buffer.isBuffer(bytes)) return missing(bytes.message);
-  if (bytes.equals(Buffer.from(sha256))) return missing("the program prints a hash too");
-  const note =
-    (await sha256Hex(bytes)) === sha256
-      ? null
-      : `the hash of ${name} isn't that of its dump: it hashes something else, or isn't deterministic`;
-  return { file: { name: dumpFileOf(output), bytes }, note };
+/** A program's dump with its hash. Without a dump, the printed hash stands for it, and the note says why. */
+function dumpOf(output: ProgramOutput) {
+  const { name, outputs, dump: bytes, sha256 } = output;
+  const given = givenOutput(outputs, "dump");
+  if (given && bytes)
+    return { file: { name: dumpFileOf(output), bytes }, sha256: given.sha256, note: null };
+  const why = outputs.dump?.kind === "failed" ? `: ${outputs.dump.failure.message}` : "";
+  return { file: null, sha256, note: `${name} gave no dump${why}` };
 }

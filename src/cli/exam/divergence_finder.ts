@@ -13,6 +13,7 @@ import {
   intervalBeforeEvent,
   reportOnField,
 } from "../../front_door/divergence_context.ts";
+import { errorSummary } from "../../front_door/verdict/ending.ts";
 import { afterStep } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
@@ -29,7 +30,6 @@ import type { EventDifferenceDocument } from "../../report/runs/events_report.ts
 import type { Report } from "../../report/schema.ts";
 import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
 import { runProgram } from "../program/program.ts";
-import { errorSummary } from "../program/program_failure.ts";
 import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
 import { OracleError } from "../usage.ts";
 import { inParallel } from "./examine.ts";

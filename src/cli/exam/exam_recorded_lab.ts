@@ -2,6 +2,12 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
+import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
+import { decideCase } from "../../front_door/verdict/decide_case.ts";
+import type { SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
+import { checkDigestList } from "../../front_door/verdict/read_outputs.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
@@ -16,25 +22,26 @@ import {
   readLabContext,
 } from "../lab_folder/lab_context.ts";
 import { isServedLab } from "../lab_folder/lab_option.ts";
-import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
+import { detectNondeterminism, findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";
 import { warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
-import {
-  digestsOfProgram,
-  ProgramDigests,
-  skippedComparison,
-} from "../lab_folder/program_digests.ts";
 import { jobsOf, type OptionName, timeoutOf } from "../options.ts";
 import { checkOutputs } from "../output.ts";
-import { checkRejection } from "../program/program_failure.ts";
+import {
+  collectCase,
+  commandForCase,
+  decideWithValidInput,
+  digestsOfProgram,
+} from "../program/collect_case.ts";
+import { mayBeUninitialised } from "../program/uninitialised_memory.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { type Invocation, UsageError } from "../usage.ts";
+import type { CaseRun } from "./examine.ts";
 import {
   type ConcludingExaminer,
+  caseOfRun,
   type ExamFindings,
   type ExaminedCase,
   type ExaminedLab,
-  examineCase,
-  failedRunVerdict,
 } from "./examine.ts";
 
 /** Parses the command line of an exam in a recorded lab. `optionNames` are the options that the command accepts. */
@@ -90,9 +97,40 @@ function cacheRecent<T>(
   };
 }
 
+/** Collects a case's outputs, and compares each with the expected one. `expected` is null for an invalid input. */
+export async function collectAndCompare(
+  context: RecordedLabContext,
+  program: UserProgram,
+  one: RecordedCase,
+  expected: ExpectedOutput | null,
+  { reportsEqualDumps = true } = {},
+): Promise<Pick<CaseRun, "outputs" | "seconds">> {
+  const steps = expected?.digests?.words.length;
+  const isCovered = steps !== undefined && !ignoresNothing(context.settings);
+  const wantsDigests = steps !== undefined && !isCovered;
+  const { outputs, seconds, ...actual } = await collectCase(program, one, { wantsDigests, steps });
+  if (expected === null || actual.dump === null || outputs.dump?.kind !== "given")
+    return { outputs, seconds };
+
+  const dump =
+    !reportsEqualDumps && outputs.dump.sha256 === expected.dump.sha256
+      ? { ...outputs.dump, isExpected: true }
+      : withReport(
+          outputs.dump,
+          await checkRecordedDump(context, program, one, expected.dump, actual.dump),
+        );
+  let { digests } = outputs;
+  const why = isCovered
+    ? "digests may include ignored fields"
+    : context.expectedDumps.digestsFailure(one);
+  if (why !== null) digests = { kind: "skipped", why };
+  else if (expected.digests && actual.digests)
+    digests = await checkDigestList(expected.digests, actual.digests);
+  return { outputs: { ...outputs, dump, digests }, seconds };
+}
+
 /** A program under test in a recorded lab. */
 export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
-  readonly digests: ProgramDigests;
   private readonly program: UserProgram;
   private readonly context: RecordedLabContext;
   private readonly expectedOf: (one: RecordedCase) => Promise<ExpectedOutput>;
@@ -103,52 +141,35 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     expectedOf = (one: RecordedCase) => context.expectedDumps.of(one),
   ) {
     this.program = program;
-    this.digests = new ProgramDigests(program);
     this.context = context;
     this.expectedOf = expectedOf;
   }
 
   /** Examines the program on one case, outside an exam. */
-  async examine(one: RecordedCase): Promise<Case> {
-    return (await examineCase(this, folderCase(this.context.lab, one))).result;
+  async examine(one: RecordedCase, traits?: ProgramTraits): Promise<Case> {
+    const named = folderCase(this.context.lab, one);
+    const run = await this.run(named);
+    return caseOfRun(named.name, run, decideCase(run.outputs, traits));
   }
 
-  async run({ one }: FolderCase) {
-    const { context, program } = this;
-    const command = program.dumpCommand(one);
+  async run({ one }: FolderCase): Promise<CaseRun> {
+    const commandFor = commandForCase(this.program, one);
     let expected: ExpectedOutput | null;
     try {
       expected = one.isRejected ? null : await this.expectedOf(one);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      const trouble = { kind: "oracle", message: error.message, stderr: "" } as const;
-      return { command, trouble, seconds: null };
+      return {
+        outputs: { required: "dump", dump: uncheckedOutput(error.message) },
+        commandFor,
+        seconds: null,
+      };
     }
-    const start = performance.now();
-    const dump = await program.dump(one);
-    const seconds = (performance.now() - start) / 1000;
-    if (expected === null) return { command, seconds, trouble: checkRejection(dump) };
-    if (!Buffer.isBuffer(dump)) return { command, seconds, trouble: dump };
-    const report = await checkRecordedDump(context, program, one, expected.dump, dump);
-    const compareDigests = async () => {
-      const isCovered = expected.digests !== null && !ignoresNothing(context.settings);
-      const obstacle = isCovered
-        ? "digests may include ignored fields"
-        : context.expectedDumps.digestsFailure(one);
-      const compared =
-        obstacle === null
-          ? await this.digests.compare(one, expected.digests, dump)
-          : skippedComparison(obstacle);
-      return { ...compared, command: program.digestsCommand(one) };
-    };
-    return { command, report, dump, seconds, compareDigests };
+    return { ...(await collectAndCompare(this.context, this.program, one, expected)), commandFor };
   }
 
-  /** --digests is optional, but must work for all cases or none. Otherwise some steps would silently go unchecked. */
-  recheck({ one }: FolderCase, result: Case): Case {
-    const failure = this.digests.hasPrintedDigests ? this.digests.failureOf(one) : null;
-    if (result.outcome !== "passed" || failure === null) return result;
-    return { ...result, ...failedRunVerdict(this.program.digestsCommand(one), failure) };
+  decideAll(outputs: readonly CaseOutputs[]): Promise<SuiteVerdict> {
+    return decideWithValidInput(this.program, this.context.lab.cases, outputs);
   }
 
   /** Reruns the first failure to detect nondeterminism, and to see whether `assay bisect` can count the steps. */
@@ -157,10 +178,20 @@ export class RecordedLabProgram implements ConcludingExaminer<FolderCase> {
     interruption: Interruption,
   ): Promise<ExamFindings> {
     const { context, program } = this;
-    const facts = { versions: recordedVersions(context.lab), lacks: this.digests.lacks };
+    const facts = { versions: recordedVersions(context.lab) };
     const folder = (lacks_steps: boolean) => ({ ...folderInfoOf(context), lacks_steps });
     const failed = results.find(({ result }) => result.outcome === "failed" && result.report);
-    if (failed === undefined || interruption.isOver) return { ...facts, folder: folder(false) };
+    if (interruption.isOver) return { ...facts, folder: folder(false) };
+    if (failed === undefined) {
+      const suspect = results.find(({ result }) => mayBeUninitialised(result))?.one;
+      const uninitialised =
+        suspect && (await findUninitialisedMemoryOf(context, program, suspect.one));
+      return {
+        ...facts,
+        folder: folder(false),
+        ...(uninitialised && { differing_runs: uninitialised }),
+      };
+    }
     const { one } = failed.one;
     const nondeterminism = await detectNondeterminism(context, program, one, failed.result);
     const isCounted =

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
+import { checkProgram, withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
 import { scoreOf } from "../../diagnose/check/check_suite.ts";
 import { type CaseEvidence, coversAllSuites, type Evidence } from "../../diagnose/evidence.ts";
 import {
@@ -7,6 +7,8 @@ import {
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
 import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
+import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
+import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 import { conclusionOf, isFailure } from "../../report/exam/conclusion.ts";
@@ -20,6 +22,7 @@ import { checkOutputs } from "../output.ts";
 import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
+import { findUninitialisedMemoryIn, mayBeUninitialised } from "../program/uninitialised_memory.ts";
 import type { Invocation } from "../usage.ts";
 import { defaultSuite, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
 import { DivergenceFinder, type WrongRun } from "./divergence_finder.ts";
@@ -32,7 +35,6 @@ import {
   oracleVersions,
 } from "./examine_scenario.ts";
 import { ProofProgress } from "./proof_progress.ts";
-import { findRefusedFlags } from "./refused_flags.ts";
 
 /** Parses the command line of an exam in a simulated lab. `optionNames` are the options that the command accepts. */
 export async function simulatedExam(
@@ -48,7 +50,7 @@ export async function simulatedExam(
     id: lab.id,
     suite,
     cases: suiteCases(lab, suite),
-    large: suite === "thorough" ? largeCaseOf(lab) : null,
+    large: lab.large && (suite === "thorough" ? largeCaseOf(lab) : null),
     commandOf: (program, { scenario }) => commandOf(program, scenario),
     crossLab: async () =>
       (await import("../cross/cross_simulated.ts")).simulatedCrossLab(lab, line),
@@ -95,7 +97,20 @@ export async function concludeExam(context: ExamContext, results: Results): Prom
   const accepted = scenariosOf(results, ({ trouble }) => trouble?.kind !== "refused");
   const found = { versions, score, lacks, ...findRefusedFlags(lab, refused, accepted) };
   if (nondeterminism !== null) return { ...found, differing_runs: nondeterminism };
-  return { ...found, conclusion: await findCommonCause(context, results, lacks) };
+  const ignored = await findIgnoredFlags(lab, hashesIn(results));
+  if (ignored.ignored_flags === undefined)
+    return { ...found, conclusion: await findCommonCause(context, results, lacks) };
+  // The first wrong event would only be a consequence. A mutation may still say where the flag gets lost.
+  const diagnosis = await checkProgram(evidenceOfExam(lab, results));
+  return { ...found, ...ignored, conclusion: conclusionOf(lab, cases, diagnosis) };
+}
+
+function hashesIn(results: Results): HashedScenario[] {
+  return results.flatMap(({ one: { scenario }, result: { report } }) =>
+    report === null
+      ? []
+      : { scenario, sha256: report.actual.sha256, isExpected: report.verdict === "match" },
+  );
 }
 
 /** The known bugs that the exam rules out; null for a suite file, as nobody has measured what it catches. */
@@ -205,15 +220,14 @@ function evidenceOfExam(lab: Lab, results: Results): Evidence {
 }
 
 /**
- * The optional flags that the program refuses. If support for --digests is still unknown, tries it on the shortest scenario that has
+ * The optional flags that the program refuses. If no digests were compared, tries --digests on the shortest scenario that has
  * a report.
  */
 async function findUnsupportedFlags(
   { examination, interruption }: ExamContext,
   results: Results,
 ): Promise<string[]> {
-  const known = examination.digestChecker?.isRefused ?? null;
-  if (known !== null) return known ? ["--digests"] : [];
+  if (results.some(({ result }) => result.listing !== undefined)) return [];
   const [shortest] = scenariosOf(results, ({ report }) => report !== null);
   if (shortest === undefined || shortest.steps > LIMITS.digest_lines || interruption.isOver)
     return [];
@@ -231,6 +245,9 @@ async function differingRunsIn(
     (one) => one.listing !== undefined && isFailure(one.outcome),
   );
   if (interruption.isOver) return null;
+  const [suspect] = scenariosOf(results, mayBeUninitialised);
+  const uninitialised = suspect && (await findUninitialisedMemoryIn(examination, suspect));
+  if (uninitialised) return uninitialised;
   const differing = shortest && (await findDifferingDigests(examination, shortest));
   if (differing) return differing;
   // A dump that matches the printed hash already shows that two runs agree. Of the other scenarios, the longest is the least likely

@@ -1,27 +1,29 @@
 import { Problem } from "../../base/errors.ts";
-import { EMPTY_SHA256 } from "../../base/hash_text.ts";
-import { LIMITS } from "../../base/limits.ts";
+import { decideCase } from "../../front_door/verdict/decide_case.ts";
+import type { GivenOutput, Output } from "../../front_door/verdict/outputs.ts";
+import { uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
+import { readHash } from "../../front_door/verdict/read_outputs.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
-import type { Case, RunFailure } from "../../report/exam/exam.ts";
+import type { Case } from "../../report/exam/exam.ts";
 import type { Report } from "../../report/schema.ts";
 import { programLines } from "../../report/words/local_commands.ts";
 import { type CommandLine, timeoutOf } from "../options.ts";
 import { type Checker, stateOracleOf } from "../oracles/oracles.ts";
+import type { Collected } from "../program/collect_scenario.ts";
+import {
+  collectDump,
+  collectHash,
+  withLargeRunTimeout,
+  withUnknownFlag,
+} from "../program/collect_scenario.ts";
 import { COMPARED_RUNS } from "../program/differing_runs.ts";
 import { DigestChecker } from "../program/digest_checker.ts";
-import { type PrintedHash, readPrintedHash } from "../program/printed_hash.ts";
 import { runProgram, type TimedProgram } from "../program/program.ts";
-import { badOutput } from "../program/program_feed.ts";
 import { OracleError } from "../usage.ts";
 import type { SuiteCase } from "./cases.ts";
-import {
-  type CheckedRun,
-  type Examiner,
-  examineCase,
-  joinedNotes,
-  withDiagnosis,
-} from "./examine.ts";
+import type { CaseRun } from "./examine.ts";
+import { caseOfRun, type Examiner, withDiagnosis } from "./examine.ts";
 
 /** How a program is run and checked in a simulated lab. */
 export interface Examination extends TimedProgram {
@@ -42,48 +44,54 @@ export function examinationOf(line: CommandLine, program: string, checker: Check
 
 export function examinerOf(exam: Examination): Examiner<SuiteCase> {
   return {
-    async run({ scenario, stated_sha256, is_large }) {
-      const command = commandOf(exam.program, scenario);
-      const answer = await runAndCheck(is_large ? withLargeRunTimeout(exam) : exam, scenario);
-      if ("trouble" in answer) return { command, trouble: answer.trouble };
+    async run(one) {
+      const began = performance.now();
+      const { outputs, dump } = await collectAndCompare(
+        one.is_large ? withLargeRunTimeout(exam) : exam,
+        one,
+      );
+      const { report } = decideCase(outputs);
       return {
-        ...answer,
-        command,
-        report: withProgramCommand(answer.report, command),
-        note: joinedNotes(answer.note, noteOnStatedHash(answer.report, stated_sha256)),
-        async compareDigests() {
-          const compared = is_large ? undefined : await exam.digestChecker?.compare(scenario);
-          const shown = compared?.defect === undefined ? command : `${command} --digests`;
-          return { check: null, note: null, ...compared, command: shown };
-        },
+        outputs,
+        dump,
+        commandFor: commandForVerdict(commandOf(exam.program, one.scenario)),
+        note: report && noteOnStatedHash(report, one.stated_sha256),
+        seconds: (performance.now() - began) / 1000,
       };
     },
-    async diagnose({ scenario }, { command, report, dump }) {
+    async diagnose({ scenario, is_large }, result, dump) {
+      const { actual } = result.report as Report;
       const checked =
-        dump === null
-          ? await exam.checker.onHash(scenario, report.actual.sha256, "bugs")
+        dump === null || actual.size_bytes === null
+          ? await exam.checker.onHash(scenario, actual.sha256, "bugs")
           : await exam.checker.onDump(scenario, dump, "bugs");
-      return withProgramCommand(checked, command);
+      // The digests of all steps reveal more about the bug than the final state alone.
+      const listing = is_large ? null : (await exam.digestChecker?.compare(scenario))?.check;
+      return {
+        ...result,
+        ...(listing && { listing }),
+        report: withProgramCommand(checked, result.command),
+      };
     },
   };
 }
 
-/** Shortens the time for the large run, which a slow program may skip. */
-function withLargeRunTimeout(exam: Examination): Examination {
-  const max = 1000 * LIMITS.large_run_seconds;
-  return { ...exam, timeoutMilliseconds: Math.min(exam.timeoutMilliseconds, max) };
+/** A mismatch keeps the plain command, to which reports add the flag. */
+export function commandForVerdict(command: string): CaseRun["commandFor"] {
+  return ({ trouble, shownBy }) =>
+    trouble === null || shownBy === "hash" ? command : `${command} --${shownBy}`;
 }
 
 /** Examines a program on one scenario. */
 export async function examine(exam: Examination, one: SuiteCase): Promise<Case> {
-  return (await examineCase(examinerOf(exam), one)).result;
+  return caseOfRun(one.name, await examinerOf(exam).run(one));
 }
 
 /** Examines a program on one scenario, and diagnoses a failure. */
 export async function examineAndDiagnose(exam: Examination, one: SuiteCase): Promise<Case> {
   const examiner = examinerOf(exam);
-  const { result, run } = await examineCase(examiner, one);
-  return run === null ? result : withDiagnosis(examiner, one, result, run);
+  const run = await examiner.run(one);
+  return withDiagnosis(examiner, one, caseOfRun(one.name, run), run.dump ?? null);
 }
 
 /** A note if the hash in the suite file isn't the expected one; else null. */
@@ -103,90 +111,60 @@ export function commandOf(program: string, scenario: Scenario): string {
   return `${program} ${scenario.flags}`;
 }
 
-type RunOutcome =
-  | (Pick<CheckedRun, "report" | "dump"> & Pick<Case, "note" | "dump_fault">)
-  | { readonly trouble: RunFailure };
+type ComparedOutputs = Pick<Collected, "outputs" | "dump">;
 
-/** Asks for the hash first, as the contract prescribes, and for the dump only if the hash is wrong, to find the first wrong field. */
-async function runAndCheck(exam: Examination, scenario: Scenario): Promise<RunOutcome> {
-  const { checker } = exam;
-  const { flags } = scenario;
-  const printed = await runProgram(exam, flags);
-  if (printed.kind === "trouble") return printed;
+/** Collects a scenario's outputs, and compares each with the expected one. */
+async function collectAndCompare(
+  exam: Examination,
+  { scenario, is_large }: SuiteCase,
+): Promise<ComparedOutputs> {
+  const startWith = (flag: string) => runProgram(exam, `${scenario.flags} ${flag}`);
   try {
-    const read = await readPrintedHash(scenario, printed.stdout);
-    if (read.kind === "bad-output") {
-      const message = await describeMalformedHash(checker, scenario, read);
-      return { trouble: badOutput(message, printed.stderr) };
-    }
-    const byHash = await checker.onHash(scenario, read.sha256, "place");
-    if (byHash.verdict === "match") return { report: byHash, note: null, dump: null };
-    return await fetchAndCheckDump(exam, scenario, byHash);
+    const state = await collectFinalState(exam, scenario);
+    const outputs = await withUnknownFlag(state.outputs, startWith);
+    // Wrong digests cost a simulation, so a case that has already failed only gets them with its diagnosis.
+    if (is_large || decideCase(outputs).outcome !== "passed") return { ...state, outputs };
+    const digests = (await exam.digestChecker?.compare(scenario))?.output;
+    return { ...state, outputs: await withUnknownFlag({ ...outputs, digests }, startWith) };
   } catch (error) {
     if (!(error instanceof OracleError || error instanceof Problem)) throw error;
-    const { message } = error;
-    return {
-      trouble: { kind: "oracle", message: `the oracle gave no report: ${message}`, stderr: "" },
-    };
+    const hash = uncheckedOutput(`the oracle gave no report: ${error.message}`);
+    return { outputs: { required: "hash", hash }, dump: null };
   }
 }
 
-/**
- * Fetches and checks the dump after a wrong hash. A wrong dump is reported even if it doesn't match that hash. After a correct dump
- * the program runs again, because a nondeterministic program may be correct by chance.
- */
-async function fetchAndCheckDump(
-  exam: Examination,
-  scenario: Scenario,
-  byHash: Report,
-  triesLeft = COMPARED_RUNS,
-): Promise<RunOutcome> {
-  const hash = byHash.actual.sha256;
-  const withoutDump = (why: string, dump_fault?: Case["dump_fault"]): RunOutcome => ({
-    report: byHash,
-    note: `the wrong field is unknown: with --dump, ${why}`,
-    dump: null,
-    dump_fault,
-  });
-  const dumped = await runProgram(exam, `${scenario.flags} --dump`);
-  if (dumped.kind === "trouble") {
-    const { kind, message } = dumped.trouble;
-    return withoutDump(message, kind === "refused" ? "unsupported" : undefined);
-  }
-  const dump = dumped.stdout;
-  const report = await exam.checker.onDump(scenario, dump, "place");
-  if (report.actual.sha256 === hash) return { report, note: null, dump };
-  if ((await readPrintedHash(scenario, dump)).kind === "hash") {
-    return withoutDump("the program prints a hash too", "unsupported");
-  }
-  const why =
-    hash === EMPTY_SHA256
-      ? "it is the hash of 0 bytes"
-      : "a hash of something else, or a program that is not deterministic";
-  if (report.verdict !== "match") {
-    const note = `the printed hash isn't that of this dump: ${why}`;
-    return { report, note, dump, dump_fault: "other-hash" };
-  }
-  const again = await runProgram(exam, scenario.flags);
-  if (again.kind === "trouble") return again;
-  if (String(again.stdout) !== hash) {
-    return withoutDump("the program was correct, but its hash changes between runs", "other-hash");
-  }
-  if (triesLeft > 1) return fetchAndCheckDump(exam, scenario, byHash, triesLeft - 1);
-  const message = `the program printed the hash ${hash}, but its --dump has ${report.actual.sha256}, which is correct: ${why}`;
-  return { trouble: badOutput(message, dumped.stderr) };
-}
+/** After a wrong hash and a correct dump the program runs again, because a nondeterministic program may be correct by chance. */
+async function collectFinalState(exam: Examination, scenario: Scenario): Promise<ComparedOutputs> {
+  const { checker } = exam;
+  const reported = (output: GivenOutput, report: Report) =>
+    withReport(output, withProgramCommand(report, commandOf(exam.program, scenario)));
+  const reportOn = (sha256: string) => checker.onHash(scenario, sha256, "place");
+  const printed = await collectHash(
+    exam,
+    scenario,
+    async (sha256) => (await reportOn(sha256)).verdict === "match",
+  );
+  if (printed.kind === "failed")
+    return { outputs: { required: "hash", hash: printed }, dump: null };
+  const hash = reported(printed, await reportOn(printed.sha256));
 
-/** Says what is wrong with output that isn't a plain hash, and whether the hash or dump in it is correct. */
-async function describeMalformedHash(
-  checker: Checker,
-  scenario: Scenario,
-  { message, intended }: Exclude<PrintedHash, { kind: "hash" }>,
-): Promise<string> {
-  if (intended === null) return message;
-  const { verdict } = await checker.onHash(scenario, intended.sha256, "place");
-  const what = intended.as === "dump" ? "the dump" : "the hash itself";
-  return `${message}; ${what} is ${verdict === "match" ? "correct" : "wrong"}`;
+  for (let tries = 1; ; tries++) {
+    const { output, bytes } = await collectDump(exam, scenario);
+    const state = (hash: Output, dump: Output): ComparedOutputs => ({
+      outputs: { required: "hash", hash, dump },
+      dump: bytes,
+    });
+    if (output.kind === "failed" || bytes === null) return state(hash, output);
+    if (output.sha256 !== hash.report?.expected.sha256) {
+      return state(hash, reported(output, await checker.onDump(scenario, bytes, "place")));
+    }
+    const dump = { ...output, isExpected: true };
+    if (hash.isExpected) return state(hash, dump);
+    const again = await readHash(await runProgram(exam, scenario.flags), scenario);
+    if (again.kind === "failed") return state(again, dump);
+    const varies = again.sha256 !== hash.sha256;
+    if (varies || tries === COMPARED_RUNS) return state({ ...hash, varies }, dump);
+  }
 }
 
 /** The versions that checked the cases. A remote oracle's may differ from the local ones. */

@@ -2,10 +2,12 @@ import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import { eventsSha256 } from "../../diagnose/events/events_of_run.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
+import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
+import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
-import { SCHEMA_VERSION, versionsOf } from "../../labs/version.ts";
-import { contractOf } from "../../report/contract.ts";
+import { SCHEMA_VERSION } from "../../labs/version.ts";
+import type { ContractCheck } from "../../report/contract.ts";
 import { summarizeDumpCause } from "../../report/exam/advice.ts";
 import type { ExplainReport, ExplainResponse } from "../../report/explain/explain_schema.ts";
 import type { Interruption } from "../interruption.ts";
@@ -15,6 +17,7 @@ import {
   explainOracleOf,
 } from "../oracles/explain_oracle.ts";
 import { runContractChecks } from "../program/contract_checks.ts";
+import { contractScenarios, findBadScenario, withBadScenario } from "../program/contract_suite.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
@@ -23,7 +26,6 @@ import { DivergenceFinder, isCrash, summariseCrashes, wrongRunOf } from "./diver
 import { differsFromSuite, findEarlyDivergence } from "./early_divergence.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
 import { isWrong, runExtraScenarios } from "./extra_scenarios.ts";
-import { findRefusedFlags } from "./refused_flags.ts";
 import { shrinkFailure } from "./shrink.ts";
 
 /** The limit on rounds of asking the oracle and running the program. The first few are the most useful. */
@@ -94,21 +96,12 @@ export class Explainer {
     const observer = first.trouble.length === 0 ? first : newObserver();
     logProgress(`checks the contract of ${lab.program}`);
     const checks = await runContractChecks(examination, contractScenario(lab));
-    const contract = contractOf({ program, lab: lab.id, versions: await versionsOf(lab) }, checks);
     const hash = checks.find(({ id }) => id === "hash");
-    const lacks = checks.flatMap(({ id, outcome }) => {
-      const isRefused = outcome === "absent" || (id === "dump" && outcome === "trouble");
-      return isRefused ? [`--${id}`] : [];
-    });
+    const lacks = checks.flatMap(({ id, outcome }) => (outcome === "absent" ? [`--${id}`] : []));
     const facts = {
       schema_version: SCHEMA_VERSION,
       program,
-      contract: {
-        kept: contract.totals.kept,
-        broken: checks
-          .filter(({ outcome }) => outcome === "broken")
-          .map(({ id, message, command }) => ({ id, message: message ?? "", command })),
-      },
+      contract: summariseContract(checks),
       lacks,
     } as const;
     if (hash?.outcome !== "kept") {
@@ -126,7 +119,12 @@ export class Explainer {
     // long list of outages.
     const answer = { ...(await this.findCause(observer)), ...this.smallestMismatch };
     if (answer.status === "right") await this.lookForWrongEvents(observer);
-    const { differing_runs } = this;
+    // The search has only seen hashes and digests. A pass needs every output.
+    const isPassSoFar = answer.status === "right" && observer.trouble.length === 0;
+    const bad = isPassSoFar
+      ? await findBadScenario(examination, contractScenarios(lab), this.input)
+      : null;
+    const differing_runs = bad?.uninitialised ?? this.differing_runs;
     if (differing_runs !== null) {
       return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
     }
@@ -140,9 +138,14 @@ export class Explainer {
       command: `${program} ${flags}`,
       message,
     }));
-    const hasOtherHash = facts.contract.broken.some(({ id }) => id === "dump");
+    if (bad?.check.outcome === "trouble")
+      trouble.push({ command: bad.check.command, message: bad.check.message ?? "" });
+    const contract = summariseContract(withBadScenario(checks, bad));
+    const hasOtherHash = contract.broken.some(({ id }) => id === "dump");
     const isUnexplained = answer.explanations.length === 0 && !faults[0]?.is_foundation;
-    const dumpFindings = isUnexplained ? await this.diagnoseDump(observer, lacks) : {};
+    const dumpFindings = isUnexplained
+      ? await this.diagnoseDump(observer, lacks, bad?.scenario)
+      : {};
     const refused = observer.trouble
       .filter((one) => one.trouble.kind === "refused")
       .map((one) => one.scenario);
@@ -151,7 +154,9 @@ export class Explainer {
       .filter((one) => !refused.includes(one));
     return {
       ...facts,
+      contract,
       ...findRefusedFlags(lab, refused, accepted),
+      ...(await findIgnoredFlags(lab, listedHashes(observer))),
       ...((hasOtherHash || summarizeDumpCause(dumpFindings.dump) !== null) && dumpFindings),
       is_ended,
       spent_budget: is_ended && !interruption.isOver ? this.input.seconds : null,
@@ -222,10 +227,10 @@ export class Explainer {
   private async diagnoseDump(
     observer: ProgramObserver,
     lacks: readonly string[],
+    // A short dump may look like that of another bug by chance.
+    scenario = wrongObservations(observer).at(-1)?.scenario,
   ): Promise<Partial<Pick<ExplainReport, "dump" | "lacks">>> {
     const { lab, examination, interruption } = this.input;
-    // A short dump may look like that of another bug by chance.
-    const scenario = wrongObservations(observer).at(-1)?.scenario;
     if (scenario === undefined || interruption.isOver) return {};
     const { report, dump_fault } = await examineAndDiagnose(examination, {
       name: lab.id,
@@ -451,6 +456,24 @@ export class Explainer {
     }
     if (found !== original) await this.findDivergences(observer, [found.scenario]);
   }
+}
+
+function summariseContract(checks: readonly ContractCheck[]): ExplainReport["contract"] {
+  return {
+    kept: checks.filter(({ outcome }) => outcome === "kept").length,
+    broken: checks
+      .filter(({ outcome }) => outcome === "broken")
+      .map(({ id, message, command }) => ({ id, message: message ?? "", command })),
+  };
+}
+
+/** The program's hashes in the scenarios of the suites. */
+function listedHashes({ observations }: ProgramObserver): HashedScenario[] {
+  return observations.flatMap(({ scenario, sha256 }) =>
+    sha256 === null || scenario.listed === null
+      ? []
+      : { scenario, sha256, isExpected: sha256 === scenario.listed.sha256 },
+  );
 }
 
 /** The wrong runs in the suites, the shortest first. */

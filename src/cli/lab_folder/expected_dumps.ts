@@ -6,13 +6,13 @@ import {
   readGoldenDigests,
   readGoldenDump,
 } from "../../diagnose/recorded/recorded_lab.ts";
+import { errorSummary } from "../../front_door/verdict/ending.ts";
 import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
-import { errorSummary } from "../program/program_failure.ts";
+import { collectDigests } from "../program/collect_case.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { withLabFileErrors } from "./open_folder.ts";
-import { ProgramDigests } from "./program_digests.ts";
 
 /** The expected output for one case. */
 export interface ExpectedOutput {
@@ -28,35 +28,45 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
   readonly ignored: readonly string[];
   private readonly folder: string;
   private readonly lab: RecordedLab;
-  private readonly digests: ProgramDigests | null;
+  /** Whether the reference has --digests; null while that isn't known. If it hasn't, it isn't asked again. */
+  private hasDigests: boolean | null = null;
+  private readonly digestsFailures = new WeakMap<RecordedCase, RunFailure>();
 
   constructor(folder: string, lab: RecordedLab, reference: UserProgram | null) {
     this.folder = folder;
     this.lab = lab;
     this.reference = reference;
-    this.digests = reference && new ProgramDigests(reference);
     this.annotate = createAnnotator(lab.layout);
     this.ignored = lab.ignored;
   }
 
   async of(one: RecordedCase): Promise<ExpectedOutput> {
-    return { dump: await this.dumpOf(one), digests: await this.digestsOf(one) };
+    const expected = await this.dumpOf(one);
+    return { dump: expected, digests: await this.digestsOf(one, expected.dump) };
   }
 
   /** The expected digest of each step; null if there are none. Throws a UsageError if they can't be read. */
-  async digestsOf(one: RecordedCase): Promise<DigestList | null> {
+  async digestsOf(one: RecordedCase, dump: Uint8Array | null = null): Promise<DigestList | null> {
     if (one.input !== undefined) return null;
-    if (this.digests === null)
+    if (this.reference === null)
       return withLabFileErrors(this.folder, readGoldenDigests(this.lab, one));
-    const digests = await this.digests.of(one);
-    if (digests === null || "words" in digests) return digests;
-    if (digests.kind === "bad-output") throw new UsageError(describeReferenceFailure(digests));
+    const read = this.hasDigests === false ? null : await collectDigests(this.reference, one, dump);
+    if (read === null) return null;
+    if (read.output.kind === "given") {
+      this.hasDigests = true;
+      return read.list;
+    }
+    const { failure, isDeclined } = read.output;
+    this.hasDigests ??= !isDeclined || failure.kind === "crashed";
+    if (!this.hasDigests) return null;
+    if (failure.kind === "bad-output") throw new UsageError(describeReferenceFailure(failure));
+    this.digestsFailures.set(one, failure);
     return null;
   }
 
   /** Why the reference gave no digests for a case; null if it did, or has no --digests at all. */
   digestsFailure(one: RecordedCase): string | null {
-    const failure = this.digests?.lacks.length === 0 ? this.digests.failureOf(one) : null;
+    const failure = this.digestsFailures.get(one) ?? null;
     return failure && describeReferenceFailure(failure);
   }
 

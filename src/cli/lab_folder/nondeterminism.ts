@@ -3,21 +3,29 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { isDigestsFailure } from "../../report/exam/summary.ts";
+import { digestsOfProgram } from "../program/collect_case.ts";
+import type { DifferingRuns } from "../program/differing_runs.ts";
+import { findUninitialisedMemory } from "../program/uninitialised_memory.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import type { RecordedLabContext } from "./lab_context.ts";
-import { digestsOfProgram } from "./program_digests.ts";
 
 /**
  * Checks whether the program or the reference is nondeterministic, which would make the reported differences meaningless. `result`
  * is the program's failed case.
  */
 export async function detectNondeterminism(
-  { lab, expectedDumps, settings }: RecordedLabContext,
+  context: RecordedLabContext,
   program: UserProgram,
   one: RecordedCase,
   result: Case,
 ): Promise<Exam["differing_runs"] | null> {
-  const { reference } = expectedDumps;
+  const uninitialised = await findUninitialisedMemoryOf(context, program, one);
+  if (uninitialised !== null) return uninitialised;
+  const {
+    lab,
+    expectedDumps: { reference },
+    settings,
+  } = context;
   const suspects = { "the program": program, ...(reference && { "the reference": reference }) };
   for (const [who, suspect] of Object.entries(suspects)) {
     const dump = await suspect.dump(one);
@@ -35,6 +43,19 @@ export async function detectNondeterminism(
       return describeNondeterminism(who, `the digest of step ${step}`, suspect.digestsCommand(one));
   }
   return null;
+}
+
+/** Bytes that the lab ignores may be uninitialised. */
+export function findUninitialisedMemoryOf(
+  { lab, settings }: RecordedLabContext,
+  program: UserProgram,
+  one: RecordedCase,
+): Promise<DifferingRuns | null> {
+  return findUninitialisedMemory(
+    program.dumpCommand(one),
+    (isPerturbed) => program.startForDump(one, { isPerturbed }),
+    async (a, b) => (await changedBetween(lab.layout, a, b, settings)) === null,
+  );
 }
 
 function describeNondeterminism(

@@ -1,16 +1,21 @@
 import { createHash } from "node:crypto";
 import { sha256Hex } from "../../base/sha256.ts";
+import { isDeclined } from "../../front_door/verdict/decide_case.ts";
+import { describeEnd } from "../../front_door/verdict/ending.ts";
+import type { Output } from "../../front_door/verdict/outputs.ts";
+import type { PrintedHash } from "../../front_door/verdict/printed_hash.ts";
+import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
+import { readFailedStart, readOptionalDump } from "../../front_door/verdict/read_outputs.ts";
 import { afterStep } from "../../labs/define.ts";
 import { simulate } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { ContractCheck } from "../../report/contract.ts";
+import { withUnknownFlag } from "./collect_scenario.ts";
 import { findDifferingRuns } from "./differing_runs.ts";
 import { dumpsOfDigest } from "./dumps_of_digest.ts";
 import { eventFlags } from "./event_range.ts";
 import { DigestsValidator, EventsValidator, lengthError } from "./output_validators.ts";
-import { type PrintedHash, readPrintedHash } from "./printed_hash.ts";
 import { type ProgramResult, runProgram, type TimedProgram } from "./program.ts";
-import { describeUnexpectedExit } from "./program_failure.ts";
 
 type Finding = Pick<ContractCheck, "outcome" | "message">;
 
@@ -57,6 +62,12 @@ class ContractRunner {
   run(args: string, onChunk?: (chunk: Buffer) => void): Promise<ProgramResult> {
     const sink = onChunk && (async (chunk: Buffer): Promise<void> => onChunk(chunk));
     return runProgram(this.timed, args, sink);
+  }
+
+  /** Whether the program doesn't have an optional output, by the rule of an exam. */
+  async lacks(name: "dump" | "digests", output: Output): Promise<boolean> {
+    const startWith = (flag: string) => this.run(`${this.scenario.flags} ${flag}`);
+    return isDeclined(await withUnknownFlag({ required: "hash", [name]: output }, startWith), name);
   }
 
   addCheck(id: string, promise: string, args: string, finding: Finding): void {
@@ -126,7 +137,13 @@ async function checkDumps(
   const dumpFlags = `${flags} --dump`;
   const dumpPromise = "the hash is the SHA-256 of what --dump prints";
   const dump = await runner.run(dumpFlags);
-  runner.addCheck("dump", dumpPromise, dumpFlags, await agreesWithHash(dump));
+  const lacksDump = await runner.lacks("dump", await readOptionalDump(dump));
+  runner.addCheck(
+    "dump",
+    dumpPromise,
+    dumpFlags,
+    lacksDump ? absent("--dump") : await agreesWithHash(dump),
+  );
 
   const last = `${flags} --dump-after ${steps - 1}`;
   const lastDump = await runner.run(last);
@@ -154,7 +171,8 @@ async function checkDigests(runner: ContractRunner, hasDumpAfter: boolean): Prom
   const validator = new DigestsValidator([middle, last]);
   const digests = await runner.run(digestFlags, (chunk) => validator.push(chunk));
   if (digests.kind === "trouble") {
-    const finding = isRefusal(digests) ? absent("--digests") : failureFinding(digests);
+    const isAbsent = await runner.lacks("digests", readFailedStart(digests));
+    const finding = isAbsent ? absent("--digests") : failureFinding(digests);
     runner.addCheck("digests", formPromise, digestFlags, finding);
     return;
   }
@@ -232,14 +250,15 @@ function failureFinding(result: ProgramResult): Finding {
 }
 
 function absent(flag: string): Finding {
-  return { outcome: "absent", message: `the program refuses ${flag}, which is optional` };
+  return { outcome: "absent", message: `the program doesn't have ${flag}, which is optional` };
 }
 
 /** Checks for a refusal: exit code 2, and a message on standard error. */
 function checkRefusal(result: ProgramResult): Finding {
   if (result.kind === "output") return broken("the program ended with exit code 0; expected 2");
   const { kind, stderr } = result.trouble;
-  if (kind === "crashed" && result.ending) return broken(describeUnexpectedExit(result.ending, 2));
+  if (kind === "crashed" && result.ending)
+    return broken(`the program ${describeEnd(result.ending)}; expected exit code 2`);
   if (kind !== "refused") return failureFinding(result);
   return stderr.trim() === "" ? broken("exit code 2, and no message on standard error") : PASSED;
 }

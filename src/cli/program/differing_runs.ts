@@ -1,5 +1,6 @@
 import { LIMITS } from "../../base/limits.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
 import { digestsParseError } from "./output_validators.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
@@ -8,10 +9,7 @@ import { runProgram, type TimedProgram } from "./program.ts";
 export const COMPARED_RUNS = 4;
 
 /** How the runs of one command differ. */
-export interface DifferingRuns {
-  readonly message: string;
-  readonly command: string;
-}
+export type DifferingRuns = NonNullable<Exam["differing_runs"]>;
 
 /**
  * Detects nondeterminism; null if repeated runs agree. Digests are compared before final hashes, because runs that differ may still

@@ -4,16 +4,22 @@ import { LIMITS } from "../../base/limits.ts";
 import { parseHashLine } from "../../diagnose/digests/digest_line.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { StepLineCounter } from "../../diagnose/recorded/digest_list.ts";
+import type { Output } from "../../front_door/verdict/outputs.ts";
+import { checkedDigests, uncheckedOutput } from "../../front_door/verdict/outputs.ts";
+import { readFailedStart, unreadableDigests } from "../../front_door/verdict/read_outputs.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import type { DigestsCheck } from "../../report/exam/exam.ts";
 import type { DigestsReport } from "../../report/runs/digests_report.ts";
-import type { ComparedDigests } from "../exam/examine.ts";
 import type { StateOracle } from "../oracles/state_oracle.ts";
 import { NoResponseError, OracleError } from "../usage.ts";
 import type { TimedProgram } from "./program.ts";
 import { LineSplitter, ProgramFailure, streamOutput } from "./program_feed.ts";
 
-/** All members are null if the program has no --digests. */
-export interface DigestCheckResult extends ComparedDigests {
+export interface DigestCheckResult {
+  /** Missing for a run without steps. */
+  readonly output?: Output;
+  /** null if the digests weren't compared. */
+  readonly check: DigestsCheck | null;
   /** The full report; null if the digests match or weren't compared. */
   readonly report: DigestsReport | null;
 }
@@ -24,15 +30,13 @@ const BYTE_ORDER_MARK = "\xef\xbb\xbf";
 /** No line in the contract's format is longer. */
 const MAX_LINE_BYTES = 80;
 
-const NO_DIGESTS: DigestCheckResult = { note: null, check: null, report: null };
+const NO_DIGESTS: DigestCheckResult = { check: null, report: null };
 
 /**
  * Compares a program's digests with the expected ones, if it has --digests. Tolerates other line endings, other separators and empty
  * lines; `assay contract` reports those.
  */
 export class DigestChecker {
-  /** Whether the program refuses --digests; null before it was asked. */
-  isRefused: boolean | null = null;
   private readonly timed: TimedProgram;
   private readonly oracle: StateOracle;
 
@@ -43,7 +47,7 @@ export class DigestChecker {
 
   async compare(scenario: Scenario): Promise<DigestCheckResult> {
     const { steps, flags, listed } = scenario;
-    if (this.isRefused === true || steps === 0) return NO_DIGESTS;
+    if (steps === 0) return NO_DIGESTS;
     const expected_sha256 = listed?.digests_sha256 || null;
     const print = streamOutput(this.timed, `${flags} --digests`);
     const digests = new PrintedDigests(print, steps);
@@ -52,7 +56,6 @@ export class DigestChecker {
       const feed = steps > LIMITS.kept_lines ? digests.feed : await digests.buffer(expected_sha256);
       const isKnown = expected_sha256 !== null && digests.sha256 === expected_sha256;
       const report = isKnown ? null : await this.oracle.onDigests(scenario, feed, false);
-      this.isRefused = false;
       // Too many or too few lines are a mismatch even if each is correct: the run ends in the wrong step.
       const verdict = report === null || report.verdict === "match" ? "match" : "mismatch";
       const first = report?.first_divergence ?? null;
@@ -64,34 +67,23 @@ export class DigestChecker {
         agrees_again: first?.agrees_again ?? null,
         extra_lines: digests.lines - steps,
       } as const;
-      return { note: null, check, report: verdict === "match" ? null : report };
+      return { output: checkedDigests(check), check, report: verdict === "match" ? null : report };
     } catch (error) {
-      return this.uncompared(error, digests);
+      return { ...NO_DIGESTS, output: uncomparedOutput(error, digests) };
     }
   }
+}
 
-  /** The result if the digests couldn't be compared. */
-  private uncompared(
-    error: unknown,
-    { parseError, looksLikeDigests }: PrintedDigests,
-  ): DigestCheckResult {
-    if (error instanceof ProgramFailure) {
-      const { kind, message } = error.trouble;
-      this.isRefused ??= kind === "refused";
-      return kind === "refused" ? NO_DIGESTS : notCompared(`with --digests, ${message}`);
-    }
-    if (!(error instanceof OracleError || error instanceof Problem)) throw error;
-    this.isRefused = false;
-    if (parseError === null && error instanceof NoResponseError) {
-      const message = `the oracle gave no report on the digests: ${error.message}`;
-      return { ...NO_DIGESTS, trouble: { kind: "oracle", message, stderr: "" } };
-    }
-    if (parseError === null)
-      return notCompared(`the oracle gave no report on it: ${error.message}`);
-    if (looksLikeDigests)
-      return { ...NO_DIGESTS, defect: `--digests can't be read: ${parseError}` };
-    return notCompared(`--digests prints invalid output: ${parseError}`);
-  }
+function uncomparedOutput(
+  error: unknown,
+  { parseError, looksLikeDigests }: PrintedDigests,
+): Output {
+  if (error instanceof ProgramFailure) return readFailedStart(error, "--digests");
+  if (!(error instanceof OracleError || error instanceof Problem)) throw error;
+  if (parseError !== null) return unreadableDigests({ parseError, looksLikeDigests });
+  const why = `the oracle gave no report on the digests: ${error.message}`;
+  // An oracle that answers may be too old for digests, or the run beyond its limits.
+  return error instanceof NoResponseError ? uncheckedOutput(why) : { kind: "skipped", why };
 }
 
 /** Streams the output of --digests, normalising it to the contract's format and hashing it. */
@@ -184,8 +176,4 @@ class PrintedDigests {
     chunks.push(this.finish());
     return (push) => push(Buffer.concat(chunks));
   }
-}
-
-function notCompared(why: string): DigestCheckResult {
-  return { ...NO_DIGESTS, note: `the digests were not compared: ${why}` };
 }

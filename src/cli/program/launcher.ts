@@ -3,9 +3,9 @@ import { mkdtempSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import type { ProcessEnd } from "../../front_door/verdict/ending.ts";
 import { type NamedPipe, NamedPipes } from "./named_pipes.ts";
 import { plainWords } from "./program_command.ts";
-import type { ProcessEnd } from "./program_failure.ts";
 
 /**
  * Starts programs from a small process, the launcher. Node copies the page tables of its whole process for each program that it

@@ -1,21 +1,19 @@
 import type { Feed } from "../../diagnose/digests/feed.ts";
+import type { ProcessEnd } from "../../front_door/verdict/ending.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
 
 /** A program failed before it had printed everything. */
 export class ProgramFailure extends Error {
   readonly trouble: RunFailure;
+  readonly ending: ProcessEnd | undefined;
 
-  constructor(failure: RunFailure) {
+  constructor(failure: RunFailure, ending?: ProcessEnd) {
     super(failure.message);
     this.name = "ProgramFailure";
     this.trouble = failure;
+    this.ending = ending;
   }
-}
-
-/** The run failure for unusable output. */
-export function badOutput(message: string, stderr = ""): RunFailure {
-  return { kind: "bad-output", message, stderr };
 }
 
 /** Prefixes a failure's message with the flag that the program was run with. */
@@ -27,7 +25,7 @@ export function failureWithFlag(flag: string, failure: RunFailure): ProgramFailu
 export function streamOutput(timed: TimedProgram, args: string): Feed {
   return async (push) => {
     const result = await runProgram(timed, args, push);
-    if (result.kind === "trouble") throw new ProgramFailure(result.trouble);
+    if (result.kind === "trouble") throw new ProgramFailure(result.trouble, result.ending);
   };
 }
 

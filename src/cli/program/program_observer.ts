@@ -3,13 +3,17 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { normaliseEvents } from "../../diagnose/events/printed_events.ts";
 import { LineParseError } from "../../diagnose/events/read_event.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
+import { digestText } from "../../diagnose/recorded/digest_list.ts";
+import { isDeclined } from "../../front_door/verdict/decide_case.ts";
+import { badOutput } from "../../front_door/verdict/outputs.ts";
+import { readDigestList, readHash } from "../../front_door/verdict/read_outputs.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { inParallel } from "../exam/examine.ts";
+import { withUnknownFlag } from "./collect_scenario.ts";
 import { digestsParseError } from "./output_validators.ts";
-import { readPrintedHash } from "./printed_hash.ts";
 import { runProgram, type TimedProgram } from "./program.ts";
-import { badOutput } from "./program_feed.ts";
 
 /** A run without usable output. */
 export interface FailedRun {
@@ -96,12 +100,8 @@ export class ProgramObserver {
     const { flags, steps } = scenario;
     this.run.add(flags);
     const nothing = { scenario, sha256: null, digests_sha256: null, digests: null, printed: null };
-    const printed = await runProgram(this.timed, flags);
-    if (printed.kind === "trouble") return this.addFailure(nothing, flags, printed.trouble);
-    const hash = await readPrintedHash(scenario, printed.stdout);
-    if (hash.kind === "bad-output") {
-      return this.addFailure(nothing, flags, badOutput(hash.message, printed.stderr));
-    }
+    const hash = await readHash(await runProgram(this.timed, flags), scenario);
+    if (hash.kind === "failed") return this.addFailure(nothing, flags, hash.failure);
     const final = { ...nothing, sha256: hash.sha256 };
     if (steps === 0 || steps > LIMITS.kept_lines) return final;
     const seen = await this.addDigests(final);
@@ -115,22 +115,31 @@ export class ProgramObserver {
 
     const args = `${flags} --digests`;
     const result = await runProgram(this.timed, args);
-    if (result.kind === "trouble") {
-      if (result.trouble.kind === "refused") this.lacksDigests = true;
-      else this.addFailure(final, args, result.trouble);
+    if (result.kind === "output" && digestsParseError(result.stdout, steps) === null)
+      return withDigests(final, result.stdout);
+
+    // As in an exam, other line ends and separators are read too.
+    const { output, list } = await readDigestList(result, null, steps);
+    if (output.kind === "failed") {
+      const startWith = (flag: string) => runProgram(this.timed, `${flags} ${flag}`);
+      const outputs = await withUnknownFlag({ required: "hash", digests: output }, startWith);
+      if (!isDeclined(outputs, "digests"))
+        return this.addFailure(
+          final,
+          args,
+          result.kind === "trouble" ? result.trouble : output.failure,
+        );
+      this.lacksDigests = true;
       return final;
     }
-    const parseError = digestsParseError(result.stdout, steps);
-    if (parseError !== null) {
-      const message = `--digests prints invalid output: ${parseError}`;
-      return this.addFailure(final, args, badOutput(message, result.stderr));
-    }
-    const lines = result.stdout.toString("latin1").trimEnd().split("\n");
-    return {
-      ...final,
-      digests_sha256: await sha256Hex(result.stdout),
-      printed: lines.map((line) => line.slice(line.indexOf(" ") + 1)),
-    };
+    const normal = Buffer.from(digestText(list as DigestList).toLowerCase());
+    const parseError = digestsParseError(normal, steps);
+    if (parseError === null) return withDigests(final, normal);
+    return this.addFailure(
+      final,
+      args,
+      badOutput(`--digests prints invalid output: ${parseError}`),
+    );
   }
 
   private async eventsOf(scenario: Scenario): Promise<string | null> {
@@ -149,6 +158,16 @@ export class ProgramObserver {
     if (!this.isOver()) this.trouble.push({ scenario: seen.scenario, flags, trouble });
     return seen;
   }
+}
+
+/** `digests` has the contract's format. */
+async function withDigests(final: StoredObservation, digests: Buffer): Promise<StoredObservation> {
+  const lines = digests.toString("latin1").trimEnd().split("\n");
+  return {
+    ...final,
+    digests_sha256: await sha256Hex(digests),
+    printed: lines.map((line) => line.slice(line.indexOf(" ") + 1)),
+  };
 }
 
 /**

@@ -12,19 +12,25 @@ import { join, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
 import { copyName } from "../../diagnose/recorded/input_cases.ts";
 import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { CaseKind } from "../../front_door/verdict/ending.ts";
+import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { canSubstitutePath, commandWithInput, takesPath, withPath } from "./case_input.ts";
 import { type ProgramResult, programEnvironment, runProgram } from "./program.ts";
-import { describeUnexpectedExit, isErrorExit } from "./program_failure.ts";
-import { badOutput } from "./program_feed.ts";
 
 /** The placeholder in a command for the file that the program writes its dump to. */
 const DUMP_PLACEHOLDER = "{dump}";
 /** The dump's file name in printed commands. */
 const DUMP_FILE = "dump.bin";
 
-type CaseArguments = Pick<RecordedCase, "flags" | "input" | "isRejected">;
+type CaseArguments = Pick<RecordedCase, "flags"> & CaseKind;
+
+interface DumpOptions {
+  /** Asks for the dump after this step, not the final one. */
+  readonly after?: number | null;
+  readonly isPerturbed?: boolean;
+}
 
 /** A user's program in a recorded lab. Its output limit is higher than in a built-in lab. */
 export class UserProgram {
@@ -40,20 +46,28 @@ export class UserProgram {
     this.timeoutMilliseconds = timeoutMilliseconds;
   }
 
-  /** Runs a case and returns the dump: the final one, or that after a step. An empty dump is a failure, unless the case has an input. */
+  /** Runs a case and returns the dump: the final one, or that after a step. */
   async dump(one: CaseArguments, after: number | null = null): Promise<Buffer | RunFailure> {
-    const dump = await this.run(one, this.dumpFlags(one, after), readWrittenDump);
-    if (!Buffer.isBuffer(dump) || dump.length > 0 || one.input) return dump;
-    return badOutput(
-      this.writesFile
-        ? "the program wrote an empty dump"
-        : `the program printed nothing with ${outputFlag(after)}; expected its dump`,
-    );
+    const start = await this.startForDump(one, { after });
+    return start.kind === "output" ? start.stdout : start.trouble;
   }
 
-  /** Runs a case with --digests and returns the output. */
-  digests(one: CaseArguments): Promise<Buffer | RunFailure> {
-    return this.run(one, joinWords(one.flags, "--digests"));
+  /** `stdout` is the dump, wherever the program wrote it. An empty dump is a failure, unless the case has an input. */
+  async startForDump(
+    one: CaseArguments,
+    { after = null, isPerturbed = false }: DumpOptions = {},
+  ): Promise<ProgramResult> {
+    const start = await this.run(one, this.dumpFlags(one, after), readWrittenDump, isPerturbed);
+    if (start.kind === "trouble" || start.stdout.length > 0 || one.input) return start;
+    const message = this.writesFile
+      ? "the program wrote an empty dump"
+      : `the program printed nothing with ${outputFlag(after)}; expected its dump`;
+    return { kind: "trouble", trouble: badOutput(message) };
+  }
+
+  /** Runs a case with one more flag. */
+  startWith(one: CaseArguments, flag: string): Promise<ProgramResult> {
+    return this.run(one, joinWords(one.flags, flag));
   }
 
   /** A command that the user can paste to reproduce {@link dump}. */
@@ -65,7 +79,7 @@ export class UserProgram {
     return one.input ? commandWithInput(command, one.input) : command;
   }
 
-  /** A command that the user can paste to reproduce {@link digests}. */
+  /** A command that the user can paste to get the digests. */
   digestsCommand({ flags }: CaseArguments): string {
     return joinWords(this.command, flags, "--digests");
   }
@@ -82,7 +96,8 @@ export class UserProgram {
     one: CaseArguments,
     args: string,
     read?: typeof readWrittenDump,
-  ): Promise<Buffer | RunFailure> {
+    isPerturbed = false,
+  ): Promise<ProgramResult> {
     let folder: string | undefined;
     const temporary = (name: string): string => {
       folder ??= mkdtempSync(join(tmpdir(), "assay-dump-"));
@@ -93,13 +108,23 @@ export class UserProgram {
       const program = this.command.replaceAll(DUMP_PLACEHOLDER, path);
       const fed = one.input && (await provideInput(program, one.input, temporary));
       const { timeoutMilliseconds, environment } = this;
-      const timed = { program, timeoutMilliseconds, environment, ...fed };
+      const timed = {
+        program,
+        timeoutMilliseconds,
+        environment,
+        isPerturbed,
+        inputCase: one,
+        ...fed,
+      };
       const ended = await runProgram(timed, args, LIMITS.file_bytes);
-      if (ended.kind === "trouble") return runFailureIn(one, ended);
-      return this.writesFile && read && !one.isRejected ? read(path) : ended.stdout;
+      if (ended.kind === "trouble" || !this.writesFile || !read || one.isRejected) return ended;
+      const written = read(path);
+      return Buffer.isBuffer(written)
+        ? { ...ended, stdout: written }
+        : { kind: "trouble", trouble: written };
     } catch (error) {
       if (!(error instanceof UsageError || error instanceof OracleError)) throw error;
-      return { kind: "oracle", message: error.message, stderr: "" };
+      return { kind: "trouble", trouble: { kind: "oracle", message: error.message, stderr: "" } };
     } finally {
       if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
     }
@@ -122,22 +147,6 @@ async function provideInput(
     writeFileSync(file, bytes);
   }
   return takesPath(program) ? { program: withPath(program, file) } : { stdin: file };
-}
-
-/** For a case with an input, an error exit means that the program `rejected` the input, not that it crashed. */
-function runFailureIn(
-  { input, isRejected }: CaseArguments,
-  { trouble, ending }: Extract<ProgramResult, { kind: "trouble" }>,
-): RunFailure {
-  if (input === undefined || ending === undefined || trouble.kind === "not-started") return trouble;
-  if (!isErrorExit(ending))
-    return { ...trouble, message: describeUnexpectedExit(ending, isRejected ? "a rejection" : 0) };
-  const what = isRejected ? "the input" : "a valid input";
-  return {
-    ...trouble,
-    kind: "rejected",
-    message: `the program rejected ${what} (exit code ${ending.code})`,
-  };
 }
 
 export function outputFlag(after: number | null): string {

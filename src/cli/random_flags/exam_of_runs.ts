@@ -1,4 +1,6 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
+import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
 import type { Case, Exam } from "../../report/exam/exam.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
@@ -7,7 +9,8 @@ import { detectNondeterminism } from "../lab_folder/nondeterminism.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { type DrawnFlags, flagText, shrinkFlags } from "./drawn_flags.ts";
 import {
-  compareRun,
+  classifyRun,
+  collectRun,
   type FailureGroup,
   type ProgramRuns,
   type RandomPlan,
@@ -26,30 +29,36 @@ export async function examOfRuns(
 ): Promise<Exam> {
   const { context } = plan;
   const program = plan.programs[index] as UserProgram;
-  const { groups, agreed, both_failed, failure } = programs[index] as ProgramRuns;
+  const { groups, agreed, both_failed, failure, tally } = programs[index] as ProgramRuns;
   const examined = new RecordedLabProgram(context, program);
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
     const one = caseOfFlags(flagText(flags));
-    differing ??= await detectNondeterminism(context, program, one, await examined.examine(one));
+    differing ??= await detectNondeterminism(
+      context,
+      program,
+      one,
+      await examined.examine(one, tally),
+    );
   }
   const cases: Case[] = [];
   const found: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
   for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
-    const one = caseOfFlags(flagText(await smallestFlags(plan, program, group)));
+    const one = caseOfFlags(flagText(await smallestFlags(plan, program, group, tally)));
     const { flags } = one;
     // Two groups may shrink to the same flags.
     if (found.some((known) => known.flags === flags)) continue;
     first ??= one;
-    cases.push(await examined.examine(one));
+    cases.push(await examined.examine(one, tally));
     found.push({ flags, runs: group.runs });
   }
   const lab = { ...context.lab, cases: first === null ? [] : [first] };
   const differed = groups.reduce((sum, group) => sum + group.runs, 0);
   return {
     ...examOfFolder(context, program, "random", cases, {
+      ...findingsOf(tally),
       folder: folderInfoOf({ ...context, lab }),
       ...(differing && { differing_runs: differing }),
     }),
@@ -71,10 +80,12 @@ function smallestFlags(
   plan: RandomPlan,
   program: UserProgram,
   { signature, place, flags }: FailureGroup,
+  traits: ProgramTraits,
 ): Promise<DrawnFlags> {
   return shrinkFlags(flags, plan.jobs, async (candidate) => {
     if (plan.isInterrupted()) return false;
-    const [comparison] = await compareRun(plan, [program], candidate);
+    const [run] = await collectRun(plan, [program], candidate);
+    const comparison = run && classifyRun(run, traits);
     return (
       comparison?.kind === "differ" &&
       comparison.signature === signature &&

@@ -40,7 +40,7 @@ async function addCases(
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
   const recorder = { context, golden, program: reference, mayChange: () => false };
   for (const one of added) {
-    const recording = await recordCase(recorder, one);
+    const { recording } = await recordCase(recorder, one);
     if (recording.kind === "trouble") {
       throw new UsageError(
         `${one.name} is in ${CASES_FILE} now, but can't be recorded: ${recording.trouble.message}`,

@@ -1,5 +1,6 @@
 import { basename, resolve } from "node:path";
 import { LIMITS } from "../../base/limits.ts";
+import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
 import { Draws } from "../../labs/kernel/draws.ts";
 import type { Exam } from "../../report/exam/exam.ts";
 import { renderRandomText } from "../../report/exam/random_text.ts";
@@ -22,7 +23,7 @@ import {
 } from "../options.ts";
 import { checkOutputs } from "../output.ts";
 import { UserProgram } from "../program/user_program.ts";
-import { EXIT, type Invocation, UsageError } from "../usage.ts";
+import { EXIT, EXIT_CODES, type Invocation, UsageError } from "../usage.ts";
 import { drawFlags, flagText } from "./drawn_flags.ts";
 import { examOfRuns } from "./exam_of_runs.ts";
 import { type FlagPattern, readPatternOf } from "./flag_pattern.ts";
@@ -78,11 +79,12 @@ export async function randomRecordedLab(
   return exitCodeOf(exams, interruption.isOver);
 }
 
-/** A mismatch takes precedence over a program without any comparable run. An interrupted run is never a success. */
+/** A run that only one side survives is a finding, like a mismatch. A pass needs a compared run of every program. */
 function exitCodeOf(exams: readonly Exam[], isInterrupted: boolean): number {
   const all = exams.flatMap(({ random }) => random ?? []);
-  if (all.some(({ differed }) => differed > 0)) return EXIT.divergence;
-  return isInterrupted || all.some(({ agreed }) => agreed === 0) ? EXIT.noVerdict : EXIT.match;
+  const passed = Math.min(...all.map(({ agreed }) => agreed));
+  const failed = Math.max(...all.map(({ differed }) => differed));
+  return EXIT_CODES[suiteOutcome({ passed, failed }, isInterrupted)];
 }
 
 /** Prints the flags of the runs that `--list` asks for. */

@@ -1,14 +1,18 @@
-import { areEqual } from "../../base/bytes.ts";
 import { sha256Hex } from "../../base/sha256.ts";
-import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
+import { decideCase } from "../../front_door/verdict/decide_case.ts";
+import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
+import { decideSuite, EMPTY_TALLY } from "../../front_door/verdict/decide_suite.ts";
+import { errorSummary } from "../../front_door/verdict/ending.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import type { Draws } from "../../labs/kernel/draws.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
+import { collectAndCompare } from "../exam/exam_recorded_lab.ts";
 import { inParallel } from "../exam/examine.ts";
-import { checkRecordedDump } from "../lab_folder/folder_report.ts";
+import type { ExpectedOutput } from "../lab_folder/expected_dumps.ts";
 import type { RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { caseOfFlags } from "../lab_folder/lab_context.ts";
 import { showProgress } from "../output.ts";
-import { errorSummary } from "../program/program_failure.ts";
 import type { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type DrawnFlags, drawFlags, flagText } from "./drawn_flags.ts";
@@ -31,6 +35,7 @@ export interface ProgramRuns {
   both_failed: number;
   /** The program's error message in the first run in which both failed. */
   failure: string | null;
+  tally: SuiteTally;
 }
 
 export interface RandomRuns {
@@ -54,40 +59,61 @@ export interface RandomPlan {
 }
 
 /** Whether to continue is only decided between batches, so the same seed gives the same runs. */
-export const BATCH_SIZE = 64;
+const BATCH_SIZE = 64;
 /** After this many duplicate draws in a row, the pattern counts as exhausted. */
 const MAX_REPEATS = 1_000;
 
 /** Runs the reference and the programs with random flags, `jobs` runs at a time. */
 export async function runRandomFlags(plan: RandomPlan): Promise<RandomRuns> {
-  const { programs, count, jobs, isOver } = plan;
+  const { programs, count, jobs } = plan;
   const results = programs.map(
-    (): ProgramRuns => ({ groups: [], agreed: 0, both_failed: 0, failure: null }),
+    (): ProgramRuns => ({
+      groups: [],
+      agreed: 0,
+      both_failed: 0,
+      failure: null,
+      tally: EMPTY_TALLY,
+    }),
   );
-  const known = new Set<string>();
   let runs = 0;
-  let isWhole = false;
-  while (runs < count && !isWhole && !isOver()) {
-    const size = Math.min(BATCH_SIZE, count - runs);
-    const batch = drawNewFlags(plan, known, size);
-    isWhole = batch.length < size;
-    const compared = await inParallel(batch, jobs, (flags) => compareRun(plan, programs, flags));
+  const isWhole = await forEachBatch(plan, async (batch) => {
+    const collected = await inParallel(batch, jobs, (flags) => collectRun(plan, programs, flags));
     // Ctrl-C has ended the running programs, too.
-    if (plan.isInterrupted()) break;
-    for (const [i, comparisons] of compared.entries()) {
-      for (const [program, comparison] of comparisons.entries()) {
-        tallyRun(results[program] as ProgramRuns, comparison, batch[i] as DrawnFlags);
-      }
+    if (plan.isInterrupted()) return false;
+    for (const [program, result] of results.entries()) {
+      const own = collected.map((row) => row[program] as RandomRun);
+      const compared = own.flatMap(({ outputs, referenceFailure }) =>
+        referenceFailure ? [] : outputs,
+      );
+      result.tally = decideSuite(compared, result.tally).tally;
+      for (const [i, run] of own.entries())
+        tallyRun(result, classifyRun(run, result.tally), batch[i] as DrawnFlags);
     }
     runs += batch.length;
     showProgress(Math.min(runs, count - 1), count);
-  }
+    return true;
+  });
   showProgress(count, count);
   return {
     runs,
     isWhole,
     programs: results.map((one) => ({ ...one, groups: mergePlaces(one.groups) })),
   };
+}
+
+/** Passes new flags to `run`, until it returns false or the plan is done. Returns whether the pattern seems exhausted. */
+export async function forEachBatch(
+  plan: Pick<RandomPlan, "pattern" | "draws" | "count" | "isOver">,
+  run: (batch: readonly DrawnFlags[]) => Promise<boolean>,
+): Promise<boolean> {
+  const known = new Set<string>();
+  while (known.size < plan.count && !plan.isOver()) {
+    const size = Math.min(BATCH_SIZE, plan.count - known.size);
+    const batch = drawNewFlags(plan, known, size);
+    if (!(await run(batch))) return false;
+    if (batch.length < size) return true;
+  }
+  return false;
 }
 
 /** Differences at more positions than this are likely one field that moves, or that is in a list. */
@@ -103,7 +129,7 @@ function mergePlaces(groups: readonly FailureGroup[]): FailureGroup[] {
 }
 
 /** Draws flags that weren't tried yet. There are fewer than `count` if the pattern seems to have no others. */
-export function drawNewFlags(
+function drawNewFlags(
   { pattern, draws }: Pick<RandomPlan, "pattern" | "draws">,
   known: Set<string>,
   count: number,
@@ -120,21 +146,35 @@ export function drawNewFlags(
   return batch;
 }
 
-/** Compares each program with the reference, for one set of flags. */
-export async function compareRun(
+/** What a program gave for some flags, and why the reference gave nothing to compare it with. */
+interface RandomRun {
+  readonly outputs: CaseOutputs;
+  readonly referenceFailure: RunFailure | null;
+}
+
+/** Runs the reference and each program with one set of flags. */
+export async function collectRun(
   { context, reference }: RandomPlan,
   programs: readonly UserProgram[],
   drawn: DrawnFlags,
-): Promise<ComparedRun[]> {
+): Promise<RandomRun[]> {
   const one = caseOfFlags(flagText(drawn));
-  const expected = await runForDump(reference, one);
-  const comparisons: ComparedRun[] = [];
-  for (const program of programs) {
-    comparisons.push(
-      await compareOutcomes(context, program, one, expected, await runForDump(program, one)),
-    );
-  }
-  return comparisons;
+  const dump = await reference.dump(one);
+  const referenceFailure = Buffer.isBuffer(dump) ? null : dump;
+  requireStart(reference, referenceFailure);
+  const expected: ExpectedOutput | null = Buffer.isBuffer(dump)
+    ? {
+        dump: { dump, sha256: await sha256Hex(dump), provenance: "reference" },
+        digests: await context.expectedDumps.digestsOf(one, dump),
+      }
+    : null;
+  return inParallel(programs, 1, async (program) => {
+    const { outputs } = await collectAndCompare(context, program, one, expected, {
+      reportsEqualDumps: false,
+    });
+    requireStart(program, decideCase(outputs).trouble);
+    return { outputs, referenceFailure };
+  });
 }
 
 function tallyRun(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlags): void {
@@ -151,9 +191,6 @@ function tallyRun(result: ProgramRuns, comparison: ComparedRun, flags: DrawnFlag
   }
 }
 
-/** A dump, or why a program wrote none. */
-type DumpOrFailure = Buffer | RunFailure;
-
 /** How a program's run compares with the reference's. */
 type ComparedRun =
   | { readonly kind: "agree" }
@@ -162,39 +199,26 @@ type ComparedRun =
   /** `signature` is the same for all runs that differ in the same field, or fail in the same way. */
   | { readonly kind: "differ"; readonly signature: string; readonly place?: string };
 
-const AGREE: ComparedRun = { kind: "agree" };
-
-/** Runs a program with the given flags. Throws a UsageError if the shell can't start it: no other flags would help. */
-async function runForDump(program: UserProgram, one: RecordedCase): Promise<DumpOrFailure> {
-  const outcome = await program.dump(one);
-  if (!Buffer.isBuffer(outcome) && outcome.kind === "not-started") {
-    throw new UsageError(`${program.command}: ${outcome.message}`);
-  }
-  return outcome;
+/** Throws a UsageError if the shell can't start a program: no other flags would help. */
+function requireStart({ command }: UserProgram, failure: RunFailure | null): void {
+  if (failure?.kind === "not-started") throw new UsageError(`${command}: ${failure.message}`);
 }
 
-async function compareOutcomes(
-  context: RecordedLabContext,
-  program: UserProgram,
-  one: RecordedCase,
-  expected: DumpOrFailure,
-  actual: DumpOrFailure,
-): Promise<ComparedRun> {
-  if (!Buffer.isBuffer(expected)) {
-    return Buffer.isBuffer(actual)
-      ? { kind: "differ", signature: `reference ${expected.kind}` }
-      : { kind: "both-failed", trouble: actual };
+/** Sorts a run by its verdict, so that runs which fail in the same way form a group. */
+export function classifyRun(
+  { outputs, referenceFailure }: RandomRun,
+  traits: ProgramTraits,
+): ComparedRun {
+  const { outcome, trouble, report, shownBy } = decideCase(outputs, traits);
+  if (referenceFailure !== null) {
+    return trouble === null
+      ? { kind: "differ", signature: `reference ${referenceFailure.kind}` }
+      : { kind: "both-failed", trouble };
   }
-  if (!Buffer.isBuffer(actual)) return { kind: "differ", signature: `program ${actual.kind}` };
-  if (areEqual(expected, actual)) return AGREE;
-  const golden = {
-    dump: expected,
-    sha256: await sha256Hex(expected),
-    provenance: "reference",
-  } as const;
-  const report = await checkRecordedDump(context, program, one, golden, actual);
-  if (report.verdict === "match") return AGREE;
-  const field = report.first_divergence?.field ?? "";
+  if (outcome === "passed") return { kind: "agree" };
+  if (trouble !== null) return { kind: "differ", signature: `program ${trouble.kind}` };
+  if (shownBy === "digests") return { kind: "differ", signature: "digests" };
+  const field = report?.first_divergence?.field ?? "";
   const [unnamed] = /^(@0x|line )/.exec(field) ?? [];
   if (unnamed !== undefined) return { kind: "differ", signature: unnamed, place: field };
   // trees[3].height and trees[5].height are the same field.

@@ -21,7 +21,8 @@ import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
 const FORMAT = "1";
 
 const PATTERN_KEYS = ["input", "expected", "rejected"] as const;
-const KEYS = ["assay", ...PATTERN_KEYS, ...COMPARE_OPTIONS.map(({ name }) => name)];
+const CODES_KEY = "rejection-codes";
+const KEYS = ["assay", ...PATTERN_KEYS, CODES_KEY, ...COMPARE_OPTIONS.map(({ name }) => name)];
 
 export type CasePatterns = { [Key in (typeof PATTERN_KEYS)[number]]?: FilePattern };
 
@@ -29,6 +30,7 @@ export type CasePatterns = { [Key in (typeof PATTERN_KEYS)[number]]?: FilePatter
 export interface LabConfig {
   /** null if the cases are in `cases.tsv`. */
   readonly patterns: CasePatterns | null;
+  readonly rejectionCodes?: readonly number[] | undefined;
   /** A file is given by its path in the lab's folder. */
   readonly options: OptionsBy<Omit<OptionValues, "file"> & { readonly file: string }>;
 }
@@ -38,7 +40,11 @@ export function readConfig(text: string | null): LabConfig {
   if (text === null) return { patterns: null, options: {} };
   try {
     const entries = readEntries(text);
-    return { patterns: readPatterns(entries), options: readOptions(entries) };
+    return {
+      patterns: readPatterns(entries),
+      rejectionCodes: readRejectionCodes(entries),
+      options: readOptions(entries),
+    };
   } catch (error) {
     throw error instanceof LayoutError ? new LabFileError(error.message) : error;
   }
@@ -96,6 +102,30 @@ function readPatterns(entries: Entries): CasePatterns | null {
   return Object.keys(patterns).length > 0 ? patterns : null;
 }
 
+/** `timeout` and shells end with these codes if a program hangs or can't be started. */
+const RESERVED_CODES = [124, 126, 127];
+
+function readRejectionCodes(entries: Entries): number[] | undefined {
+  const node = entries.get(CODES_KEY);
+  if (node === undefined) return undefined;
+  if (!entries.has("rejected")) refuse(node, `${CODES_KEY} needs rejected, the invalid inputs`);
+  const items = readList(node, CODES_KEY);
+  if (items.length === 0) refuse(node, `${CODES_KEY} has no value`);
+  return items.map((item) => {
+    const code = Number(item);
+    if (/^[1-9]\d*$/.test(item) && code <= 255 && !RESERVED_CODES.includes(code)) return code;
+    return refuse(
+      node,
+      `${CODES_KEY} has ${JSON.stringify(item)}; expected exit codes from 1 to 255, except ${RESERVED_CODES.join(", ")}`,
+    );
+  });
+}
+
+function readList(node: YamlNode, key: string): string[] {
+  const items = node.kind === "list" ? node.items : [node];
+  return items.flatMap((item) => listItems(textOf(item, key))).map((item) => item.trim());
+}
+
 function readOptions(entries: Entries): LabConfig["options"] {
   return optionsFrom(({ name, kind }) => {
     const node = entries.get(name);
@@ -109,8 +139,7 @@ function readOptions(entries: Entries): LabConfig["options"] {
     if (kind === "flag") return flagOf(node, name, false);
     if (kind === "file") return readPath(node, name);
     if (kind === "text") return textOf(node, name);
-    const items = node.kind === "list" ? node.items : [node];
-    return items.flatMap((item) => listItems(textOf(item, name))).map((item) => item.trim());
+    return readList(node, name);
   }) as LabConfig["options"];
 }
 

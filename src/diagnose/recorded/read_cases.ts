@@ -15,6 +15,8 @@ export interface RecordedCase {
   readonly expected?: ListedFile;
   /** Whether the program must reject the input. Such a case has no dump. */
   readonly isRejected?: boolean;
+  /** The exit codes with which a program rejects the input, if the lab names them. */
+  readonly rejectionCodes?: readonly number[];
 }
 
 /** The command line adds where a program gets the input from: a `file` on this machine, or a `download` from an oracle. */

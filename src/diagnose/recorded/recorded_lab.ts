@@ -63,6 +63,7 @@ export async function openRecordedLab(
   const config = await readLabText(files, CONFIG_FILE);
   const {
     patterns,
+    rejectionCodes,
     options: { layout, proto, ...others },
   } = readConfig(config);
   if (patterns !== null && cases !== undefined) {
@@ -70,7 +71,8 @@ export async function openRecordedLab(
       `${CONFIG_FILE}: the cases are input files, so flags can't replace them; choose cases with assay exam --scenario`,
     );
   }
-  const all = cases?.(manifest?.cases) ?? (await casesOf(files, manifest, patterns));
+  const found = cases?.(manifest?.cases) ?? (await casesOf(files, manifest, patterns));
+  const all = rejectionCodes ? found.map((one) => ({ ...one, rejectionCodes })) : found;
   const loaded = await loadLayout(files, layout);
   const schema = proto && (await (await import("./load_proto.ts")).loadProto(files, proto));
   const options = { ...others, ...(schema && { proto: schema }) };

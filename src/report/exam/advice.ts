@@ -1,5 +1,6 @@
+import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
-import { suggestThoroughExam } from "../next_step.ts";
+import { examCommand } from "../next_step.ts";
 import { isEncodingOrTransport, type ReportSummary, summarizeReport } from "../report_summary.ts";
 import type { Report } from "../schema.ts";
 import { type Block, block } from "../words/block.ts";
@@ -22,30 +23,90 @@ function isPass(exam: Exam): boolean {
   );
 }
 
-/** One line with the command that runs `thorough` on the programs that passed a smaller suite. */
-export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
-  const [first, ...others] = exams.filter(
-    (exam) =>
-      exam.program !== "" &&
-      exam.score !== null &&
-      exam.score.suite.id !== "thorough" &&
-      isPass(exam),
+/** What a pass rests on: `hash and dump of 6 cases; not digests or the large run`. null unless the exam passed. */
+export function describeCompared(exam: Exam): string | null {
+  const { compared, random } = exam;
+  if (
+    compared === undefined ||
+    !(random ? random.differed === 0 && random.agreed > 0 : isPass(exam))
+  )
+    return null;
+  const { cases, rejections, large_run } = compared;
+  const outputs = ["hash", "dump", "digests"] as const;
+  const byCount = Map.groupBy(
+    outputs.filter((name) => compared[name] > 0),
+    (name) => compared[name],
   );
-  if (first === undefined) return [];
-  const more = others.map(({ program }) => program);
-  const { text, command } = suggestThoroughExam(
-    "Rule out more bugs with a larger suite:",
-    first,
-    more,
+  const checked = [...byCount].map(
+    ([count, names]) =>
+      `${joinList(names)} in ${count < cases ? `${count} of ` : ""}${plural(cases, "case")}`,
   );
-  return [block("next", `${text} ${command}`)];
+  if (rejections > 0) checked.push(plural(rejections, "rejection"));
+  if (large_run === "compared") checked.push("the final state of the large run");
+  // A compared dump leaves nothing for its hash to show.
+  const unchecked: string[] = outputs.filter(
+    (name) => name !== "hash" && cases > 0 && compared[name] === 0,
+  );
+  if (large_run === "not-run") unchecked.push("the large run");
+  if (large_run === "timed-out") unchecked.push("the large run, which took too long");
+  return `${checked.join(", ") || "nothing"}${unchecked.length > 0 ? `; not compared: ${joinList(unchecked)}` : ""}`;
 }
 
-export function refusedFlagsBlocks(flags: readonly string[] = [], who = "your program"): Block[] {
-  if (flags.length === 0) return [];
-  const which = flags.length === 1 ? "it" : "one of them";
-  const text = `These scenarios need ${joinList(flags)}: ${who} refused every scenario with ${which}.`;
-  return [block("flags", text)];
+/** The notes on a whole exam, and what its pass rests on. */
+export function remarkBlocks(exam: Exam): Block[] {
+  return [block("note", ...(exam.notes ?? [])), block("compared", describeCompared(exam))];
+}
+
+/** The built-in suites that `thorough` is stronger than. */
+const SMALLER_SUITES = ["published", "catalogue", "basic"];
+
+/** One line with the command that runs a stronger suite on the programs that passed a smaller one. */
+export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
+  const isBuiltIn = ({ score, cases }: Exam) =>
+    score !== null ||
+    ["published", "computed"].includes(cases[0]?.cross?.baseline?.provenance ?? "");
+  const passed = exams.filter(
+    (exam) =>
+      exam.program !== "" &&
+      isBuiltIn(exam) &&
+      SMALLER_SUITES.includes(exam.score?.suite.id ?? exam.suite) &&
+      isPass(exam),
+  );
+  const [first] = passed;
+  if (first === undefined) return [];
+  // A program without --dump likely has none of our flags, and `thorough` needs some.
+  const suite = passed.some(({ compared }) => compared?.dump === 0) ? "basic" : "thorough";
+  if (suite === first.suite) return [];
+  const programs =
+    first.cross?.programs.map(({ command }) => command) ?? passed.map(({ program }) => program);
+  const command = `${examCommand(first, programs, suite)}${first.cross ? " --cross" : ""}`;
+  return [block("next", `Rule out more bugs with a larger suite: ${command}`)];
+}
+
+export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {
+  readonly suite?: string | undefined;
+};
+
+/** Names the flags of scenarios that a program refuses or ignores, and the suite that does without ours. */
+export function describeMissingFlags(
+  { refused_flags: refused = [], ignored_flags: ignored = [], suite }: MissingFlags,
+  who = "your program",
+): string[] {
+  const lines: string[] = [];
+  if (refused.length > 0) {
+    const which = refused.length === 1 ? "it" : "one of them";
+    lines.push(
+      `These scenarios need ${joinList(refused)}: ${who} refused every scenario with ${which}.`,
+    );
+  }
+  if (ignored.length > 0) {
+    const which = ignored.length === 1 ? "that flag" : "those flags";
+    lines.push(
+      `${who} ignores ${joinList(ignored)}: its hashes are those of the scenarios without ${which}.`,
+    );
+  }
+  if (lines.length === 0 || suite === "basic" || suite === "published") return lines;
+  return [...lines, "The suite basic needs only the published flags and the hash: --suite basic"];
 }
 
 /**
@@ -72,7 +133,15 @@ export function withDumpCause(
 }
 
 /** The next step for a nondeterministic program whose dumps don't show the cause. */
-export function nondeterminismAdvice(isHashOnly = false): Block {
+export function nondeterminismAdvice(
+  { is_uninitialised }: NonNullable<Exam["differing_runs"]>,
+  isHashOnly = false,
+): Block {
+  if (is_uninitialised)
+    return block(
+      "next",
+      "Look for a member without an initial value, or run the program under valgrind.",
+    );
   const text = "Look for a hash map that is iterated in its own order, and sort its keys.";
   return block("next", text, isHashOnly ? ADD_DUMP : null);
 }

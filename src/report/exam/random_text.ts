@@ -1,10 +1,13 @@
 import { plural } from "../../base/text/plural.ts";
+import { linesOf } from "../words/block.ts";
 import { indented, labelled, type Paint, paragraphs, UNPAINTED } from "../words/labelled.ts";
 import { folderCommand } from "../words/local_commands.ts";
 import { visible } from "../words/visible.ts";
+import { remarkBlocks } from "./advice.ts";
 import type { Case, Exam } from "./exam.ts";
 import { failedLine } from "./exam_text.ts";
-import { stderrLines } from "./summary.ts";
+import { adviceLines } from "./programs_exam.ts";
+import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
 import { describeFilesDivergence } from "./verdict_text.ts";
 
 type RandomExam = NonNullable<Exam["random"]>;
@@ -56,11 +59,17 @@ export function renderRandomText(
   const next = isKeepable
     ? ["Run this again with --keep to add these flags to the lab's cases."]
     : [];
-  return paragraphs([...blocks, next, totals]);
+  const remarks =
+    programs.length > 1
+      ? adviceLines({ programs: [...programs] })
+      : linesOf(programs.flatMap(({ exam }) => remarkBlocks(exam)));
+  return paragraphs([...blocks, remarks, next, totals]);
 }
 
 /** What goes wrong, in one line. */
-function describeFailure({ report, trouble, note }: Case): string {
+function describeFailure(one: Case): string {
+  const { report, trouble, note } = one;
+  if (isDigestsFailure(one)) return caseSummary(one);
   if (trouble !== null) return visible(trouble.message);
   const first = report?.first_divergence ?? null;
   return visible(

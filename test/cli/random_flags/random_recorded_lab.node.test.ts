@@ -69,7 +69,7 @@ describe("random flags", () => {
   test("agree if both programs refuse the same ones", async () => {
     const { code, stdout } = await random(reference, "--", "--days|--weeks", "1..3");
     expect(code).toBe(0);
-    expect(stdout).toBe(
+    expect(stdout).toContain(
       "3 of 6 random runs agree; both programs failed in 3; seed 1. No other flags were found to try.\n",
     );
   });

@@ -1,4 +1,5 @@
 import { sha256Hex } from "../../base/sha256.ts";
+import { latin1Text } from "../../base/text/byte_characters.ts";
 import { dumpParseError } from "../../formats/dump/fields.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { findLabByMagic, registryOf } from "../../labs/lab_entry.ts";
@@ -26,8 +27,11 @@ const LINE_ENDS: Readonly<Record<string, string>> = {
 };
 
 /** Reads the 64 hex digits that a program must print, or finds out what it printed instead. */
-export async function readPrintedHash(scenario: Scenario, stdout: Buffer): Promise<PrintedHash> {
-  const text = stdout.toString("latin1");
+export async function readPrintedHash(
+  scenario: Scenario,
+  stdout: Uint8Array,
+): Promise<PrintedHash> {
+  const text = latin1Text(stdout);
   if (/^[0-9a-f]{64}$/.test(text)) return { kind: "hash", sha256: text };
   const [, digits, end = ""] = /^([0-9A-Fa-f]{64})(\r\n|\n|\r)?$/.exec(text) ?? [];
   if (digits !== undefined) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { readPrintedHash } from "../../src/cli/program/printed_hash.ts";
-import { kv } from "../../src/labs/kv/index.ts";
-import { published } from "../support/scenarios.ts";
+import { readPrintedHash } from "../../../src/front_door/verdict/printed_hash.ts";
+import { kv } from "../../../src/labs/kv/index.ts";
+import { published } from "../../support/scenarios.ts";
 
 const sha256 = "ab".repeat(32);
 

@@ -1,0 +1,90 @@
+import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import { decideCase } from "../../front_door/verdict/decide_case.ts";
+import { decideSuite } from "../../front_door/verdict/decide_suite.ts";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import type { ContractCheck } from "../../report/contract.ts";
+import type { ExamSchedule } from "../exam/examine.ts";
+import { inParallel } from "../exam/examine.ts";
+import { collectScenario } from "./collect_scenario.ts";
+import type { DifferingRuns } from "./differing_runs.ts";
+import type { TimedProgram } from "./program.ts";
+import { findUninitialisedMemoryIn } from "./uninitialised_memory.ts";
+
+/** The contract holds in every scenario: a dump may be corrupt only where it has a certain byte. */
+
+/** A scenario in which a program's outputs fail, whatever the correct ones are. */
+export interface BadScenario {
+  readonly scenario: Scenario;
+  /** Replaces the check with the same id. */
+  readonly check: Omit<ContractCheck, "promise">;
+  readonly uninitialised: DifferingRuns | null;
+}
+
+/** The scenarios of the lab's largest suite. */
+export function contractScenarios(lab: Lab): Scenario[] {
+  const largest = lab.suites.reduce((a, b) => (b.scenarios.length > a.scenarios.length ? b : a));
+  return largest.scenarios.map((one) => scenarioOfSuite(lab, one));
+}
+
+/** Runs the program until a scenario fails; null if none does. Refused scenarios don't count, because their flags may be optional. */
+export async function findBadScenario(
+  timed: TimedProgram,
+  scenarios: readonly Scenario[],
+  { jobs, interruption }: ExamSchedule,
+): Promise<BadScenario | null> {
+  let hasFailed = false;
+  const collected = await inParallel(scenarios, jobs, async (scenario) => {
+    if (hasFailed || interruption?.isOver) return [];
+    const { outputs } = await collectScenario(timed, scenario);
+    const { outcome, trouble } = decideCase(outputs);
+    if (trouble?.kind === "refused" && hasOptionalFlag(scenario)) return [];
+    hasFailed ||= outcome !== "passed";
+    return { scenario, outputs };
+  });
+  const ran = collected.flat();
+  const { verdicts } = decideSuite(ran.map(({ outputs }) => outputs));
+  const at = verdicts.findIndex(({ outcome }) => outcome !== "passed");
+  const [scenario, verdict] = [ran[at]?.scenario, verdicts[at]];
+  if (scenario === undefined || verdict === undefined || interruption?.isOver) return null;
+  const uninitialised = await findUninitialisedMemoryIn(timed, scenario);
+  if (uninitialised === null)
+    return {
+      scenario,
+      uninitialised,
+      check: checkOf(verdict, `${timed.program} ${scenario.flags}`),
+    };
+  const { message, command } = uninitialised;
+  return {
+    scenario,
+    uninitialised,
+    check: { id: "deterministic", outcome: "broken", message, command },
+  };
+}
+
+function hasOptionalFlag({ lab, query }: Scenario): boolean {
+  return query.some(([name]) => !lab.parameters[name]?.required);
+}
+
+function checkOf({ shownBy, trouble, note }: CaseVerdict, command: string): BadScenario["check"] {
+  const id = shownBy ?? "hash";
+  return {
+    id,
+    // The form of the output is what the contract is about.
+    outcome: trouble === null || trouble.kind === "bad-output" ? "broken" : "trouble",
+    message: trouble?.message ?? note,
+    command: id === "hash" ? command : `${command} --${id}`,
+  };
+}
+
+/** Corrects the check that one scenario kept, and another doesn't. */
+export function withBadScenario(
+  checks: readonly ContractCheck[],
+  bad: BadScenario | null,
+): ContractCheck[] {
+  return checks.map((one) =>
+    one.id === bad?.check.id && (one.outcome === "kept" || one.outcome === "absent")
+      ? { ...one, ...bad.check }
+      : one,
+  );
+}

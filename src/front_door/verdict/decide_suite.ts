@@ -1,0 +1,123 @@
+import type { Case, Compared, Exam, RunFailure } from "../../report/exam/exam.ts";
+import {
+  type CaseVerdict,
+  decideCase,
+  givenOutput,
+  isDeclined,
+  type ProgramTraits,
+  UNKNOWN_TRAITS,
+} from "./decide_case.ts";
+import { errorSummary } from "./ending.ts";
+import { type CaseOutputs, type GivenOutput, OUTPUT_NAMES } from "./outputs.ts";
+
+/** The rules that need all cases of a suite. */
+
+/** What a program's cases add up to. It stays small, so that a long suite can be decided in parts. */
+export interface SuiteTally extends ProgramTraits {
+  readonly compared: Compared;
+  readonly hasDeclinedDigests: boolean;
+  readonly firstRejection: RunFailure | null;
+  /** The number of cases with a final state, and that state if all have the same. */
+  readonly states: number;
+  readonly onlyState: GivenOutput | null;
+}
+
+export const EMPTY_TALLY: SuiteTally = {
+  ...UNKNOWN_TRAITS,
+  compared: { cases: 0, hash: 0, dump: 0, digests: 0, rejections: 0 },
+  hasDeclinedDigests: false,
+  firstRejection: null,
+  states: 0,
+  onlyState: null,
+};
+
+export interface SuiteVerdict {
+  /** In the order of the cases. */
+  readonly verdicts: readonly CaseVerdict[];
+  readonly tally: SuiteTally;
+}
+
+/** Decides each case in the light of all others. `before` is the tally of the suite's earlier parts. */
+export function decideSuite(cases: readonly CaseOutputs[], before = EMPTY_TALLY): SuiteVerdict {
+  const tally = cases.reduce(withCase, before);
+  return { verdicts: cases.map((one) => decideCase(one, tally)), tally };
+}
+
+/** Whether the program's rejections can only pass if it accepts one of the lab's other valid inputs. */
+export function needsValidInput({ firstRejection, acceptsInput }: SuiteTally): boolean {
+  return firstRejection !== null && acceptsInput !== true;
+}
+
+function withCase(tally: SuiteTally, outputs: CaseOutputs): SuiteTally {
+  const compared = { ...tally.compared };
+  if (outputs.input === "invalid") {
+    const failure = outputs.dump?.kind === "failed" ? outputs.dump.failure : null;
+    if (failure?.kind !== "rejected") return tally;
+    compared.rejections++;
+    return { ...tally, compared, firstRejection: tally.firstRejection ?? failure };
+  }
+  compared.cases++;
+  for (const name of OUTPUT_NAMES) if (givenOutput(outputs, name)) compared[name]++;
+  const state = givenOutput(outputs, "dump") ?? givenOutput(outputs, "hash");
+  const isSame = tally.states === 0 || state?.sha256 === tally.onlyState?.sha256;
+  return {
+    ...tally,
+    compared,
+    offered: OUTPUT_NAMES.filter((name) => compared[name] > 0),
+    hasDeclinedDigests: tally.hasDeclinedDigests || isDeclined(outputs, "digests"),
+    ...(outputs.input === "valid" && { acceptsInput: tally.acceptsInput || state !== undefined }),
+    ...(state && { states: tally.states + 1, onlyState: isSame ? state : null }),
+  };
+}
+
+/** The members of an exam that say how much its verdict is worth. */
+export function findingsOf(
+  tally: SuiteTally,
+  hasLargeRun = false,
+): Pick<Exam, "compared" | "lacks" | "notes"> {
+  const { hasDeclinedDigests } = tally;
+  const compared: Compared = { ...(hasLargeRun && { large_run: "not-run" }), ...tally.compared };
+  const notes = [noteOnSameOutput(tally), noteOnRejections(tally)].filter((note) => note !== null);
+  const lacks = hasDeclinedDigests && compared.digests === 0 ? ["--digests"] : [];
+  return { compared, lacks, ...(notes.length > 0 && { notes }) };
+}
+
+/** Programs that only print their usage agree with each other in every case. */
+function noteOnSameOutput({ states, onlyState }: SuiteTally): string | null {
+  if (states < 2 || onlyState === null) return null;
+  const { text, sha256 } = onlyState;
+  const same = `all ${states} cases gave the same output`;
+  if (text === undefined) return `${same}, with the SHA-256 ${sha256}`;
+  return text === "" ? `${same}, which is empty` : `${same}, which begins ${JSON.stringify(text)}`;
+}
+
+function noteOnRejections({ firstRejection, acceptsInput }: SuiteTally): string | null {
+  if (firstRejection === null || acceptsInput !== null) return null;
+  const said = errorSummary(firstRejection.stderr);
+  const first = said === "" ? "has no error output" : `says: ${said}`;
+  return `no valid input shows that the program accepts anything. Its first rejection ${first}`;
+}
+
+/** The large run is an extra, which a program may be too slow for. Any other failure in it counts. */
+export function largeRunOf(
+  result: Pick<Case, "trouble" | "cross"> | null,
+): NonNullable<Compared["large_run"]> {
+  if (result === null) return "not-run";
+  const { trouble, cross } = result;
+  const failures = [trouble, ...(cross?.failures ?? []).map((one) => one.trouble)];
+  const isSlow = !cross?.differences.length && failures.every((one) => one?.kind === "timed-out");
+  return isSlow ? "timed-out" : "compared";
+}
+
+export type SuiteOutcome = "passed" | "failed" | "trouble";
+
+/** The outcome of a whole suite. A run failure takes precedence over a mismatch. An empty or unfinished suite never passes. */
+export function suiteOutcome(
+  totals: Partial<Exam["totals"]> & { readonly stale_entries?: number },
+  isUnfinished = false,
+): SuiteOutcome {
+  const { passed, failed, trouble, known_failing, unexpectedly_passed, stale_entries } = totals;
+  if (trouble) return "trouble";
+  if (failed || unexpectedly_passed || stale_entries) return "failed";
+  return (passed || known_failing) && !isUnfinished ? "passed" : "trouble";
+}

@@ -1,0 +1,126 @@
+import { areEqual } from "../../base/bytes.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { latin1Text } from "../../base/text/byte_characters.ts";
+import { encodingOf, InputText } from "../../base/text/input_text.ts";
+import {
+  areComparable,
+  compareDigests,
+  describeStepMismatch,
+  readDigests,
+  type UnparsedDigests,
+} from "../../diagnose/recorded/digest_list.ts";
+import { isText } from "../../formats/contents.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import { isErrorExit } from "./ending.ts";
+import {
+  badOutput,
+  checkedDigests,
+  type FailedOutput,
+  type FailedStart,
+  failedOutput,
+  type GivenOutput,
+  type Output,
+  type Start,
+} from "./outputs.ts";
+import { readPrintedHash } from "./printed_hash.ts";
+
+/** Reads what a start of a program gave as a hash, a dump or digests. */
+
+const SHOWN_BYTES = 80;
+
+/** `flag` is the optional flag that the program was started with. */
+export function readFailedStart(
+  { trouble, ending }: Omit<FailedStart, "kind">,
+  flag?: string,
+): FailedOutput {
+  const message = flag === undefined ? trouble.message : `with ${flag}, ${trouble.message}`;
+  const isDeclined = ending !== undefined && isErrorExit(ending, trouble.stderr);
+  return { ...failedOutput({ ...trouble, message }, isDeclined), end: trouble.message };
+}
+
+/** `isCorrect` checks the hash in output of a wrong form, so that the message can say whether only the form is wrong. */
+export async function readHash(
+  start: Start,
+  scenario: Scenario,
+  isCorrect?: (sha256: string) => Promise<boolean>,
+): Promise<GivenOutput | FailedOutput> {
+  if (start.kind === "trouble") return readFailedStart(start);
+  const read = await readPrintedHash(scenario, start.stdout);
+  if (read.kind === "hash")
+    return { kind: "given", sha256: read.sha256, isExpected: null, text: read.sha256 };
+  const { intended } = read;
+  let { message } = read;
+  if (intended !== null && isCorrect !== undefined) {
+    const what = intended.as === "dump" ? "the dump" : "the hash itself";
+    message += `; ${what} is ${(await isCorrect(intended.sha256)) ? "correct" : "wrong"}`;
+  }
+  return failedOutput(badOutput(message, start.stderr), intended?.as !== "digits");
+}
+
+export async function readDump(start: Start): Promise<GivenOutput | FailedOutput> {
+  if (start.kind === "trouble") return readFailedStart(start);
+  const head = start.stdout.subarray(0, SHOWN_BYTES);
+  return {
+    kind: "given",
+    sha256: await sha256Hex(start.stdout),
+    isExpected: null,
+    ...(isText(head) && { text: new TextDecoder().decode(head) }),
+  };
+}
+
+/** Reads the answer to --dump of a program that may have only a hash. */
+export async function readOptionalDump(start: Start): Promise<GivenOutput | FailedOutput> {
+  if (start.kind === "trouble") return readFailedStart(start, "--dump");
+  const declined = (what: string) =>
+    failedOutput(badOutput(`with --dump, the program prints ${what}`, start.stderr), true);
+  const head = latin1Text(start.stdout.subarray(0, SHOWN_BYTES));
+  if (head === "") return declined("nothing");
+  return /^[0-9a-f]{64}\s*$/i.test(head) ? declined("a hash too") : readDump(start);
+}
+
+/** `list` is null unless the output was given. */
+export interface ReadDigests {
+  readonly output: GivenOutput | FailedOutput;
+  readonly list: DigestList | null;
+}
+
+/** `dump` is the case's dump, which a program may print again if it ignores --digests. `steps` is the number of steps, if known. */
+export async function readDigestList(
+  start: Start,
+  dump: Uint8Array | null = null,
+  steps: number | null = null,
+): Promise<ReadDigests> {
+  if (start.kind === "trouble") return { output: readFailedStart(start, "--digests"), list: null };
+  const { stdout } = start;
+  const isUtf8 = encodingOf(stdout) === "utf-8";
+  // A character for each byte, so that every byte of a digest is preserved.
+  const text = isUtf8
+    ? latin1Text(stdout).replace(/^\xef\xbb\xbf/, "")
+    : new InputText(stdout).text;
+  const list = readDigests(text, steps);
+  if ("words" in list)
+    return { output: { kind: "given", sha256: await sha256Hex(stdout), isExpected: null }, list };
+  const isOther =
+    (dump !== null && areEqual(stdout, dump)) || !isText(new TextEncoder().encode(text));
+  return {
+    output: unreadableDigests({ ...list, looksLikeDigests: list.looksLikeDigests && !isOther }),
+    list: null,
+  };
+}
+
+export function unreadableDigests({ parseError, looksLikeDigests }: UnparsedDigests): FailedOutput {
+  return failedOutput(badOutput(`--digests can't be read: ${parseError}`), !looksLikeDigests);
+}
+
+/** Compares digests in a user's own lab, where no contract says how to compute them. */
+export async function checkDigestList(expected: DigestList, actual: DigestList): Promise<Output> {
+  const check = await compareDigests(expected, actual);
+  if (areComparable(expected, actual, check)) return checkedDigests(check);
+  const mismatch = describeStepMismatch(expected, actual);
+  if (mismatch !== null) return failedOutput(badOutput(mismatch));
+  return {
+    kind: "skipped",
+    why: "no digest is like the reference's, so the program may compute them differently",
+  };
+}

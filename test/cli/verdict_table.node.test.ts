@@ -1,0 +1,207 @@
+import { describe, expect, test } from "vitest";
+import { writeLab } from "./input_lab.ts";
+import { mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
+import { faultyScript, type LabKind, ROWS } from "./verdict_table.ts";
+
+const folder = temporaryFolder();
+const RIGHT = {
+  "built-in": mutantProgram("kv none"),
+  recorded: script(
+    folder,
+    "steps.sh",
+    `case $3 in --dump) echo "state $2" ;; --digests) printf '0 a\\n1 b\\n2 c\\n' ;; *) exit 2 ;; esac`,
+  ),
+  inputs: script(folder, "parse.sh", `grep -v bad "$1"`),
+};
+const SUITE = write(
+  folder,
+  "suite.txt",
+  "--seed 2 --ops 9 --keys 3 --scenario default\n--seed 1 --ops 40 --keys 9 --scenario partition --cut 1,2,3 --cut-until 99\n",
+);
+
+function programOf(kind: LabKind, fault: string): string {
+  const file = write(temporaryFolder(), "program.sh", faultyScript(fault, RIGHT[kind]));
+  return `bash ${file}${kind === "inputs" ? " {input}" : ""}`;
+}
+
+/** The value of --lab. A folder is new, and has the correct program's dumps. */
+async function labOf(kind: LabKind, config = ""): Promise<string> {
+  if (kind === "built-in") return "kv";
+  const lab =
+    kind === "recorded"
+      ? writeLab(config, {
+          "cases.tsv": "--seed 2\teven\n--seed 1\todd\n",
+          "random.txt": "--seed 1..2\n",
+        })
+      : writeLab(`input: ok/*.in\nrejected: no/*.in\n${config}`, {
+          "ok/even.in": "2\n",
+          "ok/odd.in": "1\n",
+          "no/bad.in": "bad\n",
+        });
+  expect((await runCli(["record", "--lab", lab, "--program", programOf(kind, "")])).code).toBe(0);
+  return lab;
+}
+
+/** The columns: each command that runs programs, with the arguments that keep it short. */
+const COMMANDS = {
+  "built-in": {
+    exam: ["--suite", SUITE],
+    "exam --cross": ["--suite", SUITE],
+    random: ["--count", "6", "--seed", "3"],
+    "random --cross": ["--count", "6", "--seed", "3"],
+    contract: [],
+    explain: ["--budget", "2"],
+  },
+  recorded: {
+    exam: [],
+    "exam --reference": [],
+    "exam --cross": [],
+    "random --reference": [],
+    "random --cross": [],
+    record: [],
+  },
+  inputs: { exam: [], "exam --reference": [], "exam --cross": [], record: [] },
+};
+
+async function runCommand(kind: LabKind, command: string, fault: string, ...more: string[]) {
+  const [name, mode] = command.split(" ");
+  const right = programOf(kind, "");
+  const other =
+    {
+      "--cross": [mode, "--names", "right,other", "--program", right],
+      "--reference": [mode, right],
+    }[mode] ?? [];
+  const args = [name, "--lab", await labOf(kind), ...other, "--program", programOf(kind, fault)];
+  const timeout = fault.includes("sleep") ? ["--timeout", "1", "--jobs", "6"] : [];
+  return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more]);
+}
+
+describe.each(ROWS)("a program that $name", ({ labs, fault, outcome, except }) => {
+  for (const kind of labs) {
+    for (const command of Object.keys(COMMANDS[kind])) {
+      const expected = except?.[command]?.[0] ?? outcome;
+      const tags = command === "exam" && !fault.includes("sleep") ? [] : ["deep"];
+      test(`${command}, ${kind}: ${expected}`, { tags }, async () => {
+        const { code, stdout, stderr } = await runCommand(kind, command, fault);
+        expect(["passed", "failed", "trouble"][code], stdout + stderr).toBe(expected);
+      });
+    }
+  }
+});
+
+const faultOf = (name: string) => ROWS.find((row) => row.name === name).fault;
+const reportOf = async (kind: LabKind, command: string, fault: string, ...more: string[]) =>
+  JSON.parse((await runCommand(kind, command, fault, ...more, "--format", "json")).stdout);
+
+test.each([
+  ["does nothing wrong", "hash, dump and digests in 2 cases"],
+  ["refuses all outputs but the hash", "hash in 2 cases; not compared: dump and digests"],
+])("the pass of a program that %s says what was compared", async (name, line) => {
+  for (const command of ["exam", "exam --cross"]) {
+    expect((await runCommand("built-in", command, faultOf(name))).stdout).toContain(
+      `compared  ${line}\n`,
+    );
+  }
+});
+
+test.each([
+  ["does nothing wrong", "thorough"],
+  ["refuses all outputs but the hash", "basic"],
+])("--cross suggests a stronger suite to a program that %s: %s", async (name, suite) => {
+  const programs = [0, 1].flatMap(() => ["--program", programOf("built-in", faultOf(name))]);
+  const { stdout } = await runCli(["exam", "--cross", "--lab", "kv", ...programs]);
+  expect(stdout).toMatch(
+    new RegExp(`^next .* --program .* --program .* --suite ${suite} --cross$`, "m"),
+  );
+});
+
+test("programs with the same corrupt dumps don't pass by agreeing", async () => {
+  const programs = [0, 1].flatMap(() => [
+    "--program",
+    programOf("built-in", faultOf("corrupts some dumps")),
+  ]);
+  expect(
+    (await runCli(["exam", "--cross", "--lab", "kv", "--suite", SUITE, ...programs])).code,
+  ).toBe(1);
+});
+
+test("an ignored flag is named, with the suite that does without it", async () => {
+  const { stdout } = await runCommand("built-in", "exam", faultOf("ignores a flag"));
+  expect(stdout).toContain(
+    "your program ignores --cut: its hashes are those of the scenarios without that flag.",
+  );
+  expect(stdout).toContain("--suite basic");
+});
+
+describe("uninitialised memory", () => {
+  test.each(["built-in", "recorded", "inputs"])(
+    "is named only if the variable switches the output: %s",
+    async (kind) => {
+      const named = async (name: string) =>
+        (await reportOf(kind, "exam", faultOf(name))).differing_runs.is_uninitialised;
+      expect(await named("reads uninitialised memory")).toBe(true);
+      expect(await named("gives another output in each run")).toBeUndefined();
+    },
+  );
+
+  test("keeps the user's setting", async () => {
+    const program = programOf("recorded", `[ "$MALLOC_PERTURB_" = 0 ] || exit 9`);
+    const args = ["exam", "--lab", await labOf("recorded"), "--program", program];
+    expect((await runCli(args, { env: { MALLOC_PERTURB_: "0" } })).code).toBe(0);
+  });
+});
+
+describe("rejections", () => {
+  test.each(["exam", "exam --cross", "record"])(
+    "pass %s only if a valid input is accepted",
+    async (command) => {
+      const passed = async (fault: string) =>
+        (await reportOf("inputs", command, fault, "--scenario", "no/*")).totals.passed;
+      expect([await passed(""), await passed(faultOf("rejects every input"))]).toEqual([1, 0]);
+    },
+  );
+
+  test("show the error output once if the lab has no valid input", async () => {
+    const lab = writeLab("rejected: no/*.in", { "no/a.in": "a", "no/b.in": "b" });
+    const { code, stdout } = await runCli([
+      "exam",
+      "--lab",
+      lab,
+      "--program",
+      "echo no script >&2; exit 2",
+    ]);
+    expect([code, stdout.match(/no script/g).length]).toEqual([0, 1]);
+  });
+
+  test("may be panics if lab.yaml names their exit code", async () => {
+    const program = programOf("inputs", faultOf("panics on an invalid input"));
+    const lab = await labOf("inputs", "rejection-codes: [1, 2]");
+    expect((await runCli(["exam", "--lab", lab, "--program", program])).code).toBe(0);
+  });
+
+  test.each(["0", "127", "256", "one", "[]"])("can't have the code %s", async (codes) => {
+    const lab = writeLab(`rejected: a.in\nrejection-codes: ${codes}`, { "a.in": "" });
+    const { code, stderr } = await runCli(["exam", "--lab", lab, "--program", "false"]);
+    expect([code, stderr]).toEqual([2, expect.stringMatching(/lab.yaml.*3.*rejection-codes has/)]);
+  });
+});
+
+test("a panic is never a known failure", async () => {
+  const list = write(folder, "known.txt", "ok/odd\n");
+  const { totals } = await reportOf(
+    "inputs",
+    "exam",
+    faultOf("panics in some cases"),
+    "--known-failing",
+    list,
+  );
+  expect(totals).toMatchObject({ trouble: 1, known_failing: 0 });
+});
+
+test.each(Object.keys(COMMANDS.recorded))(
+  "%s shows an output that all cases gave",
+  async (command) => {
+    const { stdout } = await runCommand("recorded", command, "echo usage; exit");
+    expect(stdout).toContain('all 2 cases gave the same output, which begins "usage\\n"');
+  },
+);
