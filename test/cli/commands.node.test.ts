@@ -468,7 +468,7 @@ describe("assay exam", () => {
     const { code, stdout } = await exam(right, "--suite catalogue");
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs\.\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite thorough\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
+      /\nnote .*\n\nPassing all \d+ scenarios of the suite catalogue rules out (\d+) of \1 known bugs\.\ncompared .*\nnext .*: assay exam --lab zab --program '.*' --suite thorough\n\n\d+ passed, 0 failed, 0 in trouble\n$/,
     );
     const one = await exam(right, "--scenario K01 --format json");
     const { suite, score, cases } = examSchema.parse(JSON.parse(one.stdout));
@@ -788,7 +788,9 @@ describe("assay random", () => {
     );
     expect(await random(command, "--count 4 --seed 5")).toEqual({
       code: 0,
-      stdout: expect.stringMatching(/^compared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/),
+      stdout: expect.stringMatching(
+        /^note {6}zab\/x-\w+: the digests were not compared: .* \(and 3 more cases\)\n\ncompared .*: digests\n\n4 passed, 0 failed, 0 in trouble\n$/,
+      ),
       stderr: "",
     });
   });

@@ -112,7 +112,7 @@ describe("a program with the correct hash", () => {
   test.each([
     ["refuses --digests", "echo no >&2; exit 2", null],
     ["ends --digests with an error", "exit 3", "the digests were not compared: with --digests"],
-    ["prints no listing", "echo x", null],
+    ["prints no listing", "echo x", "the digests were not compared: --digests"],
   ])("passes by its hash if it %s", async (name, answer, note) => {
     const exam = programOf(`${name}.sh`.replaceAll(" ", "-"), answer);
     const one = await examine(exam, { name: "x", scenario: A });

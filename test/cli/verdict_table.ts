@@ -60,6 +60,12 @@ export const ROWS: readonly Row[] = [
     outcome: "passed",
   },
   {
+    name: "refuses --dump in some cases",
+    labs: BUILT_IN,
+    fault: `[ $out = dump ] && some && ${REFUSE}`,
+    outcome: "passed",
+  },
+  {
     name: "prints its hash for --dump",
     labs: BUILT_IN,
     fault: `[ $out != dump ] || set -- "\${@:1:$#-1}"`,

@@ -100,8 +100,9 @@ export async function concludeExam(context: ExamContext, results: Results): Prom
   const ignored = await findIgnoredFlags(lab, hashesIn(results));
   if (ignored.ignored_flags === undefined)
     return { ...found, conclusion: await findCommonCause(context, results, lacks) };
-  // The first wrong event would only be a consequence. A mutation may still say where the flag gets lost.
-  const diagnosis = await checkProgram(evidenceOfExam(lab, results));
+  // A first wrong event, or a mutation with the same effect, would only lead away from the flag.
+  const all = await checkProgram(evidenceOfExam(lab, results));
+  const diagnosis = all === null || isKnownBug(all) ? all : { ...all, findings: [], next: null };
   return { ...found, ...ignored, conclusion: conclusionOf(lab, cases, diagnosis) };
 }
 

@@ -48,7 +48,9 @@ export function decideCase(outputs: CaseOutputs, traits = UNKNOWN_TRAITS): CaseV
 
   for (const name of OUTPUT_NAMES) {
     const failure = failureIn(outputs, name);
-    const isExcused = isDeclined(outputs, name) && !traits.offered.includes(name);
+    // Hash and dump stand for the same state, so a plain refusal of one leaves nothing unchecked.
+    const isRedundant = name !== "digests" && failure?.kind === "refused";
+    const isExcused = isDeclined(outputs, name) && (isRedundant || !traits.offered.includes(name));
     if (failure !== null && !isExcused) return runFailure(name, failure);
   }
   if (digests?.isExpected === false) return { ...mismatch("digests", state, null), ...listing };
@@ -183,7 +185,10 @@ function noteOnPass(outputs: CaseOutputs): string | null {
     const output = outputs[name];
     if (output?.kind === "skipped") return `only the final dump was compared: ${output.why}`;
     const failure = failureIn(outputs, name);
-    if (failure === null || failure.kind === "refused" || failure.kind === "bad-output") return [];
+    if (failure === null || failure.kind === "refused") return [];
+    // Only a built-in lab prescribes a form for digests, so only there is other output worth a remark.
+    const isPrescribed = name === "digests" && outputs.required !== "dump";
+    if (failure.kind === "bad-output" && !isPrescribed) return [];
     return `the ${name} ${name === "digests" ? "were" : "was"} not compared: ${failure.message}`;
   });
   return notes.join("; ") || null;
