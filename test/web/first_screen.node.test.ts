@@ -141,7 +141,7 @@ describe("the first screen", () => {
     writeFileSync(join(cwd, "dump.bin"), dumpWith(scenarioById(zab, example), { bug, variant: 0 }));
     const page = await open();
     await page.getByText(ORACLE).first().waitFor();
-    const commands = await page.locator(".copy code").allInnerTexts();
+    const commands = await page.locator(".door:not(.ci) .copy code").allInnerTexts();
     const answers = commands.map((line) => execSync(line, { cwd, stdio: "pipe" }).toString());
     expect(answers).toEqual([
       expect.stringContaining(bug),

@@ -7,7 +7,7 @@ import { FilesButton } from "../parts/drop.tsx";
 /** A button that copies a text. It is passed as a prop, because the real button has state. */
 type CopyButton = (props: { text: string; label: string }) => ComponentChildren;
 
-/** The first screen: a place for files, and the expected hashes. It has no state, because the build writes it into the HTML. */
+/** The first screen: a place for files, the expected hashes, and the CI job. It has no state, because the build writes it into the HTML. */
 export function Welcome({
   labs,
   chosen,
@@ -91,8 +91,44 @@ export function Welcome({
           {curl("for a hash", "", `labs/${lab.id}/expected?scenario=${lab.scenarios[0]?.id}&`)}
           <DumpScriptHint {...{ lab, onScript }} />
         </section>
+        <CiJob {...{ lab, origin, Copy }} suite="thorough" />
       </div>
     </div>
+  );
+}
+
+/** The commands that test a program against this oracle. */
+function CiJob({
+  lab,
+  suite,
+  origin,
+  Copy,
+}: {
+  lab: Pick<LabPreview, "id" | "name" | "program">;
+  suite: string;
+  origin: string;
+  Copy: CopyButton;
+}) {
+  const text = [
+    `curl -fsS -O '${origin}/post_dumps.sh'`,
+    `ORACLE='${origin}' LAB=${lab.id} SUITE=${suite} PROGRAM=./${lab.program} bash post_dumps.sh`,
+  ].join("\n");
+  return (
+    <section class="door ci" aria-labelledby="ci">
+      <h2 id="ci">Test in CI</h2>
+      <p>
+        The script runs your {lab.name} program in every scenario of a suite, posts its output, and
+        fails unless all of it is correct.
+      </p>
+      <div class="copy">
+        <code>{text}</code>
+        <Copy text={text} label="the commands for CI" />
+      </div>
+      <p class="hint">
+        Commit the script, and run the second line after your build. The CI machine must be able to
+        reach this address.
+      </p>
+    </section>
   );
 }
 
