@@ -1,6 +1,6 @@
 # Posts the dumps of your program written in Rust to an oracle, with bash and curl.
 # Copy this file to .github/workflows/conformance.yml in your repository, and post_dumps.sh to ci/.
-# Set the repository variable ASSAY_ORACLE to the oracle's URL, such as https://assay.SUBDOMAIN.workers.dev.
+# Write your oracle's URL after ORACLE below. It is no secret, and pull requests from forks may not get repository variables.
 name: Conformance
 
 on: [push, pull_request]
@@ -18,7 +18,7 @@ jobs:
       - run: cargo build --release
       - run: bash ci/post_dumps.sh
         env:
-          ORACLE: ${{ vars.ASSAY_ORACLE }}
+          ORACLE: https://assay.example # such as https://assay.SUBDOMAIN.workers.dev
           LAB: zab
           SUITE: thorough
           PROGRAM: ./target/release/zabctl
