@@ -2,7 +2,7 @@ import {
   existsSync,
   globSync,
   mkdirSync,
-  readFileSync,
+  readdirSync,
   renameSync,
   rmSync,
   writeFileSync,
@@ -26,35 +26,58 @@ import {
   readGoldenDump,
 } from "../diagnose/recorded/recorded_lab.ts";
 import { LABS } from "../labs/index.ts";
-import { listFiles } from "./list_files.ts";
+import { folderFiles } from "./folder_files.ts";
 
 type Check = (lab: RecordedLab) => Promise<unknown>;
 
 /**
  * Copies each lab folder under `labs` into the built web UI at `page`, with only the files that the server reads. Throws an Error
- * that names the first invalid file. `check` may throw to reject a lab.
+ * that names the first invalid file. `check` may throw to reject a lab. Returns warnings.
  */
-export async function buildLabs(labs: string, page: string, check?: Check): Promise<void> {
+export async function buildLabs(labs: string, page: string, check?: Check): Promise<string[]> {
   const built = join(page, "labs");
   // Another oracle may be reading the current files.
   const fresh = join(page, `labs.${process.pid}`);
   const served: ServedLab[] = [];
+  const warnings: string[] = [];
   try {
     // A folder without cases may hold layouts that several labs share.
     const ids = globSync("*/{cases.tsv,lab.yaml}", { cwd: labs }).toSorted().map(dirname);
+    let assets = ids.length === 0 ? 0 : countFiles(page) - countFiles(built) + 1;
     for (const id of new Set(ids)) {
-      served.push(await copyLab(join(labs, id), fresh, check));
+      const folder = join(labs, id);
+      const lab = await copyLab(folder, fresh, check);
+      served.push({ id, version: lab.sha256 });
+      const own = countFiles(join(fresh, id));
+      assets += own;
+      warnings.push(...lab.warnings.map((warning) => `${folder}: ${warning}`));
+      warnings.push(...checkAssetCount(folder, own, assets));
     }
     rmSync(built, { recursive: true, force: true });
-    if (served.length === 0) return;
+    if (served.length === 0) return [];
     writeFileSync(join(fresh, basename(LAB_INDEX)), indexText(served));
     renameSync(fresh, built);
+    return warnings;
   } finally {
     rmSync(fresh, { recursive: true, force: true });
   }
 }
 
-async function copyLab(folder: string, target: string, check?: Check): Promise<ServedLab> {
+function countFiles(folder: string): number {
+  if (!existsSync(folder)) return 0;
+  return readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile())
+    .length;
+}
+
+/** Throws an Error if no plan takes `total` files. Returns a warning if only the paid one does. */
+export function checkAssetCount(folder: string, own: number, total: number): string[] {
+  const { assets, free_plan_assets } = LIMITS;
+  const message = `${folder}: with its ${own} files, the deployment has ${total}; Cloudflare takes ${free_plan_assets} on the free plan, and ${assets} on the paid one`;
+  if (total > assets) throw new Error(message);
+  return total > free_plan_assets ? [message] : [];
+}
+
+async function copyLab(folder: string, target: string, check?: Check): Promise<RecordedLab> {
   const id = basename(folder);
   const refuse = (message: string): never => {
     throw new Error(`${folder}: ${message}`);
@@ -66,30 +89,23 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<S
     mkdirSync(dirname(asset), { recursive: true });
     writeFileSync(asset, content);
   };
+  const files = folderFiles(folder, LIMITS.asset_bytes);
   const read = async (path: string): Promise<Uint8Array | null> => {
-    const file = join(folder, path);
-    if (!existsSync(file)) return null;
-    const bytes = readFileSync(file);
-    if (bytes.length > LIMITS.asset_bytes) {
-      throw new Error(`${path} has ${bytes.length} bytes; expected at most ${LIMITS.asset_bytes}`);
-    }
-    write(path, bytes);
+    const bytes = await files.read(path);
+    if (bytes !== null) write(path, bytes);
     return bytes;
   };
   try {
-    const lab = await openRecordedLab(id, {
-      read,
-      list: (patterns) => listFiles(folder, patterns),
-    });
+    const lab = await openRecordedLab(id, { ...files, read });
     await check?.(lab);
-    if (lab.hasInputs) write(FILE_LIST, fileListText(lab.cases));
+    if (lab.hasInputs) write(FILE_LIST, fileListText(lab));
     for (const { path } of filesOfCases(lab.cases)) await read(path);
     for (const one of lab.cases) {
       if (!needsRecording(one) || lab.manifest?.cases.has(one.name) !== true) continue;
       await readGoldenDump(lab, one);
       await readGoldenDigests(lab, one);
     }
-    return { id, version: lab.sha256 };
+    return lab;
   } catch (error) {
     return refuse((error as Error).message);
   }

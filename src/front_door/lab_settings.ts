@@ -67,7 +67,10 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
   let absent = only;
   for (const one of lab.cases.filter(({ isRejected }) => !isRejected)) {
     // A dump that is still to be recorded may have the name.
-    const golden = await readGoldenDump(lab, one).catch(() => null);
+    const golden = await readGoldenDump(lab, one).catch((error) => {
+      if (error instanceof LabFileError) return null;
+      throw error;
+    });
     if (golden === null) return;
     absent = await absentMembers(absent, [{ bytes: golden.dump, name: one.expected?.path ?? "" }]);
     if (absent.length === 0) return;

@@ -1,6 +1,9 @@
 import type { Context } from "hono";
+import { PROBLEMS, Problem } from "../../base/errors.ts";
 import {
+  LAB_FILE_ERROR_HEADER,
   LAB_INDEX,
+  LabFileError,
   type LabFiles,
   labAsset,
   type ServedLab,
@@ -15,15 +18,22 @@ export async function servedLabs(c: Context): Promise<readonly ServedLab[]> {
   return index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
 }
 
+/** null only if there is no such asset: a lab without one of its files would give other verdicts. */
 async function asset(c: Context, path: string): Promise<Response | null> {
   const { LABS, ASSETS } = bindingsOf(c);
   const url = new URL("https://assets.invalid");
   url.pathname = path.split("/").map(encodeURIComponent).join("/");
-  const response = await (LABS ?? ASSETS)?.fetch(new Request(url));
-  if (response?.ok) return response;
+  const response = await (LABS ?? ASSETS)?.fetch(new Request(url)).catch(() => refuseRead(path));
+  if (response === undefined) return null;
+  if (response.ok) return response;
+  if (response.headers.has(LAB_FILE_ERROR_HEADER)) throw new LabFileError(await response.text());
   // An unread response would keep its connection open.
-  await response?.body?.cancel();
-  return null;
+  await response.body?.cancel();
+  return response.status === PROBLEMS["not-found"].status ? null : refuseRead(path);
+}
+
+function refuseRead(path: string): never {
+  throw new Problem("unavailable", [{ detail: `${path} can't be read at the moment; try again` }]);
 }
 
 /** A file of a recorded lab; null if there is none. */
@@ -41,7 +51,9 @@ export async function openServedLab(c: Context, served: ServedLab): Promise<Reco
   const files: LabFiles = {
     read: async (path) => {
       const found = await labFile(c, id, path);
-      return found === null ? null : new Uint8Array(await found.arrayBuffer());
+      return found === null
+        ? null
+        : new Uint8Array(await found.arrayBuffer().catch(() => refuseRead(path)));
     },
   };
   const known = opened.get(id);

@@ -146,6 +146,7 @@ export const suiteSummarySchema = z
       .array(z.strictObject({ id: z.string(), input: z.string() }))
       .optional()
       .describe("Further cases, if any: the program must reject the file at the path `input`"),
+    left_out: z.int().optional().describe("Cases that the lab's lab.yaml leaves out, if any"),
     mutation: mutationScoreSchema
       .nullable()
       .describe("How many mutations of the simulation the suite detects; null if none were tried"),

@@ -78,7 +78,7 @@ export async function serveLabFile(c: Context, served: ServedLab, path: string):
     options.proto?.some(({ name }) => path === name) ||
     cases.some(({ name }) => path === goldenFile(name) || path === goldenFile(name, "digests")) ||
     [...(layout?.files.values() ?? [])].some(({ file }) => path === file);
-  const file = isLabFile ? await labFile(c, id, path) : null;
+  const file = isLabFile ? await withLabFileErrors(id, labFile(c, id, path)) : null;
   if (file === null) {
     const detail = `${id} has no file ${JSON.stringify(path.slice(0, 80))}`;
     throw new Problem("not-found", [{ parameter: "path", detail }]);

@@ -6,6 +6,7 @@ import { type RecordedLab, readGoldenDump } from "../../diagnose/recorded/record
 import { readDump } from "../../formats/kaitai/read_dump.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
+import { leftOutOf } from "../../report/exam/exam_of.ts";
 import type {
   LabDocument,
   labSummarySchema,
@@ -74,6 +75,7 @@ export function recordedSuite(lab: RecordedLab): SuiteDocument {
     sha256: lab.sha256,
     scenarios: lab.cases.filter(({ isRejected }) => !isRejected).map(({ name }) => name),
     ...(rejected.length > 0 && { rejected }),
+    ...leftOutOf(lab),
     mutation: null,
     href: `/v1/labs/${lab.id}/suites/${SUITE_ID}`,
   };

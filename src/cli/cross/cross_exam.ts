@@ -1,7 +1,7 @@
 import { largeRunOf } from "../../front_door/verdict/decide_suite.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import type { Case, Compared, Exam } from "../../report/exam/exam.ts";
-import { examOf } from "../../report/exam/exam_of.ts";
+import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
 import { renderExamText } from "../../report/exam/exam_text.ts";
 import { isBad } from "../../report/exam/summary.ts";
 import { artifactOf } from "../artifact.ts";
@@ -99,6 +99,7 @@ export function writeCrossExam<One extends NamedCase>(
     },
     artifact: artifactOf(alerted?.command ?? "", [line.text("known-failing"), line.text("suite")]),
     not_run,
+    ...leftOutOf(lab),
     compared: { ...found.compared, ...(large_run && { large_run }) },
     ...(notes.length > 0 && { notes }),
   });

@@ -19,6 +19,8 @@ import type { UserProgram } from "../program/user_program.ts";
 /** The lab operations that --cross needs. Implemented in cross_simulated.ts and cross_recorded_lab.ts. */
 export interface CrossLab<One> {
   readonly id: string;
+  /** How many cases the lab itself leaves out. */
+  readonly leftOut?: number;
   readonly versions: Versions;
   readonly stepName: string;
   /** Whether a contract says how to compute digests. If not, two programs may do it differently. */

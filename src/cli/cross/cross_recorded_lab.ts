@@ -24,6 +24,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
   const { lab, settings } = context;
   return {
     id: lab.id,
+    leftOut: lab.leftOut,
     versions: recordedVersions(lab),
     stepName: "step",
     hasSpecifiedDigests: false,

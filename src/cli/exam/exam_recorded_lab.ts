@@ -62,6 +62,7 @@ export async function examRecordedLab(
     id: lab.id,
     suite,
     cases: lab.cases.map((one) => folderCase(lab, one)),
+    leftOut: lab.leftOut,
     commandOf: (program, { one }) => own(program).dumpCommand(one),
     crossLab: async () => (await import("../cross/cross_recorded_lab.ts")).folderCrossLab(context),
     async examinersOf(programs) {

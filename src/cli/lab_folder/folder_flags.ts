@@ -1,7 +1,7 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { CONFIG_FILE, LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
 import { givenValues } from "../../front_door/compare_options.ts";
+import { isAbsent } from "../files.ts";
 import type { Invocation } from "../usage.ts";
 import { labFolderOf, optionIn } from "./lab_option.ts";
 
@@ -13,7 +13,7 @@ export async function withOptionsOfFolder(
   const option = optionIn(call.args, "lab");
   const folder = labFolderOf(option?.value);
   if (option === null || folder === null) return call;
-  const flags = existsSync(join(folder, CONFIG_FILE))
+  const flags = !isAbsent(join(folder, CONFIG_FILE))
     ? await configFlags(folder)
     : [{ name: "layout", word: `--layout=${join(folder, LAYOUT_FILE)}` }];
   // As in an exam, --ignore adds to the lab's list, and any other flag replaces the lab's.

@@ -11,14 +11,14 @@ export class FilePattern {
   private readonly file: RegExp;
   private readonly folder: RegExp;
 
-  constructor(text: string) {
+  constructor(text: string, flags: "" | "i" = "") {
     this.text = text.replace(/(^|\/)\*\*$/, "$1**/*");
     this.stars = this.text.match(STARS)?.join(" ") ?? "";
     this.extension = /(?<=[^/])\.\w+$/.exec(text)?.[0] ?? "";
     const parts = this.text.split(/(?<=\/)/).map(sourceOf);
-    this.file = new RegExp(`^${parts.join("")}$`);
+    this.file = new RegExp(`^${parts.join("")}$`, flags);
     const folders = parts.slice(0, -1).reduceRight((rest, part) => `(?:${part}${rest})?`, "");
-    this.folder = new RegExp(`^${folders}$`);
+    this.folder = new RegExp(`^${folders}$`, flags);
   }
 
   matches(path: string): boolean {
@@ -30,11 +30,23 @@ export class FilePattern {
     return this.folder.test(`${folder}/`);
   }
 
+  /** Also matches files that were likely meant: in another case, or in a subfolder. The lab's own folder may hold a whole project. */
+  loosened(): FilePattern {
+    const text = this.text.includes("**")
+      ? this.text
+      : this.text.replace(/\/(?=[^/]*\*[^/]*$)/, "/**/");
+    return new FilePattern(text, "i");
+  }
+
   /** Fills the stars of `other` with the text that this pattern's stars match in `path`. */
   pair(path: string, other: FilePattern): string {
     const matched = this.file.exec(path)?.slice(1) ?? [];
     return other.text.replace(STARS, () => matched.shift() ?? "");
   }
+}
+
+export function matchesAny(patterns: readonly FilePattern[], path: string): boolean {
+  return patterns.some((pattern) => pattern.matches(path));
 }
 
 /** The regular expression for one name with its slash. It has a group for each star. */

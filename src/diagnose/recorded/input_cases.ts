@@ -1,82 +1,51 @@
-import type { FilePattern } from "./file_pattern.ts";
+import { chooseInputs, searchedPatterns } from "./choose_inputs.ts";
 import type { CasePatterns } from "./lab_config.ts";
 import {
-  CONFIG_FILE,
   FILE_LIST,
   LabFileError,
   type LabFiles,
   type ListedFile,
   readLabText,
 } from "./lab_files.ts";
+import { type PairedInput, pairInputs } from "./pair_inputs.ts";
 import type { RecordedCase } from "./read_cases.ts";
 
-/** Makes a case of each input file. Throws a LabFileError if files are missing or match ambiguously. */
-export async function findInputCases(
-  files: LabFiles,
-  patterns: CasePatterns,
-): Promise<RecordedCase[]> {
-  const { input, expected, rejected } = patterns;
-  const isAssayFile = (path: string) =>
-    path === CONFIG_FILE || (!expected && path.startsWith("golden/"));
-  const listed = (files.list?.(Object.values(patterns)) ?? (await readFileList(files)))
-    .filter(({ path }) => !isAssayFile(path))
-    .toSorted((a, b) => (a.path < b.path ? -1 : 1));
-  for (const [key, pattern] of Object.entries(patterns)) {
-    if (!listed.some(({ path }) => pattern.matches(path))) {
-      throw new LabFileError(
-        `${CONFIG_FILE}: ${key} is ${JSON.stringify(pattern.text)}, which finds no file`,
-      );
-    }
-  }
-  const both = listed.find(({ path }) => input?.matches(path) && rejected?.matches(path));
-  if (both !== undefined) {
-    throw new LabFileError(
-      `${both.path}: matches both input and rejected; expected only one of them`,
-    );
-  }
-  const valid = input && expected ? pairedCases(listed, input, expected) : casesOf(listed, input);
-  const invalid = casesOf(listed, rejected).map((one) => ({ ...one, isRejected: true }));
-  return withDistinctNames([...valid, ...invalid]);
+export interface FoundCases {
+  readonly cases: readonly RecordedCase[];
+  /** How many more cases there would be without `skip` and `list` in `lab.yaml`. */
+  readonly leftOut: number;
+  /** Doubts about the lab's files, such as those that may be lost cases. */
+  readonly warnings: readonly string[];
 }
 
-type InputCase = RecordedCase & { readonly input: ListedFile };
-
-function casesOf(listed: readonly ListedFile[], pattern: FilePattern | undefined): InputCase[] {
-  if (pattern === undefined) return [];
-  return listed
-    .filter(({ path }) => pattern.matches(path))
-    .map((input) => {
-      const name = input.path.slice(0, input.path.length - pattern.extension.length);
-      return { name: name || input.path, flags: "", input };
-    });
+/** Makes a case of each input file. Throws a LabFileError if files are missing. */
+export async function findInputCases(files: LabFiles, patterns: CasePatterns): Promise<FoundCases> {
+  const listing = files.list?.(searchedPatterns(patterns));
+  if (listing !== undefined) {
+    const { chosen, ...others } = await chooseInputs(files, listing, patterns);
+    return { cases: casesOf(chosen, listing.describe), ...others };
+  }
+  // A served lab has only the files that were chosen.
+  const { byPath, leftOut } = await readFileList(files);
+  const chosen = pairInputs([...byPath.keys()].sort(), patterns);
+  if (chosen.length === 0) refuseFileList();
+  const cases = casesOf(chosen, (path) => byPath.get(path) ?? refuseFileList());
+  return { cases, leftOut, warnings: [] };
 }
 
-function pairedCases(
-  listed: readonly ListedFile[],
-  input: FilePattern,
-  expected: FilePattern,
-): InputCase[] {
-  const byPath = new Map(listed.map((file) => [file.path, file]));
-  const pairs = casesOf(listed, input).map((one) => ({
-    one,
-    path: input.pair(one.input.path, expected),
+function casesOf(
+  inputs: readonly PairedInput[],
+  describe: (path: string) => ListedFile,
+): RecordedCase[] {
+  // If there are files such as `a.good` and `a.bad`, names keep their extensions.
+  const areDistinct = new Set(inputs.map(({ name }) => name)).size === inputs.length;
+  return inputs.map(({ name, input, expected, isRejected }) => ({
+    name: areDistinct ? name : input,
+    flags: "",
+    input: describe(input),
+    ...(expected !== undefined && { expected: describe(expected) }),
+    ...(isRejected && { isRejected }),
   }));
-  // `*.json` also matches the output `a.out.json`, so exclude outputs. But a file may be its own expected output.
-  const outputs = new Set(pairs.flatMap(({ one, path }) => (path === one.input.path ? [] : path)));
-  return pairs
-    .filter(({ one }) => !outputs.has(one.input.path))
-    .map(({ one, path }) => {
-      const file = byPath.get(path);
-      if (file !== undefined) return { ...one, expected: file };
-      throw new LabFileError(`${path}: no such file; expected the output for ${one.input.path}`);
-    });
-}
-
-/** If there are files such as `a.good` and `a.bad`, names keep their extensions. */
-function withDistinctNames(cases: InputCase[]): InputCase[] {
-  const byName = Map.groupBy(cases, ({ name }) => name);
-  if (byName.size === cases.length) return cases;
-  return cases.map((one) => ({ ...one, name: one.input.path }));
 }
 
 /** The inputs and expected outputs of cases, each once. */
@@ -85,21 +54,36 @@ export function filesOfCases(cases: readonly RecordedCase[]): ListedFile[] {
   return [...new Map(all.map((file) => [file.path, file])).values()];
 }
 
+/** Older versions read only the array. If the folder becomes invalid while it is served, the file holds the error message. */
+type FileList = ListedFile[] | { files: ListedFile[]; left_out: number } | string;
+
 /** The text of {@link FILE_LIST}. */
-export function fileListText(cases: readonly RecordedCase[]): string {
-  return JSON.stringify(filesOfCases(cases), ["path", "size_bytes", "sha256"]);
+export function fileListText({ cases, leftOut }: FoundCases): string {
+  const files = filesOfCases(cases);
+  const list: FileList = leftOut === 0 ? files : { files, left_out: leftOut };
+  return JSON.stringify(list, ["files", "left_out", "path", "size_bytes", "sha256"]);
 }
 
-async function readFileList(files: LabFiles): Promise<ListedFile[]> {
+async function readFileList(labFiles: LabFiles) {
+  const text = await readLabText(labFiles, FILE_LIST);
   try {
-    const listed: ListedFile[] | string = JSON.parse((await readLabText(files, FILE_LIST)) ?? "");
-    // If the folder becomes invalid while it is served, the file holds the error message instead of a list.
-    if (typeof listed === "string") throw new LabFileError(listed);
-    return listed.map(({ path, size_bytes, sha256 }) => ({ path: `${path}`, size_bytes, sha256 }));
+    const list: FileList = JSON.parse(text ?? "");
+    if (typeof list === "string") throw new LabFileError(list);
+    const { files, left_out } = Array.isArray(list) ? { files: list, left_out: 0 } : list;
+    const listed = files.map(({ path, size_bytes, sha256 }) => ({
+      path: `${path}`,
+      size_bytes,
+      sha256,
+    }));
+    return { byPath: new Map(listed.map((file) => [file.path, file])), leftOut: Number(left_out) };
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
-    throw new LabFileError(`${FILE_LIST}: the list of inputs can't be read; serve the lab again`);
+    return refuseFileList();
   }
+}
+
+function refuseFileList(): never {
+  throw new LabFileError(`${FILE_LIST}: the list of inputs can't be read; serve the lab again`);
 }
 
 /** A name for a copy of an input. It is safe in any command, and keeps the extension, which a program may look at. */

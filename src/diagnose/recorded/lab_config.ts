@@ -20,11 +20,20 @@ import { CONFIG_FILE, LabFileError } from "./lab_files.ts";
 /** The version of the format. Raise it when an older Assay would misread the file. */
 const FORMAT = "1";
 
-const PATTERN_KEYS = ["input", "expected", "rejected"] as const;
+const CASE_KEYS = ["input", "expected", "rejected", "skip", "list"];
 const CODES_KEY = "rejection-codes";
-const KEYS = ["assay", ...PATTERN_KEYS, CODES_KEY, ...COMPARE_OPTIONS.map(({ name }) => name)];
+const KEYS = ["assay", ...CASE_KEYS, CODES_KEY, ...COMPARE_OPTIONS.map(({ name }) => name)];
 
-export type CasePatterns = { [Key in (typeof PATTERN_KEYS)[number]]?: FilePattern };
+/** Says which files are a lab's cases. */
+export interface CasePatterns {
+  readonly input: readonly FilePattern[];
+  /** One for each of `input`, or none. */
+  readonly expected: readonly FilePattern[];
+  readonly rejected: readonly FilePattern[];
+  readonly skip: readonly FilePattern[];
+  /** The file that lists the inputs to use; null for all. */
+  readonly list: string | null;
+}
 
 /** The contents of `lab.yaml`. */
 export interface LabConfig {
@@ -53,7 +62,8 @@ export function readConfig(text: string | null): LabConfig {
 type Entries = ReadonlyMap<string, YamlNode>;
 
 function readEntries(text: string): Entries {
-  const line = text.split("\n").findIndex((one) => /^\w+:\s+\*/.test(one)) + 1;
+  const line =
+    text.split("\n").findIndex((one) => /^(\w+:\s+(\[([^"'#]*,)?\s*)?|\s*-\s+)\*/.test(one)) + 1;
   if (line > 0) {
     refuse(
       { file: CONFIG_FILE, line },
@@ -82,24 +92,51 @@ function readEntries(text: string): Entries {
 }
 
 function readPatterns(entries: Entries): CasePatterns | null {
-  const patterns: CasePatterns = {};
-  for (const key of PATTERN_KEYS) {
-    const node = entries.get(key);
-    if (node === undefined) continue;
-    const path = readPath(node, key);
+  const input = readPatternList(entries, "input");
+  const expected = readExpected(entries, input);
+  const rejected = readPatternList(entries, "rejected");
+  const list = entries.get("list");
+  if (input.length + rejected.length > 0) {
+    const skip = readPatternList(entries, "skip");
+    return { input, expected, rejected, skip, list: list ? readPath(list, "list") : null };
+  }
+  const choice = list ?? entries.get("skip");
+  if (choice === undefined) return null;
+  return refuse(
+    choice,
+    "skip and list choose among input files; in cases.tsv, write # before a case",
+  );
+}
+
+function readExpected(entries: Entries, input: readonly FilePattern[]): FilePattern[] {
+  const node = entries.get("expected");
+  if (node === undefined) return [];
+  const given = readPatternList(entries, "expected");
+  const expected = given.length === 1 ? input.flatMap(() => given) : given;
+  if (expected.length !== input.length) {
+    refuse(node, "expected needs one pattern, or one for each pattern of input");
+  }
+  if (input.length === 0 || input.some(({ stars }, i) => stars !== expected[i]?.stars)) {
+    refuse(node, "expected needs an input with the same stars, because they pair the files");
+  }
+  return expected;
+}
+
+function readPatternList(entries: Entries, key: string): FilePattern[] {
+  const node = entries.get(key);
+  if (node === undefined) return [];
+  const items = node.kind === "list" ? node.items : [node];
+  if (items.length === 0) refuse(node, `${key} has no value`);
+  return items.map((item) => {
+    const path = readPath(item, key);
     if (/[^/]\*\*|\*\*[^/]/.test(path)) {
       refuse(
-        node,
-        `${key} has ** within a name; expected it between slashes, as in valid/**/*.toml`,
+        item,
+        `${key} has ** within a name; expected it between slashes, as in valid/**/*.conf`,
       );
     }
-    const pattern = new FilePattern(path);
-    if (key === "expected" && pattern.stars !== patterns.input?.stars) {
-      refuse(node, "expected needs an input with the same stars, because they pair the files");
-    }
-    patterns[key] = pattern;
-  }
-  return Object.keys(patterns).length > 0 ? patterns : null;
+    return new FilePattern(path);
+  });
 }
 
 /** `timeout` and shells end with these codes if a program hangs or can't be started. */

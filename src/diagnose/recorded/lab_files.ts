@@ -3,10 +3,20 @@ import type { FilePattern } from "./file_pattern.ts";
 
 /** Reads a lab's files, from a disk or from a Worker's assets. */
 export interface LabFiles {
-  /** Reads a path in the lab's folder, `golden/opening.bin`; null if there is no such file. */
+  /** Reads a path in the lab's folder, `golden/opening.bin`; null if there is no such file. Any other failure throws. */
   read(path: string): Promise<Uint8Array | null>;
   /** Finds the files that match any pattern. Only available on disk; a served lab has {@link FILE_LIST} instead. */
-  list?(patterns: readonly FilePattern[]): ListedFile[];
+  list?(patterns: readonly FilePattern[]): FolderListing;
+}
+
+export interface FolderListing {
+  readonly paths: readonly string[];
+  /** Files that match only a loosened pattern. */
+  readonly nearMisses: readonly string[];
+  /** Broken links in places where a folder would be searched. */
+  readonly brokenLinks: readonly string[];
+  /** Reads one of `paths`. Throws a LabFileError if it can't be used. */
+  describe(path: string): ListedFile;
 }
 
 /** An input or an expected output. */
@@ -29,6 +39,13 @@ export const LAYOUT_FILE = "layout.ksy";
 /** A file in a lab's folder that can't be used. The message begins with its path. */
 export class LabFileError extends Error {
   override name = "LabFileError";
+}
+
+/** Marks the answer of `assay serve` to its Worker whose body is the message of a LabFileError. */
+export const LAB_FILE_ERROR_HEADER = "Assay-Lab-File-Error";
+
+export function checkFileSize(path: string, size: number, max: number): void {
+  if (size > max) throw new LabFileError(`${path} has ${size} bytes; expected at most ${max}`);
 }
 
 /** Reads a text file with LF line ends, however it was saved; null if there is no such file. */

@@ -9,7 +9,7 @@ import { ignoredNames } from "../../formats/kaitai/naming/ignored_fields.ts";
 import type { AnyLab, DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import { idInLab } from "../../labs/parts/suite.ts";
 import { readDigests } from "./digest_list.ts";
-import { findInputCases } from "./input_cases.ts";
+import { type FoundCases, findInputCases } from "./input_cases.ts";
 import { type CasePatterns, readConfig } from "./lab_config.ts";
 import {
   CONFIG_FILE,
@@ -30,9 +30,8 @@ export function goldenFile(name: string, kind: "bin" | "txt" | "digests" = "bin"
 }
 
 /** A user's own lab in a folder: the cases, the dumps that a reference program wrote for them, and the layout. */
-export interface RecordedLab {
+export interface RecordedLab extends FoundCases {
   readonly id: string;
-  readonly cases: readonly RecordedCase[];
   /** Whether the lab's cases are input files, not lines of flags. */
   readonly hasInputs: boolean;
   /** The comparison options in `lab.yaml`, except the layout. */
@@ -71,16 +70,25 @@ export async function openRecordedLab(
       `${CONFIG_FILE}: the cases are input files, so flags can't replace them; choose cases with assay exam --scenario`,
     );
   }
-  const found = cases?.(manifest?.cases) ?? (await casesOf(files, manifest, patterns));
-  const all = rejectionCodes ? found.map((one) => ({ ...one, rejectionCodes })) : found;
+  const found = cases ? allOf(cases(manifest?.cases)) : await casesOf(files, manifest, patterns);
+  const { leftOut } = found;
+  const all = rejectionCodes ? found.cases.map((one) => ({ ...one, rejectionCodes })) : found.cases;
   const loaded = await loadLayout(files, layout);
   const schema = proto && (await (await import("./load_proto.ts")).loadProto(files, proto));
   const options = { ...others, ...(schema && { proto: schema }) };
   const layout_sha256 = loaded && (await textSha256(loaded.texts.join("\n")));
-  const parts = [all, recorded, layout_sha256, ...(config === null ? [] : [options])];
+  const parts = [
+    all,
+    recorded,
+    layout_sha256,
+    ...(config === null ? [] : [options]),
+    ...(leftOut > 0 ? [leftOut] : []),
+  ];
   return {
     id,
     cases: all,
+    leftOut,
+    warnings: [...found.warnings, ...(loaded?.layout.warnings ?? [])],
     hasInputs: patterns !== null,
     options,
     layout: loaded?.layout ?? null,
@@ -101,11 +109,15 @@ export function ignoredBy({ ignore = [], only = [], tolerance = [] }: CompareOpt
   ];
 }
 
+function allOf(cases: readonly RecordedCase[]): FoundCases {
+  return { cases, leftOut: 0, warnings: [] };
+}
+
 async function casesOf(
   files: LabFiles,
   manifest: Manifest | null,
   patterns: CasePatterns | null,
-): Promise<RecordedCase[]> {
+): Promise<FoundCases> {
   const bytes = await files.read(CASES_FILE);
   if (patterns !== null) {
     if (bytes === null) return findInputCases(files, patterns);
@@ -115,7 +127,7 @@ async function casesOf(
   }
   if (bytes !== null) {
     const { text, isUnicode } = new InputText(bytes);
-    return readCases(CASES_FILE, text, { recorded: manifest?.cases, isUnicode });
+    return allOf(readCases(CASES_FILE, text, { recorded: manifest?.cases, isUnicode }));
   }
   throw new LabFileError(
     `${CASES_FILE}: no such file; expected the lab's cases, FLAGS<TAB>NAME, or a ${CONFIG_FILE} with input`,

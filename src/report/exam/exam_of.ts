@@ -31,6 +31,11 @@ export function examOf(
   };
 }
 
+/** The member that counts left-out cases; none if there are none. */
+export function leftOutOf({ leftOut = 0 }: { readonly leftOut?: number }): Pick<Exam, "left_out"> {
+  return leftOut > 0 ? { left_out: leftOut } : {};
+}
+
 /** A single report as an exam of one case, so that every format can render it. */
 export function examOfReport(
   report: Report,

@@ -1,0 +1,123 @@
+import { hash } from "node:crypto";
+import { type Dirent, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
+import { LIMITS } from "../base/limits.ts";
+import { type FilePattern, matchesAny } from "../diagnose/recorded/file_pattern.ts";
+import {
+  CONFIG_FILE,
+  checkFileSize,
+  type FolderListing,
+  LabFileError,
+  type LabFiles,
+  type ListedFile,
+} from "../diagnose/recorded/lab_files.ts";
+import { CASES_FILE, isLfsPointer } from "../diagnose/recorded/recorded_lab.ts";
+
+/** Parsing takes many times a file's size in memory. */
+const PARSED_BYTES = new Map<string, number>([
+  [CONFIG_FILE, LIMITS.lab_config_bytes],
+  [CASES_FILE, LIMITS.case_list_bytes],
+]);
+
+/** The files of a lab on disk. A file that is there but can't be read gives a LabFileError. */
+export function folderFiles(
+  folder: string,
+  maxBytes: number = LIMITS.file_bytes,
+): Required<LabFiles> {
+  return {
+    read: async (path) => readFile(folder, path, maxBytes),
+    list: (patterns) => listFiles(folder, patterns, maxBytes),
+  };
+}
+
+function readFile(folder: string, path: string, maxBytes: number): Uint8Array | null {
+  const stats = statsOf(folder, path);
+  if (stats === undefined) return null;
+  if (!stats.isFile())
+    throw new LabFileError(`${path}: a folder or a special file; expected a plain one`);
+  checkFileSize(path, stats.size, PARSED_BYTES.get(path) ?? maxBytes);
+  return withReadErrors(path, () => readFileSync(join(folder, path)));
+}
+
+const MAY_BE_ABSENT = { throwIfNoEntry: false } as const;
+
+/** undefined if there is no such file. Throws a LabFileError if the path leads through a broken link. */
+function statsOf(folder: string, path: string) {
+  const file = join(folder, path);
+  const stats = withReadErrors(path, () => statSync(file, MAY_BE_ABSENT));
+  if (stats !== undefined || path === ".") return stats;
+  if (withReadErrors(path, () => lstatSync(file, MAY_BE_ABSENT)) !== undefined) {
+    throw new LabFileError(`${path}: a broken link; restore its target, or remove it`);
+  }
+  statsOf(folder, dirname(path));
+  return undefined;
+}
+
+/** Follows links, but throws a LabFileError if one leaves the folder. */
+function listFiles(
+  folder: string,
+  patterns: readonly FilePattern[],
+  maxBytes: number,
+): FolderListing {
+  const root = join(realpathSync(folder), sep);
+  const loosened = patterns.map((pattern) => pattern.loosened());
+  const paths: string[] = [];
+  const nearMisses: string[] = [];
+  const brokenLinks: string[] = [];
+  const reaches = (all: readonly FilePattern[], path: string) =>
+    all.some((one) => one.reaches(path));
+
+  /** `above` has the real paths of the ancestor folders, to detect symlink cycles. */
+  const visitFolder = (prefix: string, above: readonly string[]): void => {
+    const real = withReadErrors(prefix, () => realpathSync(root + prefix));
+    if (above.includes(real)) return;
+    const ancestors = [...above, real];
+    for (const entry of withReadErrors(prefix, () => readdirSync(real, { withFileTypes: true }))) {
+      visit(prefix + entry.name, entry, ancestors);
+    }
+  };
+  const visit = (path: string, entry: Dirent, above: readonly string[]): void => {
+    const isLink = entry.isSymbolicLink();
+    const target = isLink
+      ? withReadErrors(path, () => statSync(root + path, MAY_BE_ABSENT))
+      : entry;
+    const isFolder = target?.isDirectory();
+    const isFound = isFolder ? reaches(patterns, path) : matchesAny(patterns, path);
+    if (isFound && isLink && target) checkLink(root, path);
+    if (isFolder) {
+      if (isFound || (!isLink && reaches(loosened, path))) visitFolder(`${path}/`, above);
+    } else if (isFound) paths.push(path);
+    else if (target === undefined && reaches(patterns, path)) brokenLinks.push(path);
+    else if (matchesAny(loosened, path)) nearMisses.push(path);
+  };
+  visitFolder("", []);
+  return { paths, nearMisses, brokenLinks, describe: (path) => describeFile(root, path, maxBytes) };
+}
+
+function checkLink(root: string, path: string): void {
+  if (join(realpathSync(root + path), sep).startsWith(root)) return;
+  throw new LabFileError(
+    `${path}: this link leads outside the lab's folder; expected a path within it`,
+  );
+}
+
+function describeFile(folder: string, path: string, maxBytes: number): ListedFile {
+  const bytes = readFile(folder, path, maxBytes);
+  if (bytes === null) throw readError(path, "it is gone");
+  if (isLfsPointer(bytes)) throw new LabFileError(`${path}: a Git LFS pointer; run git lfs pull`);
+  return { path, size_bytes: bytes.length, sha256: hash("sha256", bytes) };
+}
+
+function withReadErrors<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw readError(path, (error as Error).message);
+  }
+}
+
+function readError(path: string, why: string): LabFileError {
+  return new LabFileError(
+    `${path} can't be read: ${path.includes("\ufffd") ? "its name isn't UTF-8" : why}`,
+  );
+}
