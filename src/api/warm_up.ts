@@ -6,6 +6,7 @@ import { simulate, toExpected } from "../labs/expected.ts";
 import type { Lab } from "../labs/lab.ts";
 import type { Registry } from "../labs/lab_entry.ts";
 import { renderText } from "../report/text.ts";
+import type { AppEnv } from "./http/app_env.ts";
 
 /** Enough for each stage of the diagnosis. The free plan has the same limit. */
 const DIAGNOSIS_WORK = 8_000;
@@ -15,7 +16,11 @@ const DIAGNOSIS_WORK = 8_000;
  * request has only 10 ms on the free plan (https://developers.cloudflare.com/workers/platform/limits/#worker-startup-time). Timers,
  * random numbers and responses with a body are unavailable outside a request, so don't use them here.
  */
-export async function warmUp(app: Hono, registry: Registry, hasSmallBudget = false): Promise<void> {
+export async function warmUp(
+  app: Hono<AppEnv>,
+  registry: Registry,
+  hasSmallBudget = false,
+): Promise<void> {
   // Hono builds its router at the first match.
   app.router.match("GET", "/");
   for (const entry of registry) {

@@ -1,7 +1,7 @@
-import type { Context } from "hono";
 import { textSha256 } from "../../base/sha256.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { type Versions, versionsOf } from "../../labs/version.ts";
+import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { setHeaders } from "./headers.ts";
 
@@ -15,13 +15,13 @@ const CACHE_CONTROL = "public, max-age=3600, must-revalidate";
 export const DOCUMENT_CACHE = { "Cache-Control": CACHE_CONTROL };
 
 /** A response varies by Accept unless the query has `format`. With `format`, all clients share one cache entry. */
-export function varyHeader({ req }: Context): Readonly<Record<string, string>> {
+export function varyHeader({ req }: AppContext): Readonly<Record<string, string>> {
   // The query has been checked already, so the parameter belongs to the endpoint.
   return /[?&]format=/.test(req.url) ? {} : { Vary: "Accept" };
 }
 
 /** The deployment id; empty when running locally. It keeps deployments with the same version number from sharing cached responses. */
-export function deploymentOf(c: Context): string {
+export function deploymentOf(c: AppContext): string {
   return bindingsOf(c).CF_VERSION_METADATA?.id ?? "";
 }
 
@@ -30,7 +30,7 @@ export function deploymentOf(c: Context): string {
  * `parts`, which must cover everything else that the response depends on.
  */
 export async function conditionalResponse(
-  c: Context,
+  c: AppContext,
   lab: Lab,
   parts: unknown,
   make: (versions: Versions) => Promise<Response>,
@@ -42,7 +42,7 @@ export async function conditionalResponse(
 
 /** Like {@link conditionalResponse}, with the ETag derived from `facts`. `cache` has the Cache-Control header. */
 export async function respondWithEtag(
-  c: Context,
+  c: AppContext,
   facts: readonly string[],
   cache: typeof DOCUMENT_CACHE,
   make: () => Promise<Response>,

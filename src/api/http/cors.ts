@@ -1,5 +1,5 @@
-import type { Context } from "hono";
 import { cors } from "hono/cors";
+import type { AppContext, Middleware } from "./app_env.ts";
 import { isOwnOrigin } from "./origin.ts";
 
 /** The methods and origins that a path allows. */
@@ -44,15 +44,13 @@ const ownOriginPreflight = cors({
   ],
   maxAge: 86_400,
 });
-/** The allowed origin for each POST request. */
-const allowedOrigins = new WeakMap<Request, string>();
 
 /** The handler of OPTIONS for a path. */
 export function preflight({ methods, isForOwnPages }: PathAccess) {
   const allow = [...methods, "OPTIONS"].join(", ");
   const others = isForOwnPages ? ownOriginPreflight : null;
   const corsHandler = methods.includes("GET") ? preflightOf([...methods]) : others;
-  return async (c: Context): Promise<Response> => {
+  return async (c: AppContext): Promise<Response> => {
     const response = (await corsHandler?.(c, async () => {})) ?? c.body(null, 204);
     response.headers.set("Allow", allow);
     return response;
@@ -60,26 +58,21 @@ export function preflight({ methods, isForOwnPages }: PathAccess) {
 }
 
 /** Records which origin may read the response to a POST, including an error response. */
-export function recordAllowedOrigin(
-  { req }: Context,
-  { methods, isForOwnPages }: PathAccess,
-): void {
-  if (methods.includes("GET")) {
-    allowedOrigins.set(req.raw, ORIGIN);
-    return;
-  }
-  const origin = req.header("Origin");
-  if (isForOwnPages && origin !== undefined && isOwnOrigin(origin, req.url)) {
-    allowedOrigins.set(req.raw, origin);
-  }
+export function allowOrigin({ methods, isForOwnPages }: PathAccess): Middleware {
+  return (c, next) => {
+    const origin = isForOwnPages ? c.req.header("Origin") : undefined;
+    if (methods.includes("GET")) c.set("allowedOrigin", ORIGIN);
+    else if (origin !== undefined && isOwnOrigin(origin, c.req.url)) c.set("allowedOrigin", origin);
+    return next();
+  };
 }
 
-export function isGetOrHead({ req }: Context): boolean {
+export function isGetOrHead({ req }: AppContext): boolean {
   return req.method === "GET" || req.method === "HEAD";
 }
 
-export function setCorsHeaders(c: Context, { headers }: Response): void {
-  const allowedOrigin = isGetOrHead(c) ? ORIGIN : allowedOrigins.get(c.req.raw);
+export function setCorsHeaders(c: AppContext, { headers }: Response): void {
+  const allowedOrigin = isGetOrHead(c) ? ORIGIN : c.get("allowedOrigin");
   if (allowedOrigin === undefined) return;
   headers.set("Access-Control-Allow-Origin", allowedOrigin);
   headers.set("access-control-expose-headers", EXPOSED_TEXT);

@@ -1,4 +1,3 @@
-import type { Context } from "hono";
 import { hex } from "../../base/hex.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { release } from "../../base/memory.ts";
@@ -7,6 +6,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import { unitsOfDump } from "../../base/work.ts";
 import { type Expected, simulateInSlices, toExpectedWithHash } from "../../labs/expected.ts";
 import type { Scenario } from "../../labs/lab.ts";
+import type { AppContext } from "./app_env.ts";
 import { deploymentOf } from "./conditional.ts";
 import { StreamedDigest } from "./digest.ts";
 import { LruCache } from "./lru_cache.ts";
@@ -33,7 +33,7 @@ const MAX_ENTRY_BYTES = CACHE_BYTES / 4;
  * POST requests need the dump too.
  */
 export async function expectedOf(
-  c: Context,
+  c: AppContext,
   scenario: Scenario,
   runContext: RequestRunContext,
 ): Promise<{ expected: Expected; origin: CacheStatus }> {

@@ -1,11 +1,11 @@
-import type { Context } from "hono";
+import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 
 /** Cached files by path. They total less than 2 MB, and change only with a deployment. */
 const files = new Map<string, string>();
 
 /** Reads a file of the cause index from the static assets. Null if that fails: a diagnosis can do without it. */
-export async function readIndexFile(c: Context, path: string): Promise<string | null> {
+export async function readIndexFile(c: AppContext, path: string): Promise<string | null> {
   const { ASSETS } = bindingsOf(c);
   if (ASSETS === undefined) return null;
   const known = files.get(path);

@@ -1,6 +1,6 @@
-import type { Context } from "hono";
 import { Problem } from "../../base/errors.ts";
 import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
+import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { DOCUMENT_CACHE } from "./conditional.ts";
 import { apiResponse } from "./headers.ts";
@@ -15,13 +15,13 @@ export function specificationFile(path: string): string {
 }
 
 /** Whether this server has the web UI's assets. */
-export function hasWebUi(c: Context): boolean {
+export function hasWebUi(c: AppContext): boolean {
   return bindingsOf(c).ASSETS !== undefined;
 }
 
 /** Serves a file of the web UI with additional headers; null if it doesn't exist. */
 export async function pageFile(
-  c: Context,
+  c: AppContext,
   path: string,
   headers: Readonly<Record<string, string>>,
 ): Promise<Response | null> {
@@ -33,7 +33,7 @@ export async function pageFile(
 }
 
 /** Serves a document that is built with the web UI. Throws `not-found` if the Worker runs without these assets. */
-export async function builtDocument(c: Context, path: string, type: string): Promise<Response> {
+export async function builtDocument(c: AppContext, path: string, type: string): Promise<Response> {
   const assetResponse = await asset(c, path, new Headers());
   if (assetResponse === null || assetResponse.body === null) {
     throw new Problem("not-found", [
@@ -43,7 +43,7 @@ export async function builtDocument(c: Context, path: string, type: string): Pro
   return apiResponse(assetResponse.body, 200, { "Content-Type": type, ...DOCUMENT_CACHE });
 }
 
-async function asset(c: Context, path: string, headers: Headers): Promise<Response | null> {
+async function asset(c: AppContext, path: string, headers: Headers): Promise<Response | null> {
   const { ASSETS: assets } = bindingsOf(c);
   if (assets === undefined) return null;
   const request = new Request(new URL(path, c.req.url), { method: c.req.method, headers });

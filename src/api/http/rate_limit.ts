@@ -1,13 +1,18 @@
-import type { Context } from "hono";
 import { Problem } from "../../base/errors.ts";
 import { RATE_PERIOD_SECONDS } from "../../base/limits.ts";
+import type { AppContext, Middleware } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
+
+export const rateLimit: Middleware = async (c, next) => {
+  await enforceRateLimit(c);
+  await next();
+};
 
 /**
  * Throws `too-many-requests` if the client's IP address is over the rate limit, if one is configured. Cloudflare counts
  * approximately, and separately in each location (https://developers.cloudflare.com/workers/runtime-apis/bindings/rate-limit/).
  */
-export async function enforceRateLimit(c: Context): Promise<void> {
+export async function enforceRateLimit(c: AppContext): Promise<void> {
   const limit = bindingsOf(c).RATE_LIMIT;
   const address = c.req.header("CF-Connecting-IP");
   if (limit === undefined || address === undefined) return;

@@ -1,4 +1,3 @@
-import type { Context } from "hono";
 import { PROBLEMS, Problem } from "../../base/errors.ts";
 import {
   LAB_FILE_ERROR_HEADER,
@@ -9,17 +8,18 @@ import {
   type ServedLab,
 } from "../../diagnose/recorded/lab_files.ts";
 import type { RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
+import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 import { deploymentOf } from "./conditional.ts";
 
 /** The recorded labs that this oracle serves in addition to the simulated ones. */
-export async function servedLabs(c: Context): Promise<readonly ServedLab[]> {
+export async function servedLabs(c: AppContext): Promise<readonly ServedLab[]> {
   const index = await asset(c, LAB_INDEX);
   return index === null ? [] : (await index.json<{ labs: ServedLab[] }>()).labs;
 }
 
 /** null only if there is no such asset: a lab without one of its files would give other verdicts. */
-async function asset(c: Context, path: string): Promise<Response | null> {
+async function asset(c: AppContext, path: string): Promise<Response | null> {
   const { LABS, ASSETS } = bindingsOf(c);
   const url = new URL("https://assets.invalid");
   url.pathname = path.split("/").map(encodeURIComponent).join("/");
@@ -37,7 +37,7 @@ function refuseRead(path: string): never {
 }
 
 /** A file of a recorded lab; null if there is none. */
-export async function labFile(c: Context, id: string, path: string): Promise<Response | null> {
+export async function labFile(c: AppContext, id: string, path: string): Promise<Response | null> {
   return asset(c, labAsset(id, path));
 }
 
@@ -45,7 +45,7 @@ export async function labFile(c: Context, id: string, path: string): Promise<Res
 const opened = new Map<string, { readonly version: string; readonly lab: RecordedLab }>();
 
 /** Opens a recorded lab. Throws a LabFileError if its files can't be used. */
-export async function openServedLab(c: Context, served: ServedLab): Promise<RecordedLab> {
+export async function openServedLab(c: AppContext, served: ServedLab): Promise<RecordedLab> {
   const { id } = served;
   const version = `${deploymentOf(c)} ${served.version}`;
   const files: LabFiles = {

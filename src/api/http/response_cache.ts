@@ -1,5 +1,5 @@
-import type { Context } from "hono";
 import { areEqual } from "../../base/bytes.ts";
+import type { AppContext, Middleware } from "./app_env.ts";
 import { LruCache } from "./lru_cache.ts";
 
 /** The cache's total size and maximum entry size. Frequently requested responses are small. */
@@ -27,18 +27,30 @@ const MAX_BODY_BYTES = 16 * 1024;
 /** Distinct request bodies cached per URL: the correct dump, and wrong dumps from CI jobs that keep failing. */
 const MAX_BODIES = 16;
 
-/**
- * An isolate's cache of recent responses. Handlers opt in with {@link ResponseCache.markCacheable} if a response depends only on the
- * request's method, URL, Accept header and body.
- */
-export class ResponseCache {
+/** An isolate's cache of recent responses. A handler opts in by setting the variable `cacheable`. */
+export function responseCache(): Middleware {
+  const cache = new ResponseCache();
+  return async (c, next) => {
+    const { method } = c.req;
+    if (method === "HEAD") return next();
+    const cached = method === "POST" ? await cache.getByBody(c) : cache.get(c);
+    if (cached !== null) return cached;
+    await next();
+    const { response, dump = null } = c.get("cacheable") ?? {};
+    // The handler may have answered with something else after all, such as 304.
+    if (response !== c.res || (dump?.length ?? 0) > MAX_BODY_BYTES) return;
+    // Otherwise Hono would copy every header into the new response again.
+    c.res = undefined;
+    c.res = await cache.store(c, response, dump);
+  };
+}
+
+class ResponseCache {
   /** The responses for each key, most recently used first. */
   private readonly entries = new LruCache<readonly CachedResponse[]>(CACHE_BYTES);
-  /** Responses marked as cacheable, each with its submitted dump, if any. */
-  private readonly cacheable = new WeakMap<Response, Uint8Array | null>();
 
   /** The cached response to a request without a body. Null on a miss, or if the client is revalidating. */
-  get(c: Context): Response | null {
+  get(c: AppContext): Response | null {
     const { raw } = c.req;
     const key = keyOf(raw);
     const [entry] = this.entries.peek(key) ?? [];
@@ -50,7 +62,7 @@ export class ResponseCache {
    * The cached response to a request with a body, or null. Reads the body to compare it, and restores it on a miss. Large or
    * compressed bodies, bodies with a Content-Digest and other media types always miss.
    */
-  async getByBody(c: Context): Promise<Response | null> {
+  async getByBody(c: AppContext): Promise<Response | null> {
     const { raw } = c.req;
     const { headers } = raw;
     const key = keyOf(raw);
@@ -96,18 +108,8 @@ export class ResponseCache {
     return new Response(body, { status, headers });
   }
 
-  /**
-   * Allows reusing a response for requests with the same URL, method and Accept header. If `dump` is given, the request body must
-   * equal it too.
-   */
-  markCacheable(response: Response, dump: Uint8Array | null = null): void {
-    if (dump === null || dump.length <= MAX_BODY_BYTES) this.cacheable.set(response, dump);
-  }
-
-  /** Caches a response if it is marked as cacheable. Returns the response, or a copy if its body was consumed. */
-  async store(c: Context, response: Response): Promise<Response> {
-    const dump = this.cacheable.get(response);
-    if (dump === undefined) return response;
+  /** Caches a response. Returns a copy, because that consumes its body. */
+  async store(c: AppContext, response: Response, dump: Uint8Array | null): Promise<Response> {
     const { status, headers } = response;
     const body = await response.arrayBuffer();
     const key = keyOf(c.req.raw);
@@ -124,13 +126,4 @@ export class ResponseCache {
 
 function keyOf({ method, url, headers }: Request): string {
   return `${method} ${url}\n${headers.get("Accept")}`;
-}
-
-const byRegistry = new WeakMap<object, ResponseCache>();
-
-/** The response cache of the app with this lab registry. */
-export function responseCacheOf(labs: object): ResponseCache {
-  const known = byRegistry.get(labs) ?? new ResponseCache();
-  byRegistry.set(labs, known);
-  return known;
 }

@@ -1,14 +1,13 @@
-import type { Context } from "hono";
 import { Problem } from "../../base/errors.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { findLabIn, type Registry } from "../../labs/lab_entry.ts";
+import type { AppContext } from "../http/app_env.ts";
 import { diagnosisWorkOf } from "../http/bindings.ts";
 import { readIndexFile } from "../http/index_files.ts";
 import { type Description, requireMediaType } from "../http/media_type.ts";
 import { negotiate } from "../http/negotiate.ts";
 import { type QueryDeclaration, type QueryValues, readQuery } from "../http/query.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
-import { SLICE_COUNT_KEY } from "../http/request_log.ts";
 import { RequestRunContext } from "../http/request_run_context.ts";
 import type { Content } from "./declarations.ts";
 import { offerSimulated } from "./offer_simulated.ts";
@@ -60,7 +59,7 @@ export interface EndpointDoc<
 
 /** A parsed request. If `Any` is true, the handler gets the interfaces common to simulated and recorded labs. */
 export interface Call<T extends EndpointSubject, Q extends QueryDeclaration, Any = false> {
-  readonly c: Context;
+  readonly c: AppContext;
   readonly registry: Registry;
   readonly lab: T extends "nothing" ? null : Any extends true ? OfferedLab : Lab;
   readonly scenario: T extends "run" | "state" ? (Any extends true ? OfferedRun : Scenario) : null;
@@ -75,7 +74,7 @@ export type ReadScenario = (runContext: RequestRunContext) => Promise<URLSearchP
 
 /** An endpoint as the app registers it. */
 export interface Endpoint extends EndpointDoc {
-  respond(c: Context, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
+  respond(c: AppContext, registry: Registry, readScenario?: ReadScenario): Promise<Response>;
 }
 
 /** Defines an endpoint. Its declaration gives the query values their types; undeclared parameters are refused. */
@@ -110,7 +109,7 @@ export function defineEndpoint<
       } finally {
         // The body of a response to HEAD is never read, so don't wait for it to be sent.
         runContext.end(c.req.method === "HEAD");
-        c.set(SLICE_COUNT_KEY, runContext.sliceCount);
+        c.set("sliceCount", runContext.sliceCount);
       }
     },
   };
@@ -118,7 +117,7 @@ export function defineEndpoint<
 
 /** The lab that the path names. Throws `not-found` if there is none. */
 async function offeredLab(
-  c: Context,
+  c: AppContext,
   registry: Registry,
   runContext: RequestRunContext,
 ): Promise<OfferedLab> {
@@ -146,7 +145,7 @@ function needsSimulation({ id }: OfferedLab, { operationId }: EndpointDoc): Prob
 
 /** Parses the scenario, query and media types. Throws `invalid-parameters`, `unsupported-media-type` or `not-acceptable`. */
 async function parseRequest(
-  c: Context,
+  c: AppContext,
   lab: OfferedLab | null,
   { takes, query: declaration, requestBody }: EndpointDoc,
   runContext: RequestRunContext,

@@ -1,13 +1,11 @@
-import type { Context } from "hono";
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import type { ExpectedDump } from "../../labs/any_lab.ts";
-import type { Registry } from "../../labs/lab_entry.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
+import type { AppContext } from "../http/app_env.ts";
 import { reprDigest } from "../http/digest.ts";
 import type { RequestRunContext } from "../http/request_run_context.ts";
 import { jsonResponse, LARGE_BODY, streamBytes, textResponse } from "../http/respond.ts";
-import { responseCacheOf } from "../http/response_cache.ts";
 import { ETAG, json, NOT_MODIFIED, REVALIDATION } from "./declarations.ts";
 import { type CaseMetadata, expectedSchema } from "./documents.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -109,7 +107,7 @@ const MAX_CACHED_DUMP_BYTES = 16 * 1024;
 
 /** Responds with the expected dump as formatted by `render`, and adds the provenance and caching headers. */
 function respondWithDump(
-  { c, registry, scenario }: { c: Context; registry: Registry; scenario: OfferedRun },
+  { c, scenario }: { c: AppContext; scenario: OfferedRun },
   variant: string,
   render: (expected: ExpectedDump) => Response,
 ): Promise<Response> {
@@ -123,7 +121,7 @@ function respondWithDump(
     if (ignored.length > 0) response.headers.set("Assay-Ignored", ignored.join(", "));
     // Cache only repeated requests. Skip POST, whose URL doesn't identify the scenario.
     const isCacheable = origin === "cached" && expected.dump.length <= MAX_CACHED_DUMP_BYTES;
-    if (isCacheable && c.req.method !== "POST") responseCacheOf(registry).markCacheable(response);
+    if (isCacheable && c.req.method !== "POST") c.set("cacheable", { response, dump: null });
     return response;
   });
 }

@@ -3,7 +3,6 @@ import { isObject } from "../../base/text/input_text.ts";
 import { parseJson } from "../http/json_body.ts";
 import { anything, type BodyShape, listOf, recordOf } from "../http/json_shape.ts";
 import { originOf, requireOwnOrigin } from "../http/origin.ts";
-import { apiOf } from "../http/own_api.ts";
 import { enforceRateLimit } from "../http/rate_limit.ts";
 import { servedLabs } from "../http/recorded_labs.ts";
 import { readText } from "../http/whole_body.ts";
@@ -55,7 +54,7 @@ export const mcp = defineEndpoint({
     // Leave the scheduler: each tool call becomes an API request that is scheduled separately.
     runContext.end();
     const labs = [...registry, ...(await servedLabs(c))].map(({ id }) => id);
-    const api = apiOf(registry);
+    const api = c.get("api");
     // Only agents need this code.
     const { handleMcp } = await import("../mcp/server.ts");
     return handleMcp(c.req.raw, messages, labs, async ({ path, type, body }) => {

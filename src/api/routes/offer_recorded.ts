@@ -1,4 +1,3 @@
-import type { Context } from "hono";
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
@@ -33,6 +32,7 @@ import type { DigestList } from "../../labs/any_lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordedDigestsText } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
+import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
 import { labFile, openServedLab } from "../http/recorded_labs.ts";
@@ -51,7 +51,7 @@ import {
 } from "./recorded_documents.ts";
 
 /** The entries of `GET /v1/labs` for recorded labs. If a lab's files are invalid, its summary says so. */
-export function recordedLabSummaries(c: Context, served: readonly ServedLab[]) {
+export function recordedLabSummaries(c: AppContext, served: readonly ServedLab[]) {
   return Promise.all(
     served.map(async (one) => {
       try {
@@ -65,7 +65,11 @@ export function recordedLabSummaries(c: Context, served: readonly ServedLab[]) {
 }
 
 /** A file of the lab. Other files in its folder stay private. */
-export async function serveLabFile(c: Context, served: ServedLab, path: string): Promise<Response> {
+export async function serveLabFile(
+  c: AppContext,
+  served: ServedLab,
+  path: string,
+): Promise<Response> {
   const { id } = served;
   const { cases, layout, options, hasInputs } = await withLabFileErrors(
     id,
@@ -97,7 +101,7 @@ function withLabFileErrors<T>(id: string, work: Promise<T>): Promise<T> {
 
 /** A lab with recorded dumps, for one request. */
 export async function offerRecorded(
-  c: Context,
+  c: AppContext,
   served: ServedLab,
   runContext: RequestRunContext,
 ): Promise<OfferedLab> {
@@ -163,7 +167,7 @@ function caseOf(lab: RecordedLab, given: ReadonlyMap<string, string>): RecordedC
 
 /** Uses `no-cache`, because recording the lab again may change the response. */
 function withCaching(
-  c: Context,
+  c: AppContext,
   lab: RecordedLab,
   facts: readonly unknown[],
   make: () => Promise<Response>,
@@ -173,7 +177,7 @@ function withCaching(
 }
 
 function recordedRun(
-  c: Context,
+  c: AppContext,
   lab: RecordedLab,
   one: RecordedCase,
   runContext: RequestRunContext,

@@ -1,4 +1,3 @@
-import type { Context } from "hono";
 import { LIMITS } from "../../base/limits.ts";
 import type { Feed } from "../../diagnose/digests/feed.ts";
 import { annotate } from "../../formats/dump/annotate.ts";
@@ -11,6 +10,7 @@ import { type SuiteScenario, withOlderIds } from "../../labs/parts/suite.ts";
 import { versionsOf } from "../../labs/version.ts";
 import { isReproduced } from "../../report/diagnosis/findings.ts";
 import { renderDigestsReport } from "../../report/runs/digests_report.ts";
+import type { AppContext } from "../http/app_env.ts";
 import { planBody, readBody } from "../http/body.ts";
 import { conditionalResponse, DOCUMENT_CACHE } from "../http/conditional.ts";
 import { StreamedDigest } from "../http/digest.ts";
@@ -26,7 +26,7 @@ import { invalidParameter, type RangeQuery, rangeOf } from "./range.ts";
 
 /** A simulated lab, for one request. */
 export function offerSimulated(
-  c: Context,
+  c: AppContext,
   registry: Registry,
   lab: Lab,
   runContext: RequestRunContext,
@@ -66,7 +66,7 @@ export function offerSimulated(
 }
 
 function simulatedRun(
-  c: Context,
+  c: AppContext,
   registry: Registry,
   scenario: Scenario,
   runContext: RequestRunContext,

@@ -14,7 +14,6 @@ import {
 import { expectedOf } from "../http/expected_store.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
-import { responseCacheOf } from "../http/response_cache.ts";
 import { readHash, readWholeBody } from "../http/whole_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
@@ -65,12 +64,12 @@ export const verify = defineEndpoint({
   isForAnyLab: true,
   ...dumpOrHash(LIMITS.body_bytes),
   responses: REPORT_RESPONSES,
-  async handle({ registry, scenario, query, bodyType }) {
+  async handle({ c, scenario, query, bodyType }) {
     const until = DEPTHS[query.diagnosis ?? "1"];
     const { report, command, cacheableDump } = await scenario.check(bodyType === JSON_TYPE, until);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
-    if (cacheableDump !== null) responseCacheOf(registry).markCacheable(response, cacheableDump);
+    if (cacheableDump !== null) c.set("cacheable", { response, dump: cacheableDump });
     return response;
   },
 });

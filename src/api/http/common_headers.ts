@@ -1,0 +1,23 @@
+import { SPECIFICATION } from "../../report/diagnosis/specification_address.ts";
+import type { Middleware } from "./app_env.ts";
+import { isGetOrHead, setCorsHeaders } from "./cors.ts";
+import { API_HEADERS, PAGE_HEADERS, SVG_HEADERS, setHeaders } from "./headers.ts";
+import { PAGE_FILES } from "./page.ts";
+
+/** Adds the headers for security, caching and CORS, to errors too. */
+export const commonHeaders: Middleware = async (c, next) => {
+  await next();
+  const response = c.res;
+  setHeaders(response, headersOf(c.req.path));
+  // Without this header, Cloudflare would cache the response for two hours, across all host names.
+  if (isGetOrHead(c) && !response.headers.has("Cache-Control")) {
+    response.headers.set("Cache-Control", "no-store");
+  }
+  setCorsHeaders(c, response);
+};
+
+function headersOf(path: string) {
+  if (path === "/" || path.startsWith(PAGE_FILES)) return PAGE_HEADERS;
+  if (path.startsWith(SPECIFICATION) && !path.endsWith(".txt")) return PAGE_HEADERS;
+  return path.endsWith(".svg") ? SVG_HEADERS : API_HEADERS;
+}

@@ -1,0 +1,26 @@
+import { CLIENT_GONE, Problem } from "../../base/errors.ts";
+import type { AppContext } from "./app_env.ts";
+import type { PathAccess } from "./cors.ts";
+import { problemResponse } from "./respond.ts";
+
+export function methodNotAllowed({ methods }: PathAccess) {
+  const allow = methods.join(", ");
+  return (c: AppContext): Response => {
+    const detail = `${c.req.method.slice(0, 80)} is not allowed here; expected ${allow}`;
+    return problemResponse(new Problem("method-not-allowed", [{ detail }], { Allow: allow }));
+  };
+}
+
+export function notFound(c: AppContext): Response {
+  const detail = `there is no ${JSON.stringify(c.req.path.slice(0, 200))}; expected one of the paths in /openapi.json`;
+  return problemResponse(new Problem("not-found", [{ detail }]));
+}
+
+export function errorResponse(error: Error, c: AppContext): Response {
+  if (error instanceof Problem) return problemResponse(error);
+  // A client disconnect isn't a server error, so don't log it.
+  if (c.req.raw.signal.aborted) return new Response(null, { status: CLIENT_GONE });
+  console.error(error);
+  const detail = "the oracle failed; your request is not the cause";
+  return problemResponse(new Problem("internal-error", [{ detail }]));
+}
