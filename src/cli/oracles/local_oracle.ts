@@ -1,5 +1,5 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { unstable_readConfig } from "wrangler";
 import { buildLabs } from "../../build/build_labs.ts";
 import { buildPage, PAGE } from "../../build/build_page.ts";
 import { buildWorker } from "../../build/build_worker.ts";
@@ -30,13 +30,18 @@ export async function bundle(main: string): Promise<string> {
   }
 }
 
-/** The Worker's compatibility date and flags in wrangler.toml. */
+/** The Worker's compatibility date and flags in wrangler.toml. Importing wrangler to read them would take a quarter of the start. */
 export function compatibility(): Compatibility {
-  const config = unstable_readConfig({ config: join(ROOT, "wrangler.toml") });
-  return {
-    compatibilityDate: config.compatibility_date as string,
-    compatibilityFlags: config.compatibility_flags,
+  const toml = readFileSync(join(ROOT, "wrangler.toml"), "utf8");
+  const texts = (key: string): string[] => {
+    const [, value] =
+      new RegExp(`^${key}\\s*=\\s*(\\[[^\\]]*|.*)`, "m").exec(toml.replaceAll(/#.*/g, "")) ?? [];
+    return value?.match(/[\w-]+/g) ?? [];
   };
+  const [compatibilityDate] = texts("compatibility_date");
+  if (compatibilityDate === undefined)
+    throw new UsageError("wrangler.toml has no compatibility_date");
+  return { compatibilityDate, compatibilityFlags: texts("compatibility_flags") };
 }
 
 /** Builds a Worker and starts it under Miniflare on 127.0.0.1. */
