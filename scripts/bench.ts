@@ -3,6 +3,7 @@
  * comparison, then the CPU time of a request to each endpoint. Only compare figures from the same run. Ports that
  * cross_test.sh hasn't built are left out.
  *   -- --short: every part with little work, to see that it runs.
+ *   -- startup: the CPU time of the Worker's start. Fails if it is over the budget.
  *   -- speed: only the simulation, the encoder, small requests and the diagnosis.
  *   -- cpu: only the CPU time of requests.
  *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
@@ -27,6 +28,7 @@ import { benchDiff } from "./support/diff_cpu.ts";
 import { benchExam } from "./support/exam_cpu.ts";
 import { benchLoad } from "./support/mixed_load.ts";
 import { benchRandom } from "./support/random_speed.ts";
+import { benchStartup } from "./support/startup_cpu.ts";
 import { benchVerify } from "./support/verify_cpu.ts";
 
 const LARGE_QUERY = `seed=7&nodes=5&${fullOrShort("rounds=1000000&proposals=100000", "rounds=1000&proposals=100")}`;
@@ -210,6 +212,7 @@ interface Part {
 }
 
 const PARTS: Readonly<Record<string, Part>> = {
+  startup: { run: benchStartup, isOptional: true },
   speed: { run: benchSpeed },
   verify: { run: benchVerify, isOptional: true },
   diff: { run: benchDiff },

@@ -6,6 +6,7 @@ cd "$(dirname "$0")/.."
 . scripts/setup.sh
 . scripts/support/steps.sh
 
+step "the Worker starts within its budget" node scripts/bench.ts startup
 counted judge node scripts/judge.ts 1000000 --seed "$(date +%s)"
 counted laws node scripts/laws.ts 100000 --seed "$(date +%s)"
 counted deep_exam node scripts/deep_exam.ts mistakes

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { compatibility, ROOT, startOracle } from "../../src/cli/oracles/local_oracle.ts";
 import { type Oracle, startWorker } from "../../src/cli/oracles/miniflare_oracle.ts";
+import { fullOrShort } from "./bench_size.ts";
 import { freePlanBindings } from "./free_plan.ts";
 import { median } from "./median.ts";
 
@@ -109,7 +110,7 @@ export async function measureStartupCpu(): Promise<StartupCpu> {
   const emptyTimes: number[] = [];
   const oracleTimes: number[] = [];
   // Alternate, so that a change in the machine's load affects both.
-  for (let i = 0; i < STARTS; i++) {
+  for (let i = 0; i < fullOrShort(STARTS, 1); i++) {
     emptyTimes.push(await readCpuAndStop(await startEmpty()));
     oracleTimes.push(await readCpuAndStop(await startMetered(() => startOracle(settings))));
   }
