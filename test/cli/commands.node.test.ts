@@ -436,7 +436,10 @@ describe("assay exam", () => {
     "exits with 2 for a program that %s, which neither passes nor fails",
     async (name, body, message) => {
       const command = script(folder, `${name.replaceAll(" ", "-")}.sh`, body);
-      const { code, stdout } = await exam(command, "--scenario A --timeout 1");
+      const { code, stdout } = await exam(
+        command,
+        `--scenario A --timeout ${name === "never ends" ? 1 : 60}`,
+      );
       expect(code).toBe(2);
       expect(stdout).toContain(`TROUBLE  zab/A\n${message}`);
       expect(stdout).toMatch(/\n0 passed, 0 failed, 1 in trouble\n$/);

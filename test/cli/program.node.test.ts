@@ -1,11 +1,12 @@
 import { spawn } from "node:child_process";
 import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { programEnvironment, runProgram } from "../../src/cli/program/program.ts";
 import { quoteProgram } from "../../src/cli/program/program_command.ts";
 import {
+  eventually,
   expectEnded,
   isRunning,
   MISSING_PATH,
@@ -24,6 +25,25 @@ type FailedRun = Extract<Awaited<ReturnType<typeof runProgram>>, { kind: "troubl
 
 function timed(program: string, timeoutMilliseconds = PATIENCE) {
   return { program, timeoutMilliseconds };
+}
+
+const HOUR = 3_600_000;
+
+/** From now on, a program's time passes only when the test says so. */
+function stopClock(): void {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+}
+
+/** Runs a script, and lets its time run out once it has written a process id to the file `$1`. */
+async function timeOut(body: string) {
+  stopClock();
+  const folder = temporaryFolder();
+  const running = runProgram(timed(script(folder, "p.sh", body), HOUR), `${folder}/pid`);
+  const pid = await waitForPid(`${folder}/pid`);
+  await eventually(() => expect(vi.getTimerCount()).toBeGreaterThan(0));
+  await vi.advanceTimersByTimeAsync(2 * HOUR);
+  return { result: await running, pid };
 }
 
 test("a file name is quoted for the shell", async () => {
@@ -203,8 +223,9 @@ describe.concurrent("runProgram reports", () => {
 describe("a program whose output is read while it runs", () => {
   test("may print any amount, and isn't timed while it waits for the reader", async () => {
     let bytes = 0;
-    const taken = runProgram(timed("yes | head -c 3000000 #", 400), "", async (chunk) => {
-      if (bytes === 0) await new Promise((resolve) => setTimeout(resolve, 600));
+    stopClock();
+    const taken = runProgram(timed("yes | head -c 3000000 #", HOUR), "", async (chunk) => {
+      if (bytes === 0) vi.advanceTimersByTime(2 * HOUR);
       bytes += chunk.length;
     });
     expect(await taken).toMatchObject({ kind: "output", stdout: Buffer.alloc(0) });
@@ -276,37 +297,27 @@ describe("a program that times out", () => {
   });
 
   test("leaves no process of its group", async () => {
-    const folder = temporaryFolder();
-    const command = script(
-      folder,
-      "p.sh",
-      `trap '' TERM; sh -c 'echo $$ > ${folder}/pid; exec sleep 60' & wait`,
-    );
-    await runProgram(timed(command, 400), "");
-    const pid = Number(readFileSync(`${folder}/pid`, "utf8"));
+    const { pid } = await timeOut(`trap '' TERM; sh -c 'echo $$ > $0; exec sleep 600' $1 & wait`);
     expect(pid).toBeGreaterThan(1);
     await expectEnded(pid);
   });
 
   test("isn't waited for because of a child in another session", async () => {
-    const folder = temporaryFolder();
-    const file = write(
-      folder,
-      "p.mjs",
-      `import { spawn } from "node:child_process";
-       const child = spawn("sleep", ["2"], { detached: true, stdio: "inherit" });
-       child.unref();`,
-    );
-    const start = performance.now();
-    const result = await runProgram(timed(`"${process.execPath}" ${file} &&`, 400), "sleep 60");
+    const detach = `const child = child_process.spawn("sleep", ["600"], { detached: true, stdio: "inherit" });
+      fs.writeFileSync(process.argv[1], child.pid + os.EOL);`;
+    const { result, pid } = await timeOut(`"${process.execPath}" -e '${detach}' $1`);
+    onTestFinished(() => void process.kill(pid));
     expect(result).toMatchObject({ trouble: { kind: "timed-out" } });
-    expect(performance.now() - start).toBeLessThan(1900);
+    expect(isRunning(pid)).toBe(true);
   });
 
   test("has its standard error reported", async () => {
-    const command = script(temporaryFolder(), "p.sh", "echo stuck >&2; exec sleep 60");
-    expect(await runProgram(timed(command, 400), "")).toMatchObject({
-      trouble: { stderr: "stuck\n" },
+    // More than a pipe holds, so the first line has been read when the script goes on.
+    const { result } = await timeOut(
+      "yes stuck | head -c 2000000 >&2; echo $$ > $1; exec sleep 600",
+    );
+    expect(result).toMatchObject({
+      trouble: { kind: "timed-out", stderr: expect.stringMatching(/^stuck\n/) },
     });
   });
 

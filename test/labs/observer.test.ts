@@ -25,10 +25,11 @@ test.each(SCENARIOS)(
     const { run, events } = observed(scenario);
     const messages = events.filter(isMessage);
     expect(new Set(messages.map(({ seq }) => seq)).size).toBe(messages.length);
-    expect(
-      new Set(lab.scope.message_types).size >= new Set(messages.map(({ type }) => type)).size,
-    ).toBe(true);
-    if (messages.length === 0) return;
+    const types = lab.scope.message_types;
+    const hasPeers = types.length > 0 && scenario.parameters.nodes > 1;
+    expect(messages.length > 0).toBe(hasPeers);
+    expect(new Set(messages.map(({ type }) => type)).size).toBeLessThanOrEqual(types.length);
+    if (!hasPeers) return;
     expect(run.messages - messages.length).toBeGreaterThanOrEqual(0);
     expect(run.messages - messages.length).toBeLessThan(50);
   },

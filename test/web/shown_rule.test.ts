@@ -18,12 +18,16 @@ test("the broken step is marked and linked, after the step that it belongs to", 
   expect(paragraphs.filter(({ isBroken }) => isBroken)).toHaveLength(1);
 });
 
-test.each(LABS)("every message of $id has a meaning, and so has each of its letters", (lab) => {
-  for (const { name, section } of lab.messages ?? []) {
-    const lead = shownRule({ rules: [`${lab.id}#${name}`], steps: [] })?.lead;
-    expect(lead, section).toBeDefined();
-    for (const letter of section.match(/\b[a-z]{1,2}\b/g) ?? []) {
-      expect(lead).toContain(`\`${letter}\``);
+test.each(LABS.filter(({ scope }) => scope.message_types.length > 0))(
+  "every message of $id has a meaning, and so has each of its letters",
+  (lab) => {
+    expect.hasAssertions();
+    for (const { name, section } of lab.messages) {
+      const lead = shownRule({ rules: [`${lab.id}#${name}`], steps: [] })?.lead;
+      expect(lead, section).toBeDefined();
+      for (const letter of section.match(/\b[a-z]{1,2}\b/g) ?? []) {
+        expect(lead).toContain(`\`${letter}\``);
+      }
     }
-  }
-});
+  },
+);

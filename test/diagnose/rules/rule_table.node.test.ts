@@ -79,6 +79,8 @@ describe.each(LABS)("$id", (lab) => {
   ).flatMap((rule) => rule.steps);
 
   test("names the handler of each message, and exactly the steps that send it", () => {
+    const sent = Object.keys(sends).map((key) => key.split(" ")[0]);
+    expect(new Set(sent)).toEqual(new Set(lab.scope.message_types));
     for (const { name, section } of lab.messages ?? []) {
       expect(ruleOf(ruleOfSection(`${lab.id}.md, "${section}"`) ?? "#")?.kind).toBe("handler");
       const sending = steps.filter(({ text }) => text.includes(`\`${name}{`)).map(({ id }) => id);
