@@ -6,6 +6,9 @@ const INSTRUMENT = "./test/labs/mutations/global_setup.ts";
 
 const COMMANDS = "test/cli/**/*.test.ts";
 
+/** The main path of each command. */
+const MAIN_PATHS = ["test/cli/main.node.test.ts", "test/cli/serve.node.test.ts"];
+
 /** Replaces a module, so it has a process of its own. */
 const ISOLATED = "test/cli/ring.node.test.ts";
 
@@ -41,13 +44,16 @@ const COMMAND_LINE = {
 };
 
 /**
- * The projects. `core` runs the pure core under Node. `shells` runs the command line, `page` the page in Chromium. `worker`
- * runs the HTTP API in workerd, the runtime that is deployed.
+ * The projects. `core` runs the pure core under Node. `commands` and `shells` run the command line, `page` the page in Chromium.
+ * `worker` runs the HTTP API in workerd, the runtime that is deployed.
  */
 export default defineConfig({
   test: {
     tags: [
-      { name: "deep", description: "Slow and worth it: `npm run deep` runs it, verify.sh not." },
+      {
+        name: "deep",
+        description: "Slow and worth it: .ci/run runs it, verify.sh and npm test do not.",
+      },
     ],
     projects: [
       {
@@ -62,7 +68,15 @@ export default defineConfig({
           experimental: NATIVE,
         },
       },
-      { test: { ...COMMAND_LINE, name: "shells", exclude: [ISOLATED], isolate: false } },
+      { test: { ...COMMAND_LINE, name: "commands", include: MAIN_PATHS, isolate: false } },
+      {
+        test: {
+          ...COMMAND_LINE,
+          name: "shells",
+          exclude: [ISOLATED, ...MAIN_PATHS],
+          isolate: false,
+        },
+      },
       { test: { ...COMMAND_LINE, name: "alone", include: [ISOLATED] } },
       {
         test: {

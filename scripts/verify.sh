@@ -1,12 +1,8 @@
 #!/usr/bin/env bash
-# Checks format, lint and types, and runs the quick tests. Needs bash, npm and a Chromium, which it installs if it can. Ends with
-# `=== OK ===`.
+# Checks format, lint and types, and runs the quick tests of the engine and the Worker, and the main path of each command. Needs only
+# bash and npm. Ends with `=== OK ===`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-bash scripts/setup_browser.sh &
-browser=$!
-# If npm is missing, wait for the browser first: both may need apt-get, which only runs once at a time.
-command -v npm >/dev/null || wait "$browser" || exit 2
 . scripts/setup.sh
 . scripts/support/steps.sh
 
@@ -19,7 +15,7 @@ step "format and lint" biome check --error-on-warnings .
 # Several checkers would each check the types that they share.
 step "types" tsc -b src/cli src/web --checkers 1
 wait "$build" || true
-wait "$browser" || { echo "the tests did not run: Chromium is missing" >&2 && exit 2; }
-tests quick
+tests quick core worker commands
+echo "not run here: the web UI and the rest of the command line (bash scripts/integration.sh), and slow tests (npm run deep)"
 finish verify
 echo "=== OK ==="

@@ -1,12 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SHORT_RUNS } from "../scripts/support/short_run_table.ts";
+import { findUnrunTests } from "../scripts/support/test_reports.ts";
 
 /** The CI stages, and the scripts that they call. */
 const RUN_WHOLE = [
   "bash .ci/run",
   "bash scripts/verify.sh",
   "bash scripts/cross_test.sh",
+  "bash scripts/integration.sh",
   "npm run deep",
   "npm run nightly",
   "node scripts/judge.ts",
@@ -19,4 +21,15 @@ test("CI runs every script that CONTRIBUTING.md names", () => {
   const commands = [...RUN_WHOLE, ...SHORT_RUNS.map(({ command }) => command)];
   const isRun = (name: string) => commands.some((command) => `${command} `.startsWith(`${name} `));
   expect(named.filter((name) => !isRun(name.replace(" LAB", "")))).toEqual([]);
+});
+
+test("finds the tests and files that ran in no stage", () => {
+  const report = (...statuses: string[]) => ({
+    testResults: [
+      { name: "a", assertionResults: statuses.map((status, i) => ({ fullName: i, status })) },
+    ],
+  });
+  const [quick, deep] = [report("passed", "skipped"), report("skipped", "failed")];
+  expect(findUnrunTests(["a"], [[quick, deep]])).toEqual([]);
+  expect(findUnrunTests(["a", "b"], [[quick, deep], [quick]])).toEqual(["b", "a > 1"]);
 });

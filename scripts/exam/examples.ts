@@ -61,7 +61,7 @@ function runExample(command: string, origin: string, folder: string): Promise<st
 }
 
 /** Replaces the platform in the output, so that an example prints the same on every machine. */
-export function normalizePlatform(printed: string): string {
+function normalizePlatform(printed: string): string {
   return printed.replace(/^(machine +).*$/m, "$1linux x64");
 }
 

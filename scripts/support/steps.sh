@@ -19,29 +19,36 @@ step() {
   fi
 }
 
-# tests quick|deep: runs the tests of that kind. Each counts as one check.
+# tests quick|deep|all GROUP...: runs the tests of that kind. Each counts as one check. A group is projects of vitest, with commas.
 tests() {
-  local kind=$1 start=$SECONDS tests_passed tests_failed left failure
-  local options=(--maxWorkers=1 --hideSkippedTests --reporter=default --reporter=json --tags-filter="$([ "$kind" = deep ] || echo '!')deep")
-  echo "--- $kind tests"
-  mkdir -p build
-  rm -f build/tests_{cli,core,web}.json
-  # Three groups run side by side, with one process per project: a second would load and optimize the same code again.
-  vitest run --project core "${options[@]}" --outputFile.json=build/tests_core.json >build/tests_core.log 2>&1 &
-  local core=$!
-  vitest run --project page --project worker "${options[@]}" --outputFile.json=build/tests_web.json >build/tests_web.log 2>&1 &
-  vitest run --project '!core' --project '!page' --project '!worker' "${options[@]}" --outputFile.json=build/tests_cli.json || true
-  wait "$core" "$!" || true
-  # workerd warns whenever a test reads NDJSON as text.
-  sed '/^console warning; message = Called .text() on an HTTP body/d' build/tests_{core,web}.log
+  local kind=$1 start=$SECONDS tests_passed tests_failed failure group project pids=() reports=()
+  local folder="build/tests/$kind" options=(--maxWorkers=1 --hideSkippedTests --reporter=default --reporter=json)
+  shift
+  case $kind in
+    quick) options+=(--tags-filter='!deep') ;;
+    deep) options+=(--tags-filter=deep) ;;
+  esac
+  echo "--- $kind tests: $*"
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  # The groups run side by side, with one process per project: a second would load and optimize the same code again.
+  for group; do
+    local projects=()
+    for project in ${group//,/ }; do projects+=(--project "$project"); done
+    reports+=("$folder/$group.json")
+    # workerd warns whenever a test reads NDJSON as text.
+    vitest run "${projects[@]}" "${options[@]}" --outputFile.json="$folder/$group.json" 2>&1 |
+      grep --line-buffered -av '^console warning; message = Called .text() on an HTTP body' &
+    pids+=("$!")
+  done
+  wait "${pids[@]}" || true
   {
-    read -r tests_passed tests_failed left
+    read -r tests_passed tests_failed
     while IFS= read -r failure; do failures+=("$failure"); done
-  } < <(node scripts/support/totals.ts "$kind" build/tests_{cli,core,web}.json)
+  } < <(node scripts/support/totals.ts "$kind" "${reports[@]}")
   passed=$((passed + tests_passed))
   failed=$((failed + tests_failed))
   echo "    $((SECONDS - start)) s: $tests_passed passed, $tests_failed failed"
-  if [ "$kind" = quick ]; then echo "    $left slow tests did not run here; npm run deep and .ci/run run them"; fi
 }
 
 # counted NAME COMMAND...: runs a command that prints its own totals, `NAME: N passed, N failed`, and adds them.

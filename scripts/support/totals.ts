@@ -1,43 +1,30 @@
 /**
- * `totals.ts quick|deep REPORT...` prints `<passed> <failed> <left>` for JSON reports of vitest, then a line for each failure. The tag
- * `deep` tells the two kinds of tests apart; `left` counts the other kind. A skipped test, a file that couldn't run and a missing report
- * count as failures, so that nothing looks green that didn't run.
+ * `totals.ts quick|deep|all REPORT...` prints `<passed> <failed>` for JSON reports of vitest, then a line for each failure. The tag
+ * `deep` tells the kinds of tests apart. A skipped test of the kind, a file that couldn't run and a missing report count as failures,
+ * so that nothing looks green that didn't run.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-
-interface VitestReport {
-  readonly success: boolean;
-  readonly testResults: readonly {
-    readonly name: string;
-    readonly message: string;
-    readonly assertionResults: readonly {
-      readonly fullName: string;
-      readonly status: string;
-      readonly failureMessages: readonly string[] | null;
-      readonly tags: readonly string[];
-    }[];
-  }[];
-}
+import { readReport } from "./test_reports.ts";
 
 const [kind, ...reports] = process.argv.slice(2);
 const failures: string[] = [];
-let [passed, left] = [0, 0];
+let passed = 0;
 
 const firstLine = (text: string): string =>
   stripVTControlCharacters(text).replace(/\n.*/s, "").slice(0, 200);
 
 function count(report: string): void {
-  const { success, testResults } = JSON.parse(readFileSync(report, "utf8")) as VitestReport;
+  const { success, testResults } = readReport(report);
   const before = { passed, failed: failures.length };
   for (const { name, message, assertionResults } of testResults) {
     const file = relative(".", name);
     if (message !== "") failures.push(`${file}: ${firstLine(message)}`);
     for (const { fullName, status, failureMessages, tags } of assertionResults) {
       const why = failureMessages?.[0] ?? status;
-      if (tags.includes("deep") !== (kind === "deep")) left++;
-      else if (status === "passed") passed++;
+      if (kind !== "all" && tags.includes("deep") !== (kind === "deep")) continue;
+      if (status === "passed") passed++;
       else failures.push(`${file} > ${firstLine(fullName)}: ${firstLine(why)}`);
     }
   }
@@ -50,4 +37,4 @@ for (const report of reports) {
   if (existsSync(report)) count(report);
   else failures.push(`${report}: vitest wrote no report`);
 }
-console.log([`${passed} ${failures.length} ${left}`, ...failures].join("\n"));
+console.log([`${passed} ${failures.length}`, ...failures].join("\n"));

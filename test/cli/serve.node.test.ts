@@ -1,12 +1,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { expect, onTestFinished } from "vitest";
-import { testRows } from "../support/deep.ts";
+import { expect, onTestFinished, test } from "vitest";
 import { orchardDump, writeOrchard } from "../support/orchard.ts";
 import { eventually, ROOT, temporaryFolder } from "./support.ts";
 
-testRows(1, ["SIGTERM", "SIGKILL"])(
+test.each(["SIGTERM", "SIGKILL"])(
   "the oracle starts from any folder, and ends on %s",
   async (signal) => {
     const cwd = temporaryFolder();

@@ -1,0 +1,59 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { simulate } from "../../src/labs/expected.ts";
+import { writeLab } from "./input_lab.ts";
+import { HASH_OF_A, mutantProgram, published, runCli, temporaryFolder, write } from "./support.ts";
+
+/** The main path of each command. verify.sh runs this file, and leaves the other tests of the command line to integration.sh. */
+
+const folder = temporaryFolder();
+const dump = simulate(published("A"));
+const WORDS = {
+  RIGHT: mutantProgram("kv none"),
+  WRONG: mutantProgram("zab counter-from-zero"),
+  "right.bin": write(folder, "right.bin", dump),
+  "wrong.bin": write(folder, "wrong.bin", dump.with(29, 4)),
+  "a.ksy": write(folder, "a.ksy", "meta: {id: a}\nseq: [{id: height, size-eos: true}]\n"),
+  "types.txt": write(
+    folder,
+    "types.txt",
+    "type = struct Tree {\n/* 0 | 4 */ int height;\n/* total size (bytes): 4 */\n}\n",
+  ),
+  LAB: writeLab("input: a.in", { "a.in": "a" }),
+  NEW: join(folder, "mine"),
+};
+
+const PATHS = [
+  ["exam --lab kv --program RIGHT", 0, "0 failed"],
+  ["exam --lab zab --scenario D --program WRONG", 1, "counter-from-zero"],
+  ["verify --lab zab --scenario A wrong.bin", 1, "nodes[0].last_zxid.counter"],
+  ["expected --lab zab --scenario A", 0, HASH_OF_A],
+  ["diff right.bin wrong.bin", 1, "byte 29"],
+  ["random --lab kv --count 2 --program RIGHT", 0, "2 passed"],
+  ["contract --lab kv --scenario A --program RIGHT", 0, "0 broken"],
+  ["explain --lab kv --budget 1 --program RIGHT", 0, "MATCH"],
+  ["bisect --lab zab --scenario A --program WRONG", 1, "166"],
+  ["events --lab zab --scenario A --program WRONG", 1, "166"],
+  ["trace --lab zab --scenario D --until 2", 0, "tick"],
+  ["episodes --lab zab --scenario A", 0, "node 2"],
+  ["labs", 0, HASH_OF_A],
+  ["bugs --lab zab", 0, "counter-from-zero"],
+  ["mutant zab none --seed 42 --nodes 3 --rounds 1000 --proposals 5", 0, HASH_OF_A],
+  ["record --lab LAB --program cat", 0, "new"],
+  ["export --lab kv --suite published NEW", 0, "mine"],
+  ["layout types.txt Tree", 0, "height"],
+  ["annotate right.bin --layout a.ksy", 0, "height"],
+];
+
+test.each(PATHS)("assay %s ends with %i", async (line, code, printed) => {
+  const result = await runCli(line.split(" ").map((word) => WORDS[word] ?? word));
+  expect(result, result.stderr).toMatchObject({ code, stdout: expect.stringContaining(printed) });
+});
+
+test("--help lists every command once, and each has a main path", async () => {
+  const listed = (await runCli(["--help"])).stdout.match(/(?<=^ {2}assay )\w+(?= {2})/gm);
+  const known = (await runCli(["?"])).stderr.split("one of ")[1].match(/\w+/g);
+  expect(listed.toSorted()).toEqual(known.toSorted());
+  // serve has a file of its own, which verify.sh runs too.
+  expect(new Set([...PATHS.map(([line]) => line.split(" ")[0]), "serve"])).toEqual(new Set(known));
+});
