@@ -306,6 +306,7 @@ test("a renamed suite is listed and found under both ids", async () => {
     ["catalogue", undefined],
     ["thorough", undefined],
     ["complete", "catalogue"],
+    ["basic", undefined],
   ]);
   const [, catalogue, , complete] = suites;
   const href = "/v1/labs/zab/suites/complete";
@@ -337,11 +338,13 @@ describe("known bugs", () => {
         { suite: "catalogue" },
         { suite: "thorough" },
         { suite: "complete", alias_of: "catalogue" },
+        { suite: "basic" },
       ],
     });
     expect(await getJson("/v1/labs/kv/bugs/heal-forgotten")).toMatchObject({
       is_observable: false,
       fails: [
+        { always: [], sometimes: [] },
         { always: [], sometimes: [] },
         { always: [], sometimes: [] },
         { always: [], sometimes: [] },

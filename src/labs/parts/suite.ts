@@ -120,9 +120,12 @@ export function withOlderIds(suites: readonly Suite[]): ListedSuite[] {
     const suite = suiteById(suites, id);
     return suite === null ? [] : [{ suite, alias_of }];
   });
-  const listed = (some: readonly Suite[]) => some.map((suite) => ({ suite }));
-  // `basic` is last, because clients may rely on the positions of the others.
-  return [...listed(diagnosticSuites(suites)), ...older, ...listed(suites.filter(isBasic))];
+  return withBasicLast([...suites.map((suite) => ({ suite })), ...older]);
+}
+
+/** The order of lists in JSON, whose readers may rely on the positions of the other suites. */
+export function withBasicLast(suites: readonly ListedSuite[]): ListedSuite[] {
+  return suites.toSorted((a, b) => Number(isBasic(a.suite)) - Number(isBasic(b.suite)));
 }
 
 /** The scenarios of each suite that aren't in an earlier one, for lists that name each scenario once. */

@@ -8,6 +8,7 @@ import {
   firstSuiteDetecting,
   isKnownTo,
   type ListedSuite,
+  withBasicLast,
 } from "../../labs/parts/suite.ts";
 import { columnLines } from "../words/labelled.ts";
 
@@ -58,7 +59,7 @@ export function bugDocument(suites: readonly ListedSuite[], bug: Bug): BugDocume
     fix: text.fix,
     readings: variants,
     is_observable,
-    fails: suites.flatMap(({ suite, ...alias }) => {
+    fails: withBasicLast(suites).flatMap(({ suite, ...alias }) => {
       if (!isKnownTo(suite, bug.id)) return [];
       const { always, sometimes } = failingScenariosOf(suite, bug.id);
       return [{ suite: suite.id, ...alias, always: [...always], sometimes: [...sometimes] }];
