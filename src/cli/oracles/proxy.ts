@@ -1,4 +1,5 @@
-import type { IncomingMessage } from "node:http";
+import type { Agent, IncomingMessage } from "node:http";
+import { BlockList, isIP } from "node:net";
 import { Readable } from "node:stream";
 import { notice } from "../usage.ts";
 
@@ -11,48 +12,68 @@ export function proxyFor(protocol: string, env: NodeJS.ProcessEnv): string | nul
   return proxy.includes("://") ? proxy : `http://${proxy}`;
 }
 
-/** Loaded on demand: importing it also loads Node's whole `fetch`, which commands without an endpoint don't need. */
-const loadHttp = () => process.getBuiltinModule("node:http");
-
-/** Set on the first request, since a command talks to only one oracle. */
-let hasProxy: boolean | undefined;
-
-/** `fetch` through the environment's proxy, if there is one. */
-export function fetchWithProxy(url: string, init: RequestInit): Promise<Response> {
-  const { protocol } = new URL(url);
-  hasProxy ??= configureProxy(protocol);
-  return hasProxy && protocol === "http:" ? fetchWithoutTunnel(url, init) : fetch(url, init);
+/** Whether a host is an address in a range such as `10.0.0.0/8`. Like curl, it resolves no names. */
+export function isInRange(hostname: string, range: string): boolean {
+  const address = hostname.replace(/^\[|\]$/g, "");
+  const [, network = "", bits] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
+  const version = isIP(address);
+  const [family, maxBits] = version === 4 ? (["ipv4", 32] as const) : (["ipv6", 128] as const);
+  const prefix = Number(bits ?? maxBits);
+  if (version === 0 || isIP(network) !== version || prefix > maxBits) return false;
+  const list = new BlockList();
+  list.addSubnet(network, prefix, family);
+  return list.check(address, family);
 }
 
-/** Returns whether it has set a proxy. The notices don't quote its URL, which may hold a password. */
-function configureProxy(protocol: string): boolean {
+/** Loaded on demand: importing it also loads Node's whole `fetch`, which commands without an endpoint don't need. */
+const loadClient = (protocol: string) =>
+  process.getBuiltinModule(protocol === "https:" ? "node:https" : "node:http");
+
+/** By origin; null if it needs no proxy. */
+const agents = new Map<string, Agent | null>();
+
+/** Sends one request, through the environment's proxy if there is one. Follows no redirect. */
+export function fetchWithProxy(address: string, init: RequestInit): Promise<Response> {
+  const url = new URL(address);
+  if (!agents.has(url.origin)) agents.set(url.origin, createAgent(url));
+  const agent = agents.get(url.origin);
+  return agent ? fetchWithAgent(url, init, agent) : fetch(address, { ...init, redirect: "manual" });
+}
+
+/** The notices don't quote the proxy's URL, which may hold a password. */
+function createAgent({ protocol, hostname }: URL): Agent | null {
   const { no_proxy, NO_PROXY, NODE_USE_ENV_PROXY } = process.env;
   const proxy = proxyFor(protocol, process.env);
-  if (proxy === null || NODE_USE_ENV_PROXY === "1") return false;
+  if (proxy === null) return null;
+  const { Agent } = loadClient(protocol);
+  const bypassed = (no_proxy || NO_PROXY || "").match(/[^\s,]+/g) ?? [];
+  // Node doesn't read ranges, so with NODE_USE_ENV_PROXY its `fetch` would take the proxy.
+  if (bypassed.some((range) => isInRange(hostname, range))) return new Agent({ keepAlive: true });
+  if (NODE_USE_ENV_PROXY === "1") return null;
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
     notice("assay: connecting without the proxy, because its address is not an http(s) URL");
-    return false;
+    return null;
   }
-  const http = loadHttp();
-  if (http.setGlobalProxyFromEnv === undefined) {
+  // Agents of older versions may ignore `proxyEnv`.
+  if (!("setGlobalProxyFromEnv" in loadClient("http:"))) {
     notice(
       "assay: connecting without the proxy; use Node 24.14, or Node 22.21 with NODE_USE_ENV_PROXY=1",
     );
-    return false;
+    return null;
   }
   // For curl, a name also stands for its subdomains.
-  const bypassed = (no_proxy || NO_PROXY || "").replaceAll(/(?<=^|[\s,])\w[^\s,]*/g, "$&,.$&");
-  http.setGlobalProxyFromEnv({ http_proxy: proxy, https_proxy: proxy, no_proxy: bypassed });
-  return true;
+  const names = bypassed.map((name) => name.replace(/^\.?(\w.*)/, "$1,.$1"));
+  const proxyEnv = { http_proxy: proxy, https_proxy: proxy, no_proxy: names.join() };
+  return new Agent({ keepAlive: true, proxyEnv });
 }
 
 /** Node's `fetch` asks the proxy for a tunnel even for plain HTTP, unlike curl. Many proxies allow tunnels only to port 443. */
-async function fetchWithoutTunnel(url: string, init: RequestInit): Promise<Response> {
+async function fetchWithAgent(url: URL, init: RequestInit, agent: Agent): Promise<Response> {
   const { method, signal, body } = init;
   const headers = Object.fromEntries(new Headers(init.headers));
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    loadHttp()
-      .request(url, { method, headers, signal: signal ?? undefined }, resolve)
+    loadClient(url.protocol)
+      .request(url, { agent, method, headers, signal: signal ?? undefined }, resolve)
       .on("error", reject)
       .end(body);
   });
