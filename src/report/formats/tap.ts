@@ -17,8 +17,8 @@ import { visible } from "../words/visible.ts";
 type Diagnostic = Readonly<Record<string, string | number | readonly string[] | null>>;
 
 /**
- * The exam in the Test Anything Protocol, version 14 (testanything.org). A case that is known to fail
- * is `not ok` with the directive TODO, which a harness does not count as a failure.
+ * The exam in the Test Anything Protocol, version 13 (testanything.org): Perl's prove refuses 14. A case that is known
+ * to fail is `not ok` with the directive TODO, which a harness does not count as a failure.
  */
 export function renderTap(exam: Exam, more: readonly string[] = []): string {
   const points = [
@@ -35,7 +35,7 @@ export function renderTap(exam: Exam, more: readonly string[] = []): string {
       diagnostic: { message, outcome: kind },
     })),
   ];
-  const lines = ["TAP version 14", `1..${points.length}`];
+  const lines = ["TAP version 13", `1..${points.length}`];
   for (const [index, { isOk, name, directive, diagnostic: block }] of points.entries()) {
     lines.push(`${isOk ? "ok" : "not ok"} ${index + 1} - ${description(name)}${directive}`);
     if (block !== null) lines.push(...yaml(block));
@@ -77,7 +77,12 @@ function yaml(block: Diagnostic): string[] {
     if (value === null) return [];
     if (typeof value === "number") return [`${key}: ${value}`];
     if (typeof value === "string") return [`${key}: ${JSON.stringify(visible(value))}`];
-    return [`${key}:`, ...value.map((line) => `  - ${JSON.stringify(line)}`)];
+    return [`${key}:`, ...value.map((line) => `  - ${listItem(line)}`)];
   });
   return ["---", ...lines, "..."].map((line) => `  ${line}`);
+}
+
+/** prove takes a colon after an item's first word for a mapping, even inside quotes, so that colon is escaped. */
+function listItem(line: string): string {
+  return JSON.stringify(line).replace(/(?<=^[^ ]+ *):(?= )/g, "\\x3a");
 }
