@@ -187,7 +187,9 @@ function requestContents(endpoint: Endpoint, lab: Lab | null): Json {
   const isJsonRespelled = BYTES_TYPE in content && hasLabParameter(endpoint, lab);
   const spell = (type: string) =>
     isJsonRespelled && type === JSON_TYPE ? `${type}; charset=utf-8` : type;
-  const rank = (type: string) => ("schema" in (content[type] as Json) ? 0 : 1);
+  // Its Rust client sends a body of type string as JSON, so text comes after bytes.
+  const rank = (type: string) =>
+    "schema" in (content[type] as Json) && !type.startsWith("text/") ? 0 : 1;
   const types = Object.keys(content).toSorted((a, b) => rank(a) - rank(b));
   return Object.fromEntries(types.map((type) => [spell(type), content[type]]));
 }

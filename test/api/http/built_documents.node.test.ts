@@ -63,3 +63,11 @@ test("a generated client can post a dump to a user's own lab, and read the repor
   expect(JSON.stringify(components)).not.toContain('"type":["number","string"');
   expect(paths["/v1/labs/{lab}/trace"]).toBeUndefined();
 });
+
+test("a generated client posts digests and events as bytes", () => {
+  const { paths } = JSON.parse(builtDocuments(LABS).get("/openapi.json") as string);
+  for (const path of ["{lab}/digests", "zab/events"]) {
+    const { content } = paths[`/v1/labs/${path}/verify`].post.requestBody;
+    expect(Object.keys(content)[0]).toBe("application/octet-stream");
+  }
+});
