@@ -6,6 +6,7 @@
  *   -- startup: the CPU time of the Worker's start. Fails if it is over the budget.
  *   -- speed: only the simulation, the encoder, small requests and the diagnosis.
  *   -- cpu: only the CPU time of requests.
+ *   -- causes: the CPU time of a looked-up cause in ZAB's `thorough`, beside the verdict alone.
  *   -- load: requests a second for a mixed load from 1, 8 and 128 clients at once.
  *   -- verify: the CPU time of `assay verify` for wrong dumps, until its first line and until its end.
  *   -- random: how long `assay random` takes, beside the same runs from a shell loop.
@@ -23,6 +24,7 @@ import { LABS } from "../src/labs/index.ts";
 import type { Lab } from "../src/labs/lab.ts";
 import { PORTS, programOf } from "./exam/ports.ts";
 import { fullOrShort, sample } from "./support/bench_size.ts";
+import { benchCauses } from "./support/cause_cpu.ts";
 import { benchEndpoints } from "./support/cpu_per_endpoint.ts";
 import { benchDiff } from "./support/diff_cpu.ts";
 import { benchExam } from "./support/exam_cpu.ts";
@@ -220,6 +222,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   exam: { run: benchExam },
   load: { run: benchLoad },
   cpu: { run: benchEndpoints },
+  causes: { run: benchCauses },
 };
 
 const { values, positionals } = parseArgs({

@@ -15,6 +15,9 @@ export type CauseVariants = readonly Hypothesis[];
 /** The share of the diagnosis budget for simulating dumps that the precomputed tables lack. */
 const BUDGET_SHARE = 1 / 100;
 
+/** Parsing the flags of all scenarios takes longer than ranking them. */
+const parsedScenarios = new WeakMap<SuiteScenario, Scenario>();
+
 /**
  * The id of the listed scenario whose dump distinguishes the most causes; null if there is none. Known bugs have priority. `all` has
  * the likeliest cause first, and `seen` has the scenarios that were already run.
@@ -42,7 +45,8 @@ export async function bestDistinguishingScenario(
   let best = { id: null as string | null, pairs: 0 };
   for (const { listed, max } of ranked) {
     if (max <= best.pairs) break;
-    const scenario = scenarioOfSuite(lab, listed);
+    const scenario = parsedScenarios.get(listed) ?? scenarioOfSuite(lab, listed);
+    parsedScenarios.set(listed, scenario);
     const ran = new Map<Hypothesis, string>();
     for (const one of rivals.flat()) {
       const isTooLong = scenario.steps > Math.min(steps, LIMITS.naming_steps);

@@ -8,6 +8,11 @@ import type { Hypothesis } from "./hypotheses.ts";
 /** The assumed work of a run that fails within a step, for example in an endless loop. */
 const UNITS_PER_FAILURE = 10_000;
 
+interface HypothesisDump {
+  readonly dump: Uint8Array | null;
+  readonly work: number;
+}
+
 /**
  * The dump that a hypothesis gives in a scenario, and the work of its run. The dump is null if the hypothesis has no effect, or the
  * run doesn't finish. `correctRun` must be finished; encoding changes reuse it instead of simulating.
@@ -18,10 +23,20 @@ export async function dumpOfHypothesis(
   correctRun: Run,
   runContext: RunContext | undefined,
   limits: ChangedRunOptions = scaledLimits(workOf(correctRun), 1),
-): Promise<{ readonly dump: Uint8Array | null; readonly work: number }> {
+): Promise<HypothesisDump> {
   const { part } = hypothesis;
   if (part.of === "layout") return { dump: correctRun.dump(part.change), work: 0 };
   if (part.of === "encoding") return { dump: correctRun.dump(part.bugVariant), work: 0 };
+  return runHypothesis(hypothesis, scenario, runContext, limits);
+}
+
+/** Like {@link dumpOfHypothesis}, for a hypothesis that changes the run. */
+export async function runHypothesis(
+  hypothesis: Hypothesis,
+  scenario: Scenario,
+  runContext: RunContext | undefined,
+  limits: ChangedRunOptions,
+): Promise<HypothesisDump> {
   await hypothesis.prepare?.(scenario, runContext);
   let run: Run | null = null;
   let work = 0;

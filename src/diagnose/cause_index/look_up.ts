@@ -8,7 +8,7 @@ import type { Lab, Run, Scenario } from "../../labs/lab.ts";
 import type { SuiteScenario } from "../../labs/parts/suite.ts";
 import type { Matches } from "../budget.ts";
 import type { Hypothesis } from "../hypotheses.ts";
-import { dumpOfHypothesis } from "../hypothesis_dump.ts";
+import { dumpOfHypothesis, runHypothesis } from "../hypothesis_dump.ts";
 import type { SingleCauses } from "../single_causes.ts";
 import {
   directoryPath,
@@ -36,6 +36,20 @@ export async function lookUpCauses(
   return causes && (await isRefuted(causes.hypotheses, scenario, sha256, runContext))
     ? null
     : causes;
+}
+
+/** What the index blames for a hash; null if it has no entry. This runs nothing, so a diagnosis must confirm it. */
+export async function lookUpKind(
+  scenario: Scenario,
+  sha256: string,
+  runContext: RunContext,
+): Promise<"state" | "encoding" | null> {
+  const causes = await readCauses(scenario, sha256, runContext);
+  return causes && (causes.hypotheses.some(changesEncoding) ? "encoding" : "state");
+}
+
+function changesEncoding({ part }: Hypothesis): boolean {
+  return part.of === "encoding" || part.of === "layout";
 }
 
 /** Finds the candidates whose index has this hash, split by whether a known bug or only a mutation gives it. */
@@ -109,6 +123,12 @@ function matches<T>([tried, leftOut]: SearchExtent, found: readonly T[]): Matche
 /** Finished runs, cached for the lifetime of the scenario's expected dump. */
 const correctRuns = new WeakMap<Scenario, Run>();
 
+async function correctRunOf(scenario: Scenario, runContext: RunContext | undefined): Promise<Run> {
+  const run = correctRuns.get(scenario) ?? (await runInSlices(runScenario(scenario), runContext));
+  correctRuns.set(scenario, run);
+  return run;
+}
+
 /**
  * Whether a cause no longer gives the dump. The fingerprint covers the code of the simulation's mutations, but other causes keep their
  * ids when somebody edits them. So these are run again, the likeliest first, as far as the budget allows.
@@ -121,11 +141,9 @@ async function isRefuted(
 ): Promise<boolean> {
   let budget = runContext?.diagnosis_work ?? LIMITS.changed_work;
   for (const one of hypotheses.filter(({ part }) => part.of !== "simulation")) {
-    const correct =
-      correctRuns.get(scenario) ?? (await runInSlices(runScenario(scenario), runContext));
-    correctRuns.set(scenario, correct);
-    const limits = { message_limit: budget };
-    const { dump, work } = await dumpOfHypothesis(one, scenario, correct, runContext, limits);
+    const { dump, work } = changesEncoding(one)
+      ? await dumpOfHypothesis(one, scenario, await correctRunOf(scenario, runContext), runContext)
+      : await runHypothesis(one, scenario, runContext, { message_limit: budget });
     if (dump === null) return work < budget;
     if ((await sha256Hex(dump)) !== sha256) return true;
     budget -= work + unitsOfDump(dump.length);

@@ -17,7 +17,7 @@ import {
   detectWrongParameter,
   shapeOf,
 } from "../difference_shape.ts";
-import type { Diagnosis } from "../findings.ts";
+import { type Diagnosis, isReproducing } from "../findings.ts";
 import {
   differencesByKind,
   findRunbookRows,
@@ -72,10 +72,43 @@ export async function checkSubmission(
   runContext?: RunContext,
 ): Promise<Findings> {
   const findings = locateDifference(expected, submission, registry);
+  return checkFurther(await addShift(findings, runContext), until, registry, runContext);
+}
+
+/**
+ * A shortcut for a report that shows only the first difference and its cause; null unless the cause index explains the dump. It leaves
+ * out the broken invariants, and aligns the dumps only if fields may have moved in an unknown way.
+ */
+export async function checkByIndex(
+  expected: Expected,
+  submission: Submission,
+  registry: Registry,
+  runContext?: RunContext,
+): Promise<Findings | null> {
+  const { kind, sha256 } = submission;
+  if (runContext?.readIndex === undefined || kind === "hash" || sha256 === expected.sha256)
+    return null;
+  const { lookUpKind } = await import("../cause_index/look_up.ts");
+  const blamed = await lookUpKind(expected.scenario, sha256, runContext);
+  if (blamed === null) return null;
+  let located = locateDifference(expected, submission, registry, { checksInvariants: false });
+  if (blamed === "encoding") {
+    located = await addShift(located, runContext);
+    if (located.shift === null && !isInPlace(located))
+      located = await addAlignment(located, runContext);
+  }
+  const findings = await addDiagnosis(located, "diagnosis", registry, runContext);
+  return findings.diagnosis?.findings.some(isReproducing) ? findings : null;
+}
+
+/** Whether the dump has the expected size, and parses. */
+function isInPlace(findings: Findings): boolean {
   const dumps = comparedDumps(findings);
-  const shift =
-    dumps && (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext));
-  return checkFurther(withShift(findings, shift), until, registry, runContext);
+  return (
+    dumps !== null &&
+    dumps.actual.length === dumps.expected.length &&
+    isReadable(dumps.map, dumps.actual)
+  );
 }
 
 /** Continues with the missing stages up to `until`. */
@@ -98,6 +131,7 @@ function locateDifference(
   expected: Expected,
   submission: Submission,
   registry: Registry,
+  { checksInvariants = true } = {},
 ): Findings {
   const { scenario, dump } = expected;
   const comparison = submission.kind === "dump" ? submission.comparison : null;
@@ -120,7 +154,7 @@ function locateDifference(
       ? null
       : comparison &&
         (detectWrongParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
-    violations: isForeign ? [] : violationsOf(scenario.lab, bytes),
+    violations: isForeign || !checksInvariants ? [] : violationsOf(scenario.lab, bytes),
     shift: null,
     stage: "place",
     alignment: null,
@@ -133,6 +167,13 @@ function comparedDumps({ expected, submission, verdict }: Findings): ComparedDum
   if (verdict === "match" || submission.kind === "hash" || submission.bytes === null) return null;
   const { bytes: actual, comparison } = submission;
   return { map: expected.scenario.lab.field_map, expected: expected.dump, actual, comparison };
+}
+
+async function addShift(findings: Findings, runContext: RunContext | undefined): Promise<Findings> {
+  const dumps = comparedDumps(findings);
+  const shift =
+    dumps && (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext));
+  return withShift(findings, shift);
 }
 
 /** Inserted or lost bytes garble all later values, so this drops the findings that rely on values. */

@@ -1,0 +1,77 @@
+import { scenarioOfSuite } from "../../src/labs/define.ts";
+import { zab } from "../../src/labs/zab/index.ts";
+import { fullOrShort } from "./bench_size.ts";
+import { freePlanBindings } from "./free_plan.ts";
+import { median } from "./median.ts";
+import { CAN_MEASURE_CPU, type MeteredWorker, startMeteredOracle } from "./workerd_cpu.ts";
+import { wrongDumps } from "./wrong_dumps.ts";
+
+/** Measures the CPU time of a looked-up cause with the free plan's budget, in every scenario of ZAB's suite `thorough`. */
+
+const FREE_PLAN_MILLISECONDS = 10;
+/** How many known bugs to run in each scenario. No request is repeated, so none is answered from a cache. */
+const BUGS = fullOrShort(24, 4);
+const VERDICT = "format=text&diagnosis=0";
+const CAUSES = ["format=text", "format=json"];
+
+interface WrongDump {
+  readonly id: string;
+  readonly dump: Uint8Array;
+}
+
+export async function benchCauses(): Promise<void> {
+  if (!CAN_MEASURE_CPU) {
+    console.log("CPU of a cause: left out, there is no /proc here");
+    return;
+  }
+  const times = new Map([VERDICT, ...CAUSES].map((query) => [query, [] as number[]]));
+  const oracle = await startMeteredOracle(freePlanBindings());
+  try {
+    // After the start, which builds the mutations.
+    const { warmUps, measured } = await dumpsOfThorough();
+    for (const one of warmUps) for (const query of times.keys()) await cpuOf(oracle, one, query);
+    // In turn, so that a change in the machine's load affects all queries.
+    for (const one of measured) {
+      for (const [query, own] of times) own.push(await cpuOf(oracle, one, query));
+    }
+  } finally {
+    await oracle.stop();
+  }
+  console.log(
+    `CPU for ${times.get(VERDICT)?.length} dumps of known bugs in zab thorough, with the free plan's budget`,
+  );
+  const verdict = median(times.get(VERDICT) ?? []);
+  for (const [query, own] of times) {
+    const slow = own.filter((time) => time > FREE_PLAN_MILLISECONDS).length;
+    console.log(
+      `  ${query.padEnd(26)}median ${median(own).toFixed(2)} ms, ${(median(own) / verdict).toFixed(2)} times the verdict; ` +
+        `${slow} above ${FREE_PLAN_MILLISECONDS} ms, slowest ${Math.max(...own).toFixed(1)}`,
+    );
+  }
+}
+
+/** The first dump of each scenario warms its simulation and its index file. */
+async function dumpsOfThorough() {
+  const scenarios = zab.suites.find(({ id }) => id === "thorough")?.scenarios ?? [];
+  const warmUps: WrongDump[] = [];
+  const measured: WrongDump[] = [];
+  for (const listed of fullOrShort(scenarios, scenarios.slice(0, 3))) {
+    const dumps = await wrongDumps(scenarioOfSuite(zab, listed), "known bug", BUGS);
+    for (const [i, dump] of dumps.entries())
+      (i === 0 ? warmUps : measured).push({ id: listed.id, dump });
+  }
+  return { warmUps, measured };
+}
+
+async function cpuOf(
+  { url, cpu }: MeteredWorker,
+  { id, dump }: WrongDump,
+  query: string,
+): Promise<number> {
+  const before = cpu().own;
+  const request = { method: "POST", body: dump as Uint8Array<ArrayBuffer> };
+  const response = await fetch(`${url}/v1/labs/zab/verify?scenario=${id}&${query}`, request);
+  await response.arrayBuffer();
+  if (!response.ok) throw new Error(`${response.url} answered ${response.status}`);
+  return cpu().own - before;
+}
