@@ -1,5 +1,7 @@
 import type { RunContext } from "../base/run_context.ts";
+import { hashInFile } from "../base/text/sent_instead.ts";
 import {
+  checkByIndex,
   checkFurther,
   checkSubmission,
   type Findings,
@@ -25,6 +27,10 @@ export interface VerifyContext {
   readonly registry: Registry;
   /** The last stage to run. By default, the full diagnosis. */
   readonly until?: Stage;
+  /** Whether a dump that is only the text of a hash counts as that hash. Never set it for a program's --dump. */
+  readonly mayBeHash?: boolean;
+  /** Whether the report is only printed, without details. Then it may lack what that text doesn't show. */
+  readonly isBrief?: boolean;
   readonly runContext?: RunContext | undefined;
   /** The server URL for the report's commands. Without it, they use the `assay` command line. */
   readonly origin?: string | null;
@@ -51,6 +57,8 @@ export async function verifyWithFindings(
   {
     registry,
     until = "diagnosis",
+    mayBeHash = false,
+    isBrief = false,
     runContext,
     origin = null,
     assay,
@@ -59,7 +67,12 @@ export async function verifyWithFindings(
   }: VerifyContext,
 ): Promise<{ readonly report: Report; readonly findings: Findings }> {
   const versions = await versionsOf(expected.scenario.lab);
-  const submission = await asSubmission(expected, given, runContext);
+  const received = await asSubmission(expected, given, runContext);
+  const submission = mayBeHash ? withHashRead(received) : received;
+  if (isBrief && until === "diagnosis") {
+    const findings = await checkByIndex(expected, submission, registry, runContext);
+    if (findings !== null) return { report: reportOf(findings, versions, origin, assay), findings };
+  }
   const isKnown =
     earlier?.expected === expected &&
     earlier.submission.kind === submission.kind &&
@@ -83,4 +96,12 @@ async function asSubmission(
   return "feed" in given
     ? readSubmission(expected, given, runContext)
     : submissionOf(expected, given);
+}
+
+function withHashRead(submission: Submission): Submission {
+  // A hash differs from a dump in its first field.
+  if (submission.kind === "hash" || submission.comparison.first?.field_offset !== 0)
+    return submission;
+  const sha256 = submission.bytes && hashInFile(submission.bytes);
+  return sha256 === null ? submission : { kind: "hash", sha256 };
 }

@@ -3,6 +3,7 @@ import { shellWord } from "../base/text/shell_word.ts";
 import { isSure } from "./blocks.ts";
 import { describeDecidingScenario } from "./diagnosis/diagnosis_words.ts";
 import { stepNameOf } from "./exam/verdict_text.ts";
+import { mayBeOtherRun } from "./guessed_report.ts";
 import {
   closestCauses,
   describeUntried,
@@ -36,6 +37,7 @@ export function nextStepKind(report: Report, summary: ReportSummary): NextStepKi
   const { verdict, first_divergence: first, diagnosis, files, provenance } = report;
   const { causes } = summary;
   if (verdict === "match") return null;
+  if (mayBeOtherRun(report)) return "command";
   const isSingle = isExplained(summary) && causes.length === 1;
   if (first === null && !isSingle) return "dump";
   // Only in a lab is the dump a program's standard output.

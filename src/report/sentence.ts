@@ -14,6 +14,9 @@ export interface DumpNames {
 /** Follows every match whose scenario the user didn't name. */
 export const RECOGNISED_SCENARIO = "The scenario was recognised, so check that you ran it.";
 
+/** Follows every other verdict whose scenario the user didn't name. */
+export const GUESSED_SCENARIO = "The scenario is a guess.";
+
 export function describeEqualBytes(count: number): string {
   return count === 1 ? "the only byte agrees" : `all ${plural(count, "byte")} agree`;
 }

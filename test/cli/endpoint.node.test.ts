@@ -2,7 +2,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { explainOracleOf } from "../../src/cli/oracles/explain_oracle.ts";
-import { proxyFor } from "../../src/cli/oracles/proxy.ts";
+import { isInRange, proxyFor } from "../../src/cli/oracles/proxy.ts";
 import { RemoteChecker } from "../../src/cli/oracles/remote_checker.ts";
 import { Retrier, TransientError } from "../../src/cli/oracles/retry.ts";
 import { extractUserHeaders } from "../../src/cli/oracles/user_headers.ts";
@@ -410,17 +410,22 @@ describe("--endpoint", () => {
   });
 
   test.each([
-    ["", 1],
+    ["", 2],
     ["example.test,127.0.0.1", 0],
+    ["example.test 127.0.0.0/8", 0],
   ])(
-    "uses http_proxy unless no_proxy, %j, has the oracle",
+    "uses http_proxy unless no_proxy, %j, has the oracle, and follows a redirect either way",
     { tags: "deep" },
     async (no_proxy, proxied) => {
-      const [direct, proxy] = [await serve(oracle), await serve(oracle)];
+      const moved: Handler = (request, body, response) =>
+        request.url?.includes("/moved/")
+          ? oracle(request, body, response)
+          : response.writeHead(307, { Location: "/moved/verify?scenario=A" });
+      const [direct, proxy] = [await serve(moved), await serve(moved)];
       const line = `verify --lab zab --scenario A --sha256 ${HASH_OF_A} --endpoint ${direct.url}`;
       const env = { http_proxy: proxy.url, no_proxy, NO_PROXY: "" };
       const { code } = await run(`${ROOT}/bin/assay`, words(line), { env });
-      expect([code, proxy.asked.length, direct.asked.length]).toEqual([0, proxied, 1 - proxied]);
+      expect([code, proxy.asked.length, direct.asked.length]).toEqual([0, proxied, 2 - proxied]);
     },
   );
 
@@ -467,7 +472,7 @@ describe("--endpoint", () => {
     const line = `verify --lab zab --scenario A ${file} --endpoint ${url} --details`;
     const { stdout } = await runCli(words(line));
     expect(stdout).toContain(
-      `            curl -sS --data-binary @dump.bin '${url}/v1/labs/zab/verify?scenario=A&format=text'\n`,
+      `            curl -sS --fail-with-body --data-binary @dump.bin '${url}/v1/labs/zab/verify?scenario=A&format=text&fail=1'\n`,
     );
     expect(stdout).toContain(`  page      ${url}/#verify?lab=zab`);
     expect(stdout).not.toContain(" assay verify ");
@@ -484,4 +489,16 @@ describe("--endpoint", () => {
       ),
     });
   });
+});
+
+test.each([
+  ["10.1.2.3", "10.0.0.0/8", true],
+  ["10.1.2.3", "10.0.0.0/16", false],
+  ["10.1.2.3", "10.0.0.0/33", false],
+  ["10.1.2.3", "::/0", false],
+  ["[fd00::1]", "fd00::/8", true],
+  ["[::1]", "::1", true],
+  ["localhost", "127.0.0.0/8", false],
+])("%s is in no_proxy's range %s: %s", (host, range, isIn) => {
+  expect(isInRange(host, range)).toBe(isIn);
 });

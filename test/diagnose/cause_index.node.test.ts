@@ -11,6 +11,7 @@ import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
+import { verify } from "../../src/front_door/verify.ts";
 import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
 import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
 import { LABS } from "../../src/labs/index.ts";
@@ -18,6 +19,7 @@ import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
 import { diagnosisDocument } from "../../src/report/diagnosis/diagnosis_words.ts";
+import { renderText } from "../../src/report/text.ts";
 
 const REMEDY = "run node scripts/causes.ts";
 
@@ -68,6 +70,22 @@ async function expectSameAsSearch(lab: Lab, id: string, max: number): Promise<vo
   }
 }
 
+async function expectSameBriefText(lab: Lab, id: string, max: number): Promise<void> {
+  const expected = await expectedIn(lab, id);
+  const context = { registry: REGISTRY, runContext: runContextWith(stored, 8_000) };
+  const dumps = [
+    ...(await wrongDumps(expected.scenario, "known bug", max)),
+    ...(await wrongDumps(expected.scenario, "mutation", max)),
+  ];
+  let unaligned = 0;
+  for (const dump of dumps) {
+    const brief = await verify(expected, dump, { ...context, isBrief: true });
+    expect(renderText(brief)).toBe(renderText(await verify(expected, dump, context)));
+    if (brief.alignment === null && brief.alignment_skipped === null) unaligned++;
+  }
+  expect(unaligned).toBeGreaterThan(0);
+}
+
 describe.each(LABS)("the cause index of $id", (lab) => {
   test("was built for the current mutations and scenarios", async () => {
     for (const { id } of offeredScenarios(lab)) {
@@ -78,9 +96,13 @@ describe.each(LABS)("the cause index of $id", (lab) => {
 
   test("gives the same diagnosis as the search", () => expectSameAsSearch(lab, "T04", 8));
 
+  test("spares a brief report the alignment, and keeps its text", () =>
+    expectSameBriefText(lab, "T04", 6));
+
   test.each(["A", "T05", "B05"])("is what the search finds in %s", { tags: "deep" }, async (id) => {
     expect(await makeIndex(scenarioById(lab, id)), REMEDY).toBe(stored(indexPath(lab.id, id)));
     await expectSameAsSearch(lab, id, 70);
+    await expectSameBriefText(lab, id, 30);
   });
 });
 

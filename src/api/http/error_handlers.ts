@@ -12,7 +12,10 @@ export function methodNotAllowed({ methods }: PathAccess) {
 }
 
 export function notFound(c: AppContext): Response {
-  const detail = `there is no ${JSON.stringify(c.req.path.slice(0, 200))}; expected one of the paths in /openapi.json`;
+  const { path } = c.req;
+  const slash = path.endsWith("/") ? "trailing" : path.includes("//") && "doubled";
+  const advice = slash ? `, without the ${slash} slash` : "";
+  const detail = `there is no ${JSON.stringify(path.slice(0, 200))}; expected one of the paths in /openapi.json${advice}`;
   return problemResponse(new Problem("not-found", [{ detail }]));
 }
 

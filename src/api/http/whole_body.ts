@@ -67,6 +67,9 @@ export const hashBodyShape = membersOf({ sha256: textOf(SHA256_DIGITS) });
 
 /** Reads the hash from a JSON body. */
 export async function readHash(request: Request, runContext: RequestRunContext): Promise<string> {
-  const { text } = await readText(request, LIMITS.json_body_bytes, runContext);
+  const remedy = `expected ${EXPECTED_HASH}`;
+  const { text } = new InputText(
+    await readWholeBody(request, LIMITS.json_body_bytes, runContext, remedy),
+  );
   return parseJson(text, hashBodyShape, EXPECTED_HASH).sha256.toLowerCase();
 }

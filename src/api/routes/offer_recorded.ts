@@ -1,6 +1,7 @@
 import { Problem } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
+import { describeFileName, hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { readDigests } from "../../diagnose/recorded/digest_list.ts";
 import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
 import {
@@ -32,6 +33,7 @@ import type { DigestList } from "../../labs/any_lab.ts";
 import { dumpToFileCommand } from "../../labs/parts/dump_command.ts";
 import { recordedDigestsText } from "../../report/runs/digests_report.ts";
 import type { Report } from "../../report/schema.ts";
+import { postCommand } from "../../report/words/curl_command.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { respondWithEtag } from "../http/conditional.ts";
 import { originOf } from "../http/origin.ts";
@@ -184,8 +186,8 @@ function recordedRun(
 ): OfferedRun {
   const { id, ignored } = lab;
   const command = commandOf(one);
-  const urlOf = (path: string, format: string): string =>
-    `'${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${queryValue(one.name)}&format=${format}'`;
+  const urlOf = (path: string): string =>
+    `${originOf(c.req.url)}/v1/labs/${id}/${path}?scenario=${queryValue(one.name)}`;
   const dump = () => withLabFileErrors(id, readGoldenDump(lab, one));
   const expectedDigests = async (): Promise<DigestList> => {
     const digests = await withLabFileErrors(id, readGoldenDigests(lab, one));
@@ -210,13 +212,13 @@ function recordedRun(
         .map((sha256, i) => ({ step: first + i, sha256 }))
         .filter(({ step }) => step >= from && step < until && (step - from) % stride === 0);
     },
-    async check(isHash) {
+    async check(kind) {
       const reproduce = {
         program: one.input
           ? `curl -fsS -o ${copyName(one.input)} '${originOf(c.req.url)}${inputHref(id, one.input)}' && ${command} > dump.bin`
           : dumpToFileCommand(command),
-        curl: `curl -sS --data-binary @dump.bin ${urlOf("verify", "text")}`,
-        expected_dump: `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
+        curl: postCommand("dump.bin", urlOf("verify")),
+        expected_dump: `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
         page: null,
       };
       const answer = (report: Report) => ({
@@ -224,26 +226,31 @@ function recordedRun(
         command: reproduce.program,
         cacheableDump: null,
       });
-      if (isHash) {
+      if (kind === "hash") {
         const sha256 = await readHash(c.req.raw, runContext);
         return answer(checkRecordedHash(lab, one, await dump(), sha256, reproduce));
       }
       const remedy = 'send its hash: --json \'{"sha256": "…"}\'';
       const body = await readWholeBody(c.req.raw, LIMITS.recorded_body_bytes, runContext, remedy);
       await runContext.queue();
+      const expected = await dump();
+      const sha256 = kind === "untyped" ? hashInsteadOf(expected.dump, body) : null;
+      if (sha256 !== null) return answer(checkRecordedHash(lab, one, expected, sha256, reproduce));
       const settings = await withLabFileErrors(id, labSettings(lab, runContext));
-      return answer(
-        await checkRecorded(
-          lab,
-          one,
-          await dump(),
-          body,
-          "dump.bin",
-          reproduce,
-          runContext,
-          settings,
-        ),
+      const report = await checkRecorded(
+        lab,
+        one,
+        expected,
+        body,
+        "dump.bin",
+        reproduce,
+        runContext,
+        settings,
       );
+      // A program may print a file name on purpose.
+      const slip = describeFileName(expected.dump) === null ? describeFileName(body) : null;
+      if (slip !== null) report.files?.notes.unshift(slip);
+      return answer(report);
     },
     async checkDigests() {
       const expected = await expectedDigests();
@@ -255,7 +262,7 @@ function recordedRun(
         parseSubmittedDigests(text, expected),
         {
           program: `${command} --digests > digests.txt`,
-          curl: `curl -sS --data-binary @digests.txt ${urlOf("digests/verify", "text")}`,
+          curl: postCommand("digests.txt", urlOf("digests/verify")),
         },
       );
       return { report, text: () => recordedDigestsText(report) };

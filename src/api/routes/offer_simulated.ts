@@ -87,18 +87,18 @@ function simulatedRun(
       return { ...expected, origin };
     },
     digests: (range) => digestsOf(scenario, limitedRange(scenario, range), { runContext }),
-    async check(isHash, until) {
+    async check(body, depth) {
       const plan = planBody(c.req.raw.headers);
       const origin = originOf(c.req.url);
       // Read a hash before simulating anything. A dump is compared while it arrives.
-      const hash = isHash ? await readHash(c.req.raw, runContext) : null;
+      const hash = body === "hash" ? await readHash(c.req.raw, runContext) : null;
       const { expected } = await expectedOf(c, scenario, runContext);
       runContext.release();
       const given: DumpOrHash = hash ?? {
         feed: (push) => readBody(c.req.raw, plan, LIMITS.body_bytes, push),
         sha256: new StreamedDigest("sha-256"),
       };
-      const context = { registry, until, runContext, origin };
+      const context = { ...depth, registry, runContext, origin, mayBeHash: body === "untyped" };
       const { report, findings } = await verifyWithFindings(expected, given, context);
       const { submission } = findings;
       const bytes = submission.kind === "dump" ? submission.bytes : null;

@@ -1,5 +1,5 @@
-import type { Stage } from "../../diagnose/check/check_submission.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { VerifyContext } from "../../front_door/verify.ts";
 import type { AnyLab, ExpectedDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
@@ -39,6 +39,9 @@ export interface OfferedLab {
   runOf(given: ReadonlyMap<string, string>): OfferedRun;
 }
 
+/** What a body is, by its media type. An `untyped` one is a dump, or a hash as text. */
+export type BodyKind = "hash" | "dump" | "untyped";
+
 /** The run or state that a request names: an {@link AnyLab} with its case, within the limits of a server. */
 export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> {
   readonly simulation: Scenario | null;
@@ -49,8 +52,8 @@ export interface OfferedRun extends Pick<AnyLab<never>, "annotate" | "ignored"> 
   digests(range: RangeQuery): AsyncIterable<StepDigest>;
   /** Checks the hash or dump in the request body. `cacheableDump` is the body if it will likely recur and its report is final. */
   check(
-    isHash: boolean,
-    until: Stage,
+    body: BodyKind,
+    depth: Pick<VerifyContext, "until" | "isBrief">,
   ): Promise<{ report: Report; command: string; cacheableDump: Uint8Array | null }>;
   /** Checks the digests in the request body. */
   checkDigests(

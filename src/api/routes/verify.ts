@@ -2,10 +2,12 @@ import * as z from "zod";
 import { Problem } from "../../base/errors.ts";
 import { SHA256_DIGITS } from "../../base/hash_text.ts";
 import { LIMITS } from "../../base/limits.ts";
+import { describeFileName, hashInFile } from "../../base/text/sent_instead.ts";
 import type { Recognition } from "../../diagnose/recognise.ts";
 import { verify as verifyDump } from "../../front_door/verify.ts";
 import { scenarioOfSuite } from "../../labs/define.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
+import { withGuess } from "../../report/guessed_report.ts";
 import {
   describeAmbiguity,
   describeShownParameters,
@@ -14,9 +16,11 @@ import {
 import { expectedOf } from "../http/expected_store.ts";
 import { FORM_TYPE, JSON_TYPE } from "../http/media_type.ts";
 import { originOf } from "../http/origin.ts";
+import type { RequestRunContext } from "../http/request_run_context.ts";
 import { readHash, readWholeBody } from "../http/whole_body.ts";
 import { BODY_HEADERS } from "./declarations.ts";
 import { defineEndpoint } from "./endpoint.ts";
+import type { BodyKind } from "./offered_lab.ts";
 import { REPORT_QUERY, REPORT_RESPONSES, reportResponse } from "./report_response.ts";
 
 export const hashBodySchema = z
@@ -26,7 +30,7 @@ export const hashBodySchema = z
 /** Documents a request with a dump of at most `max` bytes or with a hash. */
 const dumpOrHash = (max: number) => ({
   requestBody: {
-    description: `The dump as raw bytes, at most ${max}, or its hash as JSON. Content-Encoding may be gzip.`,
+    description: `The dump as raw bytes, at most ${max}, or its hash as JSON. As a form or without a type, the hash may be plain text. Content-Encoding may be gzip.`,
     content: {
       "application/octet-stream": {
         example: null,
@@ -39,6 +43,12 @@ const dumpOrHash = (max: number) => ({
   },
   headers: BODY_HEADERS,
 });
+
+/** An exam posts a program's --dump as application/octet-stream, and a hash in its place must not pass. */
+function bodyKindOf(mediaType: string): BodyKind {
+  if (mediaType === JSON_TYPE) return "hash";
+  return mediaType === "application/octet-stream" ? "dump" : "untyped";
+}
 
 /** How far to examine a submission, by the value of `diagnosis`. */
 const DEPTHS = { "0": "place", bugs: "bugs", "1": "diagnosis" } as const;
@@ -66,7 +76,8 @@ export const verify = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ c, scenario, query, bodyType }) {
     const until = DEPTHS[query.diagnosis ?? "1"];
-    const { report, command, cacheableDump } = await scenario.check(bodyType === JSON_TYPE, until);
+    const depth = { until, isBrief: query.format === "text" && query.details !== true };
+    const { report, command, cacheableDump } = await scenario.check(bodyKindOf(bodyType), depth);
     const name = `${report.lab}/${report.scenario ?? "scenario"}`;
     const response = await reportResponse(report, query, [name, command]);
     if (cacheableDump !== null) c.set("cacheable", { response, dump: cacheableDump });
@@ -89,11 +100,7 @@ export const verifyAny = defineEndpoint({
   responses: REPORT_RESPONSES,
   async handle({ c, registry, query, bodyType, runContext }) {
     const origin = originOf(c.req.url);
-    const sha256 = bodyType === JSON_TYPE ? await readHash(c.req.raw, runContext) : null;
-    const dump =
-      sha256 === null
-        ? await readWholeBody(c.req.raw, LIMITS.kept_submission_bytes, runContext)
-        : null;
+    const { sha256, dump } = await readDumpOrHash(c.req.raw, bodyKindOf(bodyType), runContext);
     // Imported on demand, because few requests need it.
     const { recognise, recogniseHash } = await import("../../diagnose/recognise.ts");
     const found =
@@ -110,9 +117,16 @@ export const verifyAny = defineEndpoint({
       origin,
     });
     const name = `${lab.id}/${report.scenario}`;
-    return reportResponse({ ...report, guess }, query, [name, scenario.command]);
+    return reportResponse(withGuess(report, guess), query, [name, scenario.command]);
   },
 });
+
+async function readDumpOrHash(request: Request, kind: BodyKind, runContext: RequestRunContext) {
+  if (kind === "hash") return { sha256: await readHash(request, runContext), dump: null };
+  const body = await readWholeBody(request, LIMITS.kept_submission_bytes, runContext);
+  const sha256 = kind === "untyped" ? hashInFile(body) : null;
+  return { sha256, dump: sha256 === null ? body : null };
+}
 
 /** The recognised lab and scenario. Throws a Problem if there are none. */
 function requireRecognised(found: Recognition | null, dump: Uint8Array | null) {
@@ -124,7 +138,8 @@ function requireRecognised(found: Recognition | null, dump: Uint8Array | null) {
     };
   }
   const advice = "name the scenario with POST /v1/labs/{lab}/verify";
-  let detail = `the body doesn't begin like a dump of any lab; ${advice}`;
+  let detail =
+    (dump && describeFileName(dump)) ?? `the body doesn't begin like a dump of any lab; ${advice}`;
   if (found?.ambiguous_with !== undefined) {
     const why = describeAmbiguity(found.ambiguous_with);
     detail = `the body identifies no scenario: ${why}; name yours with POST /v1/labs/${found.lab.id}/verify?scenario=ID`;

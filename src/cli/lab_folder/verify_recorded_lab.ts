@@ -1,4 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
+import { hashInsteadOf } from "../../base/text/sent_instead.ts";
 import { ignoredBy } from "../../diagnose/recorded/recorded_lab.ts";
 import { checkRecordedHash } from "../../front_door/check_recorded.ts";
 import { checkOutputs } from "../output.ts";
@@ -17,11 +18,13 @@ export async function verifyRecordedLab(folder: string, call: Invocation): Promi
   checkOutputs(line);
   const one = selectedCase(context);
   const after = selectedStep(line);
-  const input = readDumpOrHash(line, LIMITS.file_bytes);
+  const given = readDumpOrHash(line, LIMITS.file_bytes);
   // A placeholder for printed commands: the program that wrote the dump is unknown, and is never run.
   const program = new UserProgram("PROGRAM", 0);
   const reproduce = recordedLabCommands(context, program, one, after);
   const expected = await expectedDumps.dumpOf(one, after);
+  const sha256 = "dump" in given ? hashInsteadOf(expected.dump, given.dump) : null;
+  const input = sha256 === null ? given : { sha256 };
   const ignored = [
     ...lab.ignored,
     ...ignoredBy({ ignore: line.texts("ignore"), tolerance: line.texts("tolerance") }),

@@ -1,3 +1,4 @@
+import { describeFileName } from "../../base/text/sent_instead.ts";
 import { isIntegerType } from "../../formats/dump/numbers.ts";
 import { ascii } from "../../formats/dump/value.ts";
 import type { DivergenceSite, RunbookRow } from "../lab.ts";
@@ -149,5 +150,6 @@ export const sharedRows: readonly RunbookRow[] = [
       "This isn't a dump of this lab. Check the file name and the program that wrote the file.",
     source: "assay",
     matches: (place) => place.kind === "magic" && !isMisspelt(place),
+    culpritAt: ({ head }) => describeFileName(head),
   },
 ];

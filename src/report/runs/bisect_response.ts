@@ -22,6 +22,7 @@ import {
   versionsSchema,
 } from "../schema.ts";
 import { asDetails, block, textOf } from "../words/block.ts";
+import { postCommand } from "../words/curl_command.ts";
 import { describeVersions } from "../words/versions_words.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
@@ -130,7 +131,10 @@ export function bisectResponse(
       program: found && stateCommand(scenario, found.step, of),
       curl:
         found && of === "dump" && origin !== null
-          ? `curl -sS --data-binary @dump.bin '${origin}/v1/labs/${scenario.lab.id}/verify?${queryOf({ ...scenario, after: found.step })}&format=text'`
+          ? postCommand(
+              "dump.bin",
+              `${origin}/v1/labs/${scenario.lab.id}/verify?${queryOf({ ...scenario, after: found.step })}`,
+            )
           : null,
     },
   };

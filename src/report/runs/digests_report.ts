@@ -22,6 +22,7 @@ import {
   versionsSchema,
 } from "../schema.ts";
 import { asDetails, type Block, block, textOf } from "../words/block.ts";
+import { postCommand } from "../words/curl_command.ts";
 import { describeVersions } from "../words/versions_words.ts";
 import { stepSummaryDocument, stepSummarySchema } from "./trace_schema.ts";
 import { describeSubject, stepSummaryLines, subjectDocument } from "./trace_words.ts";
@@ -115,7 +116,7 @@ export function digestsReport(
 ): DigestsReport {
   const { divergence, verdict, ...listing } = comparison;
   const query = `${queryOf(scenario)}${partQuery(scenario, part)}`;
-  const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}&format=text`;
+  const url = `${origin}/v1/labs/${scenario.lab.id}/digests/verify?${query}`;
   return {
     schema_version: SCHEMA_VERSION,
     verdict,
@@ -133,7 +134,7 @@ export function digestsReport(
     versions,
     reproduce: {
       program: `${scenario.command} --digests${partFilter(scenario, part)} > digests.txt`,
-      curl: origin === null ? null : `curl -sS --data-binary @digests.txt '${url}'`,
+      curl: origin === null ? null : postCommand("digests.txt", url),
     },
   };
 }

@@ -1,5 +1,4 @@
 import { useEffect, useState } from "preact/hooks";
-import { hashInText } from "../../../base/hash_text.ts";
 import { LIMITS } from "../../../base/limits.ts";
 import type { InputText } from "../../../base/text/input_text.ts";
 import { resumeBuffering, takeEarlyFiles } from "../../engine/early_input.ts";
@@ -11,9 +10,6 @@ export type FileContent =
   | RunLogFile
   | { readonly hash: string }
   | { readonly error: string };
-
-/** Larger files can't be the output of sha256sum, which is one line with a hash and a path. */
-const MAX_HASH_FILE_BYTES = 4_096;
 
 /** The name under which dumps.sh saves a run's events. */
 export const EVENTS_FILE = /\.events$/;
@@ -33,14 +29,16 @@ export async function readSubmittedFile(file: File): Promise<FileContent> {
       error: `${file.name} has ${file.size} bytes; expected at most ${LIMITS.body_bytes}`,
     };
   }
-  // Loaded on demand, because the first screen doesn't need it.
-  const { InputText } = await import("../../../base/text/input_text.ts");
+  // Loaded on demand, because the first screen doesn't need them.
+  const [{ InputText }, { hashInFile }] = await Promise.all([
+    import("../../../base/text/input_text.ts"),
+    import("../../../base/text/sent_instead.ts"),
+  ]);
   try {
     const dump = new Uint8Array(await file.arrayBuffer());
     const of = detectRunLog(new InputText(dump.subarray(0, LIMITS.event_line_bytes)));
     if (of !== null) return { name: file.name, of, runLog: dump };
-    const isSmall = dump.length <= MAX_HASH_FILE_BYTES;
-    const hash = isSmall ? hashInText(new InputText(dump).text) : null;
+    const hash = hashInFile(dump);
     if (hash !== null) return { hash };
     // Fall back on the file name: stray output may come first, or the run may have no events.
     if (EVENTS_FILE.test(file.name)) return { name: file.name, of: "events", runLog: dump };

@@ -79,7 +79,9 @@ export function ShareDump({
   const guess = guessIn(checked.state);
   const named = guess === null ? scenario : `${guess.id} (guessed)`;
   const complete = async () => {
-    const { report: found, dumpSetNote } = await explained;
+    const { report: whole, dumpSetNote } = await explained;
+    // `beside` explains the guess, without the advice for curl or the command line.
+    const found = whole.verdict === "match" ? whole : { ...whole, guess: undefined };
     const beside = [guessBlock(checked.state), block("dumps", dumpSetNote)];
     return { found: withLink(found, link), answer: summarizeWithNextStep(found, true), beside };
   };

@@ -1,0 +1,4 @@
+/** The command that posts a file and prints the report. It fails unless the file is correct, since users paste it into scripts. `url` has a query. */
+export function postCommand(file: string, url: string): string {
+  return `curl -sS --fail-with-body --data-binary @${file} '${url}&format=text&fail=1'`;
+}
