@@ -591,3 +591,13 @@ test("a cut link is dashed in the first picture that is drawn", { tags: "deep" }
   await settled(page);
   expect(await counts.evaluate((seen) => [...seen])).toEqual([7]);
 });
+
+test("a link to a byte shows it in the dump of its tick", { tags: "deep" }, async () => {
+  const page = await open("#explore?lab=zab&scenario=A&tick=169&at=25");
+  await page.getByText("The dump after tick 169").waitFor();
+  const place = page.getByText("0x19 (byte 25)").first();
+  await place.waitFor();
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole("button", { name: "Hide the bytes" }).click();
+  await place.waitFor({ state: "detached" });
+});

@@ -64,3 +64,18 @@ test.each([390, 1280])(
     expect(right).toBeLessThanOrEqual(width);
   },
 );
+
+test("a failed job is reported, without the suites of the previous lab", {
+  tags: "deep",
+}, async () => {
+  const page = await open("zab");
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (job) {
+      postMessage.call(this, job.name === "suites" ? { ...job, input: { lab: "gone" } } : job);
+    };
+  });
+  await page.locator(".suites select").selectOption("raft");
+  await page.getByRole("alert").getByText("The suites could not be loaded").waitFor();
+  expect(await page.locator(".suite").count()).toBe(0);
+});

@@ -197,6 +197,12 @@ export const HANDLERS = {
     return { sides: sidesOf(expected.scenario.lab.field_map, expected.dump, other, alignment) };
   },
 
+  async expected_dump({ subject }: RunInput) {
+    const { scenario, dump } = await expectedOf(subject);
+    const { sidesOf } = await import("./sides.ts");
+    return { sides: sidesOf(scenario.lab.field_map, dump, null, null) };
+  },
+
   async suites({ lab: id }: { readonly lab: string }) {
     const lab = await labOf(id);
     return Promise.all(lab.suites.map((suite) => suiteSummary(lab, suite)));

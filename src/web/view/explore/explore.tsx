@@ -10,7 +10,7 @@ import { BothRuns } from "./explore_both.tsx";
 import { type CutProps, NO_MOMENT, useCutEditor } from "./explore_cuts.tsx";
 import { Diagram } from "./explore_diagram.tsx";
 import { type BugRun, DivergenceHeader, useBugRun } from "./explore_divergence.tsx";
-import { BothDumps } from "./explore_dump.tsx";
+import { BothDumps, LinkedByte } from "./explore_dump.tsx";
 import { EpisodeList } from "./explore_episodes.tsx";
 import {
   type LoadedRun,
@@ -104,10 +104,12 @@ function RunPanels(props: RunPanelsProps) {
       onEnd={() => change({ bug: null, at: null }, "push")}
     />
   );
+  const linkedByte = state.at !== null && <LinkedByte {...{ lab, subject, state, change, tick }} />;
   if (other !== null && comparison?.divergence) {
     return (
       <>
         {head}
+        {linkedByte}
         <BothRuns {...run} {...{ other, comparison }} divergence={comparison.divergence} />
       </>
     );
@@ -123,6 +125,7 @@ function RunPanels(props: RunPanelsProps) {
   return (
     <>
       {head}
+      {linkedByte}
       <div class="run">
         <Story
           {...run}

@@ -4,11 +4,11 @@ import type { Subject } from "../../../report/page_url.ts";
 import { runJob } from "../../engine/client.ts";
 import type { BugComparison, LabSummary } from "../../engine/protocol.ts";
 import type { Timeline } from "../../model/timeline.ts";
+import { useAsyncResult } from "../parts/async_result.ts";
 import { CopyLink } from "../parts/copy.tsx";
 import { ruleOfCause } from "../parts/read_rule.tsx";
 import { RuleText, SectionLink } from "../parts/rule_text.tsx";
 import { isFocusFree } from "../parts/view_focus.ts";
-import { useAsyncResult } from "./explore_hooks.ts";
 
 /** The run with a bug, and where it first differs from the correct run. */
 export interface BugRun {

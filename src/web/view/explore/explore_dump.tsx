@@ -22,3 +22,35 @@ export function BothDumps({ subject, state, change, comparison }: DumpProps) {
     />
   );
 }
+
+type LinkedByteProps = Pick<ViewProps, "lab" | "subject" | "state" | "change"> & { tick: number };
+
+/** Shows the dump after the selected step, for a link that names one of its bytes. */
+export function LinkedByte({ lab, subject, state, change, tick }: LinkedByteProps) {
+  const { result, error } = useDebouncedJob("expected_dump", {
+    subject: { ...subject, after: String(tick) },
+  });
+  const name = `The dump after ${lab.step_name} ${tick}`;
+  return (
+    <div class="linked-byte">
+      <p class="actions">
+        <b>{name}</b>{" "}
+        <button type="button" onClick={() => change({ at: null }, "push")}>
+          Hide the bytes
+        </button>
+      </p>
+      {error !== null && <p class="error">{error}</p>}
+      {result?.sides === null && (
+        <p class="hint">This dump is too large to be shown byte by byte.</p>
+      )}
+      {result?.sides && (
+        <DumpBrowser
+          sides={result.sides}
+          names={["Expected dump", ""]}
+          at={state.at}
+          onSelect={(at) => change({ at })}
+        />
+      )}
+    </div>
+  );
+}

@@ -5,6 +5,7 @@ import { cancelJobs, type EngineError, runJob } from "../../engine/client.ts";
 import type { JobError } from "../../engine/protocol.ts";
 import { type Moment, momentOf } from "../../model/moment.ts";
 import type { Timeline } from "../../model/timeline.ts";
+import { useAsyncResult } from "../parts/async_result.ts";
 import type { RunProps, ViewProps } from "../parts/props.ts";
 
 /** How long a step must stay selected before it is loaded and written to the URL. Dragging a slider passes many steps. */
@@ -45,38 +46,6 @@ export function useTimeline(subject: Subject, unplugged: string | null) {
       if (!isDone) cancelJobs();
     };
   }, [subject, unplugged]);
-  return found;
-}
-
-/** The result or error of the request that `key` identifies. */
-interface AsyncResult<T> {
-  readonly key: string | null;
-  readonly result: T | null;
-  readonly error: string | null;
-}
-
-/** Calls `find` once a new `key` has been stable for `delay` milliseconds, unless it is null. Keeps the previous result meanwhile. */
-export function useAsyncResult<T>(
-  key: string | null,
-  find: () => Promise<T>,
-  delay = 0,
-): AsyncResult<T> {
-  const [found, setFound] = useState<AsyncResult<T>>({ key: null, result: null, error: null });
-  useEffect(() => {
-    if (key === null) return;
-    let isCurrent = true;
-    const start = () => {
-      find().then(
-        (result) => isCurrent && setFound({ key, result, error: null }),
-        ({ message }: EngineError) => isCurrent && setFound({ key, result: null, error: message }),
-      );
-    };
-    const timer = delay === 0 ? void start() : setTimeout(start, delay);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  }, [key]);
   return found;
 }
 

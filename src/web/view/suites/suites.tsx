@@ -1,8 +1,9 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { plural } from "../../../base/text/plural.ts";
 import { capitalise } from "../../../labs/parts/narration.ts";
 import { runJob } from "../../engine/client.ts";
 import type { SuiteSummary } from "../../engine/protocol.ts";
+import { useAsyncResult } from "../parts/async_result.ts";
 import "../../style/suites.css";
 import { CopyButton, CopyLine } from "../parts/copy.tsx";
 import type { ViewProps } from "../parts/props.ts";
@@ -14,15 +15,9 @@ const MAX_OPEN = 12;
 
 /** The lab's suites: their scenarios, and the known bugs that each scenario catches. */
 export function SuitesView({ labs, subject, change }: ViewProps) {
-  const [suites, setSuites] = useState<readonly SuiteSummary[]>([]);
   const { lab } = subject;
-  useEffect(() => {
-    let isCurrent = true;
-    runJob("suites", { lab }).then((result) => isCurrent && setSuites(result));
-    return () => {
-      isCurrent = false;
-    };
-  }, [lab]);
+  const loaded = useAsyncResult(lab, () => runJob("suites", { lab }));
+  const { result: suites, error } = loaded.key === lab ? loaded : { result: null, error: null };
   return (
     <div class="suites">
       <h1>Suites</h1>
@@ -32,7 +27,12 @@ export function SuitesView({ labs, subject, change }: ViewProps) {
       <div class="subject">
         <LabSelect labs={labs} value={lab} onChange={(next) => change({ subject: next }, "push")} />
       </div>
-      {suites.map((suite, i) => (
+      {error !== null && (
+        <p class="error" role="alert">
+          The suites could not be loaded: {error}
+        </p>
+      )}
+      {suites?.map((suite, i) => (
         <Suite key={`${lab} ${suite.id}`} {...{ lab, suite }} isFirst={i === 0} />
       ))}
     </div>
