@@ -27,7 +27,7 @@ import { Members } from "./walk/members.ts";
 import { ignoreReason, NodeHashes } from "./walk/node_hashes.ts";
 import { areKeysAbsent, ListPairer, type ListPairing, pairByIndex } from "./walk/pair_lists.ts";
 import { mayBeAbsent, pairSelected } from "./walk/pair_selected.ts";
-import { isIncreasing } from "./walk/pairing.ts";
+import { isIncreasing, movedItems } from "./walk/pairing.ts";
 import { looksSorted } from "./walk/sorted_parts.ts";
 import { endOfParts, gapBefore, isByteAligned, isCutShort, leadOf, spanOf } from "./walk/spans.ts";
 import { memberPosition, PathPattern, pathOf, type TreePosition } from "./walk/tree_position.ts";
@@ -37,6 +37,8 @@ import { ValueComparer } from "./walk/values.ts";
 export const MAX_DEPTH = 256;
 /** Locating and reporting a difference takes as long as skipping this many equal parts. */
 const UNITS_PER_DIFFERENCE = 16;
+/** How many moved parts a reordering names. */
+const LISTED_MOVES = 3;
 /** Trial comparisons may read the files this many times. Small files count as having MIN_TRIAL_BYTES. */
 const [TRIAL_PASSES, MIN_TRIAL_BYTES] = [8, 1 << 15];
 
@@ -508,7 +510,21 @@ class Differ {
       const areSorted =
         looksSorted(this.expected, one, expected.parts, expected.from + i, key) &&
         looksSorted(this.actual, other, actual.parts, actual.from + j, key);
-      listed = { of, count: actual.parts.length, isWhole: false, key, areSorted, divergence };
+      const indexes = movedItems(partners);
+      const first = Array.from(indexes.subarray(0, LISTED_MOVES), (at) => ({
+        index: this.actual.index?.(other, actual.from + at) ?? actual.from + at,
+        text: sideOf(this.actual, actual.parts[actual.from + at] as number).text,
+      }));
+      const moved = { count: indexes.length, first };
+      listed = {
+        of,
+        count: actual.parts.length,
+        moved,
+        isWhole: false,
+        key,
+        areSorted,
+        divergence,
+      };
       return listed;
     };
     const finding = {

@@ -57,6 +57,11 @@ export interface OrderDifference {
   readonly of: "members" | "elements" | "entries";
   /** The number of parts in the actual list or record. */
   readonly count: number;
+  /** How many parts have moved, while the rest are in order, and the first few with their indexes in the actual file. */
+  readonly moved: {
+    readonly count: number;
+    readonly first: readonly { readonly index: number; readonly text: string }[];
+  };
   /** The number of the first line that has moved, in a text or table. */
   readonly firstLine?: number;
   /** Whether the parts differ only in order: no value is wrong, missing or added. */

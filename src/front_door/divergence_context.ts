@@ -46,7 +46,7 @@ export function reportOnField(report: Report, isCause: FieldPredicate): Report |
     .filter(({ actual_value: value, expected_value }) => value !== null && value !== expected_value)
     .find((one) => isCause(one.field));
   if (found === undefined) return null;
-  const shown = { ...first, ...found, expected_bytes: "", actual_bytes: "" };
+  const shown = { ...first, ...found, entry: undefined, expected_bytes: "", actual_bytes: "" };
   return { ...report, first_divergence: shown, alignment: null };
 }
 

@@ -1,6 +1,6 @@
 import { hex, hexOffset } from "../base/hex.ts";
 import { LIMITS } from "../base/limits.ts";
-import type { Shift } from "../diff/align/shift.ts";
+import type { EntryAndShift } from "../diff/align/wrong_entry.ts";
 import type { Comparison } from "../diff/stream/comparator.ts";
 import { ascii, decodeValue } from "../formats/dump/value.ts";
 import type { RunbookRow } from "../labs/lab.ts";
@@ -21,7 +21,8 @@ export function divergenceDocument(
     row,
     published_row,
     shift,
-  }: { readonly row: Row; readonly published_row: Row; readonly shift?: Shift | null },
+    entry,
+  }: { readonly row: Row; readonly published_row: Row } & Partial<EntryAndShift>,
   values?: Pick<NonNullable<Report["first_divergence"]>, "expected_value" | "actual_value">,
 ): Report["first_divergence"] {
   if (first === null) return null;
@@ -42,6 +43,7 @@ export function divergenceDocument(
     expected_value,
     actual_value,
     ...(shift && { shift }),
+    ...(entry && { entry }),
     culprit: rowDocument(row),
     published_row: rowDocument(published_row),
     last_agreeing_field: first.last_agreeing_field,

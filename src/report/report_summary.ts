@@ -1,6 +1,7 @@
 import { type Certainty, isReproducing } from "../diagnose/findings.ts";
 import { capitalise, withoutFullStop } from "../labs/parts/narration.ts";
 import { type RuleId, ruleOfSection } from "../labs/parts/rule_id.ts";
+import { describeMiscount } from "./diagnosis/entry_words.ts";
 import { comparesUserFiles, isOnlyHint } from "./diagnosis/field_hint.ts";
 import { bugOf, isOnlyCause, likelyCauses } from "./diagnosis/findings.ts";
 import { describeShiftCause } from "./diagnosis/shift_words.ts";
@@ -168,7 +169,7 @@ function causesOfDump(report: Report): Cause[] {
   if (comparesUserFiles(report)) return [];
   const { shapes, culprit } = likelyCauses(report);
   if (first.shift !== undefined) {
-    const words = describeShiftCause(first.shift);
+    const words = first.entry ? describeMiscount(first.entry) : describeShiftCause(first.shift);
     const shift = { ...plainCause("shift", words.title), ...words, kind: "encoding" as const };
     // Partial explanations only help if some values are wrong apart from the shift.
     const partial = first.shift.has_wrong_values ? closest : [];

@@ -1,5 +1,6 @@
 import { hexOffset } from "../base/hex.ts";
 import { plural } from "../base/text/plural.ts";
+import { entrySuffix } from "./diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "./diagnosis/shift_words.ts";
 import type { Report } from "./schema.ts";
 import { shownExpected, shownValue } from "./words/shown_value.ts";
@@ -40,14 +41,14 @@ export function sentenceOf(report: Report, { actual: name, right }: DumpNames): 
     const missing = differences?.missing_bytes ?? 0;
     if (first.offset > 0 && report.files === undefined) {
       const whose = report.scenario === null ? "the" : `scenario ${report.scenario}'s`;
-      return `${name} is the first ${first.offset} of ${size} of ${whose} expected dump: it was cut off.`;
+      return `${name} is the first ${first.offset} of ${size} of ${whose} expected dump: it was cut off${entrySuffix(report)}.`;
     }
     const begin = first.offset === 0 ? `${name} is empty` : `${name} ends before ${place}`;
     return `${begin}: ${missing} of ${size} are missing, from ${describeField(first)} on.`;
   }
   if (verdict === "trailing-bytes") {
     const extra = differences?.extra_bytes ?? 0;
-    return `${name} has all ${size}, and ${plural(extra, "byte")} more after them, from ${place} on.`;
+    return `${name} has all ${size}, and ${plural(extra, "byte")} more after them, from ${place} on${entrySuffix(report)}.`;
   }
   return `${name} first differs at ${place}: ${wrongFieldIn(report)?.text}.`;
 }
@@ -70,7 +71,8 @@ export function wrongFieldIn(report: Report): WrongField | null {
   const expected = shownExpected(first.type, first.expected_value, first.expected_bytes);
   const actual = shownValue(first.type, first.actual_value, first.actual_bytes);
   const is = `${width?.actual ?? actual}, expected ${width?.expected ?? expected}`;
-  const text = describeShift(report) ?? `${describeField({ field, node })} is ${is}`;
+  const text =
+    describeShift(report) ?? `${describeField({ field, node })} is ${is}${entrySuffix(report)}`;
   return { field, node, offset: first.offset, text };
 }
 

@@ -65,6 +65,7 @@ describe("in a built-in lab", () => {
         "rust and go agree; cpp differs at 0x19: 4 bytes are missing before nodes[0].last_zxid, in each node",
       );
       expect(text).toContain("cpp agrees with the built-in specification");
+      expect(text).not.toMatch(/MISMATCH.*inserted/);
     }
   });
 

@@ -10,11 +10,12 @@ import { indexPath, readHeader } from "../../src/diagnose/cause_index/index_file
 import { lookUpCauses } from "../../src/diagnose/cause_index/look_up.ts";
 import { makeIndex } from "../../src/diagnose/cause_index/make_index.ts";
 import { fingerprintOf } from "../../src/diagnose/cause_index/numbering.ts";
+import { changedScenarios } from "../../src/diagnose/changed_scenario.ts";
 import { diagnose } from "../../src/diagnose/diagnose.ts";
 import { verify } from "../../src/front_door/verify.ts";
 import { offeredScenarios, scenarioById } from "../../src/labs/define.ts";
-import { type Expected, simulate, toExpected } from "../../src/labs/expected.ts";
-import { LABS } from "../../src/labs/index.ts";
+import { type Expected, runOf, simulate, toExpected } from "../../src/labs/expected.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
 import { kv } from "../../src/labs/kv/index.ts";
 import type { Lab } from "../../src/labs/lab.ts";
 import { REGISTRY } from "../../src/labs/registry.ts";
@@ -121,4 +122,18 @@ test.each<[string, (file: string) => string | null]>([
   expect(await diagnosisOf(expected, dump, false, runContext)).toEqual(
     await diagnosisOf(expected, dump, false),
   );
+});
+
+test("a brief report on the free plan names the wrong entry", async () => {
+  const expected = await expectedIn(findLab("paxos"), "A");
+  const dump = runOf(
+    (await changedScenarios(expected.scenario, "leader-not-accepting"))[0].scenario,
+  ).dump();
+  const runContext = runContextWith(stored, 8_000);
+  expect(
+    await verify(expected, dump, { registry: REGISTRY, runContext, isBrief: true }),
+  ).toMatchObject({
+    alignment: null,
+    first_divergence: { entry: { kind: "missing", id: "0", count: 5 } },
+  });
 });

@@ -37,16 +37,31 @@ test("fields before the place where the layout stops fitting keep their names", 
 });
 
 test.each([
-  ["u8", 20010104000n, 2830234816n, "ticks is 2830234816, expected 20010104000 (4 * 2^32 less)"],
-  ["s8", 3000000000n, -1294967296n, "ticks is -1294967296, expected 3000000000 (2^32 less)"],
-  ["u4", 70000n, 4464n, "ticks is 4464, expected 70000 (2^16 less)"],
-  ["u8", 7n, (1n << 32n) + 7n, "ticks is 4294967303, expected 7 (2^32 more)"],
+  [
+    "u8",
+    20010104000n,
+    2830234816n,
+    "ticks is 2830234816, expected 20010104000 (only the low 32 bits)",
+  ],
+  [
+    "s8",
+    3000000000n,
+    -1294967296n,
+    "ticks is -1294967296, expected 3000000000 (the same 32 bits, read as signed)",
+  ],
+  ["u4", 70000n, 4464n, "ticks is 4464, expected 70000 (only the low 16 bits)"],
+  ["u8", 7n, (1n << 32n) + 7n, "ticks is 4294967303, expected 7 (equal in the low 32 bits)"],
   ["u8", 7n, (1n << 32n) + 8n, "ticks is 4294967304, expected 7"],
   ["s8", -5n, 4294967291n, "ticks is 4294967291, expected -5 (not sign-extended from 32 bits)"],
   ["s2", -128n, 128n, "ticks is 128, expected -128 (not sign-extended from 8 bits)"],
   ["u4", -2n, 65534n, "ticks is 65534, expected 4294967294 (not sign-extended from 16 bits)"],
   // 32 bits can't hold the expected number.
-  ["s8", -3000000000n, 1294967296n, "ticks is 1294967296, expected -3000000000 (2^32 more)"],
+  [
+    "s8",
+    -3000000000n,
+    1294967296n,
+    "ticks is 1294967296, expected -3000000000 (only the low 32 bits)",
+  ],
   ["u2", 300n, 44n, "ticks is 44, expected 300"],
   [
     "u8",
@@ -158,4 +173,21 @@ test("a list without a key is among the reordered ones if only its order differs
   const findings = await compareFiles([RIGHT, actual], layout, { ignoredPaths: [], spans: [] });
   const { files } = reportOfFiles(findings, { expected: "a", actual: "b", layout: null }, "");
   expect(files?.elements).toMatchObject({ total: 0, reordered: ["ships"] });
+});
+
+test("a shorter file of plain bytes is shown, not called incomplete", async () => {
+  const report = await reportOn(
+    Uint8Array.of(0x80, 0x95, 8, 0, 1, 0x8a),
+    Uint8Array.of(0x80, 0x49, 0x35, 0x2e),
+    { as: "bytes" },
+  );
+  expect(renderText(report)).toContain(
+    '@0x01 is 49352e, expected 950800018a; the file has 4 bytes instead of 6, and ends with the text "I5."\n',
+  );
+});
+
+test("JSON and text have the same offset if white space differs before a value", async () => {
+  const report = await reportOn('{"a":"1","b":"2"}', '{ "a":"1","b":"3"}');
+  expect(report.first_divergence).toMatchObject({ offset: 14, field: "b" });
+  expect(filesSentence(report)).toContain("byte 14:");
 });

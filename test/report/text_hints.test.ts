@@ -92,8 +92,9 @@ test.each([
   ["0.1", "0.10000000000000001", " (equal as 64-bit floats)"],
   ["9007199254740993", "9007199254740992", " (as if rounded to a double, above 2^53)"],
   ["-5", "4294967291", " (not sign-extended from 32 bits)"],
-  ["4294967301", "5", " (2^32 less)"],
-  ["-1", "18446744073709551615", " (2^64 more)"],
+  ["4294967301", "5", " (only the low 32 bits)"],
+  ["8589934587", "-5", " (only the low 32 bits, read as signed)"],
+  ["-1", "18446744073709551615", " (the same 64 bits, read as unsigned)"],
   ["0", "-0.0", ""],
   ["7", "9", ""],
 ])("a wrong number is explained alike in JSON and in text: %s and %s", async (a, b, remark) => {

@@ -211,6 +211,10 @@ test("three dumps of one scenario are compared with each other", { tags: "deep" 
     .waitFor();
   await page.getByRole("button", { name: "cpp.bin and rust.bin", pressed: true }).waitFor();
   await page.getByText("MISMATCH").first().waitFor();
+  await page
+    .locator(".result")
+    .getByText("cpp.bin differs from rust.bin at 0x10: 4 bytes are missing")
+    .waitFor();
   await page.getByText("cpp.bin agrees with the built-in specification, in scenario A").waitFor();
   expect(await page.locator(".compare").textContent()).not.toContain("is wrong in");
   expect(await violations(page)).toEqual([]);

@@ -7,7 +7,8 @@ import {
   alignmentLimits,
   type NoAlignment,
 } from "../../diff/align/align.ts";
-import { findShift, type Shift, shiftOfAlignment } from "../../diff/align/shift.ts";
+import { shiftOfAlignment } from "../../diff/align/shift.ts";
+import { type EntryAndShift, findEntryAndShift } from "../../diff/align/wrong_entry.ts";
 import type { HashedDump } from "../../diff/files/files_findings.ts";
 import { Comparator, type Comparison } from "../../diff/stream/comparator.ts";
 import { dumpParseError } from "../../formats/dump/fields.ts";
@@ -17,7 +18,7 @@ import { findLabByMagic, type LabEntry, type Registry } from "../../labs/lab_ent
 import { differencesByKind, findRunbookRows, type RunbookRows } from "./runbook_row.ts";
 
 /** The findings about two dumps, without a scenario. */
-export interface DumpPairFindings extends RunbookRows {
+export interface DumpPairFindings extends RunbookRows, EntryAndShift {
   readonly lab: Lab;
   readonly expected: HashedDump;
   readonly actual: HashedDump;
@@ -27,7 +28,6 @@ export interface DumpPairFindings extends RunbookRows {
   readonly right_in: string | null;
   readonly comparison: Comparison;
   readonly alignment: Alignment | NoAlignment;
-  readonly shift: Shift | null;
 }
 
 /** The first dump can't be read with the lab's layout, or only the second one is the expected dump of a listed scenario. */
@@ -83,6 +83,8 @@ export async function checkDumps(
     alignDumps(dumps.map, dumps.expected, dumps.actual, limits),
     runContext,
   );
+  const found = await runInSlices(findEntryAndShift(dumps, runContext?.diagnosis_work), runContext);
+  const shift = found.shift === null ? shiftOfAlignment(dumps, alignment) : null;
   return {
     lab,
     expected,
@@ -97,9 +99,7 @@ export async function checkDumps(
       differencesByKind(lab, expected.bytes, actual.bytes),
     ),
     alignment,
-    shift:
-      (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext)) ??
-      shiftOfAlignment(dumps, alignment),
+    ...(shift === null ? found : { shift, entry: null }),
   };
 }
 

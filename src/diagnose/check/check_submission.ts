@@ -1,11 +1,12 @@
 import { type RunContext, runInSlices } from "../../base/run_context.ts";
 import type { Alignment, NoAlignment } from "../../diff/align/align.ts";
+import { type ComparedDumps, type Shift, shiftOfAlignment } from "../../diff/align/shift.ts";
 import {
-  type ComparedDumps,
-  findShift,
-  type Shift,
-  shiftOfAlignment,
-} from "../../diff/align/shift.ts";
+  type EntryAndShift,
+  findEntry,
+  findEntryAndShift,
+  type WrongEntry,
+} from "../../diff/align/wrong_entry.ts";
 import type { Comparison, Verdict } from "../../diff/stream/comparator.ts";
 import { isReadable } from "../../formats/dump/fields.ts";
 import type { Expected } from "../../labs/expected.ts";
@@ -51,6 +52,8 @@ export interface Findings extends RunbookRows {
   readonly comparison: Comparison | null;
   /** Inserted or lost bytes that cause the first difference; null if none were found. */
   readonly shift: Shift | null;
+  /** A wrong entry at or after the first difference; null if none was found. */
+  readonly entry: WrongEntry | null;
   /** A pattern in the differences; null for a hash, or if there is no pattern. */
   readonly shape: DifferenceShape | null;
   /** The lab's invariants that the dump breaks. Empty for a hash and for a dump that wasn't buffered. */
@@ -72,7 +75,12 @@ export async function checkSubmission(
   runContext?: RunContext,
 ): Promise<Findings> {
   const findings = locateDifference(expected, submission, registry);
-  return checkFurther(await addShift(findings, runContext), until, registry, runContext);
+  return checkFurther(
+    await addFound(findings, findEntryAndShift, runContext),
+    until,
+    registry,
+    runContext,
+  );
 }
 
 /**
@@ -93,10 +101,10 @@ export async function checkByIndex(
   if (blamed === null) return null;
   let located = locateDifference(expected, submission, registry, { checksInvariants: false });
   if (blamed === "encoding") {
-    located = await addShift(located, runContext);
+    located = await addFound(located, findEntryAndShift, runContext);
     if (located.shift === null && !isInPlace(located))
       located = await addAlignment(located, runContext);
-  }
+  } else located = await addFound(located, findEntry, runContext);
   const findings = await addDiagnosis(located, "diagnosis", registry, runContext);
   return findings.diagnosis?.findings.some(isReproducing) ? findings : null;
 }
@@ -156,6 +164,7 @@ function locateDifference(
         (detectWrongParameter(scenario, comparison, row) ?? shapeOf(comparison, kinds)),
     violations: isForeign || !checksInvariants ? [] : violationsOf(scenario.lab, bytes),
     shift: null,
+    entry: null,
     stage: "place",
     alignment: null,
     diagnosis: null,
@@ -169,16 +178,22 @@ function comparedDumps({ expected, submission, verdict }: Findings): ComparedDum
   return { map: expected.scenario.lab.field_map, expected: expected.dump, actual, comparison };
 }
 
-async function addShift(findings: Findings, runContext: RunContext | undefined): Promise<Findings> {
+async function addFound(
+  findings: Findings,
+  find: typeof findEntry,
+  runContext: RunContext | undefined,
+): Promise<Findings> {
   const dumps = comparedDumps(findings);
-  const shift =
-    dumps && (await runInSlices(findShift(dumps, runContext?.diagnosis_work), runContext));
-  return withShift(findings, shift);
+  if (dumps === null) return findings;
+  return withShift(
+    findings,
+    await runInSlices(find(dumps, runContext?.diagnosis_work), runContext),
+  );
 }
 
 /** Inserted or lost bytes garble all later values, so this drops the findings that rely on values. */
-function withShift(findings: Findings, shift: Shift | null): Findings {
-  return shift === null ? findings : { ...findings, shift, shape: null, violations: [] };
+function withShift(findings: Findings, found: EntryAndShift): Findings {
+  return { ...findings, ...found, ...(found.shift && { shape: null, violations: [] }) };
 }
 
 /** Loads the aligner on demand, because the web UI's first view doesn't need it. */
@@ -196,8 +211,9 @@ async function addAlignment(
   const work = alignDumps(expected.scenario.lab.field_map, expected.dump, bytes, limits);
   const alignment = await runInSlices(work, runContext);
   const dumps = comparedDumps(findings);
-  const shift = findings.shift ?? (dumps && shiftOfAlignment(dumps, alignment));
-  if (shift !== null) return { ...withShift(findings, shift), stage, alignment };
+  if (findings.shift !== null) return { ...findings, stage, alignment };
+  const shift = dumps && shiftOfAlignment(dumps, alignment);
+  if (shift !== null) return { ...withShift(findings, { shift, entry: null }), stage, alignment };
   if (findings.shape?.kind === "other-parameter") return { ...findings, stage, alignment };
   const map = expected.scenario.lab.field_map;
   // Unsorted keys always violate an invariant, and a violation also proves that the dump parses.

@@ -48,6 +48,10 @@ export interface ComparedDumps {
 /** The largest dump that is searched, in bytes per unit of the diagnosis's work budget. */
 const BYTES_PER_WORK = 2;
 
+export function maxSearchedBytes(work: number = LIMITS.diagnosis_work): number {
+  return Math.min(LIMITS.kept_submission_bytes, work * BYTES_PER_WORK);
+}
+
 /** How many elements of each list are compared to choose between candidate gaps. */
 const SAMPLED_ELEMENTS = 32;
 
@@ -55,15 +59,11 @@ const SAMPLED_ELEMENTS = 32;
  * Finds a new or lost field by reading the dump with each layout that has one. An alignment of bytes can't do that: among zeros and small
  * numbers it puts the gap elsewhere in each node, and it fails if the values are wrong too.
  */
-export function* findShift(
-  dumps: ComparedDumps,
-  work: number = LIMITS.diagnosis_work,
-): Work<Shift | null> {
-  const maxBytes = Math.min(LIMITS.kept_submission_bytes, work * BYTES_PER_WORK);
+export function* findShift(dumps: ComparedDumps, work?: number): Work<Shift | null> {
   const { map, expected, actual, comparison } = dumps;
   const { first, verdict } = comparison;
   if (first === null || verdict !== "mismatch") return null;
-  if (Math.max(expected.length, actual.length) > maxBytes) return null;
+  if (Math.max(expected.length, actual.length) > maxSearchedBytes(work)) return null;
   const isSmall = actual.length <= LIMITS.weighed_dump_bytes;
   // A small dump may parse by chance. If it parses, accept only a gap that leaves no wrong value.
   const mustBeExact = isReadable(map, actual);

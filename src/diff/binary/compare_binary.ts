@@ -226,6 +226,10 @@ class BinaryComparison {
             noteMissingPaths(trees, selection, uncompared, this.wrapped !== null, counter),
             runContext,
           );
+    // A nested archive may have the name. And the content's own note may suggest the intended one.
+    const isSettledInside = (name: string) =>
+      found.ignored.some((one) => one.name === name) ||
+      hasNotFoundNote([...this.notes.values()], name);
     return {
       format: read.name,
       sign: read.sign,
@@ -236,10 +240,7 @@ class BinaryComparison {
       sameContent: this.wrapped === "file" ? this.sameContent : null,
       hasSameEntries: this.hasSameEntries,
       notes: [
-        // Prefer the content's own note, which may suggest the intended name.
-        ...notFound.filter(
-          (note) => !("name" in note) || !hasNotFoundNote([...this.notes.values()], note.name),
-        ),
+        ...notFound.filter((note) => !("name" in note && isSettledInside(note.name))),
         ...this.notes.values(),
         ...(found.isGivenUp ? [{ why: "given-up" } as const] : []),
       ],

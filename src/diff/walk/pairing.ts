@@ -189,6 +189,14 @@ function pairMovedItems(
   return { partners, isMoved: true, isGivenUp: false };
 }
 
+/** The fewest actual items without which the pairing preserves the order, as ascending indexes. */
+export function movedItems(partners: Int32Array): Int32Array {
+  const moved = partners.slice();
+  for (const i of longestIncreasingSubsequence(partners)) moved[i] = -1;
+  moved.sort();
+  return moved.subarray(moved.lastIndexOf(-1) + 1);
+}
+
 /** Whether the pairing preserves the order. Unmatched items don't count. */
 export function isIncreasing(partners: Int32Array): boolean {
   let last = -1;

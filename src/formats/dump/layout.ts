@@ -82,6 +82,13 @@ export interface OptionalField<T> {
   part(of: T): unknown;
 }
 
+/** How reports name an element: `transaction 1.3`. */
+export interface EntryNaming {
+  readonly noun: string;
+  /** The field or group that identifies it; null for its index, counted from 1. */
+  readonly by: string | null;
+}
+
 /** A sequence of elements. */
 export interface RepeatField<T> {
   readonly kind: "repeat";
@@ -94,6 +101,7 @@ export interface RepeatField<T> {
    * elements are told apart by their index.
    */
   readonly key: string | null;
+  readonly naming?: EntryNaming;
   readonly fields: readonly Field<unknown>[];
   items(of: T): Sequence<unknown>;
 }
@@ -282,6 +290,11 @@ export function repeatNodes<T, U>(
   ...fields: readonly Field<U>[]
 ): RepeatField<T> {
   return { ...repeat(name, count, items, ...fields), isNode: true };
+}
+
+/** Lets reports name the elements of a repeat. It must follow its count, and hold no repeat or optional part. */
+export function named<T>(noun: string, list: RepeatField<T>, by = list.key): RepeatField<T> {
+  return { ...list, naming: { noun, by } };
 }
 
 type KeyField = IntegerField<unknown> | TextField<unknown> | BytesField<unknown>;

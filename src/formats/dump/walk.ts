@@ -1,4 +1,4 @@
-import type { Count, Field, Layout, Length } from "./layout.ts";
+import type { Count, EntryNaming, Field, Layout, Length } from "./layout.ts";
 import { FieldLookup } from "./lookup.ts";
 import { integerText, sizeOfNumber } from "./numbers.ts";
 
@@ -64,6 +64,7 @@ export type Instruction =
       /** The number of elements; null if `register` holds it. */
       readonly count: number | null;
       readonly register: number;
+      readonly naming?: EntryNaming | undefined;
       end: number;
     }
   | { readonly op: "next"; readonly depth: number; readonly body: number }
@@ -171,7 +172,7 @@ class Compiler implements WalkProgram {
 
   private repeat(
     kind: string,
-    { count, fields, isNode, key }: Extract<Field<never>, { kind: "repeat" }>,
+    { count, fields, isNode, key, naming }: Extract<Field<never>, { kind: "repeat" }>,
     context: LeafContext,
     earlier: FieldLookup<LeafInstruction>,
   ): void {
@@ -180,7 +181,7 @@ class Compiler implements WalkProgram {
     const isFixed = typeof count === "number";
     const register = isFixed ? NO_REGISTER : this.register(count, earlier);
     const fixed = isFixed ? count : null;
-    const begin = { op: "begin" as const, depth, kind, count: fixed, register, end: 0 };
+    const begin = { op: "begin" as const, depth, kind, count: fixed, register, naming, end: 0 };
     this.program.push(begin);
     const body = this.program.length;
     const inside = {

@@ -2,6 +2,7 @@ import type { U64 } from "../../base/u64.ts";
 import {
   type Layout,
   magic,
+  named,
   repeatKeyed,
   type Sequence,
   text,
@@ -56,14 +57,17 @@ export const layout: Layout<Snapshot> = [
   u64le("commit_index", ({ commit_index }) => commit_index),
   u64le("current_term", ({ current_term }) => current_term, "always 1"),
   u32le("live_keys", ({ state }) => state.live_keys),
-  repeatKeyed(
-    "entries",
-    "live_keys",
-    "key",
-    entries,
-    u32le("key_len", ({ key }: Entry) => key.length),
-    text("key", "key_len", ({ key }) => key, "ASCII: k0, k1, …, in ascending byte order"),
-    u32le("value_len", () => VALUE_BYTES, "always 8"),
-    u64le("value", ({ value }) => value ?? 0, "0 .. 9999"),
+  named(
+    "the key",
+    repeatKeyed(
+      "entries",
+      "live_keys",
+      "key",
+      entries,
+      u32le("key_len", ({ key }: Entry) => key.length),
+      text("key", "key_len", ({ key }) => key, "ASCII: k0, k1, …, in ascending byte order"),
+      u32le("value_len", () => VALUE_BYTES, "always 8"),
+      u64le("value", ({ value }) => value ?? 0, "0 .. 9999"),
+    ),
   ),
 ];

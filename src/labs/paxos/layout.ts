@@ -3,6 +3,7 @@ import {
   group,
   type Layout,
   magic,
+  named,
   repeatKeyed,
   repeatNodes,
   text,
@@ -92,18 +93,24 @@ export const layout: Layout<Cluster> = [
     enum8("role", ROLE_NAMES, ({ node }) => node.role),
     ballot("my_ballot", ({ node }) => node.my_ballot),
     u32le("accepts_len", ({ node }) => node.accepts.size),
-    repeatKeyed(
-      "accepts",
-      "accepts_len",
-      "slot",
-      accepts,
-      slot,
-      ballot<SlotView>("ballot", ({ pvalues, id }) => pvalues.ballot(id)),
-      value_len,
-      value,
+    named(
+      "accepted slot",
+      repeatKeyed(
+        "accepts",
+        "accepts_len",
+        "slot",
+        accepts,
+        slot,
+        ballot<SlotView>("ballot", ({ pvalues, id }) => pvalues.ballot(id)),
+        value_len,
+        value,
+      ),
     ),
     u32le("learned_len", ({ node }) => node.learned.size),
-    repeatKeyed("learned", "learned_len", "slot", learned, slot, value_len, value),
+    named(
+      "learned slot",
+      repeatKeyed("learned", "learned_len", "slot", learned, slot, value_len, value),
+    ),
   ),
 ];
 

@@ -3,6 +3,7 @@ import {
   integerOrNone,
   type Layout,
   magic,
+  named,
   repeat,
   repeatNodes,
   text,
@@ -61,20 +62,23 @@ export const layout: Layout<Cluster> = [
     enum8("role", ROLE_NAMES, ({ node }) => node.role),
     u64le("commit_index", ({ node }) => node.commit_index),
     u32le("log_len", ({ node }) => node.length),
-    repeat(
-      "log",
-      "log_len",
-      log,
-      u64le<Entry>(
-        "term",
-        columnGetter(({ cluster }) => cluster.logs.terms),
-      ),
-      u32le("payload_len", lengthOfNumbered(payload), "0 for a no-op"),
-      text(
-        "payload",
-        "payload_len",
-        payload,
-        "ASCII: the client command, cmd-0, cmd-1, …; empty for a no-op",
+    named(
+      "entry",
+      repeat(
+        "log",
+        "log_len",
+        log,
+        u64le<Entry>(
+          "term",
+          columnGetter(({ cluster }) => cluster.logs.terms),
+        ),
+        u32le("payload_len", lengthOfNumbered(payload), "0 for a no-op"),
+        text(
+          "payload",
+          "payload_len",
+          payload,
+          "ASCII: the client command, cmd-0, cmd-1, …; empty for a no-op",
+        ),
       ),
     ),
   ),

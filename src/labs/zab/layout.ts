@@ -3,6 +3,7 @@ import {
   group,
   type Layout,
   magic,
+  named,
   repeat,
   repeatNodes,
   text,
@@ -71,23 +72,27 @@ export const layout: Layout<Cluster> = [
     zxid("last_zxid", ({ node }) => node.last_zxid),
     zxid("last_committed", ({ node }) => node.last_committed),
     u32le("history_len", ({ node, histories }) => histories.historyLength(node.last_zxid)),
-    repeat(
-      "history",
-      "history_len",
-      history,
-      group<Transaction>(
-        "zxid",
-        u32le(
-          "epoch",
-          columnGetter(({ histories }) => histories.epochs),
+    named(
+      "transaction",
+      repeat(
+        "history",
+        "history_len",
+        history,
+        group<Transaction>(
+          "zxid",
+          u32le(
+            "epoch",
+            columnGetter(({ histories }) => histories.epochs),
+          ),
+          u32le(
+            "counter",
+            columnGetter(({ histories }) => histories.counters),
+          ),
         ),
-        u32le(
-          "counter",
-          columnGetter(({ histories }) => histories.counters),
-        ),
+        u32le("payload_len", lengthOfNumbered(payload)),
+        text("payload", "payload_len", payload, "ASCII: the client command, zab-0, zab-1, …"),
       ),
-      u32le("payload_len", lengthOfNumbered(payload)),
-      text("payload", "payload_len", payload, "ASCII: the client command, zab-0, zab-1, …"),
+      "zxid",
     ),
   ),
 ];

@@ -3,6 +3,7 @@ import type { Shift, ShiftPlace } from "../../diff/align/shift.ts";
 import { WIDTHS } from "../../diff/align/widths.ts";
 import { joinList } from "../../labs/parts/narration.ts";
 import type { Report } from "../schema.ts";
+import { describeEntry } from "./entry_words.ts";
 
 /** Describes inserted or lost bytes in a lab's dump. They shift the first wrong field, so its decoded value is meaningless. */
 
@@ -21,6 +22,11 @@ export function describeShift(report: ShiftSource, wording: WordingOptions = {})
   const [place, ...others] = shift?.places ?? [];
   if (shift === undefined || place === undefined) return null;
   const { isReversed = false, hasFullPath = false } = wording;
+  const entry = report.first_divergence?.entry;
+  if (entry !== undefined) {
+    const node = entry.list.includes(".") ? `in ${entry.list}, ` : "";
+    return node + describeEntry(entry, isReversed);
+  }
   if (isOnlyWider(shift) && !isReversed) return null;
   const { kind, size_bytes: size, widened } = shift;
   const [was, is] = size === 1 ? ["was", "is"] : ["were", "are"];

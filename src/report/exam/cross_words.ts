@@ -1,6 +1,7 @@
 import { hexOffset } from "../../base/hex.ts";
 import { plural } from "../../base/text/plural.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import { type Block, block } from "../words/block.ts";
 import { shownValue } from "../words/shown_value.ts";
@@ -70,6 +71,14 @@ export function sidesOfDifference({ name, from, is_swapped }: GroupDifference): 
   return is_swapped ? [name, from] : [from, name];
 }
 
+/** The verdict's sentence if the report has the odd file as its expected side, and would blame the others; otherwise null. */
+export function describeSwapped(difference: GroupDifference): string | null {
+  const { name, from, is_swapped } = difference;
+  return is_swapped
+    ? visible(`${name} differs from ${from}${describeDifference(difference)}`)
+    : null;
+}
+
 function describeDifference(difference: GroupDifference): string {
   const { report, is_swapped, digests } = difference;
   if (digests?.has_equal_end) {
@@ -100,7 +109,7 @@ function describeDifference(difference: GroupDifference): string {
   }
   const value = (side: "actual" | "expected") =>
     shownValue(first.type, first[`${side}_value`], first[`${side}_bytes`]);
-  return `${at}${first.field} is ${both(value("actual"), value("expected"))}`;
+  return `${at}${first.field} is ${both(value("actual"), value("expected"))}${entrySuffix(report, is_swapped)}`;
 }
 
 /** The blocks printed above the report that compares two groups. */
@@ -114,7 +123,7 @@ export function differenceBlocks(difference: GroupDifference): Block[] {
     block(
       "sides",
       report &&
-        `The report compares ${actual} with ${expected} as "expected". Either may be wrong.`,
+        `Below, - and "expected" mean ${expected}, and + means ${actual}. Either may be wrong.`,
     ),
   ];
 }

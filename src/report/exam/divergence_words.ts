@@ -14,6 +14,7 @@ import { ruleOfField, ruleOfLayout, ruleOfSilentChange } from "../../diagnose/ru
 import type { SuspectedRules } from "../../diagnose/rules/suspect.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { joinList } from "../../labs/parts/narration.ts";
+import { entrySuffix } from "../diagnosis/entry_words.ts";
 import { describeShift, wrongWidthIn } from "../diagnosis/shift_words.ts";
 import type { QuotedRule } from "../explain/explain_schema.ts";
 import { alignmentSentences } from "../files/alignment_words.ts";
@@ -258,7 +259,7 @@ export function stateDivergence(
   const during = acts.length === 0 ? "" : ` (${acts.join(", then ")})`;
   return {
     kind: `state ${field.replace(/\[[^\]]*\]/g, "[]")} ${entryRules(rule).join()}`,
-    sentence: `${when}${during} ${describeField(lab, field, place)} is ${actual}, expected ${expected}${why}.`,
+    sentence: `${when}${during} ${describeField(lab, field, place)} is ${actual}, expected ${expected}${why || entrySuffix(report)}.`,
     confirmed: null,
     section: null,
     rule,

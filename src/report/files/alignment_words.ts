@@ -194,11 +194,11 @@ function describeEdit(
 }
 
 /** Whether the bytes are all printable ASCII, tabs or line ends. */
-function isPrintedText(bytes: Uint8Array): boolean {
+export function isPrintedText(bytes: Uint8Array): boolean {
   return bytes.every((byte) => (byte >= 0x20 && byte < 0x7f) || [0x09, 0x0a, 0x0d].includes(byte));
 }
 
-function printedText(bytes: Uint8Array): string {
+export function printedText(bytes: Uint8Array): string {
   const start = String.fromCharCode(...bytes.subarray(0, SHOWN_CHARACTERS));
   return `${JSON.stringify(start)}${bytes.length > SHOWN_CHARACTERS ? "…" : ""}`;
 }

@@ -1,5 +1,5 @@
 import { plural } from "../../base/text/plural.ts";
-import type { Diff, Difference, FloatSummary } from "../../diff/difference.ts";
+import type { Diff, Difference, FloatSummary, OrderDifference } from "../../diff/difference.ts";
 import { NO_BYTES } from "../../formats/binary/binary_tree.ts";
 import { isMaskName } from "../../formats/lines/line_mask.ts";
 import { LINE_ENDS } from "../../formats/lines/text_value.ts";
@@ -15,6 +15,7 @@ import { explainLineDifference, explainNumberDifference } from "./number_hints.t
 /** The sentences for the differences of every format. */
 
 const SHOWN_CHARACTERS = 60;
+const MOVED_CHARACTERS = 30;
 const STYLE_CHARACTERS = 90;
 
 /** Advice for reordered elements. Either file may be the unsorted one. */
@@ -36,13 +37,19 @@ export function describeDiff(
     return [`the values are the same, but ${form}`, ...rest.map((one) => describe(one))];
   }
   const advised = differences.find(({ what }) => what === "moved");
-  const advice = advised?.order?.areSorted ? SORT_RULE_ADVICE : HASH_MAP_ADVICE;
+  const advice = advised?.order ? adviceOn(advised.order) : "";
   return differences.flatMap((one) => [
     [describe(one) + (one === advised ? advice : ""), describeLookAlike(one, differences)]
       .filter(Boolean)
       .join("; "),
     ...(describeOthers(one) ?? []),
   ]);
+}
+
+function adviceOn({ areSorted, moved, count }: OrderDifference): string {
+  if (areSorted) return SORT_RULE_ADVICE;
+  // A hash map moves most parts. In any order, one part counts as staying.
+  return 2 * (moved.count + 1) > count ? HASH_MAP_ADVICE : "";
 }
 
 /** Shows the code points if a missing name prints like one that isn't expected; otherwise null. */
@@ -275,9 +282,19 @@ function describeReordering(difference: Difference, isWhole: boolean): string {
   if (isAllLines(path)) {
     const lines = isWhole ? `the file has the same ${plural(count, "line")}` : "the lines are";
     const from = order?.firstLine === undefined ? "" : `, from line ${order.firstLine} on`;
-    return `${lines} ${IN_ANOTHER_ORDER}${from}`;
+    return `${lines} ${IN_ANOTHER_ORDER}${from}${order ? describeMoved(path, order) : ""}`;
   }
   return describeOrder(describePlace(path), of, isWhole ? count : null) + keys;
+}
+
+/** `; 2 have moved: line[3] "d", line[4] "h"` */
+function describeMoved(path: Path, { moved: { count, first } }: OrderDifference): string {
+  if (count === 0) return "";
+  const lines = first.map(
+    ({ index, text }) => `${pathText([...path, { index }])} ${shorten(text, MOVED_CHARACTERS)}`,
+  );
+  const more = count > first.length ? ` and ${count - first.length} more` : "";
+  return `; ${count} ${count === 1 ? "has" : "have"} moved: ${lines.join(", ")}${more}`;
 }
 
 /** Says that the `parts` of a list, such as "elements", are reordered. `count` is their number if nothing else differs. */

@@ -100,15 +100,17 @@ function describeLostBits(type: string | null, expected: string, actual: string)
   return conversion !== "" || size === "2" ? conversion : describeOverflow(right, wrong, half);
 }
 
-/** Describes a distance that is a multiple of 2^`bits`, which suggests an overflow at that width. */
+/** Describes two integers whose low `bits` agree, which suggests an overflow at that width. */
 function describeOverflow(expected: bigint, actual: bigint, bits: number): string {
-  const times = (expected - actual) >> BigInt(bits);
-  const isMultiple = times << BigInt(bits) === expected - actual;
-  // Whole fixed-point numbers also differ by such multiples, so skip values whose low bits are zero.
-  if (times === 0n || !isMultiple || BigInt.asUintN(bits, expected) === 0n) return "";
-  const count = times < 0n ? -times : times;
-  const factor = count === 1n ? "" : `${count} * `;
-  return ` (${factor}2^${bits} ${times > 0n ? "less" : "more"})`;
+  const [unsigned, signed] = [BigInt.asUintN(bits, expected), BigInt.asIntN(bits, expected)];
+  // Whole fixed-point numbers also agree in their low bits, so skip values in which those are zero.
+  if (expected === actual || unsigned === 0n || unsigned !== BigInt.asUintN(bits, actual))
+    return "";
+  const fits = (value: bigint) => value === unsigned || value === signed;
+  if (!fits(actual)) return ` (equal in the low ${bits} bits)`;
+  if (fits(expected))
+    return ` (the same ${bits} bits, read as ${actual < 0n ? "signed" : "unsigned"})`;
+  return ` (only the low ${bits} bits${actual < 0n ? ", read as signed" : ""})`;
 }
 
 /** The wrong values to base a hint on, and whether the list is complete. Null if expected and actual values can't be paired. */

@@ -8,7 +8,8 @@ export function shownValue(
   hexBytes: string,
 ): string {
   if (hexBytes === "" && value === null) return "missing (the dump has ended)";
-  if (value === null) return "incomplete";
+  // Plain bytes have no size to fall short of.
+  if (value === null) return type === "hex" ? hexBytes : "incomplete";
   const isText = type === null || isTextType(type);
   return isText ? `"${visible(String(value))}"` : String(value);
 }

@@ -7,7 +7,11 @@ import {
 } from "../../front_door/compare_peers.ts";
 import { groupOutputs } from "../../front_door/group_outputs.ts";
 import { REGISTRY } from "../../labs/registry.ts";
-import { describeCross, sidesOfDifference } from "../../report/exam/cross_words.ts";
+import {
+  describeCross,
+  describeSwapped,
+  sidesOfDifference,
+} from "../../report/exam/cross_words.ts";
 import type { FileSet } from "../model/packed_files.ts";
 import type { GroupedFiles, InputFile } from "./protocol.ts";
 
@@ -23,10 +27,11 @@ export async function groupFiles(
   );
   comparer.confirmMatch();
   const indexOf = (name: string) => peers.findIndex((peer) => peer.name === name);
-  const pairs = grouping.differences.map(sidesOfDifference).map(([a, b]) => ({
-    label: `${a} and ${b}`,
-    indexes: [indexOf(a), indexOf(b)] as const,
-  }));
+  const pairs = grouping.differences.map((difference) => {
+    const [a, b] = sidesOfDifference(difference);
+    const indexes = [indexOf(a), indexOf(b)] as const;
+    return { label: `${a} and ${b}`, indexes, swappedVerdict: describeSwapped(difference) };
+  });
   const baseline = await baselineOfPeers(comparer, peers);
   return { sentences: describeCross({ ...grouping, ...baseline }), pairs };
 }

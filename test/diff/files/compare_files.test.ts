@@ -68,7 +68,7 @@ test("each wrong place in a large block of bytes is a difference of its own", as
 });
 
 test.each([
-  ['{"a": 1, "b": [2]}', '{"x": 0, "a": 1, "b": [3]}', "b[0] is 3, expected 2", 2],
+  ['{"a": 1, "b": [2]}', '{"x": 0, "a": 1, "b": [3]}', "b[0] is 3, expected 2", 23],
   ["one\ntwo\n", "one\n2\nthree\n", 'line[2] is "2", expected "two"', 4],
 ])(
   "a difference in a text is described, in UTF-8 and UTF-16: %s",

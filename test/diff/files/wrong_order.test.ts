@@ -94,12 +94,22 @@ describe("a wrong order is recognised without a layout", () => {
   test("in lines of text", async () => {
     const expected = text(SHIPS.map(line));
     expect(await reported(expected, text(HASHED.map(line)), null)).toEqual([
-      `byte 13: the file has the same 9 lines in another order, from line 2 on; ${FROM_A_MAP}`,
+      expect.stringMatching(
+        `^byte 13: the file has the same 9 lines in another order, from line 2 on; 4 have moved: .* and 1 more; ${FROM_A_MAP}$`,
+      ),
     ]);
     const changed = HASHED.map((ship) => line(ship).replace("81 rank 2", "81 rank 5"));
     expect(await reported(expected, text(changed), null)).toEqual([
-      `byte 13: the lines are in another order, from line 2 on; ${FROM_A_MAP}`,
+      expect.stringMatching(
+        `^byte 13: the lines are in another order, from line 2 on; .*${FROM_A_MAP}$`,
+      ),
       'besides   line[7] is "ship 81 rank 5 hp 1081", expected "ship 81 rank 2 hp 1081"',
+    ]);
+  });
+
+  test("without advice on hash maps if few lines have moved", async () => {
+    expect(await reported(text([..."qwertyui"]), text([..."quiwerty"]), null)).toEqual([
+      'byte 9: the file has the same 10 lines in another order, from line 3 on; 2 have moved: line[3] "u", line[4] "i"',
     ]);
   });
 

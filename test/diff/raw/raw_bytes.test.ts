@@ -121,7 +121,7 @@ test.each([
   ["f1\nf10\nf2\n", "f1\nf2\nf10\n"],
   ['["B","a","c"]', '["a","B","c"]'],
 ])("two sorted files get no advice about hash maps: %j", async (expected, actual) => {
-  expect((await filesOf(expected, actual))?.finding?.split("; ")[1]).toBe(
+  expect((await filesOf(expected, actual))?.finding?.split("; ").at(-1)).toBe(
     "both look sorted, so check that both programs sort by the same rule and locale",
   );
 });

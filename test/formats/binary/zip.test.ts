@@ -255,6 +255,12 @@ test("the end of a nested archive isn't mistaken for the end of the truncated ou
   expect(parseError.message).toBe("the central directory is missing, cut off or damaged");
 });
 
+test("a name that differs in a nested archive is not called absent", async () => {
+  const nested = (README: string) => zip({ "i.jar": zip({ README }) });
+  const { files } = await reportOn(nested("a"), nested("b"), { ignore: ["README"] });
+  expect(files).toMatchObject({ ignored: [{ field: "README" }], notes: [] });
+});
+
 test("5,000 entries give one sentence", { tags: ["deep"] }, async () => {
   const files = Object.fromEntries(
     Array.from({ length: 5000 }, (_, i) => [`f${i}`, `${i}`.repeat(20)]),

@@ -116,7 +116,7 @@ const FORMS: readonly Reader[] = [
     ({ path = "" }) => ({ what: "added", path }),
   ],
   [
-    /^(?<path>.+?) is (?<actual>.*), expected (?<expected>.*?)( \([^()]*(ulp|more|less|2\^53|bits)\))?$/s,
+    /^(?<path>.+?) is (?<actual>.*), expected (?<expected>.*?)( \([^()]*(ulp|signed|2\^53|bits)\))?$/s,
     ({ path = "", actual = "", expected = "" }) => ({ what: "value", path, actual, expected }),
   ],
 ];

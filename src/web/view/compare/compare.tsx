@@ -29,6 +29,7 @@ export function CompareView(view: ViewProps) {
   const held = useFiles(view);
   const { set, put, setError } = held;
   const [folders, setFolders] = useState<Folders | null>(null);
+  const [swappedVerdict, onSwapped] = useState<string | null>(null);
   const [peers, setPeers] = useState<readonly InputFile[] | null>(null);
   const [edited, onEdit] = useState<string | null>(null);
   const { compared, percent, error: jobError } = useComparison(set);
@@ -101,7 +102,7 @@ export function CompareView(view: ViewProps) {
         </p>
       )}
       {folders !== null && <FolderList {...{ folders, layouts, put }} />}
-      {peers !== null && <FileGroups {...{ peers, set, put }} />}
+      {peers !== null && <FileGroups {...{ peers, set, put, onSwapped }} />}
       <div class="intake">
         {hasSlots && (
           <div class="slots">
@@ -182,7 +183,7 @@ export function CompareView(view: ViewProps) {
       {a !== null && b !== null && (compared === null || percent !== null) && jobError === null && (
         <Progress {...view} {...{ a, b, percent }} isDecoded={hasPasted || set.as !== undefined} />
       )}
-      <ComparisonResult {...{ view, held, compared }} arePeers={peers !== null}>
+      <ComparisonResult {...{ view, held, compared, swappedVerdict }} arePeers={peers !== null}>
         <LayoutEditor {...editing} />
       </ComparisonResult>
     </div>

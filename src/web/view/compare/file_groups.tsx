@@ -8,7 +8,12 @@ export function FileGroups({
   peers,
   set,
   put,
-}: Pick<FilesState, "set" | "put"> & { peers: readonly InputFile[] }) {
+  onSwapped,
+}: Pick<FilesState, "set" | "put"> & {
+  peers: readonly InputFile[];
+  /** Receives the `swappedVerdict` of the open pair. */
+  onSwapped(verdict: string | null): void;
+}) {
   const [found, setFound] = useState<GroupedFiles | Error | null>(null);
   const opened = useRef<typeof peers | null>(null);
   const open = ([a, b]: readonly [number, number]) =>
@@ -30,6 +35,14 @@ export function FileGroups({
       isCurrent = false;
     };
   }, [peers, JSON.stringify(options)]);
+  const isOpen = (indexes: readonly number[]) =>
+    indexes.every((i) => shown.includes(peers[i] as InputFile));
+  const pair =
+    found && "pairs" in found ? found.pairs.find(({ indexes }) => isOpen(indexes)) : null;
+  useEffect(() => {
+    onSwapped(pair?.swappedVerdict ?? null);
+    return () => onSwapped(null);
+  }, [pair]);
   if (found === null) return <p role="status">Comparing {peers.length} files…</p>;
   if (!("pairs" in found)) {
     return (
@@ -52,7 +65,7 @@ export function FileGroups({
             <button
               key={label}
               type="button"
-              aria-pressed={indexes.every((i) => shown.includes(peers[i] as InputFile))}
+              aria-pressed={isOpen(indexes)}
               onClick={() => open(indexes)}
             >
               {label}

@@ -2,11 +2,13 @@ import type { ComponentChild } from "preact";
 import { hex, hexOffset } from "../../../base/hex.ts";
 import { plural } from "../../../base/text/plural.ts";
 import { decodeValue } from "../../../formats/dump/value.ts";
+import { describeLaterEntry } from "../../../report/diagnosis/entry_words.ts";
 import { isDamagedOnly } from "../../../report/diagnosis/findings.ts";
 import { describeTried } from "../../../report/diagnosis/tried_words.ts";
 import { nextStepAfterMatch, suggestRandomRuns } from "../../../report/next_step.ts";
 import { linkedValue } from "../../../report/page_link.ts";
 import type { LinkedFinding, Subject } from "../../../report/page_url.ts";
+import { isExplained, summarizeReport } from "../../../report/report_summary.ts";
 import type { Report } from "../../../report/schema.ts";
 import { sentenceOf, wrongFieldIn } from "../../../report/sentence.ts";
 import { shownValue } from "../../../report/words/shown_value.ts";
@@ -55,6 +57,8 @@ export function ResultHead({
   children: ComponentChild;
 }) {
   const wrong = wasDamaged(report) ? null : wrongFieldIn(report);
+  const isUnexplained = !isDiagnosing && !isExplained(summarizeReport(report));
+  const entry = isUnexplained ? describeLaterEntry(report) : null;
   const random = suggestRandomRuns({ lab: lab.id, program: `./${lab.program}` });
   return (
     <>
@@ -96,6 +100,7 @@ export function ResultHead({
             onEvents,
           }}
         >
+          {entry !== null && <p class="note">{entry}</p>}
           <Runbook report={report} />
         </WhyWrong>
       )}

@@ -1,0 +1,50 @@
+import type { Report } from "../schema.ts";
+
+/** Names the wrong entry of a lab's dump by what identifies it. */
+
+type EntrySource = Pick<Report, "first_divergence">;
+type WrongEntry = NonNullable<NonNullable<Report["first_divergence"]>["entry"]>;
+
+/** `the key "k1" is missing`. With `isReversed`, it describes the expected dump as seen from the actual one. */
+export function describeEntry(entry: WrongEntry, isReversed = false): string {
+  const { kind, noun, id, other_id, field, count = 1 } = entry;
+  const name = `${noun} ${id}`;
+  switch (kind) {
+    case "missing":
+    case "extra": {
+      const state = (kind === "missing") === isReversed ? "extra" : "missing";
+      return count === 1 ? `${name} is ${state}` : `${name} and ${count - 1} more are ${state}`;
+    }
+    case "repeated":
+      return `${name} is there ${isReversed ? "once, not " : ""}${count === 2 ? "twice" : `${count} times`}`;
+    case "moved":
+      return `${name} comes ${isReversed ? "after" : "before"} ${noun} ${other_id}`;
+    case "replaced":
+      return `${name} ${isReversed ? "is replaced by" : "replaces"} ${noun} ${other_id}`;
+    case "changed": {
+      const differs = `the ${field} of ${id.startsWith('"') ? id : name} differs`;
+      if (count === 1 || isReversed) return differs;
+      return `${differs}, and ${count === 2 ? "both" : `all ${count}`} entries have the same ${field}`;
+    }
+  }
+}
+
+/** What follows the values of the first wrong field, if it is in an entry or counts entries; otherwise empty. */
+export function entrySuffix({ first_divergence: first }: EntrySource, isReversed = false): string {
+  return first?.entry?.is_first ? `; ${describeEntry(first.entry, isReversed)}` : "";
+}
+
+/** Describes a wrong entry that comes after the first wrong field; null if there is none. */
+export function describeLaterEntry({ first_divergence: first }: EntrySource): string | null {
+  const entry = first?.entry;
+  return entry && !entry.is_first ? `In ${entry.list}, ${describeEntry(entry)}.` : null;
+}
+
+/** The title, evidence and fix for entries that were lost or added while their count stayed. */
+export function describeMiscount({ kind, list }: WrongEntry) {
+  return {
+    title: `The dump has ${kind === "missing" ? "fewer" : "more"} entries than it counts`,
+    evidence: `The count before ${list} is correct`,
+    fix: `Check that the loop that writes ${list} visits each counted entry once.`,
+  };
+}
