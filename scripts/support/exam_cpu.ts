@@ -24,6 +24,7 @@ export async function benchExam(bug = "zab/go/counter-after-use"): Promise<void>
   const folder = mkdtempSync(join(tmpdir(), "assay-bench-"));
   try {
     benchInputFiles(folder);
+    benchRecording(folder);
     await benchSuite(folder, bug);
   } finally {
     rmSync(folder, { recursive: true });
@@ -41,6 +42,21 @@ function benchInputFiles(lab: string): void {
   console.log(`assay exam, ${CASES} input files`);
   printRow("a bash loop with cmp", loop);
   printRow("the exam", seconds, `${times(seconds, loop)} the loop (goal: at most 1.5)`);
+}
+
+/** Assay's own CPU time for a recording, and for one of ten times the cases. */
+export function benchRecording(folder: string): void {
+  const secondsFor = (cases: number): number => {
+    const lab = mkdtempSync(join(folder, "recorded-"));
+    writeFileSync(join(lab, "lab.yaml"), "assay: 1\ninput: case*.in\n");
+    for (let i = 0; i < cases; i++) writeFileSync(join(lab, `case${i}.in`), `{"n":${i}}\n`);
+    const assay = [process.execPath, join(ROOT, "build/commands/start.js")];
+    return cpuSeconds(lab, `"$@" record --lab . --program cat --update '*'`, assay);
+  };
+  const [few, many] = [secondsFor(CASES), secondsFor(10 * CASES)];
+  console.log("assay record");
+  printRow(`${CASES} input files`, few);
+  printRow(`${10 * CASES} input files`, many, `${times(many, few)} (goal: at most 12)`);
 }
 
 /** A port's passing exam beside a bash loop that repeats its starts, and beside the exam of that port with a bug. */

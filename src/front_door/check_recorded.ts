@@ -1,15 +1,18 @@
 import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
+import { sha256Hex } from "../base/sha256.ts";
 import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
 import type { CompareSettings, FilesFindings, TwoFiles } from "../diff/files/files_findings.ts";
 import { NothingCompared } from "../diff/files/format_diff.ts";
 import type { LayoutFile } from "../formats/kaitai/layout/read_layout.ts";
-import type { ExpectedDump } from "../labs/any_lab.ts";
+import { type ExpectedDump, ONLY_HASHES, sizeOf } from "../labs/any_lab.ts";
 import { ENGINE_VERSION, SCHEMA_VERSION, type Versions } from "../labs/version.ts";
 import { reportOfFiles } from "../report/files/files_report.ts";
 import type { Report } from "../report/schema.ts";
+
+export const BYTE_UNKNOWN = `the wrong byte can't be located: ${ONLY_HASHES}`;
 
 /** The `versions` member of reports and responses for a recorded lab. */
 export function recordedVersions({ sha256 }: RecordedLab): Versions {
@@ -27,6 +30,8 @@ export async function checkRecorded(
   runContext?: RunContext,
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<Report> {
+  if (expected.isHash)
+    return checkRecordedHash(lab, testCase, expected, await hashIn(dump), reproduce);
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.
   const named = testCase.expected && {
@@ -52,6 +57,15 @@ export async function checkRecorded(
     versions: recordedVersions(lab),
     reproduce,
   };
+}
+
+/** A hash with a line end is shorter than this. */
+const HASH_LINE_BYTES = 80;
+
+/** The hash that a file holds, or else the hash of the file. */
+async function hashIn(file: Uint8Array): Promise<string> {
+  const head = new TextDecoder().decode(file.subarray(0, HASH_LINE_BYTES));
+  return /^([0-9a-f]{64})\r?\n?$/i.exec(head)?.[1]?.toLowerCase() ?? sha256Hex(file);
 }
 
 /** Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo can't cause a pass. */
@@ -91,7 +105,7 @@ export function checkRecordedHash(
     parameters: {},
     after: expected.after ?? null,
     provenance: expected.provenance,
-    expected: { sha256: expected.sha256, size_bytes: expected.dump.length },
+    expected: { sha256: expected.sha256, size_bytes: sizeOf(expected) },
     actual: { sha256, size_bytes: null },
     first_divergence: null,
     differences: null,
@@ -108,13 +122,17 @@ export function checkRecordedHash(
       doc: null,
       other_order: null,
       ignored: [],
-      notes: [],
+      notes: expected.isHash && !isMatch ? [BYTE_UNKNOWN] : [],
     },
-    reproduce,
+    reproduce: expected.isHash ? { ...reproduce, expected_dump: null } : reproduce,
   };
 }
 
-function expectedDumpName({ name, expected }: RecordedCase, { provenance }: ExpectedDump): string {
+function expectedDumpName(
+  { name, expected }: RecordedCase,
+  { provenance, isHash }: ExpectedDump,
+): string {
+  if (isHash) return "the expected hash";
   return provenance === "recorded" ? (expected?.path ?? goldenFile(name)) : "the reference's dump";
 }
 

@@ -55,7 +55,7 @@ function isEvident(text: string, form: ByteNotation, size: number): boolean {
 
 function summariseComparison(compared: ComparedPair): DecodedComparison {
   const { report } = compared;
-  if (report.verdict === "match") return { kind: "same", size: report.expected.size_bytes };
+  if (report.verdict === "match") return { kind: "same", size: report.expected.size_bytes ?? 0 };
   if (compared.lab !== null) return { kind: "format", format: `dumps of ${report.lab}`, report };
   if (compared.damage !== null) return { kind: "damage", damage: compared.damage };
   const { format, recognised_by: sign } = report.files ?? {};

@@ -27,7 +27,16 @@ export interface ExpectedDump {
   readonly provenance: Provenance | "recorded" | "reference";
   /** The step after which it was taken; missing or null for the final dump. */
   readonly after?: number | null;
+  /** Set if the lab has only the hash. `dump` then holds its digits, as programs print them. */
+  readonly isHash?: true;
 }
+
+/** null if only the hash is known. */
+export function sizeOf({ dump, isHash }: ExpectedDump): number | null {
+  return isHash ? null : dump.length;
+}
+
+export const ONLY_HASHES = "the lab has only hashes, no dumps";
 
 /** One digest per step, starting at step `first`, as programs print them with `--digests`. */
 export interface DigestList {

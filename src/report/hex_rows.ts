@@ -62,7 +62,7 @@ function alignColumns(report: Report, { context }: FirstDivergence): Column[] {
     const other = toInsert < 0 ? GAP : (actual[j++] ?? "");
     // The report has only a few rows of each file, and their end must not look like the end of the file.
     const isCut =
-      (one === "" && start + i <= report.expected.size_bytes) ||
+      (one === "" && start + i <= (report.expected.size_bytes ?? 0)) ||
       (other === "" && start + j <= (report.actual.size_bytes ?? 0));
     if (isCut && i !== j) break;
     columns.push({ offset, expected: one, actual: other });

@@ -25,14 +25,15 @@ export function describeEqualBytes(count: number): string {
 /** The report in one plain sentence: the first thing that a person reads. */
 export function sentenceOf(report: Report, { actual: name, right }: DumpNames): string {
   const { verdict, first_divergence: first, expected, actual, differences } = report;
-  const size = plural(expected.size_bytes, "byte");
   if (verdict === "match") {
     const agrees =
-      actual.size_bytes === null
+      actual.size_bytes === null || expected.size_bytes === null
         ? "This is the hash of the expected dump."
         : `${name} is ${right}: ${describeEqualBytes(expected.size_bytes)}.`;
     return report.guess ? `${agrees} ${RECOGNISED_SCENARIO}` : agrees;
   }
+  if (expected.size_bytes === null) return "This hash is wrong.";
+  const size = plural(expected.size_bytes, "byte");
   if (first === null) {
     return "This hash is wrong. To see where, run the same command with --dump and submit that file.";
   }

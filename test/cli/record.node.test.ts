@@ -43,7 +43,7 @@ test("a reference's dumps are stored, and nothing changes without a reason", asy
   expect(contents(lab)).toEqual(before);
 });
 
-test("a dump that the layout doesn't fit is recorded only if --update names it", async () => {
+test("a dump that the layout doesn't fit is recorded only with --force", async () => {
   const lab = orchardFolder(folder, "logged");
   const logging = script(folder, "logged.sh", `echo loading; ${reference} "$@"`);
   const { code, stdout } = await record(lab, logging);
@@ -51,7 +51,9 @@ test("a dump that the layout doesn't fit is recorded only if --update names it",
   expect(stdout).toContain("layout.ksy doesn't fit the dump: magic at byte 0 ");
   expect(readdirSync(lab).sort()).toEqual(["cases.tsv", "layout.ksy"]);
   const mute = script(folder, "mute.sh", "case $* in *--digests) exit 2; esac; echo mute");
-  const updated = await record(lab, mute, "--update", "spring", "--scenario", "spring");
+  expect((await record(lab, mute, "--update=*")).code).toBe(2);
+  const updated = await record(lab, mute, "--force", "--scenario", "spring");
+  expect(updated.stdout).not.toContain("Commit");
   expect(updated.code).toBe(0);
   expect(updated.stdout).toMatch(/^new +logged\/spring .*layout.ksy doesn't fit the dump/);
 });
@@ -228,4 +230,53 @@ test("a layout that ends before the dump does is named", async () => {
   expect(recorded).toMatchObject({ code: 0, stdout: expect.stringContaining(`3 bytes, ${short}`) });
   const exam = await runCli(["exam", "--lab", lab, "--program", "printf bbc;:"]);
   expect(exam.stdout).toContain(`  note      ${short}`);
+});
+
+/** A program whose dump is `version`. `before` runs before it prints digests. */
+const versioned = (version: number, before = ":") =>
+  script(
+    temporaryFolder(),
+    "p.sh",
+    `case $* in *--digests) ${before}; echo 0 a${version} ;; *) echo ${version} $2 ;; esac`,
+  );
+
+async function recordedLab(): Promise<string> {
+  const lab = temporaryFolder();
+  write(lab, "cases.tsv", "-n 1\ta\n-n 2\tb\n");
+  await record(lab, versioned(1));
+  return lab;
+}
+
+test.each([
+  ["crash", "[ $2 = 2 ] || kill -9 $$"],
+  ["crash in their second run", "[ $2 = 2 ] || mkdir $0.ran || kill -9 $$"],
+  ["are refused in only one case", "[ $2 = 2 ] || exit 2"],
+])("a case keeps all its files if its digests %s", async (_, fault) => {
+  const lab = await recordedLab();
+  const { code, stdout } = await record(lab, versioned(2, fault), "--update=*");
+  expect([code, stdout.includes("Commit")]).toEqual([2, false]);
+  expect(contents(lab)).toMatchObject({
+    "a.bin": "1 1\n",
+    "a.digests": "0 a1\n",
+    "b.bin": "2 2\n",
+  });
+});
+
+test("only --update removes digests that the program can't renew, and says so", async () => {
+  const lab = await recordedLab();
+  await record(lab, versioned(1, "exit 2"));
+  expect(contents(lab)["a.digests"]).toBeDefined();
+  const { stdout } = await record(lab, versioned(1, "exit 2"), "--update=*");
+  expect(stdout).toContain("removed the old digests of 2 cases");
+  expect(contents(lab)["a.digests"]).toBeUndefined();
+});
+
+test("lost digests are an error until they are recorded again", async () => {
+  const lab = await recordedLab();
+  const exam = async () => (await runCli(["exam", "--lab", lab, "--program", versioned(1)])).code;
+  rmSync(join(lab, "golden/a.digests"));
+  expect(await exam()).toBe(2);
+  expect((await record(lab, versioned(1, "exit 2"))).code).toBe(2);
+  await record(lab, versioned(1));
+  expect(await exam()).toBe(0);
 });

@@ -38,7 +38,7 @@ export const scenarioSchema = z
       .optional()
       .describe("The path that returns the input file, if the scenario has one"),
     sha256: sha256Schema.describe("The expected hash, from the suite"),
-    size_bytes: z.int(),
+    size_bytes: z.int().nullable().describe("null if the lab has only hashes"),
     digests_sha256: sha256Schema
       .nullable()
       .describe(
@@ -162,7 +162,7 @@ export const expectedSchema = z
       .nullable()
       .describe("The state after this step, from 0; null for the final state"),
     sha256: sha256Schema,
-    size_bytes: z.int(),
+    size_bytes: z.int().nullable().describe("null if the lab has only hashes"),
     ignored: z
       .array(z.string())
       .optional()

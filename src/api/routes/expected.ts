@@ -1,6 +1,6 @@
 import { Problem, WorkLimitError } from "../../base/errors.ts";
 import { LIMITS } from "../../base/limits.ts";
-import type { ExpectedDump } from "../../labs/any_lab.ts";
+import { type ExpectedDump, ONLY_HASHES, sizeOf } from "../../labs/any_lab.ts";
 import { choice } from "../../labs/parts/parameter_types.ts";
 import type { AppContext } from "../http/app_env.ts";
 import { reprDigest } from "../http/digest.ts";
@@ -89,7 +89,9 @@ export const getAnnotated = defineEndpoint({
   handle(call) {
     const { annotate } = call.scenario;
     if (annotate === null) {
-      const detail = `${call.lab.id} has no layout.ksy, which names the fields`;
+      const detail = call.lab.printsHash
+        ? ONLY_HASHES
+        : `${call.lab.id} has no layout.ksy, which names the fields`;
       throw new Problem("not-found", [{ parameter: "lab", detail }]);
     }
     return respondWithDump(call, "annotated", ({ dump }) => {
@@ -129,14 +131,16 @@ function respondWithDump(
 function expectedResponse(
   format: Format,
   metadata: CaseMetadata,
-  { dump, sha256, provenance }: ExpectedDump,
+  expected: ExpectedDump,
   runContext: RequestRunContext,
 ): Response {
+  const { dump, sha256, provenance } = expected;
   if (format === "text") return textResponse(sha256);
   if (format === "json") {
-    const expected = { sha256, size_bytes: dump.length, provenance };
-    return jsonResponse({ ...metadata, ...expected });
+    return jsonResponse({ ...metadata, sha256, size_bytes: sizeOf(expected), provenance });
   }
+  if (expected.isHash)
+    throw new Problem("not-found", [{ parameter: "format", detail: ONLY_HASHES }]);
   const { lab, scenario, after } = metadata;
   const name = `${lab}-${scenario ?? sha256.slice(0, 12)}${after === null ? "" : `-after-${after}`}`;
   const body = dump.length > LARGE_BODY ? streamBytes(dump, runContext) : dump;

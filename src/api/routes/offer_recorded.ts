@@ -125,6 +125,7 @@ export async function offerRecorded(
       scenarios: allScenarios(lab),
     }),
     ...(lab.hasInputs && { inputs: lab.cases }),
+    printsHash: lab.printsHash,
     flagsOf: (name) => recordedCase(lab, name).flags,
     parameters: () => ["scenario", "after"],
     runOf: (given) => recordedRun(c, lab, caseOf(lab, given), runContext),
@@ -216,7 +217,9 @@ function recordedRun(
       const reproduce = {
         program: one.input
           ? `curl -fsS -o ${copyName(one.input)} '${originOf(c.req.url)}${inputHref(id, one.input)}' && ${command} > dump.bin`
-          : dumpToFileCommand(command),
+          : one.printsHash
+            ? `${command} > dump.bin`
+            : dumpToFileCommand(command),
         curl: postCommand("dump.bin", urlOf("verify")),
         expected_dump: `curl -sS -o expected.bin '${urlOf("expected")}&format=dump'`,
         page: null,

@@ -32,6 +32,8 @@ export interface OfferedLab {
   suite(id: string): Promise<{ summary: SuiteDocument; scenarios: ScenarioDocument[] }>;
   /** All cases, if they are input files. Includes inputs that must be rejected, which have no dump and so aren't scenarios. */
   readonly inputs?: readonly RecordedCase[];
+  /** Whether the lab has only hashes, so that programs aren't asked for dumps. */
+  readonly printsHash?: boolean;
   /** The flags of the program for a scenario of a suite. */
   flagsOf(id: string): string;
   /** The query parameters that name a run, or a state within one. */

@@ -24,7 +24,7 @@ export function recordedSummary(lab: RecordedLab): z.infer<typeof labSummarySche
   const cases = lab.cases.filter(({ isRejected }) => !isRejected);
   const scenarios = recordedScenarios(lab).map((one) => one.id);
   const part = scenarios.length < cases.length ? `${scenarios.length} of ` : "";
-  const summary = `Recorded dumps of ${part}${plural(cases.length, "case")}.`;
+  const summary = `Recorded ${lab.printsHash ? "hashes" : "dumps"} of ${part}${plural(cases.length, "case")}.`;
   return summaryOf(id, summary, scenarios);
 }
 

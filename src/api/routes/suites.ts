@@ -79,7 +79,7 @@ export const getSuite = defineEndpoint({
         const digestsColumn =
           query.digests === true && digests_sha256 !== null ? `\t${digests_sha256}` : "";
         // A shell's read drops an empty first column.
-        return `${lab.flagsOf(id) || " "}\t${size_bytes}\t${sha256}\t${id}${digestsColumn}\n`;
+        return `${lab.flagsOf(id) || " "}\t${size_bytes ?? "-"}\t${sha256}\t${id}${digestsColumn}\n`;
       });
       return textResponse(lines.join(""), 200, headers);
     });

@@ -1,7 +1,7 @@
 import { digestText } from "../../diagnose/recorded/digest_list.ts";
 import { describeIgnoredFields } from "../../front_door/check_recorded.ts";
 import { simulatedLab } from "../../front_door/local_checker.ts";
-import type { AnyLab } from "../../labs/any_lab.ts";
+import { type AnyLab, ONLY_HASHES } from "../../labs/any_lab.ts";
 import { labFolderIn } from "../lab_folder/lab_option.ts";
 import { type CommandLine, labOf, readScenarioCommandLine, scenarioOf } from "../options.ts";
 import { checkOutputs, writeAll } from "../output.ts";
@@ -48,6 +48,8 @@ async function print<Case>(
   after: number | null,
 ): Promise<number> {
   const isAskedFor = (name: string) => line.outputs.some(({ format }) => format === name);
+  const { dump, sha256, isHash } = await lab.dumpOf(one, after);
+  if (isHash && ["dump", "annotated"].some(isAskedFor)) throw new UsageError(ONLY_HASHES);
   if (lab.annotate === null && isAskedFor("annotated")) {
     throw new UsageError("--format annotated needs layout.ksy in the lab's folder, for the names");
   }
@@ -58,7 +60,6 @@ async function print<Case>(
         "--format digests: the lab has no recorded digests, and no reference program prints them",
     );
   }
-  const { dump, sha256 } = await lab.dumpOf(one, after);
   writeAll(line, ({ format, file }) => {
     if (format === "dump") return dump;
     if (format === "annotated") return lab.annotate?.(dump) ?? [];

@@ -2,24 +2,21 @@ import { plural } from "../../base/text/plural.ts";
 import { shellWord } from "../../base/text/shell_word.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
-import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
-import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
 import { remarkBlocks } from "../../report/exam/advice.ts";
 import type { Case, DigestsCheck } from "../../report/exam/exam.ts";
 import { caseLines, shownName } from "../../report/exam/summary.ts";
 import { linesOf } from "../../report/words/block.ts";
 import { type Paint, paragraphs } from "../../report/words/labelled.ts";
 import { matchingCases, select } from "../exam/cases.ts";
-import { inParallel } from "../exam/examine.ts";
 import { writeOutputs } from "../exam_output.ts";
-import { renewOffsetTable } from "../export/offset_table.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { examOfFolder } from "../lab_folder/folder_report.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { createLabContext, folderCase } from "../lab_folder/lab_context.ts";
 import { labFolderOf } from "../lab_folder/lab_option.ts";
 import { openLabFolder, warnOfOrphanDumps } from "../lab_folder/open_folder.ts";
-import { type Recording, recordCase, refusalOf } from "../lab_folder/record_case.ts";
+import { recordCases } from "../lab_folder/record_cases.ts";
+import type { Recording } from "../lab_folder/recording.ts";
 import {
   type CommandLine,
   jobsOf,
@@ -28,8 +25,7 @@ import {
   requireText,
   timeoutOf,
 } from "../options.ts";
-import { checkOutputs, showProgress } from "../output.ts";
-import { decideWithValidInput } from "../program/collect_case.ts";
+import { checkOutputs } from "../output.ts";
 import { programOf } from "../program/program_command.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { exitCodeOf, type Invocation, UsageError } from "../usage.ts";
@@ -43,13 +39,15 @@ FOLDER has cases.tsv, a case a line: the program's flags, a tab, a name. layout.
 Quotes keep a word of the flags together, and nothing is expanded. The program takes the flags and --dump, and writes its
 dump to standard output. Each case runs twice, to find fields that change from run to run.
 If lab.yaml names input files instead, the program gets each on standard input, or its path for {input}, and no flags.
+With output: hash in lab.yaml, it gets no --dump, and prints the dump's SHA-256.
 
 A dump that layout.ksy doesn't fit isn't recorded. A recorded dump stays until --update names it, or its case changes.
 A change in ignored fields alone doesn't count. If another assay record works in the folder, this one waits.
 
   --program CMD         the command that starts the reference program, as a shell takes it
-  --update GLOB         replace the recorded dumps of these cases, even if the layout doesn't fit; '*' is all.
-                        Others stay, and a report shows what changed.
+  --update GLOB         replace the dumps and digests of these cases; '*' is all. Digests that the program can't
+                        renew are removed. Other cases stay, and a report shows what changed.
+  --force               record a dump even if the layout doesn't fit
   --scenario GLOB       record only cases whose name matches; * is any text, ? any character
   --jobs N              how many programs run at a time (default: one for each core)
   --timeout SECONDS     for each run of the program (default 60)
@@ -67,7 +65,7 @@ const OUTCOMES = {
 
 export async function run(call: Invocation): Promise<number> {
   const line = readCommandLine(call, [
-    ...(["lab", "program", "update", "scenario", "jobs", "timeout"] as const),
+    ...(["lab", "program", "update", "force", "scenario", "jobs", "timeout"] as const),
     ...REPORT_OPTIONS,
   ]);
   checkOutputs(line);
@@ -88,39 +86,39 @@ async function recordIn(folder: string, line: CommandLine, program: UserProgram)
     );
   }
   const all = lab.cases.map((one) => folderCase(lab, one));
-  const updated = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
+  const named = line.texts("update").flatMap((glob) => matchingCases("--update", glob, all));
+  const updated = new Set(named.map(({ one }) => one));
   const context = await createLabContext(line, folder, lab);
   const golden = new GoldenFolder(folder, lab);
-  const mayChange = (other: RecordedCase) => updated.some(({ one }) => one === other);
-  const recorder = { context, golden, program, mayChange };
+  const mayChange = (one: RecordedCase) => updated.has(one);
+  const recorder = { context, golden, program, mayChange, isForced: line.has("force") };
   const selected = select(all, { scenario: line.text("scenario") });
-  let done = 0;
-  const ran = await inParallel(selected, jobsOf(line), async (named) => {
-    const found = await recordCase(recorder, named.one);
-    showProgress(++done, selected.length);
-    return { ...named, ...found };
-  });
-  const { verdicts, tally } = await decideWithValidInput(
-    program,
-    lab.cases,
-    ran.map(({ outputs }) => outputs),
+  const { recordings, notes, isWritten } = await recordCases(
+    recorder,
+    selected.map(({ one }) => one),
+    jobsOf(line),
   );
-  const recorded = ran.map(({ name, one, recording: alone }, i) => {
-    const recording = refusalOf(verdicts[i] as CaseVerdict) ?? alone;
+  const recorded = selected.map(({ name, one }, i) => {
+    const recording = recordings[i] as Recording;
     return { name: shownName(name), recording, result: caseOf(name, program, one, recording) };
   });
-  const { notes } = findingsOf(tally);
-  const regeneratedFiles =
-    (await golden.annotate()) + Number(await renewOffsetTable(folder, golden));
   const cases = recorded.map(({ result }) => result);
-  const exam = examOfFolder(context, program, "recording", cases, notes && { notes });
+  const exam = examOfFolder(
+    context,
+    program,
+    "recording",
+    cases,
+    notes.length > 0 ? { notes } : {},
+  );
   warnOfOrphanDumps("record", folder, lab);
   writeOutputs(line, exam, (paint, isDetailed) =>
     renderRecordingText(
       recorded,
-      linesOf(remarkBlocks(exam)),
-      regeneratedFiles,
-      folder,
+      [
+        ...linesOf(remarkBlocks(exam)),
+        ...(lab.leftOut > 0 ? [`${plural(lab.leftOut, "case")} left out.`] : []),
+      ],
+      isWritten ? [adviceOnCommit(folder, recordings)] : [],
       paint,
       isDetailed,
     ),
@@ -162,15 +160,23 @@ function describeDigestChange({ first_step, extra_lines, agrees_again }: Digests
   return `The dump is the same, but the digest of step ${first_step} changed.${again}`;
 }
 
+function adviceOnCommit(folder: string, recordings: readonly Recording[]): string {
+  const unrecorded = recordings.filter(({ kind }) => OUTCOMES[kind] !== "passed").length;
+  const misfits = recordings.filter((one) => "fitsLayout" in one && !one.fitsLayout).length;
+  const unready = `${folder}/golden has changed, but isn't ready`;
+  if (unrecorded > 0) return `${unready}: ${plural(unrecorded, "case")} couldn't be recorded.`;
+  if (misfits > 0) return `${unready}: the layout doesn't fit ${plural(misfits, "dump")}.`;
+  return `Commit ${folder}/golden.`;
+}
+
 function renderRecordingText(
   recorded: readonly RecordingResult[],
   remarks: readonly string[],
-  regeneratedFiles: number,
-  folder: string,
+  end: readonly string[],
   paint: Paint,
   isDetailed = false,
 ): string {
-  const width = Math.max(...recorded.map(({ name }) => name.length));
+  const width = recorded.reduce((max, { name }) => Math.max(max, name.length), 0);
   const rows = recorded.map(({ name, recording }) => {
     const notes = "notes" in recording ? recording.notes.join(", ") : "";
     return `${recording.kind.padEnd(9)}  ${name.padEnd(width)}  ${notes}`.trimEnd();
@@ -199,9 +205,5 @@ function renderRecordingText(
             ? `What was recorded stays. To replace it: --update ${first}`
             : `What was recorded stays. To replace all of it: --update '*'. To replace one: --update ${first}`,
         ];
-  const isWritten = recorded.some(
-    ({ recording: { kind } }) => kind === "new" || kind === "updated",
-  );
-  const end = isWritten || regeneratedFiles > 0 ? [`Commit ${folder}/golden.`] : [];
   return paragraphs([rows, ...blocks, remarks, next, end]);
 }

@@ -52,7 +52,7 @@ export async function crossRandomFlags(
   const { context, jobs } = plan;
   const examiner = new CrossExaminer<DrawnCase>(folderCrossLab(context), context.line);
   const caseOf = (drawn: DrawnFlags) => ({
-    ...folderCase(context.lab, caseOfFlags(flagText(drawn))),
+    ...folderCase(context.lab, caseOfFlags(flagText(drawn), context.lab)),
     drawn,
   });
   const results = new Map<DrawnCase, Case>();

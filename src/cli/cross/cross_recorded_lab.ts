@@ -1,5 +1,5 @@
 import { shellWord } from "../../base/text/shell_word.ts";
-import { checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
+import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
@@ -38,6 +38,7 @@ export function folderCrossLab(context: RecordedLabContext): CrossLab<FolderCase
 
     async compare({ one }, a, b) {
       if (a.sha256 === b.sha256) return null;
+      if (one.printsHash) return { report: null, is_swapped: false, note: BYTE_UNKNOWN };
       const isSwapped = fitsOnlySecond(lab.layout, dumpOf(a), dumpOf(b));
       const [expected, actual] = isSwapped ? [b, a] : [a, b];
       const { name, sha256 } = expected;

@@ -110,14 +110,16 @@ export async function collectAndCompare(
   const isCovered = steps !== undefined && !ignoresNothing(context.settings);
   const wantsDigests = steps !== undefined && !isCovered;
   const { outputs, seconds, ...actual } = await collectCase(program, one, { wantsDigests, steps });
-  if (expected === null || actual.dump === null || outputs.dump?.kind !== "given")
+  const name = one.printsHash ? "hash" : "dump";
+  const given = outputs[name];
+  if (expected === null || actual.dump === null || given?.kind !== "given")
     return { outputs, seconds };
 
-  const dump =
-    !reportsEqualDumps && outputs.dump.sha256 === expected.dump.sha256
-      ? { ...outputs.dump, isExpected: true }
+  const state =
+    !reportsEqualDumps && given.sha256 === expected.dump.sha256
+      ? { ...given, isExpected: true }
       : withReport(
-          outputs.dump,
+          given,
           await checkRecordedDump(context, program, one, expected.dump, actual.dump),
         );
   let { digests } = outputs;
@@ -127,7 +129,7 @@ export async function collectAndCompare(
   if (why !== null) digests = { kind: "skipped", why };
   else if (expected.digests && actual.digests)
     digests = await checkDigestList(expected.digests, actual.digests);
-  return { outputs: { ...outputs, dump, digests }, seconds };
+  return { outputs: { ...outputs, [name]: state, digests }, seconds };
 }
 
 /** A program under test in a recorded lab. */

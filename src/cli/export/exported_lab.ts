@@ -4,6 +4,7 @@ import { LAYOUT_FILE } from "../../diagnose/recorded/lab_files.ts";
 import { MANIFEST, type ManifestCase, manifestText } from "../../diagnose/recorded/manifest.ts";
 import {
   CASES_FILE,
+  digestsSha256,
   goldenFile,
   openRecordedLab,
   type RecordedLab,
@@ -42,16 +43,22 @@ export async function exportLab(lab: Lab, suite: string, id: string): Promise<Ex
   const cases = new Map<string, ManifestCase>();
   for (const [name, scenario] of scenarios) {
     const { dump, sha256 } = await simulated.dumpOf(scenario);
-    cases.set(name, { flags: scenario.flags, size_bytes: dump.length, sha256 });
     files.set(goldenFile(name), dump);
     const fields =
       dump.length > LIMITS.reviewed_dump_bytes ? null : renderDumpForReview(layout, dump);
     if (fields !== null) files.set(goldenFile(name, "txt"), fields);
     const hasDigests = scenario.steps > 0 && scenario.steps <= LIMITS.digest_lines;
     const digests = hasDigests ? await simulated.digestsOf(scenario) : null;
-    if (digests !== null) files.set(goldenFile(name, "digests"), digestText(digests));
+    const text = digests && digestText(digests);
+    if (text !== null) files.set(goldenFile(name, "digests"), text);
+    const digests_sha256 = await digestsSha256(text);
+    cases.set(name, { flags: scenario.flags, size_bytes: dump.length, sha256, digests_sha256 });
   }
   const program = `assay export --lab ${lab.id}`;
   files.set(MANIFEST, manifestText({ program, revision: null, layout_sha256, cases }));
-  return { files, recorded: await openRecordedLab(id, { read }) };
+  // A folder is no lab without its cases, so they are written last.
+  const ordered = [...files].sort(
+    ([a], [b]) => Number(a === CASES_FILE) - Number(b === CASES_FILE),
+  );
+  return { files: new Map(ordered), recorded: await openRecordedLab(id, { read }) };
 }

@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { isAbsent, isFile } from "../files.ts";
+import { writeFiles } from "../lab_folder/write_files.ts";
 import { UsageError } from "../usage.ts";
 
 /** Contents by path. */
@@ -20,14 +21,7 @@ export function writeNewFiles(files: NewFiles): void {
       `${blockingPath(path)} exists already, so nothing was written; remove it to export it again`,
     );
   }
-  for (const [path, content] of missing) {
-    try {
-      mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, content, { flag: "wx" });
-    } catch (error) {
-      throw new UsageError(`${path} can't be written: ${(error as Error).message}`);
-    }
-  }
+  writeFiles(missing);
 }
 
 /** The path itself, or the file that stands where one of its folders should be. */

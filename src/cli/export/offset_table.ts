@@ -89,7 +89,12 @@ export async function renewOffsetTable(folder: string, golden: GoldenFolder): Pr
   return table !== before;
 }
 
-function requireExactBytes({ ignored, options }: RecordedLab): void {
+function requireExactBytes({ ignored, options, printsHash }: RecordedLab): void {
+  if (printsHash) {
+    throw new LabFileError(
+      `${CONFIG_FILE}: output is hash, but an exported test compares dumps; use assay exam`,
+    );
+  }
   const spelling = isDecoding(options.as) ? [`the spelling of ${options.as}`] : [];
   const names = [...ignored, ...spelling];
   if (names.length === 0) return;

@@ -2,6 +2,7 @@ import { sha256Hex } from "../../base/sha256.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import {
   createAnnotator,
+  expectedFrom,
   type RecordedLab,
   readGoldenDigests,
   readGoldenDump,
@@ -80,6 +81,7 @@ export class ExpectedDumpSource implements AnyLab<RecordedCase> {
     }
     const dump = await this.reference.dump(one, after);
     if (!Buffer.isBuffer(dump)) throw new UsageError(describeReferenceFailure(dump));
+    if (after === null) return expectedFrom(one, dump, "reference");
     return { dump, sha256: await sha256Hex(dump), provenance: "reference", after };
   }
 }

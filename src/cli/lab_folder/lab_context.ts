@@ -131,8 +131,12 @@ export function folderCase({ id }: RecordedLab, one: RecordedCase): FolderCase {
 }
 
 /** A case that isn't in the lab. */
-export function caseOfFlags(flags: string): RecordedCase {
-  return { name: flags === "" ? "without flags" : flags, flags };
+export function caseOfFlags(flags: string, lab?: RecordedLab): RecordedCase {
+  return {
+    name: flags === "" ? "without flags" : flags,
+    flags,
+    ...(lab?.printsHash && { printsHash: true }),
+  };
 }
 
 /** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */

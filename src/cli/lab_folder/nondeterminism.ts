@@ -33,7 +33,11 @@ export async function detectNondeterminism(
     if (!Buffer.isBuffer(dump) || !Buffer.isBuffer(again)) continue;
     const changed = await changedBetween(lab.layout, dump, again, settings);
     if (changed !== null)
-      return describeNondeterminism(who, changed.what, suspect.dumpCommand(one));
+      return describeNondeterminism(
+        who,
+        one.printsHash ? "the hash" : changed.what,
+        suspect.dumpCommand(one),
+      );
     if (!isDigestsFailure(result)) continue;
     const digests = await digestsOfProgram(suspect, one);
     const others = await digestsOfProgram(suspect, one);

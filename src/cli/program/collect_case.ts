@@ -11,6 +11,7 @@ import {
   type ReadDigests,
   readDigestList,
   readDump,
+  readHash,
 } from "../../front_door/verdict/read_outputs.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import { type Collected, withUnknownFlag } from "./collect_scenario.ts";
@@ -41,11 +42,10 @@ export async function collectCase(
   const seconds = (performance.now() - began) / 1000;
   const dump = start.kind === "output" ? start.stdout : null;
   const input = one.input && (one.isRejected ? "invalid" : "valid");
-  const collected = {
-    outputs: { required: "dump", input, dump: await readDump(start) },
-    dump,
-    digests: null,
-  } as const;
+  const outputs: CaseOutputs = one.printsHash
+    ? { required: "hash", hash: await readHash(start, null) }
+    : { required: "dump", input, dump: await readDump(start) };
+  const collected = { outputs, dump, digests: null };
   return {
     ...(wantsDigests ? await withDigests(program, one, collected, steps) : collected),
     seconds,

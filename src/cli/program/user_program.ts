@@ -14,6 +14,7 @@ import { copyName } from "../../diagnose/recorded/input_cases.ts";
 import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import type { CaseKind } from "../../front_door/verdict/ending.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
+import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { canSubstitutePath, commandWithInput, takesPath, withPath } from "./case_input.ts";
@@ -24,7 +25,7 @@ const DUMP_PLACEHOLDER = "{dump}";
 /** The dump's file name in printed commands. */
 const DUMP_FILE = "dump.bin";
 
-type CaseArguments = Pick<RecordedCase, "flags"> & CaseKind;
+type CaseArguments = Pick<RecordedCase, "flags" | "printsHash"> & CaseKind;
 
 interface DumpOptions {
   /** Asks for the dump after this step, not the final one. */
@@ -58,6 +59,12 @@ export class UserProgram {
     { after = null, isPerturbed = false }: DumpOptions = {},
   ): Promise<ProgramResult> {
     const start = await this.run(one, this.dumpFlags(one, after), readWrittenDump, isPerturbed);
+    if (start.kind === "output" && one.printsHash && after === null) {
+      const read = await readPrintedHash(null, start.stdout);
+      return read.kind === "hash"
+        ? start
+        : { kind: "trouble", trouble: badOutput(read.message, start.stderr) };
+    }
     if (start.kind === "trouble" || start.stdout.length > 0 || one.input) return start;
     const message = this.writesFile
       ? "the program wrote an empty dump"
@@ -84,9 +91,9 @@ export class UserProgram {
     return joinWords(this.command, flags, "--digests");
   }
 
-  /** `--dump` is implied, and not added, if the command has `{dump}` or the case has an input. */
-  private dumpFlags({ flags, input }: CaseArguments, after: number | null): string {
-    return (this.writesFile || input) && after === null
+  /** `--dump` isn't added if the command has `{dump}`, or the case has an input or only a hash. */
+  private dumpFlags({ flags, input, printsHash }: CaseArguments, after: number | null): string {
+    return (this.writesFile || input || printsHash) && after === null
       ? flags
       : joinWords(flags, outputFlag(after));
   }

@@ -34,7 +34,7 @@ export async function examOfRuns(
   // The original flags reveal nondeterminism better than shrunk ones: a map of two elements often keeps its order.
   let differing: Exam["differing_runs"] | null = null;
   for (const { flags } of groups.slice(0, MAX_REPORTED_GROUPS)) {
-    const one = caseOfFlags(flagText(flags));
+    const one = caseOfFlags(flagText(flags), plan.context.lab);
     differing ??= await detectNondeterminism(
       context,
       program,
@@ -46,7 +46,10 @@ export async function examOfRuns(
   const found: NonNullable<Exam["random"]>["found"] = [];
   let first: RecordedCase | null = null;
   for (const group of differing === null ? groups.slice(0, MAX_REPORTED_GROUPS) : []) {
-    const one = caseOfFlags(flagText(await smallestFlags(plan, program, group, tally)));
+    const one = caseOfFlags(
+      flagText(await smallestFlags(plan, program, group, tally)),
+      plan.context.lab,
+    );
     const { flags } = one;
     // Two groups may shrink to the same flags.
     if (found.some((known) => known.flags === flags)) continue;

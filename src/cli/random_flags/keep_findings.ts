@@ -3,11 +3,10 @@ import { join } from "node:path";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { CASES_FILE } from "../../diagnose/recorded/recorded_lab.ts";
 import type { Exam } from "../../report/exam/exam.ts";
-import { renewOffsetTable } from "../export/offset_table.ts";
 import { withFolderLock } from "../lab_folder/folder_lock.ts";
 import { GoldenFolder } from "../lab_folder/golden_folder.ts";
 import { openLabFolder } from "../lab_folder/open_folder.ts";
-import { recordCase } from "../lab_folder/record_case.ts";
+import { recordCases } from "../lab_folder/record_cases.ts";
 import { UsageError } from "../usage.ts";
 import type { RandomPlan } from "./random_runs.ts";
 
@@ -34,21 +33,19 @@ async function addCases(
   );
   const added = [...new Set(found)]
     .filter((flags) => !names.has(flags))
-    .map((flags) => newCase(names, flags));
+    .map((flags) => ({ ...newCase(names, flags), printsHash: context.lab.printsHash }));
   if (added.length === 0) return names;
   addLines(join(folder, CASES_FILE), added);
   const golden = new GoldenFolder(folder, await openLabFolder(folder));
   const recorder = { context, golden, program: reference, mayChange: () => false };
-  for (const one of added) {
-    const { recording } = await recordCase(recorder, one);
+  const { recordings } = await recordCases(recorder, added, 1);
+  for (const [i, recording] of recordings.entries()) {
     if (recording.kind === "trouble") {
       throw new UsageError(
-        `${one.name} is in ${CASES_FILE} now, but can't be recorded: ${recording.trouble.message}`,
+        `${added[i]?.name} is in ${CASES_FILE} now, but can't be recorded: ${recording.trouble.message}`,
       );
     }
   }
-  await golden.annotate();
-  await renewOffsetTable(folder, golden);
   return names;
 }
 

@@ -1,4 +1,4 @@
-import { sha256Hex } from "../../base/sha256.ts";
+import { expectedFrom } from "../../diagnose/recorded/recorded_lab.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
@@ -158,13 +158,13 @@ export async function collectRun(
   programs: readonly UserProgram[],
   drawn: DrawnFlags,
 ): Promise<RandomRun[]> {
-  const one = caseOfFlags(flagText(drawn));
+  const one = caseOfFlags(flagText(drawn), context.lab);
   const dump = await reference.dump(one);
   const referenceFailure = Buffer.isBuffer(dump) ? null : dump;
   requireStart(reference, referenceFailure);
   const expected: ExpectedOutput | null = Buffer.isBuffer(dump)
     ? {
-        dump: { dump, sha256: await sha256Hex(dump), provenance: "reference" },
+        dump: await expectedFrom(one, dump, "reference"),
         digests: await context.expectedDumps.digestsOf(one, dump),
       }
     : null;

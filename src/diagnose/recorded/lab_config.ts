@@ -22,7 +22,13 @@ const FORMAT = "1";
 
 const CASE_KEYS = ["input", "expected", "rejected", "skip", "list"];
 const CODES_KEY = "rejection-codes";
-const KEYS = ["assay", ...CASE_KEYS, CODES_KEY, ...COMPARE_OPTIONS.map(({ name }) => name)];
+const KEYS = [
+  "assay",
+  ...CASE_KEYS,
+  CODES_KEY,
+  "output",
+  ...COMPARE_OPTIONS.map(({ name }) => name),
+];
 
 /** Says which files are a lab's cases. */
 export interface CasePatterns {
@@ -40,6 +46,7 @@ export interface LabConfig {
   /** null if the cases are in `cases.tsv`. */
   readonly patterns: CasePatterns | null;
   readonly rejectionCodes?: readonly number[] | undefined;
+  readonly printsHash?: boolean;
   /** A file is given by its path in the lab's folder. */
   readonly options: OptionsBy<Omit<OptionValues, "file"> & { readonly file: string }>;
 }
@@ -52,6 +59,7 @@ export function readConfig(text: string | null): LabConfig {
     return {
       patterns: readPatterns(entries),
       rejectionCodes: readRejectionCodes(entries),
+      printsHash: readOutput(entries) === "hash",
       options: readOptions(entries),
     };
   } catch (error) {
@@ -137,6 +145,16 @@ function readPatternList(entries: Entries, key: string): FilePattern[] {
     }
     return new FilePattern(path);
   });
+}
+
+function readOutput(entries: Entries): "dump" | "hash" {
+  const node = entries.get("output");
+  if (node === undefined) return "dump";
+  const output = textOf(node, "output");
+  if (output === "dump") return output;
+  if (output !== "hash") refuse(node, `output is ${JSON.stringify(output)}; expected dump or hash`);
+  const other = [...entries.keys()].find((key) => !["assay", "output", "layout"].includes(key));
+  return other === undefined ? output : refuse(node, `output is hash, but ${other} needs dumps`);
 }
 
 /** `timeout` and shells end with these codes if a program hangs or can't be started. */

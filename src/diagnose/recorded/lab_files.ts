@@ -33,6 +33,9 @@ export const CONFIG_FILE = "lab.yaml";
 /** Lists the inputs and expected outputs of a served lab. It is made for the oracle, and isn't in the folder. */
 export const FILE_LIST = "lab.yaml.files";
 
+/** Ends the name of a file until it is completely written. */
+export const UNFINISHED = ".unfinished";
+
 /** Describes the fields of a lab's dumps. */
 export const LAYOUT_FILE = "layout.ksy";
 

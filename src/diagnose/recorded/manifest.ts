@@ -3,6 +3,8 @@ import { LabFileError } from "./lab_files.ts";
 
 /** The version of the format. Raise it when an older Assay would misread the file. */
 const FORMAT = 1;
+/** The version of a manifest in which a case has only a hash. */
+const FORMAT_WITH_HASHES = 2;
 
 export const MANIFEST = "golden/manifest.json";
 
@@ -11,8 +13,11 @@ export interface ManifestCase {
   readonly flags: string;
   /** The hash of the input from which the dump was made, if the case has one. */
   readonly input_sha256?: string | undefined;
-  readonly size_bytes: number;
+  /** null if the program printed only the hash. */
+  readonly size_bytes: number | null;
   readonly sha256: string;
+  /** The hash of the `.digests` file, so that its loss is noticed; null if there is none. Older versions didn't write it. */
+  readonly digests_sha256?: string | null | undefined;
 }
 
 /** The contents of `golden/manifest.json`. */
@@ -29,14 +34,14 @@ export interface Manifest {
 export function manifestText({ program, revision, layout_sha256, cases }: Manifest): string {
   const sorted = [...cases].toSorted(([a], [b]) => (a < b ? -1 : 1));
   const document = {
-    assay: FORMAT,
+    assay: sorted.some(([, one]) => one.size_bytes === null) ? FORMAT_WITH_HASHES : FORMAT,
     program,
     revision,
     layout_sha256,
     cases: Object.fromEntries(
-      sorted.map(([name, { flags, input_sha256, size_bytes, sha256 }]) => [
+      sorted.map(([name, { flags, input_sha256, size_bytes, sha256, digests_sha256 }]) => [
         name,
-        { flags, input_sha256, size_bytes, sha256 },
+        { flags, input_sha256, size_bytes, sha256, digests_sha256 },
       ]),
     ),
   };
@@ -46,17 +51,23 @@ export function manifestText({ program, revision, layout_sha256, cases }: Manife
 export function readManifest(text: string): Manifest {
   const document = parseJsonObject(text);
   const { assay, program, revision, layout_sha256, cases } = document;
-  if (assay !== FORMAT) {
+  if (assay !== FORMAT && assay !== FORMAT_WITH_HASHES) {
     const version = JSON.stringify(assay) ?? "missing";
-    refuse(`"assay" is ${version}; expected ${FORMAT}. A newer Assay may read it`);
+    refuse(
+      `"assay" is ${version}; expected ${FORMAT} or ${FORMAT_WITH_HASHES}. A newer Assay may read it`,
+    );
   }
   if (!isObject(cases)) refuse('"cases" is missing; expected an object');
   const isHash = (value: unknown) => typeof value === "string" && /^[0-9a-f]{64}$/.test(value);
   const entries = Object.entries(cases).map(([name, one]) => {
-    const { flags, input_sha256, size_bytes, sha256 } = isObject(one) ? one : {};
-    const isWhole = typeof flags === "string" && Number.isSafeInteger(size_bytes) && isHash(sha256);
+    const { flags, input_sha256, size_bytes, sha256, digests_sha256 } = isObject(one) ? one : {};
+    const hasSize = size_bytes === null || Number.isSafeInteger(size_bytes);
+    const isWhole = typeof flags === "string" && hasSize && isHash(sha256);
     if (!isWhole) refuse(`the case ${name} is damaged; expected flags, size_bytes and sha256`);
-    return [name, { flags, input_sha256, size_bytes, sha256 } as ManifestCase] as const;
+    return [
+      name,
+      { flags, input_sha256, size_bytes, sha256, digests_sha256 } as ManifestCase,
+    ] as const;
   });
   return {
     program: typeof program === "string" ? program : "",

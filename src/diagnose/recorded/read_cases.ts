@@ -17,6 +17,8 @@ export interface RecordedCase {
   readonly isRejected?: boolean;
   /** The exit codes with which a program rejects the input, if the lab names them. */
   readonly rejectionCodes?: readonly number[];
+  /** Whether the program prints only the hash of its final dump. Those 64 digits then stand in for the dump. */
+  readonly printsHash?: boolean;
 }
 
 /** The command line adds where a program gets the input from: a `file` on this machine, or a `download` from an oracle. */

@@ -17,6 +17,7 @@ import {
   type LabFiles,
   type ListedFile,
   readLabText,
+  UNFINISHED,
 } from "./lab_files.ts";
 import { loadLayout } from "./load_layout.ts";
 import { MANIFEST, type Manifest, readManifest } from "./manifest.ts";
@@ -36,7 +37,11 @@ export interface RecordedLab extends FoundCases {
   readonly hasInputs: boolean;
   /** The comparison options in `lab.yaml`, except the layout. */
   readonly options: CompareOptions;
+  /** Whether the lab's programs print only hashes. It then has no use for a layout. */
+  readonly printsHash: boolean;
   readonly layout: LayoutFile | null;
+  /** The id in the layout's file, even if that isn't used. */
+  readonly layoutId: string | null;
   /** SHA-256 of the layout with its imports; null without a layout. */
   readonly layout_sha256: string | null;
   /** The fields that the layout or options allow to differ, such as `saved_at`. If there are any, a different hash proves nothing. */
@@ -63,6 +68,7 @@ export async function openRecordedLab(
   const {
     patterns,
     rejectionCodes,
+    printsHash = false,
     options: { layout, proto, ...others },
   } = readConfig(config);
   if (patterns !== null && cases !== undefined) {
@@ -72,8 +78,10 @@ export async function openRecordedLab(
   }
   const found = cases ? allOf(cases(manifest?.cases)) : await casesOf(files, manifest, patterns);
   const { leftOut } = found;
-  const all = rejectionCodes ? found.cases.map((one) => ({ ...one, rejectionCodes })) : found.cases;
-  const loaded = await loadLayout(files, layout);
+  const traits = rejectionCodes ? { rejectionCodes } : printsHash && { printsHash };
+  const all = traits ? found.cases.map((one) => ({ ...one, ...traits })) : found.cases;
+  const given = await loadLayout(files, layout);
+  const loaded = printsHash ? null : given;
   const schema = proto && (await (await import("./load_proto.ts")).loadProto(files, proto));
   const options = { ...others, ...(schema && { proto: schema }) };
   const layout_sha256 = loaded && (await textSha256(loaded.texts.join("\n")));
@@ -91,7 +99,9 @@ export async function openRecordedLab(
     warnings: [...found.warnings, ...(loaded?.layout.warnings ?? [])],
     hasInputs: patterns !== null,
     options,
+    printsHash,
     layout: loaded?.layout ?? null,
+    layoutId: given?.layout.main.name ?? null,
     layout_sha256,
     ignored: [...(loaded === null ? [] : ignoredNames(loaded.layout)), ...ignoredBy(options)],
     manifest,
@@ -128,6 +138,9 @@ async function casesOf(
   if (bytes !== null) {
     const { text, isUnicode } = new InputText(bytes);
     return allOf(readCases(CASES_FILE, text, { recorded: manifest?.cases, isUnicode }));
+  }
+  if ((await files.read(CASES_FILE + UNFINISHED)) !== null) {
+    throw new LabFileError(`${CASES_FILE}: assay export was interrupted; run it again`);
   }
   throw new LabFileError(
     `${CASES_FILE}: no such file; expected the lab's cases, FLAGS<TAB>NAME, or a ${CONFIG_FILE} with input`,
@@ -171,6 +184,17 @@ export async function readListedFile(
   throw new LabFileError(`${path}: the file changed while the lab was in use; try again`);
 }
 
+/** Makes the final output of a program the expected one. */
+export async function expectedFrom(
+  { printsHash }: RecordedCase,
+  dump: Uint8Array,
+  provenance: ExpectedDump["provenance"],
+): Promise<ExpectedDump> {
+  return printsHash
+    ? { dump, sha256: new TextDecoder().decode(dump), provenance, isHash: true }
+    : { dump, sha256: await sha256Hex(dump), provenance };
+}
+
 /** Reads the expected dump of a case. Throws a LabFileError if it is missing or has changed, and a Problem if the case has none. */
 export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promise<ExpectedDump> {
   const { manifest, files } = lab;
@@ -197,6 +221,11 @@ export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promi
   if (known.flags !== flags) {
     refuse(`recorded with other flags, ${JSON.stringify(known.flags)}; run assay record`);
   }
+  if (one.printsHash) {
+    const { sha256 } = known;
+    return { dump: new TextEncoder().encode(sha256), sha256, provenance: "recorded", isHash: true };
+  }
+  if (known.size_bytes === null) refuse("only its hash was recorded; run assay record");
   const dump = await files.read(file);
   if (dump === null) return refuse("no such file; restore it, or run assay record");
   const sha256 = await sha256Hex(dump);
@@ -209,18 +238,26 @@ export async function readGoldenDump(lab: RecordedLab, one: RecordedCase): Promi
   return refuse(`${found}; restore it, or run assay record`);
 }
 
-/** The reference's digest of each step; null if none were recorded. Throws a LabFileError if they can't be read. */
+/** The reference's digest of each step; null if none were recorded. Throws a LabFileError if they are lost or damaged. */
 export async function readGoldenDigests(
-  { files }: RecordedLab,
+  { files, manifest }: RecordedLab,
   { name }: RecordedCase,
 ): Promise<DigestList | null> {
   const file = goldenFile(name, "digests");
   const text = await readLabText(files, file);
   const digests = text === null ? null : readDigests(text);
-  if (digests === null || "words" in digests) return digests;
-  throw new LabFileError(
-    `${file}: ${digests.parseError}; restore it, or delete it and run assay record`,
-  );
+  const refuse = (message: string): never => {
+    throw new LabFileError(`${file}: ${message}; restore it, or run assay record`);
+  };
+  if (digests !== null && "parseError" in digests) return refuse(digests.parseError);
+  const known = manifest?.cases.get(name)?.digests_sha256;
+  if (known === undefined || known === (await digestsSha256(text))) return digests;
+  return refuse(text === null ? "no such file" : "other digests than were recorded");
+}
+
+/** The manifest's entry for the text of a `.digests` file. */
+export async function digestsSha256(text: string | null): Promise<string | null> {
+  return text === null ? null : textSha256(text);
 }
 
 /** Returns a function that lists a dump's fields; null without a layout. */

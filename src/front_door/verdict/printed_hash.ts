@@ -26,9 +26,9 @@ const LINE_ENDS: Readonly<Record<string, string>> = {
   "\r": "a carriage return (CR)",
 };
 
-/** Reads the 64 hex digits that a program must print, or finds out what it printed instead. */
+/** Reads the 64 hex digits that a program must print, or finds out what it printed instead. `scenario` is null in a recorded lab. */
 export async function readPrintedHash(
-  scenario: Scenario,
+  scenario: Scenario | null,
   stdout: Uint8Array,
 ): Promise<PrintedHash> {
   const text = latin1Text(stdout);
@@ -50,7 +50,7 @@ export async function readPrintedHash(
   const shown = JSON.stringify(text.slice(0, 80));
   const printed = `the program printed ${stdout.length} bytes`;
   const intended = { sha256: await sha256Hex(stdout), as: "dump" } as const;
-  if (isDump(scenario, stdout)) {
+  if (scenario !== null && isDump(scenario, stdout)) {
     const message = `${printed} that read as a dump; ${EXPECTED}, the SHA-256 of the dump: the dump itself is for --dump`;
     return { kind: "bad-output", message, intended };
   }

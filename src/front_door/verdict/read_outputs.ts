@@ -42,7 +42,7 @@ export function readFailedStart(
 /** `isCorrect` checks the hash in output of a wrong form, so that the message can say whether only the form is wrong. */
 export async function readHash(
   start: Start,
-  scenario: Scenario,
+  scenario: Scenario | null,
   isCorrect?: (sha256: string) => Promise<boolean>,
 ): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start);

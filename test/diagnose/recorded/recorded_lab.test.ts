@@ -77,7 +77,7 @@ test.each([
   ["cases.tsv", null, "cases.tsv: no such file; expected the lab's cases, FLAGS<TAB>NAME"],
   ["cases.tsv", "# none\n", "cases.tsv: no cases"],
   ["layout.ksy", "seq:\n  - {id: x, type: u9}", "layout.ksy:2: "],
-  ["golden/manifest.json", '{"assay": 2}', 'golden/manifest.json: "assay" is 2; expected 1'],
+  ["golden/manifest.json", '{"assay": 3}', 'golden/manifest.json: "assay" is 3; expected 1'],
   ["golden/manifest.json", "<<<<<<< HEAD\n{", "golden/manifest.json: git left a merge conflict"],
   [
     "golden/manifest.json",

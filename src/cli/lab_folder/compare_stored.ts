@@ -1,0 +1,128 @@
+import { areEqual } from "../../base/bytes.ts";
+import { LIMITS } from "../../base/limits.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { plural } from "../../base/text/plural.ts";
+import { shellWord } from "../../base/text/shell_word.ts";
+import { compareDigests, digestText, readDigests } from "../../diagnose/recorded/digest_list.ts";
+import { readLabText } from "../../diagnose/recorded/lab_files.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import { digestsSha256, goldenFile, isLfsPointer } from "../../diagnose/recorded/recorded_lab.ts";
+import { changedBetween } from "../../front_door/compare_runs.ts";
+import type { DigestList } from "../../labs/any_lab.ts";
+import type { DigestsCheck } from "../../report/exam/exam.ts";
+import { collectDigests } from "../program/collect_case.ts";
+import { type FailedRecording, type Recorder, recordingFailure } from "./recording.ts";
+
+/** Compares a program's outputs with those that a lab has stored, and says which to keep. Writes nothing. */
+
+export interface DumpChoice {
+  readonly kind: "new" | "updated" | "unchanged" | "changed";
+  /** The dump that the lab has afterwards. */
+  readonly kept: Uint8Array;
+  readonly note: string;
+}
+
+export async function chooseDump(
+  { golden: { lab }, context, mayChange }: Recorder,
+  one: RecordedCase,
+  dump: Uint8Array,
+): Promise<DumpChoice | FailedRecording> {
+  const file = goldenFile(one.name);
+  const known = lab.manifest?.cases.get(one.name);
+  const stored = one.printsHash ? known && Buffer.from(known.sha256) : await lab.files.read(file);
+  const take = (kind: DumpChoice["kind"], note = "", kept = dump) => ({ kind, note, kept });
+  if (known && known.flags !== one.flags)
+    return take("updated", `its flags were ${known.flags || "none"}`);
+  if (known && known.input_sha256 !== one.input?.sha256)
+    return take("updated", "its input changed");
+  if (!stored) {
+    const isOtherHash = known?.size_bytes === null && known.sha256 !== (await sha256Hex(dump));
+    if (!isOtherHash || mayChange(one)) return take("new");
+    return recordingFailure(
+      `the dump doesn't have the recorded hash. To replace that: --update ${shellWord(one.name)}`,
+    );
+  }
+  if (areEqual(stored, dump)) return take("unchanged");
+  if (one.printsHash) return mayChange(one) ? take("updated") : take("changed", "", stored);
+  if ((await changedBetween(lab.layout, stored, dump, context.settings)) === null) {
+    return take("unchanged", "only ignored fields differ", stored);
+  }
+  const isDamaged = known !== undefined && (await sha256Hex(stored)) !== known.sha256;
+  if (isDamaged && (await sha256Hex(dump)) === known.sha256) {
+    return isLfsPointer(stored)
+      ? take("unchanged", "a Git LFS pointer here")
+      : take("updated", "it was damaged");
+  }
+  if (mayChange(one)) return take("updated");
+  if (isLfsPointer(stored))
+    return recordingFailure(`${file} is a Git LFS pointer, not the dump; run git lfs pull`);
+  return isDamaged ? damageFailure(file, one) : take("changed", "", stored);
+}
+
+export interface DigestsChoice {
+  readonly kind: "unchanged" | "updated";
+  /** The digests that the lab has afterwards. */
+  readonly kept: string | null;
+  readonly note: string;
+}
+
+/** `mayReplace` allows any change. Old digests are then removed if there are no new ones, because they may be those of another run. */
+export async function chooseDigests(
+  recorder: Recorder,
+  one: RecordedCase,
+  digests: DigestList | null,
+  mayReplace: boolean,
+): Promise<
+  DigestsChoice | FailedRecording | { readonly kind: "changed"; readonly check: DigestsCheck }
+> {
+  const { files, manifest } = recorder.golden.lab;
+  const file = goldenFile(one.name, "digests");
+  const stored = await readLabText(files, file);
+  const storedHash = await digestsSha256(stored);
+  const { digests_sha256: recordedHash = storedHash } = manifest?.cases.get(one.name) ?? {};
+  const usable = await usableDigests(recorder, one, digests, stored);
+  if ("trouble" in usable) return usable;
+  const { text, note } = usable;
+  const hash = await digestsSha256(text);
+  if (hash === recordedHash && text === stored) return { kind: "unchanged", kept: text, note };
+  const updated = { kind: "updated", kept: text, note } as const;
+  if (mayReplace || hash === recordedHash || recordedHash === null) return updated;
+  if (stored === null || storedHash !== recordedHash) return damageFailure(file, one);
+  const before = readDigests(stored);
+  if ("parseError" in before) return updated;
+  if (digests !== null && text !== null)
+    return { kind: "changed", check: await compareDigests(before, digests) };
+  return {
+    kind: "unchanged",
+    kept: stored,
+    note: `${note || "no digests"}, so the old ones stay unchecked`,
+  };
+}
+
+/** The text of digests that are worth storing. New ones must come again in a second run. */
+async function usableDigests(
+  { program }: Recorder,
+  one: RecordedCase,
+  digests: DigestList | null,
+  stored: string | null,
+): Promise<{ readonly text: string | null; readonly note: string } | FailedRecording> {
+  if (digests === null) return { text: null, note: "" };
+  const text = digestText(digests);
+  const { words } = digests;
+  // This happens with a CRC over a dump that ends with its own CRC.
+  const areSame = words.length > 1 && words.every((word) => word === words[0]);
+  const note = `digests of ${plural(words.length, "step")}${areSame ? ", all the same" : ""}`;
+  if (text === stored) return { text, note };
+  if (words.length > LIMITS.digest_lines) return { text: null, note: "no digests: too many steps" };
+  const again = await collectDigests(program, one);
+  if (again?.output.kind === "failed")
+    return { kind: "trouble", trouble: again.output.failure, concernsDigests: true };
+  if (again?.list && digestText(again.list) === text) return { text, note };
+  return { text: null, note: "no digests: they changed between two runs" };
+}
+
+function damageFailure(file: string, { name }: RecordedCase): FailedRecording {
+  return recordingFailure(
+    `${file} isn't what was recorded; restore it, or give --update ${shellWord(name)}`,
+  );
+}

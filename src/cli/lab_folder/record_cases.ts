@@ -1,0 +1,91 @@
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { plural } from "../../base/text/plural.ts";
+import { CONFIG_FILE } from "../../diagnose/recorded/lab_files.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import { findingsOf } from "../../front_door/verdict/decide_suite.ts";
+import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { inParallel } from "../exam/examine.ts";
+import { renewOffsetTable } from "../export/offset_table.ts";
+import { showProgress } from "../output.ts";
+import { decideWithValidInput } from "../program/collect_case.ts";
+import type { CaseChange } from "./golden_folder.ts";
+import { withLabFileErrors } from "./open_folder.ts";
+import { recordCase } from "./record_case.ts";
+import { type Recorder, type Recording, refusalOf } from "./recording.ts";
+
+export interface RecordedCases {
+  /** In the order of the cases. */
+  readonly recordings: readonly Recording[];
+  readonly notes: string[];
+  readonly isWritten: boolean;
+}
+
+/** Runs all cases, decides them together, and only then writes those that passed. */
+export function recordCases(
+  recorder: Recorder,
+  cases: readonly RecordedCase[],
+  jobs: number,
+): Promise<RecordedCases> {
+  const work = runAndStore(recorder, cases, jobs).finally(() => recorder.golden.spool.close());
+  return withLabFileErrors(recorder.context.folder, work);
+}
+
+async function runAndStore(
+  recorder: Recorder,
+  cases: readonly RecordedCase[],
+  jobs: number,
+): Promise<RecordedCases> {
+  const {
+    context: { folder },
+    golden,
+    program,
+  } = recorder;
+  let done = 0;
+  const ran = await inParallel(cases, jobs, async (one) => {
+    const found = await recordCase(recorder, one);
+    showProgress(++done, cases.length);
+    return found;
+  });
+  const outputs = ran.map((one) => one.outputs);
+  const { verdicts, tally } = await decideWithValidInput(program, golden.lab.cases, outputs);
+  const recordings = ran.map(
+    ({ recording }, i) => refusalOf(verdicts[i] as CaseVerdict) ?? recording,
+  );
+  const changes = recordings.flatMap((one) => ("change" in one && one.change) || []);
+  const isStored = await golden.store(program.command, changes);
+  const isRenewed = await renewOffsetTable(folder, golden);
+  const notes = [
+    ...(findingsOf(tally).notes ?? []),
+    ...notesOnRemovals(changes),
+    ...(outputs.every(mayHaveOnlyHash) ? [adviceOnHashes(folder)] : []),
+  ];
+  return { recordings, notes, isWritten: isStored || isRenewed };
+}
+
+const LOSSES = [
+  ["dump", "the old dumps", "only hashes are compared there"],
+  [
+    "digests",
+    "the old digests",
+    "only final states are compared there. To renew them, record a program with --digests",
+  ],
+] as const;
+
+function notesOnRemovals(changes: readonly CaseChange[]): string[] {
+  return LOSSES.flatMap(([file, what, effect]) => {
+    const count = changes.filter((change) => change[file] === null).length;
+    return count === 0 ? [] : `removed ${what} of ${plural(count, "case")}, so ${effect}`;
+  });
+}
+
+/** Whether the program refused --dump, or answered it with a hash. */
+function mayHaveOnlyHash({ dump, input }: CaseOutputs): boolean {
+  if (input !== undefined) return false;
+  if (dump?.kind === "failed") return dump.isDeclined;
+  return dump?.kind === "given" && SHA256_DIGITS.test(dump.text?.trim() ?? "");
+}
+
+function adviceOnHashes(folder: string): string {
+  return `if your programs print only a hash, write the lines "assay: 1" and "output: hash" into ${folder}/${CONFIG_FILE}`;
+}

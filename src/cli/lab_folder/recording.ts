@@ -1,0 +1,51 @@
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { CaseVerdict } from "../../front_door/verdict/decide_case.ts";
+import { badOutput } from "../../front_door/verdict/outputs.ts";
+import type { DigestsCheck, RunFailure } from "../../report/exam/exam.ts";
+import type { Report } from "../../report/schema.ts";
+import type { UserProgram } from "../program/user_program.ts";
+import type { CaseChange, GoldenFolder } from "./golden_folder.ts";
+import type { RecordedLabContext } from "./lab_context.ts";
+
+export interface Recorder {
+  readonly context: RecordedLabContext;
+  readonly golden: GoldenFolder;
+  readonly program: UserProgram;
+  /** Whether what was recorded may be replaced. */
+  readonly mayChange: (one: RecordedCase) => boolean;
+  /** Whether to record a dump that the layout doesn't fit. */
+  readonly isForced?: boolean;
+}
+
+/** The result of recording a case. After `changed` and `trouble`, its old files stay. */
+export type Recording =
+  | { readonly kind: "rejected" }
+  | AcceptedRecording
+  | { readonly kind: "changed"; readonly report: Report; readonly digestsCheck?: DigestsCheck }
+  | FailedRecording;
+
+export interface AcceptedRecording {
+  readonly kind: "new" | "updated" | "unchanged";
+  readonly notes: readonly string[];
+  readonly fitsLayout: boolean;
+  /** null if there is nothing to write. */
+  readonly change: CaseChange | null;
+}
+
+export interface FailedRecording {
+  readonly kind: "trouble";
+  readonly trouble: RunFailure;
+  /** Set if the dump is fine and only the output of --digests is invalid. */
+  readonly concernsDigests?: true;
+}
+
+export function recordingFailure(message: string): FailedRecording {
+  return { kind: "trouble", trouble: badOutput(message) };
+}
+
+/** Why a case with this verdict isn't recorded; null if nothing speaks against it. */
+export function refusalOf({ trouble, shownBy }: CaseVerdict): FailedRecording | null {
+  return (
+    trouble && { kind: "trouble", trouble, ...(shownBy === "digests" && { concernsDigests: true }) }
+  );
+}

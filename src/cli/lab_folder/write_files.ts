@@ -1,0 +1,47 @@
+import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { UNFINISHED } from "../../diagnose/recorded/lab_files.ts";
+import { UsageError } from "../usage.ts";
+
+/** A function reads a content that is too large to keep in memory. null removes the file. */
+export type FileChange = readonly [
+  path: string,
+  content: string | Uint8Array | (() => Uint8Array) | null,
+];
+
+/**
+ * The one writer of labs. It writes all contents beside their files, and only then renames them, in the given order. So a full disk
+ * changes nothing, and no file is ever cut short.
+ */
+export function writeFiles(changes: readonly FileChange[]): void {
+  let current = "";
+  let isPartial = false;
+  try {
+    // Backwards, so that the last file is unfinished for as long as any is.
+    for (const [path, content] of changes.toReversed()) {
+      if (content === null) continue;
+      current = path;
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path + UNFINISHED, typeof content === "function" ? content() : content);
+    }
+    for (const [path, content] of changes) {
+      current = path;
+      if (content === null) rmSync(path, { force: true });
+      else renameSync(path + UNFINISHED, path);
+      isPartial = true;
+    }
+  } catch (error) {
+    if (!isPartial) for (const [path] of changes) discard(path + UNFINISHED);
+    throw new UsageError(
+      `${current} can't be written: ${(error as Error).message}. Fix that, and run the same command again`,
+    );
+  }
+}
+
+function discard(file: string): void {
+  try {
+    rmSync(file, { force: true });
+  } catch {
+    // The first error says more.
+  }
+}
