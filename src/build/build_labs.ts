@@ -89,7 +89,7 @@ async function copyLab(folder: string, target: string, check?: Check): Promise<R
     mkdirSync(dirname(asset), { recursive: true });
     writeFileSync(asset, content);
   };
-  const files = folderFiles(folder, LIMITS.asset_bytes);
+  const files = folderFiles(folder, { maxBytes: LIMITS.asset_bytes });
   const read = async (path: string): Promise<Uint8Array | null> => {
     const bytes = await files.read(path);
     if (bytes !== null) write(path, bytes);

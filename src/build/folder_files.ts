@@ -19,18 +19,26 @@ const PARSED_BYTES = new Map<string, number>([
   [CASES_FILE, LIMITS.case_list_bytes],
 ]);
 
+interface ReadOptions {
+  readonly maxBytes?: number;
+  /** Gets the path of each file, folder and link before that is read. */
+  readonly onRead?: (path: string) => void;
+}
+
 /** The files of a lab on disk. A file that is there but can't be read gives a LabFileError. */
-export function folderFiles(
-  folder: string,
-  maxBytes: number = LIMITS.file_bytes,
-): Required<LabFiles> {
+export function folderFiles(folder: string, options: ReadOptions = {}): Required<LabFiles> {
   return {
-    read: async (path) => readFile(folder, path, maxBytes),
-    list: (patterns) => listFiles(folder, patterns, maxBytes),
+    read: async (path) => readFile(folder, path, options),
+    list: (patterns) => listFiles(folder, patterns, options),
   };
 }
 
-function readFile(folder: string, path: string, maxBytes: number): Uint8Array | null {
+function readFile(
+  folder: string,
+  path: string,
+  { maxBytes = LIMITS.file_bytes, onRead }: ReadOptions,
+): Uint8Array | null {
+  onRead?.(path);
   const stats = statsOf(folder, path);
   if (stats === undefined) return null;
   if (!stats.isFile())
@@ -57,7 +65,7 @@ function statsOf(folder: string, path: string) {
 function listFiles(
   folder: string,
   patterns: readonly FilePattern[],
-  maxBytes: number,
+  options: ReadOptions,
 ): FolderListing {
   const root = join(realpathSync(folder), sep);
   const loosened = patterns.map((pattern) => pattern.loosened());
@@ -69,6 +77,7 @@ function listFiles(
 
   /** `above` has the real paths of the ancestor folders, to detect symlink cycles. */
   const visitFolder = (prefix: string, above: readonly string[]): void => {
+    options.onRead?.(prefix);
     const real = withReadErrors(prefix, () => realpathSync(root + prefix));
     if (above.includes(real)) return;
     const ancestors = [...above, real];
@@ -78,6 +87,7 @@ function listFiles(
   };
   const visit = (path: string, entry: Dirent, above: readonly string[]): void => {
     const isLink = entry.isSymbolicLink();
+    if (isLink) options.onRead?.(path);
     const target = isLink
       ? withReadErrors(path, () => statSync(root + path, MAY_BE_ABSENT))
       : entry;
@@ -91,7 +101,7 @@ function listFiles(
     else if (matchesAny(loosened, path)) nearMisses.push(path);
   };
   visitFolder("", []);
-  return { paths, nearMisses, brokenLinks, describe: (path) => describeFile(root, path, maxBytes) };
+  return { paths, nearMisses, brokenLinks, describe: (path) => describeFile(root, path, options) };
 }
 
 function checkLink(root: string, path: string): void {
@@ -101,8 +111,8 @@ function checkLink(root: string, path: string): void {
   );
 }
 
-function describeFile(folder: string, path: string, maxBytes: number): ListedFile {
-  const bytes = readFile(folder, path, maxBytes);
+function describeFile(folder: string, path: string, options: ReadOptions): ListedFile {
+  const bytes = readFile(folder, path, options);
   if (bytes === null) throw readError(path, "it is gone");
   if (isLfsPointer(bytes)) throw new LabFileError(`${path}: a Git LFS pointer; run git lfs pull`);
   return { path, size_bytes: bytes.length, sha256: hash("sha256", bytes) };

@@ -1,6 +1,7 @@
 import { Problem } from "../base/errors.ts";
 import type { RunContext } from "../base/run_context.ts";
 import { sha256Hex } from "../base/sha256.ts";
+import { hashInFile } from "../base/text/sent_instead.ts";
 import type { RecordedCase } from "../diagnose/recorded/read_cases.ts";
 import { goldenFile, type RecordedLab } from "../diagnose/recorded/recorded_lab.ts";
 import { compareFiles } from "../diff/files/compare_files.ts";
@@ -31,7 +32,13 @@ export async function checkRecorded(
   settings: CompareSettings = { ignoredPaths: [], spans: [] },
 ): Promise<Report> {
   if (expected.isHash)
-    return checkRecordedHash(lab, testCase, expected, await hashIn(dump), reproduce);
+    return checkRecordedHash(
+      lab,
+      testCase,
+      expected,
+      hashInFile(dump) ?? (await sha256Hex(dump)),
+      reproduce,
+    );
   const { layout, layout_sha256 } = lab;
   // The extension of an expected file may tell the format.
   const named = testCase.expected && {
@@ -57,15 +64,6 @@ export async function checkRecorded(
     versions: recordedVersions(lab),
     reproduce,
   };
-}
-
-/** A hash with a line end is shorter than this. */
-const HASH_LINE_BYTES = 80;
-
-/** The hash that a file holds, or else the hash of the file. */
-async function hashIn(file: Uint8Array): Promise<string> {
-  const head = new TextDecoder().decode(file.subarray(0, HASH_LINE_BYTES));
-  return /^([0-9a-f]{64})\r?\n?$/i.exec(head)?.[1]?.toLowerCase() ?? sha256Hex(file);
 }
 
 /** Compares two dumps of a case. If `only` selects nothing, compares everything, so that a typo can't cause a pass. */

@@ -83,6 +83,7 @@ export function nextStepAfterDump(
       if (summary.causes[0]?.kind === "transport") return null;
       return textStep(`${fixOf(summary)}, and check the new dump.`);
     case "dump":
+      if (report.expected.size_bytes === null) return null;
       return textStep("Submit the dump itself to see the first wrong field.");
     case "dump-alone":
       return textStep("Write the dump alone: all other output belongs on standard error.");

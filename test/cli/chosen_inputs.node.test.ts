@@ -1,13 +1,15 @@
 import { symlinkSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { setTimeout } from "node:timers/promises";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../src/base/limits.ts";
 import { buildLabs, checkAssetCount } from "../../src/build/build_labs.ts";
 import { folderFiles } from "../../src/build/folder_files.ts";
 import { openLabFolder } from "../../src/cli/lab_folder/open_folder.ts";
+import { WatchedLab } from "../../src/cli/lab_folder/watched_lab.ts";
 import { openRecordedLab } from "../../src/diagnose/recorded/recorded_lab.ts";
 import { type Files, writeLab } from "./input_lab.ts";
-import { runCli, temporaryFolder } from "./support.ts";
+import { runCli, temporaryFolder, write } from "./support.ts";
 
 /** Which files of a folder are cases, and what is said about the others. */
 
@@ -90,3 +92,18 @@ test("the build names a lab with more files than Cloudflare takes", () => {
   expect(checkAssetCount("big", 9, LIMITS.assets)).toHaveLength(1);
   expect(() => checkAssetCount("big", 9, LIMITS.assets + 1)).toThrow("big: with its 9 files");
 });
+
+test.each(["t/a", "t/new", "layout.ksy"])(
+  "a served lab stays open until %s is written",
+  async (path) => {
+    const watched = new WatchedLab(writeLab("input: t/*", empty("t/a")));
+    vi.setSystemTime(Date.now() + 60_000);
+    onTestFinished(() => void vi.useRealTimers());
+    const first = await watched.current();
+    expect(await watched.current()).toBe(first);
+    // The clock of files has coarse steps.
+    await setTimeout(20);
+    write(watched.folder, path, "meta: {id: a}\nseq: [{id: b, type: u1}]");
+    expect((await watched.current()).sha256).not.toBe(first.sha256);
+  },
+);

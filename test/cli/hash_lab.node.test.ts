@@ -29,7 +29,7 @@ test.each([
   const { code, stdout } = await assay(command, "--program", wrong, ...more);
   expect(code).toBe(1);
   expect(stdout).toContain(BYTE_UNKNOWN);
-  expect(stdout).not.toMatch(/--dump\s|byte \d/);
+  expect(stdout).not.toMatch(/--dump\s|byte \d|Submit the dump/);
 });
 
 test.each([

@@ -41,7 +41,8 @@ function renderInputs(lab: string, cases: readonly RecordedCase[]): string {
 /** The arguments that an exam passes to the program. Throws a Problem if they need shell expansion. */
 function argumentsOf(lab: OfferedLab, id: string): string[] {
   const flags = lab.flagsOf(id);
-  if (shellSyntaxIn(flags) === null) return [...splitWords(flags), "--dump"];
+  if (shellSyntaxIn(flags) === null)
+    return [...splitWords(flags), ...(lab.printsHash ? [] : ["--dump"])];
   const detail = `${lab.id}: an earlier version recorded ${id} with flags that a shell expands; put them in single quotes, and run assay record`;
   throw new Problem("lab-file", [{ detail }]);
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { buildApart } from "../../build/build_apart.ts";
 import { buildLabs } from "../../build/build_labs.ts";
 import { buildPage, PAGE } from "../../build/build_page.ts";
 import { buildWorker } from "../../build/build_worker.ts";
@@ -18,6 +19,7 @@ export const ROOT = join(import.meta.dirname, "../../..");
 /** Builds a Worker and the web UI as for a deployment. Returns the path of the Worker's main module. */
 export async function bundle(main: string): Promise<string> {
   try {
+    buildApart(main);
     await buildPage();
     await buildLabs(join(ROOT, "labs"), PAGE);
     return await buildWorker(main);

@@ -54,8 +54,8 @@ export function filesOfCases(cases: readonly RecordedCase[]): ListedFile[] {
   return [...new Map(all.map((file) => [file.path, file])).values()];
 }
 
-/** Older versions read only the array. If the folder becomes invalid while it is served, the file holds the error message. */
-type FileList = ListedFile[] | { files: ListedFile[]; left_out: number } | string;
+/** Older versions read only the array. */
+type FileList = ListedFile[] | { files: ListedFile[]; left_out: number };
 
 /** The text of {@link FILE_LIST}. */
 export function fileListText({ cases, leftOut }: FoundCases): string {
@@ -68,7 +68,6 @@ async function readFileList(labFiles: LabFiles) {
   const text = await readLabText(labFiles, FILE_LIST);
   try {
     const list: FileList = JSON.parse(text ?? "");
-    if (typeof list === "string") throw new LabFileError(list);
     const { files, left_out } = Array.isArray(list) ? { files: list, left_out: 0 } : list;
     const listed = files.map(({ path, size_bytes, sha256 }) => ({
       path: `${path}`,

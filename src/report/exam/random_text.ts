@@ -8,7 +8,7 @@ import type { Case, Exam } from "./exam.ts";
 import { failedLine } from "./exam_text.ts";
 import { adviceLines } from "./programs_exam.ts";
 import { caseSummary, isDigestsFailure, stderrLines } from "./summary.ts";
-import { describeFilesDivergence } from "./verdict_text.ts";
+import { describeFilesDivergence, describeMismatch } from "./verdict_text.ts";
 
 type RandomExam = NonNullable<Exam["random"]>;
 
@@ -71,10 +71,10 @@ function describeFailure(one: Case): string {
   const { report, trouble, note } = one;
   if (isDigestsFailure(one)) return caseSummary(one);
   if (trouble !== null) return visible(trouble.message);
-  const first = report?.first_divergence ?? null;
-  return visible(
-    report === null || first === null ? (note ?? "") : describeFilesDivergence(report, first),
-  );
+  if (report === null) return visible(note ?? "");
+  const first = report.first_divergence;
+  if (first !== null) return visible(describeFilesDivergence(report, first));
+  return visible([describeMismatch(report), ...(report.files?.notes ?? [])].join("; "));
 }
 
 /** The layout's hint and the first wrong step, or what the program wrote to standard error. */

@@ -1,0 +1,61 @@
+import { basename, join, resolve } from "node:path";
+import { folderFiles } from "../../build/folder_files.ts";
+import { openRecordedLab, type RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
+import { statsOf } from "../files.ts";
+
+/** A lab with more files than this is checked once a second, not for each request. */
+const MAX_ALWAYS_CHECKED = 150;
+const CHECK_MILLISECONDS = 1_000;
+/** On some file systems, two changes within this time leave the same timestamp. */
+const TIMESTAMP_MILLISECONDS = 2_000;
+
+/** A served lab. Opening it reads all inputs, so it is opened again only after one of its files or folders has changed. */
+export class WatchedLab {
+  readonly folder: string;
+  private opened: Promise<RecordedLab> | null = null;
+  private isOpening = false;
+  /** The time of change of everything that was read; NaN if it was too recent to rely on. */
+  private readonly times = new Map<string, number | undefined>();
+  private checkedAt = 0;
+
+  constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** Throws a LabFileError if the lab can't be used. */
+  current(): Promise<RecordedLab> {
+    if (this.opened === null || (!this.isOpening && this.hasChanged())) this.opened = this.open();
+    return this.opened;
+  }
+
+  private async open(): Promise<RecordedLab> {
+    const { folder, times } = this;
+    const onRead = (path: string): void => {
+      const file = join(folder, path);
+      if (!this.isOpening || times.has(file)) return;
+      const time = statsOf(file)?.ctimeMs;
+      const isRecent = time !== undefined && Date.now() - time < TIMESTAMP_MILLISECONDS;
+      times.set(file, isRecent ? Number.NaN : time);
+    };
+    times.clear();
+    this.isOpening = true;
+    try {
+      onRead(".");
+      return await openRecordedLab(basename(resolve(folder)), folderFiles(folder, { onRead }));
+    } catch (error) {
+      this.opened = null;
+      throw error;
+    } finally {
+      this.isOpening = false;
+      this.checkedAt = performance.now();
+    }
+  }
+
+  private hasChanged(): boolean {
+    const isDue = performance.now() - this.checkedAt > CHECK_MILLISECONDS;
+    if (!isDue && this.times.size > MAX_ALWAYS_CHECKED) return false;
+    for (const [file, time] of this.times) if (statsOf(file)?.ctimeMs !== time) return true;
+    this.checkedAt = performance.now();
+    return false;
+  }
+}
