@@ -13,9 +13,11 @@
  *   -- exam: the CPU time of `assay exam` for 1000 small input files, beside a bash loop with cmp; of a passing `thorough`
  *     exam, beside a bash loop with the same starts; and of a failing one. `-- exam LAB/PORT/NAME`: with that planted bug.
  *     Also that of `assay record` for 1000 and 10,000 cases.
+ *   -- job: the requests of the curl job, their CPU time, and its time beside a bash loop. It takes a planted bug too.
  *   -- diff: the CPU time and the memory of `assay diff`, for files of 5 and of 50 MB, beside `JSON.parse`, cmp, diff and git.
  *     `-- diff JSON`: only for JSON. `-- diff options`: a log, CSV and MessagePack, beside sed, Python and a decoder.
  */
+
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -29,6 +31,7 @@ import { benchCauses } from "./support/cause_cpu.ts";
 import { benchEndpoints } from "./support/cpu_per_endpoint.ts";
 import { benchDiff } from "./support/diff_cpu.ts";
 import { benchExam } from "./support/exam_cpu.ts";
+import { benchJob } from "./support/job_speed.ts";
 import { benchLoad } from "./support/mixed_load.ts";
 import { benchRandom } from "./support/random_speed.ts";
 import { benchStartup } from "./support/startup_cpu.ts";
@@ -221,6 +224,7 @@ const PARTS: Readonly<Record<string, Part>> = {
   diff: { run: benchDiff },
   random: { run: benchRandom },
   exam: { run: benchExam },
+  job: { run: benchJob },
   load: { run: benchLoad },
   cpu: { run: benchEndpoints },
   causes: { run: benchCauses },

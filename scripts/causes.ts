@@ -2,13 +2,16 @@
  * `node scripts/causes.ts [LAB]` writes the cause index, data/causes/. It runs every known bug and mutation in every listed scenario,
  * which takes a few minutes. With --check it writes nothing, and fails if a file would change.
  */
+
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { DATA } from "../src/build/build_cause_index.ts";
 import { buildMutants } from "../src/build/build_mutants.ts";
 import { indexPath } from "../src/diagnose/cause_index/index_file.ts";
+import { makeDigestsTable } from "../src/diagnose/cause_index/make_digests_table.ts";
 import { makeIndex } from "../src/diagnose/cause_index/make_index.ts";
+import { digestsTablePath } from "../src/diagnose/cause_index/suite_table.ts";
 import { offeredScenarios, scenarioOfSuite } from "../src/labs/define.ts";
 import { LABS } from "../src/labs/index.ts";
 
@@ -29,6 +32,7 @@ for (const lab of labs) {
     const path = join(DATA, indexPath(lab.id, listed.id));
     files.set(path, await makeIndex(scenarioOfSuite(lab, listed)));
   }
+  files.set(join(DATA, digestsTablePath(lab.id)), await makeDigestsTable(lab));
   const stale = [...files].filter(
     ([path, text]) => !existsSync(path) || readFileSync(path, "utf8") !== text,
   );

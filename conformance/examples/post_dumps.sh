@@ -1,67 +1,70 @@
-# post_dumps.sh
-# Posts the dump of each scenario of a suite to an oracle. Ends with 1 unless all of them match.
-set -f
+# ORACLE=URL LAB=NAME PROGRAM=COMMAND [SUITE=NAME] bash post_dumps.sh [FORMAT=FILE ...]
+# Starts the program as the oracle asks, posts the results, and prints the report. Ends with 1 unless the suite passes.
+set -f; shopt -u patsub_replacement 2>/dev/null || true
 : "${ORACLE:?}" "${LAB:?}" "${PROGRAM:?}" "${SUITE:=published}"
-url="${ORACLE%/}/v1/labs/$LAB"
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
+fail() { echo "$1" >&2; exit 1; }
+for report; do [[ $report == ?*=?* ]] || fail "$report: expected FORMAT=FILE, such as junit=assay.xml"; done
+sha256=sha256sum; type $sha256 &>/dev/null || sha256='shasum -a 256'
+printf %s "$PROGRAM" >"$work/program"
 
-# ask FILE PATTERN CURL_ARGUMENTS: saves the oracle's answer, whose first line must match the pattern, if there is one.
-# Tries again after 429, 5xx or a lost connection.
+# ask PATH FILE HEADER_PATTERN [CURL_ARGUMENTS]: saves an answer. Tries again after 429, 5xx or a lost connection.
 ask() {
   for pause in 1 2 4 none; do
-    http=$(curl -sS --max-time 120 -D "$work/headers" -o "$work/body" -w 'HTTP %{http_code} %{content_type}' "${@:3}") ||
-      http="curl failed"
-    if [ -n "$2" ]; then [[ $http == "HTTP 200"* && $(head -n 1 "$work/body") =~ $2 ]]
-    else [[ $http == "HTTP 200 application/octet-stream" ]]; fi && mv "$work/body" "$work/$1" && return 0
-    [[ $pause != none && $http =~ 429|HTTP.5|failed ]] || break
-    retry_after=$(sed -En 's/^[Rr]etry-[Aa]fter: *([12]?[0-9]{1,2})[[:space:]]*$/\1/p' "$work/headers")
-    sleep "${retry_after:-$pause}"
+    head=$(curl -sS --max-time 120 -D - -o "$2" -w 'HTTP %{http_code}' "${@:4}" "${ORACLE%/}$1") || head='curl failed'
+    status=${head##*$'\n'}
+    [[ $status == 'HTTP 20'[02] && $head =~ $3 ]] && return
+    [[ $pause != none && $status =~ 429|HTTP.5|failed ]] || break
+    [[ $head =~ [Rr]etry-[Aa]fter:.([12]?[0-9]{1,2})[^0-9] ]] && pause=${BASH_REMATCH[1]}
+    sleep "$pause"
   done
-  if [[ $http == *problem+json* ]]; then echo "the oracle gave no $1: $(<"$work/body")"
-  else echo "no answer from the oracle for the $1: $http"; fi
+  if [[ $head == *problem+json* ]]; then cat "$2"; else echo "no answer from the oracle: $status"; fi >&2
   return 1
 }
-about_suite() { sed -n "s/^$1 //p" "$work/suite"; }
 
-ask suite '^total [1-9][0-9]*$' "$url/suites/$SUITE?format=job" || exit 1
-passed=0 failed=0 refused=0 unanswered=0 undiagnosed=0
-while ((unanswered < 3)) && read -r kind id flags; do
-  [[ $kind == case || $kind == accept || $kind == reject ]] || continue
-  words=() code=0 # The oracle has split the flags: each word is a colon, then text with \xHH escapes.
-  for word in $flags; do printf -v word %b "$word"; words+=("${word#:}"); done
-  scenario=$id stdin=/dev/null command=($PROGRAM) place='{input}'
-  if [ "$kind" = case ]; then command+=("${words[@]}")
-  else # The words are the case's name, the path of its input, and a name for that file.
-    id=${words[0]} input=$work/${words[2]}
-    ask "${words[2]}" '' "${ORACLE%/}${words[1]}" || { echo "UNCHECKED  $id"; ((++unanswered)); continue; }
-    if [[ $PROGRAM == *"$place"* ]]; then command=("${command[@]//$place/$input}"); else stdin=$input; fi
-  fi
-  "${command[@]}" <"$stdin" >"$work/dump" 2>"$work/stderr" || code=$?
-  case $kind:$code in
-    case:* | accept:0 | *:12[4679] | *:1[3-8]? | *:19[0-2]) ;; # A timeout, a failed start or a signal is no rejection.
-    reject:0) echo "FAILED  $id: the program accepted an invalid input"; ((++failed)); continue ;;
-    reject:*) echo "ok  $id"; ((++passed)); continue ;;
-    *) cat "$work/stderr" >&2; echo "FAILED  $id: the program rejected a valid input (exit code $code)"; ((++failed)); continue ;;
-  esac
-  if ((code == 2)) && ! grep -q '^goroutine ' "$work/stderr"; then # A panic in Go ends with 2 too.
-    ((refused++)) || cat "$work/stderr" >&2
-    echo "REFUSED  $id: exit code 2"; continue
-  fi
-  cat "$work/stderr" >&2
-  ((code == 0)) || { echo "CRASHED  $id: exit code $code"; ((++failed)); continue; }
+# run NAME PERTURBATION OUTPUT :ARGUMENT...: prints the name, the exit code, the start of the output, and the error output.
+run() {
+  local command=($PROGRAM) stdin=$input code=0 text= word
+  [[ $PROGRAM != *{input}* ]] || stdin=/dev/null
+  command=("${command[@]//\{input\}/$input}"); command=("${command[@]//\{dump\}/$work/dump.bin}")
+  for word in "${@:4}"; do printf -v word %b "$word"; command+=("${word#:}"); done
+  ([ "$2" = - ] || export MALLOC_PERTURB_=${MALLOC_PERTURB_-$2}; exec "${command[@]}") <"$stdin" >"$work/$1" 2>"$work/stderr" || code=$?
+  [ "$3" = stdout ] || { rm "$work/$1"; mv "$work/dump.bin" "$work/$1" || true; }
+  [ ! -e "$work/dump.bin" ] || rm -r "$work/dump.bin"
+  [ ! -f "$work/$1" ] || { new+=("$1"); LC_ALL=C IFS= read -r -d '' -n 80 text <"$work/$1" || true; }
+  printf '%s\0' "$1" "$code" "$text"
+  [ ! -s "$work/stderr" ] || { head -c 2048 "$work/stderr"; tail -c +2049 "$work/stderr" | tail -c 2048; } | tr -d '\0'
+  printf '\0'
+}
 
-  # The verdict is asked for alone, because a server may end the search for the cause.
-  verify="$url/verify?scenario=$scenario&format=text"
-  ask verdict '^[A-Z-]+  ' --data-binary @"$work/dump" "$verify&diagnosis=0" || { echo "UNCHECKED  $id"; ((++unanswered)); continue; }
-  if [[ $(<"$work/verdict") == MATCH* ]]; then echo "ok  $id"; ((++passed)); continue; fi
-  echo "FAILED  $id"; ((++failed))
-  if ((undiagnosed < 3)) && ask cause '^[A-Z-]+  ' --data-binary @"$work/dump" "$verify"; then cat "$work/cause"
-  else cat "$work/verdict"; ((++undiagnosed)); fi
-done <"$work/suite"
+# exam QUERY: follows the oracle's instructions until it answers with a report.
+exam() {
+  local form name previous=
+  while form=(); for name in program starts sums notes $wanted; do [ ! -f "$work/$name" ] || form+=(-F ":$name=@\"$work/$name\""); done
+    ask "/v1/labs/$LAB/suites/$SUITE/verify?$1" "$work/answer" '[Aa]ssay-[Vv]erdict: ([a-z]+)' "${form[@]}"; do
+    verdict=${BASH_REMATCH[1]}
+    [ "$verdict" = pending ] || return 0
+    [ "$(<"$work/answer")" != "$previous" ] || fail 'the oracle repeats its instructions'
+    previous=$(<"$work/answer") wanted= new=() input=/dev/null
+    while read -r verb name rest; do
+      [[ $name != */* ]] || fail "the oracle names a file outside the job's folder: $name"
+      case $verb in
+        input) input=$work/$name; ask "/${rest#/}" "$input" application/octet-stream || exit 1 ;;
+        run) run "$name" $rest >>"$work/starts" 2>/dev/null ;;
+        send) wanted+=" $name" ;;
+        note) echo "$name $rest" >>"$work/notes" ;;
+      esac
+    done <"$work/answer"
+    [ ${#new[@]} = 0 ] || (cd "$work" && xargs $sha256 <<<"${new[*]}" && xargs wc -c <<<"${new[*]}") >>"$work/sums" || exit 1
+  done
+  wanted=; return 1
+}
 
-total=$(about_suite total)
-((refused == 0)) || about_suite if-refused
-[ "$passed" != "$total" ] || about_suite if-passed
-echo "$passed of $total passed, $failed failed, $((total - passed - failed)) not checked"
-[ "$passed" = "$total" ]
+wanted= query=
+for report in text=- "$@"; do
+  # A server may end the search for the cause. The verdicts don't need it.
+  exam "format=${report%%=*}$query" || { [ -f "$work/starts" ] && query='&diagnosis=0' && exam "format=${report%%=*}$query"; } || exit 1
+  if [ "${report#*=}" = - ]; then cat "$work/answer"; else cat "$work/answer" >"${report#*=}"; fi || exit 1
+done
+[ "$verdict" = match ]

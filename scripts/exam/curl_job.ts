@@ -15,13 +15,14 @@ const JOB = join(ROOT, "conformance/examples/post_dumps.sh");
 const SUITE = "thorough";
 const TIMEOUT_MILLISECONDS = 180_000;
 
-/** The leader's Commit carries the previous zxid. No known bug does that, so the log can only help by naming the field. */
+/** The leader's Commit carries the previous zxid. No known bug does that, so the log must name the field and the rule. */
 const STALE_COMMIT: Edit = {
   file: "internal/zab/node.go",
   from: "\t\tn.lastCommitted = z\n\t\tn.broadcast(Commit{l.newEpoch, z})\n",
   to: "\t\tn.broadcast(Commit{l.newEpoch, n.lastCommitted})\n\t\tn.lastCommitted = z\n",
 };
-const FIRST_DIVERGENCE = "nodes[1].last_committed.counter is 97, expected 98";
+const FIRST_DIVERGENCE = "nodes[0].last_committed.counter is 13, expected 14";
+const RULE = '"Ack{z}": try_commit';
 
 interface JobResult {
   readonly code: number | null;
@@ -48,7 +49,7 @@ export function runJob(
 async function passes(tally: Tally, origin: string, lab: Lab, port: Port): Promise<boolean> {
   const program = programOf(port, lab.program);
   const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`);
-  const passed = log.match(/^ok /gm)?.length;
+  const passed = Number(/^(\d+) passed, 0 failed/m.exec(log)?.[1]);
   return tally.check(
     code === 0 && passed === selectCases(lab, SUITE).length,
     `the curl job with ${program} ended with ${code}:\n${log}`,
@@ -62,8 +63,8 @@ async function examineWrongPort(tally: Tally, origin: string, go: Port): Promise
     const program = await buildBroken(go, lab, folder, STALE_COMMIT);
     const { code, log } = await runJob(origin, lab, dirname(program), `./${lab.program}`);
     const isFound = tally.check(
-      code === 1 && log.includes(FIRST_DIVERGENCE),
-      `the curl job with a wrong port ended with ${code}; expected 1 and "${FIRST_DIVERGENCE}":\n${log}`,
+      code === 1 && log.includes(FIRST_DIVERGENCE) && log.includes(RULE),
+      `the curl job with a wrong port ended with ${code}; expected 1, "${FIRST_DIVERGENCE}" and ${RULE}:\n${log}`,
     );
     printRow("a wrong port", [isFound ? `fails: ${FIRST_DIVERGENCE}` : "NOT FOUND"]);
   } finally {

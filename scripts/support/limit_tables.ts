@@ -19,6 +19,8 @@ const SECTIONS: Readonly<Record<string, LimitDescriptions>> = {
   Requests: {
     body_bytes: "a posted dump, decompressed",
     recorded_body_bytes: "a dump posted to your own lab",
+    suite_body_bytes: "a posted suite",
+    job_starts: "starts in one curl job",
     diffed_dump_bytes: "each file for `/v1/diff`",
     served_layout_steps: "fields that a layout reads over HTTP",
     verified_events: "lines of a posted event log",

@@ -38,7 +38,14 @@ export async function diagnoseEvidence(
   all: Evidence,
   options?: ReproductionOptions,
 ): Promise<EvidenceDiagnosis> {
-  const { found, on: evidence, tried, left_out, messages } = await reproduceEvidence(all, options);
+  const {
+    found,
+    on: evidence,
+    tried,
+    left_out,
+    messages,
+    hasUncheckedDigests,
+  } = await reproduceEvidence(all, options);
   const classes = groupHypotheses(found);
   if (messages === "other")
     return stateOnlyDiagnosis(evidence, classes, { tried, left_out, seen: all.cases.length });
@@ -59,8 +66,12 @@ export async function diagnoseEvidence(
     seenScenarios(evidence),
     options?.runContext,
   );
+  const findings = await findingsOf(evidence, classes, certainty, all.cases.length);
+  const support = { kind: "final-dumps", scenarios: all.cases.length } as const;
   return {
-    findings: await findingsOf(evidence, classes, certainty, all.cases.length),
+    findings: findings.map((one) =>
+      hasUncheckedDigests && one.bugs.length === 0 ? { ...one, support } : one,
+    ),
     shared: countCauses(classes),
     told_apart_by: distinguishedBy(evidence, classes),
     decided_by: best ?? undefined,

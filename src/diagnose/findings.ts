@@ -35,6 +35,8 @@ export type FindingEvidence =
   | { readonly kind: "other-steps"; readonly found: readonly number[]; readonly total: number }
   /** The bug explains all evidence in `extent`. That may be less than all `seen` scenarios if the budget ran out. */
   | { readonly kind: "evidence"; readonly extent: EvidenceExtent; readonly seen: number }
+  /** The bug gives the final dumps of all scenarios. Its digests weren't compared. */
+  | { readonly kind: "final-dumps"; readonly scenarios: number }
   /** The bug reproduces the digests or event log before step `until`; null means every line. `isCutShort`: the rest wasn't compared. */
   | { readonly kind: "listing"; readonly until: number | null; readonly isCutShort?: true }
   | { readonly kind: "partial"; readonly explanation: PartialMatch }
@@ -136,4 +138,11 @@ export interface Predictions {
   readonly runs: number;
   /** Predicted runs in which the program is wrong. */
   readonly wrong: number;
+}
+
+/** Whether a known bug is the only explanation of all failures. Its fix is then more useful than the first divergence. */
+export function isKnownBug(diagnosis: Diagnosis | null): boolean {
+  const [first] = diagnosis?.findings ?? [];
+  const isGiven = first !== undefined && isReproducing(first);
+  return isGiven && first.bugs.length > 0 && diagnosis?.shared.classes === 1;
 }

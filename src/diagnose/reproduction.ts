@@ -23,6 +23,8 @@ export interface Reproduction {
   readonly left_out: readonly SkippedSearch[];
   /** `other` if hypotheses reproduce every state, but none reproduces the events. They stay in `found`. */
   readonly messages: EventsMatch;
+  /** Whether mutations were only compared by their final dumps, although the evidence has digests. */
+  readonly hasUncheckedDigests?: boolean;
 }
 
 /** Cached, because each round of new scenarios repeats the diagnosis with all earlier scenarios. */
@@ -63,6 +65,8 @@ export interface ReproductionOptions {
   readonly bytes?: number;
   /** The results of earlier calls. Evidence only grows, so most cases needn't run again. */
   readonly memory?: ReproductionCache | undefined;
+  /** The hypotheses that the cause index leaves: see `lookUpSuite`. No other is run. */
+  readonly indexed?: readonly Hypothesis[] | null;
 }
 
 /** Caches whether a hypothesis reproduces a case, by case and hypothesis. */
@@ -79,7 +83,41 @@ export async function reproduceEvidence(
   evidence: Evidence,
   options: ReproductionOptions = {},
 ): Promise<Reproduction> {
-  return new Reproducer(evidence, options).run();
+  return (
+    (await reproduceByIndex(evidence, options)) ??
+    new Reproducer(evidence, options).run(options.indexed)
+  );
+}
+
+/** The answer of the cause index alone; null if runs can improve it. The index lacks the digests of mutations. */
+async function reproduceByIndex(
+  evidence: Evidence,
+  { indexed, runContext }: ReproductionOptions,
+): Promise<Reproduction | null> {
+  if (!indexed) return null;
+  const { lab, cases } = evidence;
+  const fitting = indexed.filter((one) => !cases.some((seen) => isContradicted(one, seen)));
+  const known = new Set(fitting.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
+  const hasDigests = cases.some(({ digestsHash }) => digestsHash !== null);
+  const certain = fitting.filter((one) => !hasDigests || one.bugs.some((bug) => known.has(bug)));
+  const { bugs, changes } = await hypothesesOf(lab);
+  const tried = {
+    bugs: new Set(bugs.map((one) => one.bugs[0])).size,
+    changes: changes.reduce((sum, one) => sum + one.changes, 0),
+  };
+  const answer = { found: certain, on: evidence, tried, left_out: [], messages: "unseen" } as const;
+  if (certain.length === fitting.length && !evidence.timer_fits?.length) return answer;
+  if (runContext?.diagnosis_work === undefined) return null;
+  // Without a wrong final dump, only a mutation's recorded outcomes speak for it. That makes it a rival, but no cause by itself.
+  const hasWrongDump = cases.some(({ final }) => final?.agrees === false);
+  const isRival = (one: Hypothesis) =>
+    known.size > 0 && (certain.includes(one) || one.part.of === "simulation");
+  return {
+    ...answer,
+    found: hasWrongDump ? fitting : fitting.filter(isRival),
+    left_out: [{ what: "more-hypotheses", why: "small-budget" }],
+    hasUncheckedDigests: hasDigests,
+  };
 }
 
 /** With a small budget nothing is tried, because it takes hundreds of runs. */
@@ -119,7 +157,7 @@ class Reproducer {
     this.bytes = bytes ?? LIMITS.changed_bytes;
   }
 
-  async run(): Promise<Reproduction> {
+  async run(indexed?: readonly Hypothesis[] | null): Promise<Reproduction> {
     if (this.runContext?.diagnosis_work !== undefined) {
       return { ...NOT_TRIED, on: this.evidence };
     }
@@ -128,13 +166,21 @@ class Reproducer {
     const cases = await this.sortCases();
     const found: Hypothesis[] = [];
     const tried = { bugs: new Set<string>(), changes: 0 };
+    const indexedBugs = new Set(indexed?.flatMap((one) => (one.changes === 0 ? one.bugs : [])));
     let on = this.evidence;
     const suites = cases.filter(({ seen }) => seen.scenario.listed !== null).length;
     // Most hypotheses are run only on the first case, the cheapest wrong one.
     const isTooLarge = (cases[0]?.work ?? 0) * MIN_RUNS > this.work;
     if (isTooLarge) this.leftOut.push({ what: "every-hypothesis", why: "large-run" });
     for (const hypothesis of isTooLarge ? [] : [...bugs, ...timers, ...changes]) {
-      const matching = await this.matchAllCases(hypothesis, cases);
+      const isExcluded = indexed?.includes(hypothesis) === false && !timers.includes(hypothesis);
+      const isIndexedBug = indexed && hypothesis.bugs.some((bug) => indexedBugs.has(bug));
+      const isKnown = isIndexedBug && !cases.some(({ seen }) => isContradicted(hypothesis, seen));
+      const matching = isExcluded
+        ? null
+        : isKnown
+          ? { hypothesis, cases: cases.length }
+          : await this.matchAllCases(hypothesis, cases);
       const isSpent = matching !== null && matching.cases < cases.length;
       if (isSpent) {
         this.leftOut.push({ what: "more-hypotheses", why: "work-spent" });

@@ -81,3 +81,13 @@ export async function checkLabOptions(lab: RecordedLab): Promise<void> {
     `${CONFIG_FILE}: "only" names ${JSON.stringify(absent[0])}, which no expected dump has`,
   );
 }
+
+/** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */
+export function ignoresNothing({
+  ignoredPaths,
+  only = [],
+  spans,
+  tolerance,
+}: CompareSettings): boolean {
+  return ignoredPaths.length + only.length + spans.length === 0 && tolerance === undefined;
+}

@@ -4,12 +4,15 @@ import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { load } from "js-yaml";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { freePlanBindings } from "../../scripts/support/free_plan.ts";
 import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
 import { type Oracle, startOracle } from "../../src/cli/oracles/local_oracle.ts";
+import { examSchema } from "../../src/report/exam/exam.ts";
 import { orchardDump, orchardFiles, writeOrchard } from "../support/orchard.ts";
-import { COPY, EXIT_CASES, FILES, ODD_NAME, PATTERNS, writeLab } from "./input_lab.ts";
+import { COPY, EXIT_CASES, FILES, PATTERNS, writeLab } from "./input_lab.ts";
 import {
   flip,
+  mutantProgram,
   program,
   published,
   ROOT,
@@ -27,8 +30,12 @@ const JOB = join(EXAMPLES, "post_dumps.sh");
 const folder = temporaryFolder();
 const scenarios = ["A", "B", "C", "D", "E", "F"].map((id) => published(id));
 const RIGHT = program(folder, "right", scenarios);
-const ALL_OK = "ok  A\nok  B\nok  C\nok  D\nok  E\nok  F\n";
-const PASSED = `${ALL_OK}Run SUITE=thorough next: it catches far more bugs.\n6 of 6 passed, 0 failed, 0 not checked\n`;
+const WRONG = program(folder, "flipped", scenarios, flip(0x1d));
+const totals = (passed: number, failed = 0, trouble = 0) =>
+  expect.stringMatching(
+    new RegExp(`\\n${passed} passed, ${failed} failed, ${trouble} in trouble\\n$`),
+  );
+const PASSED = totals(6);
 const ECHO = script(folder, "echo.sh", `printf '<%s>' "$@"`);
 const ODD_FLAGS = String.raw`#fff $5 * "a b" 'it'\''s' '' "a\\b" "\"" \c %s é0 :x`;
 
@@ -42,6 +49,23 @@ const inputs = writeLab(`${PATTERNS}\nignore: member order`, {
 const invalid = writeLab("rejected: bad/*.in", FILES, "invalid");
 const changing = writeLab("input: ok/*.in", FILES, "changing");
 
+const saved = writeLab("input: a.in\nexpected: a.out", { "a.in": "a", "a.out": "a" }, "saved");
+/** Each output differs in the order of its members, and is too long to travel with its hash. */
+const MANY = 40;
+const manyFiles = Array.from({ length: MANY }, (_, i) => [
+  [`${i}.in`, `{"n":${i},"text":"${"x".repeat(99)}"}`],
+  [`${i}.out`, `{"text":"${"x".repeat(99)}","n":${i}}`],
+]);
+const many = writeLab(
+  'input: "*.in"\nexpected: "*.out"\nignore: member order',
+  Object.fromEntries(manyFiles.flat()),
+  "many",
+);
+
+const hashed = writeLab("output: hash", { "cases.tsv": "1\tone\n" }, "hashed");
+const HASHER = script(folder, "hash.sh", '[ $# = 1 ] || exit 2; printf %064d "$1"');
+const partial = writeLab(`${PATTERNS}\nskip: ok/empty.in`, FILES, "partial");
+
 let oracle: Oracle;
 beforeAll(async () => {
   const orchard = join(folder, "orchard");
@@ -50,17 +74,28 @@ beforeAll(async () => {
   mkdirSync(odd);
   write(odd, "cases.tsv", `--name ${ODD_FLAGS}\tquotes\n`);
   await runCli(["record", "--lab", odd, "--program", ECHO]);
+  await runCli(["record", "--lab", hashed, "--program", HASHER]);
   oracle = await startOracle({
-    hasPage: false,
-    labs: await serveLabFolders([orchard, odd, inputs, invalid, changing]),
+    bindings: freePlanBindings(),
+    labs: await serveLabFolders([
+      orchard,
+      odd,
+      inputs,
+      invalid,
+      changing,
+      saved,
+      many,
+      hashed,
+      partial,
+    ]),
   });
 });
 afterAll(() => oracle.stop());
 
 /** Runs the job with -e, as CI runs a pasted script; it must still reach every scenario. Sleeps are printed and skipped. */
-function job(change: Record<string, string> = {}) {
+function job(change: Record<string, string> = {}, ...reports: string[]) {
   const env = { ORACLE: oracle.url, LAB: "zab", SUITE: "", PROGRAM: RIGHT, ...change };
-  return run("bash", ["-ec", 'sleep() { echo "sleep $1" >&2; }; . "$0"', JOB], { env });
+  return run("bash", ["-ec", 'sleep() { echo "sleep $1" >&2; }; . "$0"', JOB, ...reports], { env });
 }
 
 /** Starts a mock server. Returns its URL. */
@@ -94,23 +129,117 @@ const page =
       .end("<html>\n</html>\n");
 const hangUp: Fault = (response) => response.destroy();
 
-test("docs/ci.md runs the file, as its first recipe", () => {
-  const [, first] = readFileSync(join(ROOT, "docs/ci.md"), "utf8").split("```");
-  expect(first).toContain("bash conformance/examples/post_dumps.sh");
+/** Runs the job, and counts its posts. */
+async function countedJob(change: Record<string, string> = {}) {
+  let requests = 0;
+  const ORACLE = await gateway((path) => {
+    if (path.includes("/verify")) requests++;
+    return undefined;
+  });
+  return { ...(await job({ ORACLE, ...change })), requests };
+}
+
+test("the oracle serves the script", async () => {
+  expect(await (await fetch(`${oracle.url}/post_dumps.sh`)).text()).toBe(readFileSync(JOB, "utf8"));
 });
 
-test("a correct program passes, with a line for each scenario", async () => {
-  expect(await job({ ORACLE: `${oracle.url}/` })).toEqual({ code: 0, stdout: PASSED, stderr: "" });
+test("a correct program passes in two requests, and is told the next suite", async () => {
+  const ended = await countedJob();
+  expect(ended).toEqual({ code: 0, stdout: PASSED, stderr: "", requests: 2 });
+  expect(ended.stdout).toContain("SUITE=thorough");
 });
 
-test("a wrong dump gets its report, and fails the job even if later ones match", async () => {
-  const wrong = program(folder, "wrong", scenarios, (dump, scenario) =>
-    scenario === scenarios[0] ? flip(0x1d)(dump, scenario) : dump,
+test("one bug gets one cause on one screen, and in every format", { tags: "deep" }, async () => {
+  const PROGRAM = mutantProgram("zab counter-from-zero");
+  const { code, stdout, requests } = await countedJob({ PROGRAM });
+  expect([code, stdout.match(/^ *(MISMATCH|runbook|cause) /gm)?.length]).toEqual([1, 3]);
+  expect(stdout.split("\n").length).toBeLessThanOrEqual(40);
+  expect(requests).toBeLessThanOrEqual(6);
+
+  const formats = ["json", "junit", "markdown", "github", "sarif", "tap"];
+  const ended = await job({ PROGRAM }, ...formats.map((name) => `${name}=${folder}/a ${name}`));
+  const reports = formats.map((name) => readFileSync(`${folder}/a ${name}`, "utf8"));
+  expect([ended.code, examSchema.parse(JSON.parse(reports[0])).cases.length]).toEqual([1, 6]);
+  for (const report of reports) expect(report).toContain("counter-from-zero");
+});
+
+test.each([
+  ["has only --dump", `case "$*" in *--dump) RIGHT "$@" ;; *) exit 2 ;; esac`],
+  ["always prints its dump", `RIGHT "$1" "$2" "$3" "$4" "$5" "$6" "$7" "$8" --dump`],
+])("a program that %s passes, unless it is wrong", { tags: "deep" }, async (_, body) => {
+  const codeWith = async (inner: string) =>
+    (await job({ PROGRAM: script(folder, "only.sh", body.replace("RIGHT", inner)) })).code;
+  expect([await codeWith(RIGHT), await codeWith(WRONG)]).toEqual([0, 1]);
+});
+
+test("digests may have other line ends, as in an exam", { tags: "deep" }, async () => {
+  const right = `${mutantProgram("kv none")} "$@"`;
+  const PROGRAM = script(
+    folder,
+    "crlf.sh",
+    `case "$*" in *--digests) ${right} | sed 's/$/\r/' ;; *) ${right} ;; esac`,
   );
-  const { code, stdout } = await job({ PROGRAM: wrong });
-  expect(code).toBe(1);
-  expect(stdout).toMatch(/^FAILED {2}A\n.*nodes\[0\]\.last_zxid\.counter is 4, expected 5\n/);
-  expect(stdout.match(/^ok /gm)).toHaveLength(5);
+  expect(await job({ LAB: "kv", PROGRAM })).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining("digests in 2 cases"),
+  });
+});
+
+test("a copy of the released job still works", { tags: "deep" }, async () => {
+  const codeOf = async (LAB: string, PROGRAM: string) => {
+    const env = { ORACLE: oracle.url, LAB, PROGRAM };
+    return (await run("bash", [join(ROOT, "fixtures/released/post_dumps.sh")], { env })).code;
+  };
+  expect([
+    await codeOf("zab", RIGHT),
+    await codeOf("odd", ECHO),
+    await codeOf("suite", COPIER),
+    await codeOf("zab", WRONG),
+  ]).toEqual([0, 0, 0, 1]);
+});
+
+test("{input} and {dump} are replaced, whatever the temporary folder's name", async () => {
+  const TMPDIR = join(folder, "R&D, a;b");
+  mkdirSync(TMPDIR);
+  const saving = (PROGRAM: string) => job({ LAB: "saved", TMPDIR, PROGRAM });
+  expect(await saving("cp {input} {dump}")).toMatchObject({ code: 0, stdout: totals(1) });
+  expect(await saving("true {dump}")).toMatchObject({ code: 1, stdout: totals(0, 0, 1) });
+});
+
+test("a lab may have only hashes", async () => {
+  expect(await job({ LAB: "hashed", PROGRAM: HASHER })).toMatchObject({
+    code: 0,
+    stdout: totals(1),
+  });
+  const PROGRAM = script(folder, "other_hash.sh", "printf %064d 2");
+  expect(await job({ LAB: "hashed", PROGRAM })).toMatchObject({ code: 1, stdout: totals(0, 1) });
+});
+
+test("the totals count the cases that a lab leaves out", async () => {
+  expect((await job({ LAB: "partial", PROGRAM: COPIER })).stdout).toMatch(
+    /^2 passed.* 1 left out$/m,
+  );
+});
+
+test("a long suite goes in parts, and passes only if all do", { tags: "deep" }, async () => {
+  expect(await countedJob({ LAB: "many", PROGRAM: "cat" })).toMatchObject({
+    code: 0,
+    stdout: totals(MANY),
+    requests: 5,
+  });
+  const { code, stdout } = await job({ LAB: "many", PROGRAM: "sed s/:1,/:2,/" });
+  expect([code, stdout]).toEqual([1, totals(MANY - 1, 1)]);
+  expect(stdout).toContain("n is 2, expected 1");
+});
+
+test("the job sends no file outside its folder", async () => {
+  const ORACLE = await standIn((_, response) =>
+    response.writeHead(202, { "Assay-Verdict": "pending" }).end("send ../private\n"),
+  );
+  expect(await job({ ORACLE })).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("../private"),
+  });
 });
 
 test("a program that reads standard input doesn't eat the suite", async () => {
@@ -118,16 +247,9 @@ test("a program that reads standard input doesn't eat the suite", async () => {
   expect(await job({ PROGRAM: reader })).toMatchObject({ code: 0, stdout: PASSED });
 });
 
-test.each([
-  ["an exit code after a correct dump", `${RIGHT} "$@"; exit 3`, 3],
-  ["a signal after a correct dump", `${RIGHT} "$@"; kill -TERM $$`, 143],
-  ["a panic in Go", "echo 'goroutine 1 [running]:' >&2; exit 2", 2],
-  ["a missing program", "exec ./nowhere", 127],
-])("%s is a crash", async (_, body, exitCode) => {
-  const { code, stdout } = await job({ PROGRAM: script(temporaryFolder(), "crash.sh", body) });
-  expect(code).toBe(1);
-  const crashes = ALL_OK.replace(/ok {2}(\w)/g, `CRASHED  $1: exit code ${exitCode}`);
-  expect(stdout).toBe(`${crashes}0 of 6 passed, 6 failed, 0 not checked\n`);
+test("a missing program is named", async () => {
+  const { code, stdout } = await job({ ORACLE: `${oracle.url}/`, PROGRAM: "./nowhere" });
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/not-started.*nowhere/s)]);
 });
 
 test.each([
@@ -140,17 +262,14 @@ test.each([
 });
 
 test("the program gets the same arguments as when it was recorded", async () => {
-  const stdout = "ok  quotes\n1 of 1 passed, 0 failed, 0 not checked\n";
+  const stdout = totals(1);
   expect(await job({ LAB: "odd", PROGRAM: ECHO })).toMatchObject({ code: 0, stdout });
 });
 
 test("refused flags are named once", async () => {
   const PROGRAM = script(folder, "refuses.sh", "echo usage >&2; exit 2");
-  const { code, stdout, stderr } = await job({ LAB: "kv", SUITE: "thorough", PROGRAM });
-  expect([code, stderr]).toEqual([1, "usage\n"]);
-  expect(stdout.match(/needs .*/g)).toEqual([
-    "needs --cut, --cut-from, --cut-until, --replica, --dump.",
-  ]);
+  const { code, stdout } = await job({ LAB: "kv", SUITE: "catalogue", PROGRAM });
+  expect([code, stdout.match(/usage|SUITE=basic/g)]).toEqual([1, ["usage", "SUITE=basic"]]);
 });
 
 test("the job waits and tries again after 429, 503 and a lost connection", async () => {
@@ -166,32 +285,30 @@ test.each<[string, Fault, number]>([
   ["a login page", page(200), 1],
   ["an empty answer", (response) => response.end(), 1],
 ])("%s fails the job, and the program isn't blamed", async (_, fault, tries) => {
-  const stdout = expect.stringMatching(/^no answer from the oracle for the suite: HTTP .*\n$/);
-  expect(await job({ ORACLE: await gateway(() => fault) })).toMatchObject({ code: 1, stdout });
+  const unanswered = {
+    code: 1,
+    stdout: "",
+    stderr: expect.stringContaining("no answer from the oracle: HTTP"),
+  };
+  expect(await job({ ORACLE: await gateway(() => fault) })).toEqual(unanswered);
 
   let requests = 0;
-  const later = await job({ ORACLE: await gateway(() => (++requests > 2 ? fault : undefined)) });
-  expect([later.code, requests]).toEqual([1, 2 + 3 * tries]);
-  expect(later.stdout).toMatch(/UNCHECKED {2}D\n1 of 6 passed, 0 failed, 5 not checked\n$/);
-});
-
-test("a suite that is cut off fails the job", async () => {
-  const suite = await (await fetch(`${oracle.url}/v1/labs/zab/suites/published?format=job`)).text();
-  const cut: Fault = (response) => response.end(suite.slice(0, suite.indexOf("case B") + 12));
-  const ORACLE = await gateway((path) => (path.includes("/suites/") ? cut : undefined));
-  const stdout = "ok  A\n1 of 6 passed, 0 failed, 5 not checked\n";
-  expect(await job({ ORACLE })).toMatchObject({ code: 1, stdout });
+  const later = await job({ ORACLE: await gateway(() => (++requests > 1 ? fault : undefined)) });
+  expect([later, requests]).toEqual([unanswered, 1 + 2 * tries]);
 });
 
 test("verdicts are reported if every diagnosis is killed", async () => {
-  const ORACLE = await gateway((path) => (path.endsWith("format=text") ? page(503) : undefined));
-  const PROGRAM = program(folder, "flipped", scenarios, flip(0x1d));
-  const { code, stdout } = await job({ ORACLE, PROGRAM });
-  expect([code, stdout.match(/^MISMATCH .* at 0x1d/gim)?.length]).toEqual([1, 6]);
+  let requests = 0;
+  const ORACLE = await gateway((path) =>
+    ++requests > 1 && !path.endsWith("diagnosis=0") ? page(503) : undefined,
+  );
+  const { code, stdout } = await job({ ORACLE, PROGRAM: WRONG });
+  expect([code, stdout]).toEqual([1, totals(0, 6)]);
+  expect(stdout).toMatch(/^MISMATCH .* at 0x1d/m);
 });
 
 test.each([
-  ["differs only where the layout allows it", 12, 0, "ok  spring"],
+  ["differs only where the layout allows it", 12, 0, "1 passed"],
   ["is wrong", 13, 1, "trees[1].height is 13, expected 12"],
 ])("a recorded lab: a dump that %s", async (_, height, code, words) => {
   const dump = write(folder, "orchard.bin", orchardDump(8, 40, height));
@@ -230,7 +347,7 @@ test.each(["", " {input}"])(
   async (place) => {
     expect(await job({ LAB: "suite", PROGRAM: COPIER + place })).toEqual({
       code: 0,
-      stdout: `ok  ${Buffer.from(ODD_NAME).toString("latin1")}\nok  ok/empty\nok  ok/order\nok  bad/no\n4 of 4 passed, 0 failed, 0 not checked\n`,
+      stdout: totals(4),
       stderr: "",
     });
   },
@@ -238,7 +355,7 @@ test.each(["", " {input}"])(
 
 test("wrong rejections and acceptances fail the job", async () => {
   const { code, stdout } = await job({ LAB: "suite", PROGRAM: "grep -q no" });
-  expect([code, stdout.match(/^FAILED/gm)?.length]).toEqual([1, 4]);
+  expect([code, stdout]).toEqual([1, totals(0, 4)]);
 });
 
 test.each(EXIT_CASES)("%s is a rejection in the job: %s", async (body, isRejection) => {
@@ -248,9 +365,7 @@ test.each(EXIT_CASES)("%s is a rejection in the job: %s", async (body, isRejecti
 
 test("a gateway's page isn't taken for an input", async () => {
   const ORACLE = await gateway((path) => (path.includes("lab-files") ? page(200) : undefined));
-  expect((await job({ ORACLE, LAB: "invalid", PROGRAM: "false" })).stdout).toContain(
-    "UNCHECKED  bad/no",
-  );
+  expect((await job({ ORACLE, LAB: "invalid", PROGRAM: "false" })).code).toBe(1);
 });
 
 test("a job that knows only flags gets no case of a lab with inputs, and no empty suite", async () => {
@@ -272,7 +387,7 @@ test("the job reports what changed in a served folder", async () => {
   const again = () => job({ LAB: "changing", PROGRAM: "cat" });
   expect((await again()).code).toBe(0);
   write(changing, "ok/empty.in", "full");
-  expect((await again()).stdout).toContain("ok/empty.in: the input changed");
+  expect((await again()).stderr).toContain("ok/empty.in: the input changed");
   write(changing, "lab.yaml", "assay: 1\ninput: none/*");
-  expect((await again()).stdout).toContain("finds no file");
+  expect((await again()).stderr).toContain("finds no file");
 });

@@ -1,6 +1,12 @@
-import { describe, expect, test } from "vitest";
+import { readFileSync, renameSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { serveLabFolders } from "../../src/cli/lab_folder/open_folder.ts";
+import type { Oracle } from "../../src/cli/oracles/local_oracle.ts";
+import { suiteOutcome } from "../../src/front_door/verdict/decide_suite.ts";
+import { examSchema } from "../../src/report/exam/exam.ts";
 import { writeLab } from "./input_lab.ts";
-import { mutantProgram, runCli, script, temporaryFolder, write } from "./support.ts";
+import { mutantProgram, ROOT, run, runCli, script, temporaryFolder, write } from "./support.ts";
 import { faultyScript, type LabKind, ROWS } from "./verdict_table.ts";
 
 const folder = temporaryFolder();
@@ -76,8 +82,47 @@ async function runCommand(kind: LabKind, command: string, fault: string, ...more
   return runCli([...args, ...COMMANDS[kind][command], ...timeout, ...more]);
 }
 
+let oracle: Promise<Oracle> | undefined;
+afterAll(async () => (await oracle)?.stop());
+
+/** An oracle that has each kind of folder under the kind's name. */
+async function serveLabs(): Promise<Oracle> {
+  const { startOracle } = await import("../../src/cli/oracles/local_oracle.ts");
+  const folders = [];
+  for (const kind of ["recorded", "inputs"] as const) {
+    folders.push(join(folder, kind));
+    renameSync(await labOf(kind), join(folder, kind));
+  }
+  return startOracle({ labs: await serveLabFolders(folders) });
+}
+
+/** The column of the curl job. It has no time limit of its own, and ends with 1 for errors too, so its report has the outcome. */
+async function runJob(kind: LabKind, fault: string) {
+  oracle ??= serveLabs();
+  const env = {
+    ORACLE: (await oracle).url,
+    ...(kind === "built-in" ? { LAB: "kv", SUITE: "catalogue" } : { LAB: kind }),
+    PROGRAM: `${fault.includes("sleep") ? "timeout 0.2 " : ""}${programOf(kind, fault)}`,
+  };
+  const file = join(temporaryFolder(), "report.json");
+  const ended = await run(
+    "bash",
+    [join(ROOT, "conformance/examples/post_dumps.sh"), `json=${file}`],
+    { env },
+  );
+  expect(ended.stderr).toBe("");
+  return { ...ended, exam: examSchema.parse(JSON.parse(readFileSync(file, "utf8"))) };
+}
+
 describe.each(ROWS)("a program that $name", ({ labs, fault, outcome, except }) => {
   for (const kind of labs) {
+    test(`the curl job, ${kind}: ${outcome}`, { tags: "deep" }, async () => {
+      const { code, stdout, exam } = await runJob(kind, fault);
+      expect([suiteOutcome(exam.totals), code], stdout).toEqual([
+        outcome,
+        outcome === "passed" ? 0 : 1,
+      ]);
+    });
     for (const command of Object.keys(COMMANDS[kind])) {
       const expected = except?.[command]?.[0] ?? outcome;
       const tags = command === "exam" && !fault.includes("sleep") ? [] : ["deep"];
@@ -139,6 +184,17 @@ describe("uninitialised memory", () => {
     async (kind) => {
       const named = async (name: string) =>
         (await reportOf(kind, "exam", faultOf(name))).differing_runs.is_uninitialised;
+      expect(await named("reads uninitialised memory")).toBe(true);
+      expect(await named("gives another output in each run")).toBeUndefined();
+    },
+  );
+
+  test.each(["built-in", "recorded", "inputs"])(
+    "is named by the curl job too: %s",
+    { tags: "deep" },
+    async (kind) => {
+      const named = async (name: string) =>
+        (await runJob(kind, faultOf(name))).exam.differing_runs.is_uninitialised;
       expect(await named("reads uninitialised memory")).toBe(true);
       expect(await named("gives another output in each run")).toBeUndefined();
     },

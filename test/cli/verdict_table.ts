@@ -226,7 +226,7 @@ export const ROWS: readonly Row[] = [
 export function faultyScript(fault: string, right: string): string {
   return `right() { ${right} "$@"; }
 all=" $* "
-some() { [[ $all =~ (--seed\\ [0-9]*[13579]|odd.in)\\  ]]; }
+some() { [[ $all =~ (--seed\\ [0-9]*[13579]|--ops\\ 16|odd.in)\\  ]]; }
 case $all in
   *" --dump "* | *".in ") out=dump ;;
   *" --digests "*) out=digests ;;

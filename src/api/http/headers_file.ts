@@ -9,6 +9,7 @@ const RULES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   [`${PAGE_FILES}*`]: { ...PAGE_HEADERS, "Cache-Control": CACHE_FOREVER },
   "/index.html": PAGE_HEADERS,
   "/openapi.json": PUBLIC,
+  "/post_dumps.sh": { ...PUBLIC, "Content-Type": "text/plain; charset=utf-8" },
   "/schemas/*": PUBLIC,
   [`${SPECIFICATION}/*.txt`]: PUBLIC,
   [`${SPECIFICATION}/*.html`]: PAGE_HEADERS,

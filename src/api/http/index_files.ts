@@ -1,7 +1,7 @@
 import type { AppContext } from "./app_env.ts";
 import { bindingsOf } from "./bindings.ts";
 
-/** Cached files by path. They total less than 2 MB, and change only with a deployment. */
+/** Cached files by path. They total about 3 MB, and change only with a deployment. */
 const files = new Map<string, string>();
 
 /** Reads a file of the cause index from the static assets. Null if that fails: a diagnosis can do without it. */

@@ -19,6 +19,7 @@ import { scoreSuite } from "./score.ts";
 import { getSuite, listSuites } from "./suites.ts";
 import { getDiagram, getTrace, getTraceSchema } from "./trace.ts";
 import { verify, verifyAny } from "./verify.ts";
+import { getJobScript, verifySuite } from "./verify_suite.ts";
 
 const DECLARED: readonly Endpoint[] = [
   home,
@@ -29,6 +30,7 @@ const DECLARED: readonly Endpoint[] = [
   listSuites,
   getSuite,
   scoreSuite,
+  verifySuite,
   explainProgram,
   listBugs,
   getBug,
@@ -51,6 +53,7 @@ const DECLARED: readonly Endpoint[] = [
   healthz,
   openApi,
   llms,
+  getJobScript,
   mcp,
 ];
 

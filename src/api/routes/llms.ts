@@ -52,6 +52,8 @@ Send a program's output to find out what is wrong with it:
 \`\`\`sh
 # Where does a dump differ, and why?
 curl --data-binary @dump.bin '${url}/verify?${named}'
+# Which one cause fits a whole suite? Send a dump or hash for each case.
+curl -F ${id}=@dump.bin '${url}/suites/${lab.suites[0].id}/verify?format=text'
 # In which ${lab.step_name} does a run go wrong? digests.txt has the output of --digests.
 curl --data-binary @digests.txt '${url}/digests/verify?${named}'
 # Which message, timer or proposal is wrong first? events.txt has the output of --events.

@@ -94,7 +94,7 @@ export async function serveLabFile(
 }
 
 /** Awaits `work`, and converts a LabFileError to a Problem. */
-function withLabFileErrors<T>(id: string, work: Promise<T>): Promise<T> {
+export function withLabFileErrors<T>(id: string, work: Promise<T>): Promise<T> {
   return work.catch((error) => {
     if (!(error instanceof LabFileError)) throw error;
     throw new Problem("lab-file", [{ detail: `${id}/${error.message}` }]);
@@ -114,6 +114,7 @@ export async function offerRecorded(
   return {
     id,
     simulation: null,
+    recorded: lab,
     withCaching: (facts, make) => withCaching(c, lab, facts, make),
     document: () => withLabFileErrors(id, recordedLabDocument(lab)),
     scenarios: () => allScenarios(lab),

@@ -1,4 +1,5 @@
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { RecordedLab } from "../../diagnose/recorded/recorded_lab.ts";
 import type { VerifyContext } from "../../front_door/verify.ts";
 import type { AnyLab, ExpectedDump } from "../../labs/any_lab.ts";
 import type { StepDigest } from "../../labs/digests/digests.ts";
@@ -23,6 +24,7 @@ export interface OfferedLab {
   readonly id: string;
   /** For endpoints that need a simulation; null if the lab has none. */
   readonly simulation: Lab | null;
+  readonly recorded?: RecordedLab;
   readonly withCaching: CachingWrapper;
   document(): Promise<LabDocument>;
   /** The published scenarios. */

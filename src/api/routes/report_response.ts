@@ -1,4 +1,5 @@
 import { choice } from "../../labs/parts/parameter_types.ts";
+import type { Exam } from "../../report/exam/exam.ts";
 import { FORMAT_NAMES, type FormatName, MEDIA_TYPES } from "../../report/formats/media_types.ts";
 import { type Report, reportSchema } from "../../report/schema.ts";
 import { renderText } from "../../report/text.ts";
@@ -56,12 +57,18 @@ export async function reportResponse(
     );
   }
   // Few requests need the other formats.
-  const [{ examOfReport }, { FORMATS }] = await Promise.all([
-    import("../../report/exam/exam_of.ts"),
-    import("../../report/formats/formats.ts"),
-  ]);
-  const { mediaType, render } = FORMATS[format];
-  return textResponse(render(examOfReport(report, name, command)), status, {
+  const { examOfReport } = await import("../../report/exam/exam_of.ts");
+  return examResponse(examOfReport(report, name, command), format, status, headers);
+}
+
+export async function examResponse(
+  exam: Exam,
+  format: FormatName,
+  status: number,
+  headers: Readonly<Record<string, string>>,
+): Promise<Response> {
+  const { mediaType, render } = (await import("../../report/formats/formats.ts")).FORMATS[format];
+  return textResponse(render(exam), status, {
     ...headers,
     "Content-Type": mediaType.startsWith("text/") ? `${mediaType}; charset=utf-8` : mediaType,
   });

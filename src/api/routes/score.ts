@@ -5,7 +5,7 @@ import { LIMITS } from "../../base/limits.ts";
 import type { RunContext } from "../../base/run_context.ts";
 import type { InputText } from "../../base/text/input_text.ts";
 import { CASE_HEADING, cellsOf } from "../../base/text/line_cells.ts";
-import type { HashesOfSuite, SubmittedHashes } from "../../diagnose/check/check_suite.ts";
+import type { HashesOfSuite, SubmittedHashes } from "../../front_door/suite/score_hashes.ts";
 import type { Lab } from "../../labs/lab.ts";
 import type { Registry } from "../../labs/lab_entry.ts";
 import { idInLab, type Suite, versionWith } from "../../labs/parts/suite.ts";
@@ -133,7 +133,7 @@ async function scoredDocument(
   registry: Registry,
   runContext: RunContext,
 ): Promise<z.infer<typeof scoredSuiteSchema>> {
-  const { checkHashes } = await import("../../diagnose/check/check_suite.ts");
+  const { checkHashes } = await import("../../front_door/suite/score_hashes.ts");
   const checked = await checkHashes(lab, suite, hashes, registry, runContext);
   const scenarios = checked.scenarios.map((one) => {
     const { scenario, verdict, actual, actual_digests, findings } = one;

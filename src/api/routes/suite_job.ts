@@ -3,16 +3,37 @@ import { hex } from "../../base/hex.ts";
 import { shellSyntaxIn, splitWords } from "../../base/text/split_words.ts";
 import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import type { Instructions, StartRequest } from "../../front_door/suite/posted_suite.ts";
+import { PERTURBATION } from "../../front_door/verdict/perturbation.ts";
 import { visible } from "../../report/words/visible.ts";
 import type { OfferedLab } from "./offered_lab.ts";
 
+/** Formats instructions for post_dumps.sh, one a line. Users keep copies of that script, and it skips unknown verbs. */
+export function renderInstructions(lab: string, { runs, sends, notes }: Instructions): string {
+  const lines = [...notes].map(([name, word]) => `note ${name} ${word}`);
+  let fetched: StartRequest["input"];
+  for (const { name, flags, input, isPerturbed, readsFile } of runs.values()) {
+    if (input && input !== fetched) lines.push(`input ${copyName(input)} ${inputHref(lab, input)}`);
+    fetched = input;
+    const words = wordsOf(lab, "a case", flags).map(encodeWord).join(" ");
+    lines.push(
+      `run ${name} ${isPerturbed ? PERTURBATION.value : "-"} ${readsFile ? "file" : "stdout"} ${words}`,
+    );
+  }
+  for (const name of sends) lines.push(`send ${name}`);
+  return `${lines.join("\n")}\n`;
+}
+
 /**
- * Formats a suite for conformance/examples/post_dumps.sh. Each line begins with its kind, and the script skips unknown kinds. The
+ * Formats a suite for older copies of post_dumps.sh. Each line begins with its kind, and the script skips unknown kinds. The
  * total comes first, so that a truncated response can't be mistaken for a smaller suite.
  */
 export function renderJob(lab: OfferedLab, ids: readonly string[]): string {
   if (lab.inputs !== undefined) return renderInputs(lab.id, lab.inputs);
-  const cases = ids.map((id) => ({ id, words: argumentsOf(lab, id) }));
+  const cases = ids.map((id) => ({
+    id,
+    words: [...wordsOf(lab.id, id, lab.flagsOf(id)), ...(lab.printsHash ? [] : ["--dump"])],
+  }));
   const used = new Set(cases.flatMap(({ words }) => words));
   const optional = Object.values(lab.simulation?.parameters ?? {})
     .filter(({ required, flag }) => !required && used.has(flag))
@@ -39,11 +60,9 @@ function renderInputs(lab: string, cases: readonly RecordedCase[]): string {
 }
 
 /** The arguments that an exam passes to the program. Throws a Problem if they need shell expansion. */
-function argumentsOf(lab: OfferedLab, id: string): string[] {
-  const flags = lab.flagsOf(id);
-  if (shellSyntaxIn(flags) === null)
-    return [...splitWords(flags), ...(lab.printsHash ? [] : ["--dump"])];
-  const detail = `${lab.id}: an earlier version recorded ${id} with flags that a shell expands; put them in single quotes, and run assay record`;
+function wordsOf(lab: string, id: string, flags: string): string[] {
+  if (shellSyntaxIn(flags) === null) return splitWords(flags);
+  const detail = `${lab}: an earlier version recorded ${id} with flags that a shell expands; put them in single quotes, and run assay record`;
   throw new Problem("lab-file", [{ detail }]);
 }
 

@@ -47,7 +47,7 @@ export const getSuite = defineEndpoint({
   summary: "One suite",
   description:
     "As JSON, or as text/plain with one line for each scenario: the program's flags, the size, the hash and the scenario's id, " +
-    "separated by tabs. digests=1 adds the hash of the output of --digests. format=job is for post_dumps.sh: a line `total N`, " +
+    "separated by tabs. digests=1 adds the hash of the output of --digests. format=job is for older copies of post_dumps.sh: a line `total N`, " +
     "then a line `case ID :WORD :WORD …` for each scenario, with the program's arguments escaped for printf %b. " +
     "A lab with input files has no text form, and its lines are `accept` or `reject`, then `ID :NAME :INPUT_PATH :FILE_NAME`. Skip other lines. " +
     "A suite with a case that isn't recorded is an error.",

@@ -2,6 +2,7 @@ import { shellWord } from "../../base/text/shell_word.ts";
 import { areComparable, compareDigests } from "../../diagnose/recorded/digest_list.ts";
 import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { stateDifference } from "../../front_door/compare_states.ts";
+import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import type { DigestList, ExpectedDump } from "../../labs/any_lab.ts";
 import type { Case } from "../../report/exam/exam.ts";
@@ -13,12 +14,7 @@ import { folderCommand } from "../../report/words/local_commands.ts";
 import { RecordedLabProgram } from "../exam/exam_recorded_lab.ts";
 import { caseOfRun } from "../exam/examine.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
-import {
-  folderCase,
-  folderInfoOf,
-  ignoresNothing,
-  type RecordedLabContext,
-} from "../lab_folder/lab_context.ts";
+import { folderCase, folderInfoOf, type RecordedLabContext } from "../lab_folder/lab_context.ts";
 import { integerOption } from "../options.ts";
 import { collectDigests } from "../program/collect_case.ts";
 import { failureWithFlag, ProgramFailure } from "../program/program_feed.ts";

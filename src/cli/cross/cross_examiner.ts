@@ -4,6 +4,7 @@ import { decideCase, givenOutput } from "../../front_door/verdict/decide_case.ts
 import type { SuiteTally } from "../../front_door/verdict/decide_suite.ts";
 import { EMPTY_TALLY, findingsOf } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
+import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import { unreadableDigests } from "../../front_door/verdict/read_outputs.ts";
 import type { MissingFlags } from "../../report/exam/advice.ts";
 import { describeMissingFlags } from "../../report/exam/advice.ts";
@@ -16,7 +17,6 @@ import { type CommandLine, timeoutOf } from "../options.ts";
 import { showProgress } from "../output.ts";
 import type { Collected } from "../program/collect_scenario.ts";
 import type { DifferingRuns } from "../program/differing_runs.ts";
-import { mayBeUninitialised } from "../program/uninitialised_memory.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { UsageError } from "../usage.ts";
 import { type CrossLab, firstDifferentStep, type ProgramOutput } from "./cross_lab.ts";

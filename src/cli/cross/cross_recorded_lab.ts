@@ -1,11 +1,11 @@
 import { shellWord } from "../../base/text/shell_word.ts";
 import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../../front_door/check_recorded.ts";
 import { differenceIn, fitsOnlySecond } from "../../front_door/compare_peers.ts";
+import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import { checkRecordedDump } from "../lab_folder/folder_report.ts";
 import {
   dumpOptionsIn,
   type FolderCase,
-  ignoresNothing,
   type RecordedLabContext,
 } from "../lab_folder/lab_context.ts";
 import { findUninitialisedMemoryOf } from "../lab_folder/nondeterminism.ts";

@@ -1,11 +1,12 @@
 import type { Observation } from "../../diagnose/explain/observations.ts";
+import { wrongRunOf } from "../../front_door/divergence_finder.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Lab } from "../../labs/lab.ts";
 import { block, linesOf } from "../../report/words/block.ts";
 import type { Interruption } from "../interruption.ts";
 import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import type { ProgramObserver } from "../program/program_observer.ts";
-import { DivergenceFinder, wrongRunOf } from "./divergence_finder.ts";
+import { DivergenceSearch } from "./divergence_search.ts";
 import type { Examination } from "./examine_scenario.ts";
 
 /** No new scenario begins after this time. */
@@ -40,7 +41,7 @@ export async function findEarlyDivergence(
     if (!wrong) continue;
     if ((await findDifferingRunsAmong(examination, [wrong.scenario], 1, interruption)) !== null)
       return [];
-    const finder = new DivergenceFinder(examination, []);
+    const finder = new DivergenceSearch(examination, []);
     await finder.search([wrongRunOf(wrong)], {
       jobs: 1,
       shouldContinue: () => !interruption.isOver,

@@ -2,11 +2,13 @@ import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
 import { needsRecording } from "../../diagnose/recorded/recorded_lab.ts";
 import { recordedVersions } from "../../front_door/check_recorded.ts";
 import { changedBetween } from "../../front_door/compare_runs.ts";
+import { ignoresNothing } from "../../front_door/lab_settings.ts";
 import type { ProgramTraits } from "../../front_door/verdict/decide_case.ts";
 import { decideCase } from "../../front_door/verdict/decide_case.ts";
 import type { SuiteVerdict } from "../../front_door/verdict/decide_suite.ts";
 import type { CaseOutputs } from "../../front_door/verdict/outputs.ts";
 import { uncheckedOutput, withReport } from "../../front_door/verdict/outputs.ts";
+import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import { checkDigestList } from "../../front_door/verdict/read_outputs.ts";
 import type { Case } from "../../report/exam/exam.ts";
 import type { Interruption } from "../interruption.ts";
@@ -17,7 +19,6 @@ import {
   type FolderCase,
   folderCase,
   folderInfoOf,
-  ignoresNothing,
   type RecordedLabContext,
   readLabContext,
 } from "../lab_folder/lab_context.ts";
@@ -32,7 +33,6 @@ import {
   decideWithValidInput,
   digestsOfProgram,
 } from "../program/collect_case.ts";
-import { mayBeUninitialised } from "../program/uninitialised_memory.ts";
 import { UserProgram } from "../program/user_program.ts";
 import { type Invocation, UsageError } from "../usage.ts";
 import type { CaseRun } from "./examine.ts";

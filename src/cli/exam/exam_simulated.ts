@@ -6,9 +6,11 @@ import {
   diagnoseAndConfirm,
   type RunnableProgram,
 } from "../../diagnose/explain/diagnose_and_confirm.ts";
-import { type Diagnosis, isReproducing } from "../../diagnose/findings.ts";
+import { isKnownBug, isReproducing } from "../../diagnose/findings.ts";
+import type { WrongRun } from "../../front_door/divergence_finder.ts";
 import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
 import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
+import { mayBeUninitialised } from "../../front_door/verdict/perturbation.ts";
 import type { Lab, Scenario } from "../../labs/lab.ts";
 import { suiteSha256 } from "../../labs/version.ts";
 import { conclusionOf, isFailure } from "../../report/exam/conclusion.ts";
@@ -22,10 +24,10 @@ import { checkOutputs } from "../output.ts";
 import { findDifferingDigests, findDifferingHashes } from "../program/differing_runs.ts";
 import { runProgram } from "../program/program.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
-import { findUninitialisedMemoryIn, mayBeUninitialised } from "../program/uninitialised_memory.ts";
+import { findUninitialisedMemoryIn } from "../program/uninitialised_memory.ts";
 import type { Invocation } from "../usage.ts";
 import { defaultSuite, namedSuite, type SuiteCase, suiteCases } from "./cases.ts";
-import { DivergenceFinder, type WrongRun } from "./divergence_finder.ts";
+import { DivergenceSearch } from "./divergence_search.ts";
 import type { ExamFindings, ExaminedCase, ExaminedLab } from "./examine.ts";
 import {
   commandOf,
@@ -164,7 +166,7 @@ async function findCommonCause(
   let diagnosis = await diagnose(seen);
   if (diagnosis === null && interruption.isOver) return null;
   resetDeadline(DIVERGENCE_SEARCH_SECONDS);
-  const finder = new DivergenceFinder(examination, observer.lacks);
+  const finder = new DivergenceSearch(examination, observer.lacks);
   if (!isKnownBug(diagnosis)) {
     const wrong = wrongRunsIn(examination, results);
     await finder.search(wrong, { jobs, shouldContinue: () => !isOver() });
@@ -194,13 +196,6 @@ function wrongRunsIn({ digestChecker }: Examination, results: Results): WrongRun
     };
     return [{ scenario, firstWrongStep, report }];
   });
-}
-
-/** Whether a known bug is the only explanation of all failures. Its fix is then more useful than the first divergence. */
-function isKnownBug(diagnosis: Diagnosis | null): boolean {
-  const [first] = diagnosis?.findings ?? [];
-  const isGiven = first !== undefined && isReproducing(first);
-  return isGiven && first.bugs.length > 0 && diagnosis?.shared.classes === 1;
 }
 
 /** Collects the hashes of all cases with a report, passed or failed. Takes at most `LIMITS.evidence_cases`, failures first. */

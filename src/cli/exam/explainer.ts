@@ -2,6 +2,7 @@ import { LIMITS } from "../../base/limits.ts";
 import { plural } from "../../base/text/plural.ts";
 import { eventsSha256 } from "../../diagnose/events/events_of_run.ts";
 import type { Observation } from "../../diagnose/explain/observations.ts";
+import { wrongRunOf } from "../../front_door/divergence_finder.ts";
 import type { HashedScenario } from "../../front_door/verdict/missing_flags.ts";
 import { findIgnoredFlags, findRefusedFlags } from "../../front_door/verdict/missing_flags.ts";
 import { listedScenarios, scenarioOfSuite } from "../../labs/define.ts";
@@ -22,7 +23,8 @@ import { findDifferingRunsAmong } from "../program/differing_runs.ts";
 import { ProgramObserver } from "../program/program_observer.ts";
 import { brokenRuleOf, firstEventOf, quotedSections } from "../quoted_rules.ts";
 import { NoResponseError, notice, UsageError } from "../usage.ts";
-import { DivergenceFinder, isCrash, summariseCrashes, wrongRunOf } from "./divergence_finder.ts";
+import { isCrash, summariseCrashes } from "./crashes.ts";
+import { DivergenceSearch } from "./divergence_search.ts";
 import { differsFromSuite, findEarlyDivergence } from "./early_divergence.ts";
 import { commandOf, type Examination, examine, examineAndDiagnose } from "./examine_scenario.ts";
 import { isWrong, runExtraScenarios } from "./extra_scenarios.ts";
@@ -72,7 +74,7 @@ export class Explainer {
   private smallestMismatch: Pick<ExplainResponse, "first_wrong" | "page"> | null = null;
   /** The built-in engine, once the remote oracle has failed. */
   private fallback: ExplainOracle | null = null;
-  private finder: DivergenceFinder | null = null;
+  private finder: DivergenceSearch | null = null;
   private differing_runs: ExplainReport["differing_runs"] = null;
   /** How many scenarios beyond the suites were run; null before that. */
   private extraScenarioCount: number | null = null;
@@ -114,7 +116,7 @@ export class Explainer {
       const differing_runs = { message: random.message ?? "", command: random.command };
       return { ...facts, ...(await this.reportNondeterminism(observer, lacks)), differing_runs };
     }
-    this.finder = new DivergenceFinder(examination, lacks);
+    this.finder = new DivergenceSearch(examination, lacks);
     // Shows the first mismatch of the smallest scenario. The oracle picks the one that is quickest to simulate, which may have a
     // long list of outages.
     const answer = { ...(await this.findCause(observer)), ...this.smallestMismatch };
@@ -210,7 +212,7 @@ export class Explainer {
     const wrong = wrongObservations(observer)
       .slice(0, RERUN_SCENARIOS)
       .flatMap(({ scenario }) => observer.fullObservation(scenario) ?? []);
-    const finder = new DivergenceFinder(examination, lacks);
+    const finder = new DivergenceSearch(examination, lacks);
     const shouldContinue = (): boolean => !interruption.isOver;
     await finder.search(wrong.map(wrongRunOf), { jobs: 1, shouldContinue });
     const dump = await this.diagnoseDump(observer, lacks);

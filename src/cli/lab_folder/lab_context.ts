@@ -139,16 +139,6 @@ export function caseOfFlags(flags: string, lab?: RecordedLab): RecordedCase {
   };
 }
 
-/** Digests can only be compared if nothing is ignored, because they cover ignored fields too. */
-export function ignoresNothing({
-  ignoredPaths,
-  only = [],
-  spans,
-  tolerance,
-}: CompareSettings): boolean {
-  return ignoredPaths.length + only.length + spans.length === 0 && tolerance === undefined;
-}
-
 /** The lab's path and options, from which reports build follow-up commands. */
 export function folderInfoOf({
   folder,

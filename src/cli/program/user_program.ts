@@ -15,6 +15,7 @@ import type { CaseInput, RecordedCase } from "../../diagnose/recorded/read_cases
 import type { CaseKind } from "../../front_door/verdict/ending.ts";
 import { badOutput } from "../../front_door/verdict/outputs.ts";
 import { readPrintedHash } from "../../front_door/verdict/printed_hash.ts";
+import { requireDump } from "../../front_door/verdict/read_outputs.ts";
 import type { RunFailure } from "../../report/exam/exam.ts";
 import { OracleError, UsageError } from "../usage.ts";
 import { canSubstitutePath, commandWithInput, takesPath, withPath } from "./case_input.ts";
@@ -65,11 +66,7 @@ export class UserProgram {
         ? start
         : { kind: "trouble", trouble: badOutput(read.message, start.stderr) };
     }
-    if (start.kind === "trouble" || start.stdout.length > 0 || one.input) return start;
-    const message = this.writesFile
-      ? "the program wrote an empty dump"
-      : `the program printed nothing with ${outputFlag(after)}; expected its dump`;
-    return { kind: "trouble", trouble: badOutput(message) };
+    return requireDump(start, one, this.writesFile ? null : outputFlag(after));
   }
 
   /** Runs a case with one more flag. */

@@ -73,6 +73,16 @@ export function readEntry(file: string, sha256: string): IndexEntry | null {
   return [hypotheses, scenarios, nearSteps, allSteps];
 }
 
+/** The start of each cause's hash in a scenario's file, by the number of the hypothesis. */
+export function readHashes(file: string): Map<number, string> {
+  const lines = [...file.matchAll(/^(\w+) ([\d,-]*)/gm)];
+  return new Map(
+    lines.flatMap(([, key = "", numbers = ""]) =>
+      readNumbers(numbers).map((number) => [number, key] as const),
+    ),
+  );
+}
+
 /** A scenario's line in the directory: its id, and the start of each hash in its file. */
 export function directoryLine(scenario: string, file: string): string {
   const lines = file.trimEnd().split("\n").slice(1);

@@ -31,6 +31,18 @@ export async function checkProgram(
   return diagnoseEvidence(evidence, options);
 }
 
+/** The causes that fit a program's hashes in a whole suite, with the effects of the first; null if nothing is wrong. */
+export async function diagnoseSuite(
+  evidence: Evidence,
+  { usesIndex = true, ...options }: ReproductionOptions & { readonly usesIndex?: boolean },
+): Promise<EvidenceDiagnosis | null> {
+  if (!evidence.cases.some(isWrong)) return null;
+  const { lookUpSuite } = await import("../cause_index/look_up_suite.ts");
+  const indexed = usesIndex ? await lookUpSuite(evidence, options.runContext) : null;
+  const found = await checkProgram(evidence, { ...options, indexed });
+  return found && withFirstFailureEffects(evidence, found, options.runContext);
+}
+
 /** Adds the effects of the first finding to a diagnosis, simulated in the first scenario that the program fails. */
 export async function withFirstFailureEffects<D extends Diagnosis>(
   { cases }: Pick<Evidence, "cases">,

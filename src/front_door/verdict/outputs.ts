@@ -5,9 +5,16 @@ import type { ProcessEnd } from "./ending.ts";
 /** What a runner collects. read_outputs.ts makes these values, and decide_case.ts says what they mean. */
 
 /** What one start of a program gave. `ending` is missing if the runner stopped the program. */
-export type Start<Bytes = Uint8Array> =
-  | { readonly kind: "output"; readonly stdout: Bytes; readonly stderr: string }
-  | FailedStart;
+export type Start<Bytes = Uint8Array> = GoodStart<Bytes> | FailedStart;
+
+interface GoodStart<Bytes> {
+  readonly kind: "output";
+  readonly stdout: Bytes;
+  readonly stderr: string;
+  /** A CI job sends the hash of the output, and may cut `stdout` short. */
+  readonly sha256?: string | undefined;
+  readonly isCut?: boolean;
+}
 
 export interface FailedStart {
   readonly kind: "trouble";

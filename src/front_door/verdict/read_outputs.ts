@@ -12,7 +12,7 @@ import {
 import { isText } from "../../formats/contents.ts";
 import type { DigestList } from "../../labs/any_lab.ts";
 import type { Scenario } from "../../labs/lab.ts";
-import { isErrorExit } from "./ending.ts";
+import { type CaseKind, isErrorExit } from "./ending.ts";
 import {
   badOutput,
   checkedDigests,
@@ -61,17 +61,33 @@ export async function readHash(
 export async function readDump(start: Start): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start);
   const head = start.stdout.subarray(0, SHOWN_BYTES);
+  const hasWholeHead = !start.isCut || head.length === SHOWN_BYTES;
   return {
     kind: "given",
-    sha256: await sha256Hex(start.stdout),
+    sha256: start.sha256 ?? (await sha256Hex(start.stdout)),
     isExpected: null,
-    ...(isText(head) && { text: new TextDecoder().decode(head) }),
+    ...(hasWholeHead && isText(head) && { text: new TextDecoder().decode(head) }),
   };
+}
+
+/** An empty dump is a failure, unless the case has an input. `flag` asked for the dump; null if the program writes a file. */
+export function requireDump<Bytes extends Uint8Array>(
+  start: Start<Bytes>,
+  one: CaseKind,
+  flag: string | null,
+): Start<Bytes> {
+  if (start.kind === "trouble" || start.stdout.length > 0 || start.isCut || one.input) return start;
+  const message =
+    flag === null
+      ? "the program wrote an empty dump"
+      : `the program printed nothing with ${flag}; expected its dump`;
+  return { kind: "trouble", trouble: badOutput(message) };
 }
 
 /** Reads the answer to --dump of a program that may have only a hash. */
 export async function readOptionalDump(start: Start): Promise<GivenOutput | FailedOutput> {
   if (start.kind === "trouble") return readFailedStart(start, "--dump");
+  if (start.isCut) return readDump(start);
   const declined = (what: string) =>
     failedOutput(badOutput(`with --dump, the program prints ${what}`, start.stderr), true);
   const head = latin1Text(start.stdout.subarray(0, SHOWN_BYTES));
@@ -107,6 +123,19 @@ export async function readDigestList(
     output: unreadableDigests({ ...list, looksLikeDigests: list.looksLikeDigests && !isOther }),
     list: null,
   };
+}
+
+/** Digests that were compared by the hash of all lines, which doesn't show the first wrong step. */
+export function digestsByHash(expected_sha256: string, actual_sha256: string): GivenOutput {
+  const verdict = actual_sha256 === expected_sha256 ? "match" : "mismatch";
+  return checkedDigests({
+    verdict,
+    expected_sha256,
+    actual_sha256,
+    first_step: null,
+    extra_lines: 0,
+    agrees_again: null,
+  });
 }
 
 export function unreadableDigests({ parseError, looksLikeDigests }: UnparsedDigests): FailedOutput {

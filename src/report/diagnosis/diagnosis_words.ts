@@ -110,6 +110,7 @@ function reproducedExtent(support: FindingEvidence): FindingDocument["gives"] {
       return "dump";
     case "same-hash":
       return "hash";
+    case "final-dumps":
     case "evidence":
       return "output";
     case "listing":
@@ -288,6 +289,8 @@ function describeSupport(lab: Lab, support: FindingEvidence): string {
     }
     case "other-steps":
       return `it is the state ${describeSteps(support.found, lab.step_name, support.total)} of the run`;
+    case "final-dumps":
+      return `gives your final state in all ${support.scenarios} scenarios; its digests were not compared`;
     case "evidence":
       return describeExtent(support, lab.step_name);
     case "listing":

@@ -67,7 +67,6 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
     ["published", "computed"].includes(cases[0]?.cross?.baseline?.provenance ?? "");
   const passed = exams.filter(
     (exam) =>
-      exam.program !== "" &&
       isBuiltIn(exam) &&
       SMALLER_SUITES.includes(exam.score?.suite.id ?? exam.suite) &&
       isPass(exam),
@@ -77,19 +76,23 @@ export function largerSuiteBlocks(exams: readonly Exam[]): Block[] {
   // A program without --dump likely has none of our flags, and `thorough` needs some.
   const suite = passed.some(({ compared }) => compared?.dump === 0) ? "basic" : "thorough";
   if (suite === first.suite) return [];
+  const advice = "Rule out more bugs with a larger suite";
+  // Without a program, the results came over HTTP.
+  if (first.program === "") return [block("next", `${advice}: SUITE=${suite}`)];
   const programs =
     first.cross?.programs.map(({ command }) => command) ?? passed.map(({ program }) => program);
   const command = `${examCommand(first, programs, suite)}${first.cross ? " --cross" : ""}`;
-  return [block("next", `Rule out more bugs with a larger suite: ${command}`)];
+  return [block("next", `${advice}: ${command}`)];
 }
 
 export type MissingFlags = Pick<Exam, "refused_flags" | "ignored_flags"> & {
   readonly suite?: string | undefined;
+  readonly program?: string | undefined;
 };
 
 /** Names the flags of scenarios that a program refuses or ignores, and the suite that does without ours. */
 export function describeMissingFlags(
-  { refused_flags: refused = [], ignored_flags: ignored = [], suite }: MissingFlags,
+  { refused_flags: refused = [], ignored_flags: ignored = [], suite, program }: MissingFlags,
   who = "your program",
 ): string[] {
   const lines: string[] = [];
@@ -106,7 +109,8 @@ export function describeMissingFlags(
     );
   }
   if (lines.length === 0 || suite === "basic" || suite === "published") return lines;
-  return [...lines, "The suite basic needs only the published flags and the hash: --suite basic"];
+  const option = program === "" ? "SUITE=basic" : "--suite basic";
+  return [...lines, `The suite basic needs only the published flags and the hash: ${option}`];
 }
 
 /**

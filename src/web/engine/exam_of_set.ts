@@ -1,5 +1,5 @@
 import { LIMITS } from "../../base/limits.ts";
-import { checkProgram, withFirstFailureEffects } from "../../diagnose/check/check_program.ts";
+import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
 import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
 import type { Scenario } from "../../labs/lab.ts";
 import { diagnosisDocument } from "../../report/diagnosis/diagnosis_words.ts";
@@ -38,11 +38,9 @@ export async function diagnoseDumpSet(
   const cases = [caseOf(own, sha256, false), ...others];
   const key = String(cases.map(({ scenario, final }) => scenario.command + final.sha256).sort());
   if (last?.key === key) return last.exam;
-  const found = await checkProgram({ lab, cases }, { work: LIMITS.exam_work });
+  const found = await diagnoseSuite({ lab, cases }, { work: LIMITS.exam_work });
   const isFound = found !== null && found.findings.length > 0 && found.left_out.length === 0;
-  const diagnosis = isFound
-    ? diagnosisDocument(lab, await withFirstFailureEffects({ cases }, found))
-    : null;
+  const diagnosis = isFound ? diagnosisDocument(lab, found) : null;
   // The exam's wording covers all of a program's output, but only dumps were compared here, even if events came with them.
   for (const one of diagnosis?.findings ?? [])
     one.evidence = `gives exactly your ${cases.length} dumps`;

@@ -1,4 +1,5 @@
-import type { Run, Scenario } from "../../labs/lab.ts";
+import { areEqual } from "../../base/bytes.ts";
+import type { Run, Scenario } from "../lab.ts";
 
 /**
  * The scenarios whose dumps after `step` make up the digest of that step, in order, beginning with the scenario itself. In most
@@ -16,7 +17,7 @@ export function dumpsOfDigest(scenario: Scenario, step: number): readonly Scenar
   const dumps = new Map([[JSON.stringify(scenario.parameters), scenario]]);
   for (const { scenario: relative } of scenario.relatives()) {
     if (relative.steps !== scenario.steps) continue;
-    if (Buffer.compare(runTo(relative).digestInput(), input) !== 0) continue;
+    if (!areEqual(runTo(relative).digestInput(), input)) continue;
     const key = JSON.stringify(relative.parameters);
     if (!dumps.has(key)) dumps.set(key, relative);
   }

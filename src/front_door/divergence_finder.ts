@@ -1,47 +1,42 @@
-import { Problem } from "../../base/errors.ts";
-import { LIMITS } from "../../base/limits.ts";
+import { LIMITS } from "../base/limits.ts";
 import {
   type Observation,
   ObservationChecker,
   UNLIMITED,
-} from "../../diagnose/explain/observations.ts";
-import { likeliestRules } from "../../diagnose/rules/suspect.ts";
-import {
-  causeFieldFilter,
-  type FieldPredicate,
-  findStateContext,
-  intervalBeforeEvent,
-  reportOnField,
-} from "../../front_door/divergence_context.ts";
-import { errorSummary } from "../../front_door/verdict/ending.ts";
-import { afterStep } from "../../labs/define.ts";
-import type { Scenario } from "../../labs/lab.ts";
-import { quoteOf } from "../../report/diagnosis/rule_quote.ts";
+} from "../diagnose/explain/observations.ts";
+import { likeliestRules } from "../diagnose/rules/suspect.ts";
+import { afterStep } from "../labs/define.ts";
+import { dumpsOfDigest } from "../labs/digests/dumps_of_digest.ts";
+import type { Scenario } from "../labs/lab.ts";
+import { quoteOf } from "../report/diagnosis/rule_quote.ts";
 import {
   type DivergenceDescription,
   describeWhyQuoted,
   eventDivergence,
   type StateContext,
   stateDivergence,
-} from "../../report/exam/divergence_words.ts";
-import { valuesOfRule } from "../../report/exam/rule_values.ts";
-import type { ExplainReport, RunDivergence } from "../../report/explain/explain_schema.ts";
-import type { EventDifferenceDocument } from "../../report/runs/events_report.ts";
-import type { Report } from "../../report/schema.ts";
-import { dumpsOfDigest } from "../program/dumps_of_digest.ts";
-import { runProgram } from "../program/program.ts";
-import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
-import { OracleError } from "../usage.ts";
-import { inParallel } from "./examine.ts";
-import { commandOf, type Examination } from "./examine_scenario.ts";
-import { firstEventIn } from "./first_event.ts";
-import { shrink } from "./shrink.ts";
+} from "../report/exam/divergence_words.ts";
+import { valuesOfRule } from "../report/exam/rule_values.ts";
+import type { RunDivergence } from "../report/explain/explain_schema.ts";
+import type { EventDifferenceDocument } from "../report/runs/events_report.ts";
+import type { Report } from "../report/schema.ts";
+import {
+  causeFieldFilter,
+  type FieldPredicate,
+  findStateContext,
+  intervalBeforeEvent,
+  reportOnField,
+} from "./divergence_context.ts";
 
-interface DivergenceSearchOptions {
-  /** How many programs run at a time. */
-  readonly jobs: number;
-  readonly shouldContinue: () => boolean;
-  readonly onNew?: (sentence: string) => void;
+/** Gets more output of a program, by starting it or from a CI job. */
+export interface ProgramProbe {
+  readonly program: string;
+  /** The first wrong event; null if there is none, and `none` if the program has no event log. */
+  firstEvent(scenario: Scenario): Promise<EventDifferenceDocument | "none" | null>;
+  /** The output with --dump or --dump-after; null if there is none. */
+  dump(scenario: Scenario, flag: string): Promise<Uint8Array | null>;
+  /** null if the dump can't be checked. */
+  check(scenario: Scenario, dump: Uint8Array, until: "place" | "bugs"): Promise<Report | null>;
 }
 
 /** A run that went wrong, with what is already known about it. */
@@ -75,7 +70,7 @@ interface DivergenceGroup extends DivergenceDescription {
 
 /** Finds the first wrong event or state in several scenarios, and groups them by kind. Takes seconds, and doesn't guess at causes. */
 export class DivergenceFinder {
-  private readonly examination: Examination;
+  private readonly probe: ProgramProbe;
   /** The optional flags that the program refuses, so it isn't asked for them. */
   private readonly lacks: Set<string>;
   private readonly found = new Map<string, DivergenceGroup>();
@@ -83,8 +78,8 @@ export class DivergenceFinder {
   private readonly fits: string[] = [];
 
   /** `lacks` are the flags that the program is known to refuse. */
-  constructor(examination: Examination, lacks: readonly string[]) {
-    this.examination = examination;
+  constructor(probe: ProgramProbe, lacks: readonly string[]) {
+    this.probe = probe;
     this.lacks = new Set(lacks);
   }
 
@@ -135,39 +130,30 @@ export class DivergenceFinder {
       .map(([id]) => id);
   }
 
-  /** Searches failing scenarios, the shortest first. Calls `onNew` for each new kind of divergence. */
-  async search(
-    wrong: readonly WrongRun[],
-    { jobs, shouldContinue, onNew }: DivergenceSearchOptions,
-  ): Promise<void> {
-    const sorted = wrong.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
-    await inParallel(sorted, jobs, async (one) => {
-      if (!shouldContinue()) return;
-      const { scenario } = one;
-      for (const [i, { divergence, command }] of (await this.divergencesIn(one)).entries()) {
-        this.fits.push(...(divergence.timer?.fits ?? []));
-        const known = this.found.get(divergence.kind);
-        const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
-        if (i === 0) first.add(scenario.flags);
-        if (known === undefined) onNew?.(divergence.sentence);
-        seen.add(scenario.flags);
-        const isCertain = divergence.confirmed === null || known?.isCertain === true;
-        const morePlaces = (divergence.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
-        const isClearer =
-          known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
-        const shown = isClearer ? { ...divergence, scenario, command } : known;
-        this.found.set(divergence.kind, { ...shown, seen, first, isCertain });
-      }
-    });
+  /** Searches a failing run. Calls `onNew` for each new kind of divergence. */
+  async add(one: WrongRun, onNew?: (sentence: string) => void): Promise<void> {
+    const { scenario } = one;
+    for (const [i, { divergence, command }] of (await this.divergencesIn(one)).entries()) {
+      this.fits.push(...(divergence.timer?.fits ?? []));
+      const known = this.found.get(divergence.kind);
+      const { seen, first } = known ?? { seen: new Set<string>(), first: new Set<string>() };
+      if (i === 0) first.add(scenario.flags);
+      if (known === undefined) onNew?.(divergence.sentence);
+      seen.add(scenario.flags);
+      const isCertain = divergence.confirmed === null || known?.isCertain === true;
+      const morePlaces = (divergence.layoutPlaces ?? 0) - (known?.layoutPlaces ?? 0);
+      const isClearer =
+        known === undefined || (morePlaces || scenario.steps - known.scenario.steps) < 0;
+      const shown = isClearer ? { ...divergence, scenario, command } : known;
+      this.found.set(divergence.kind, { ...shown, seen, first, isCertain });
+    }
   }
 
   /** The first wrong event. If a state is wrong before that, it comes first, as no event explains it. */
   private async divergencesIn(run: WrongRun): Promise<ReproducibleDivergence[]> {
     const { scenario, firstWrongStep, hasDigests = false, report } = run;
-    const { program } = this.examination;
-    const found = this.lacks.has("--events")
-      ? "none"
-      : await firstEventIn(this.examination, scenario);
+    const { program } = this.probe;
+    const found = this.lacks.has("--events") ? "none" : await this.probe.firstEvent(scenario);
     if (found === "none") this.lacks.add("--events");
     const event = found === "none" ? null : found;
     const shown: ReproducibleDivergence[] = [];
@@ -180,7 +166,7 @@ export class DivergenceFinder {
         areStatesRight,
         intervalBeforeEvent(scenario, event),
       );
-      shown.push({ divergence, command: `${commandOf(program, scenario)} --events` });
+      shown.push({ divergence, command: `${program} ${scenario.flags} --events` });
     }
     if (event?.foundation) return shown;
     if (event !== null && (step === null || event.tick <= step)) {
@@ -217,7 +203,7 @@ export class DivergenceFinder {
       "",
       this.stateContext(scenario, report),
     );
-    const command = `${commandOf(this.examination.program, scenario)} --dump`;
+    const command = `${this.probe.program} ${scenario.flags} --dump`;
     return divergence && { divergence, command };
   }
 
@@ -249,69 +235,25 @@ export class DivergenceFinder {
     place: string,
     field?: FieldPredicate,
   ): Promise<ReproducibleDivergence | null> {
-    const { program, checker } = this.examination;
-    const command = `${commandOf(program, scenario)} ${flag}`;
-    const printed = await runProgram(this.examination, `${scenario.flags} ${flag}`);
-    if (printed.kind === "trouble") return null;
+    const { program } = this.probe;
+    const command = `${program} ${scenario.flags} ${flag}`;
+    const printed = await this.probe.dump(scenario, flag);
+    if (printed === null) return null;
     const checked = async (until: "place" | "bugs"): Promise<ReproducibleDivergence | null> => {
-      const whole = await checker.onDump(scenario, printed.stdout, until);
-      const report = field === undefined ? whole : reportOnField(whole, field);
+      const whole = await this.probe.check(scenario, printed, until);
+      const report = field === undefined || whole === null ? whole : reportOnField(whole, field);
       const divergence =
         report && stateDivergence(scenario.lab, report, place, this.stateContext(scenario, report));
       return divergence && { divergence, command };
     };
-    try {
-      const shown = await checked("place");
-      // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
-      if (shown === null || this.found.has(shown.divergence.kind)) return shown;
-      return (await checked("bugs")) ?? shown;
-    } catch (error) {
-      if (!(error instanceof OracleError || error instanceof Problem)) throw error;
-      return null;
-    }
+    const shown = await checked("place");
+    // Finding inserted, lost or swapped elements takes longer, so it is done once for each kind of divergence.
+    if (shown === null || this.found.has(shown.divergence.kind)) return shown;
+    return (await checked("bugs")) ?? shown;
   }
 }
 
 interface ReproducibleDivergence {
   readonly divergence: DivergenceDescription;
   readonly command: string;
-}
-
-/**
- * Describes the crashes of a program; null if there were none. Looks for the smallest command that crashes as long as `mayTry`
- * allows.
- */
-export async function summariseCrashes(
-  examination: Examination,
-  { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
-  mayTry: () => boolean,
-): Promise<ExplainReport["crash"]> {
-  const crashes = trouble.filter(isCrash);
-  const [first] = crashes.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
-  if (first === undefined) return null;
-  // The output flag, if the program only crashed with one.
-  const output = first.flags.slice(first.scenario.flags.length);
-  let smallest = first;
-  await shrink(first.scenario, async (scenario: Scenario) => {
-    if (!mayTry()) return false;
-    const flags = `${scenario.flags}${output}`;
-    const result = await runProgram(examination, flags);
-    // A different exit code or signal may come from a different bug.
-    if (result.kind === "output" || result.trouble.message !== first.trouble.message) return false;
-    smallest = { scenario, flags, trouble: result.trouble };
-    return true;
-  });
-  const { message, stderr } = smallest.trouble;
-  return {
-    scenarios: new Set(crashes.map(({ scenario }) => scenario.flags)).size,
-    of: run.size,
-    message,
-    last_words: errorSummary(stderr),
-    stderr,
-    command: `${commandOf(examination.program, smallest.scenario)}${output}`,
-  };
-}
-
-export function isCrash({ trouble }: FailedRun): boolean {
-  return trouble.kind === "crashed";
 }

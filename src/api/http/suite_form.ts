@@ -1,0 +1,117 @@
+import { Problem, type ProblemItem } from "../../base/errors.ts";
+import { sha256Hex } from "../../base/sha256.ts";
+import { didYouMean } from "../../base/text/near_names.ts";
+import { hashInFile } from "../../base/text/sent_instead.ts";
+import { utf8Bytes } from "../../base/utf8_bytes.ts";
+import { startName } from "../../front_door/suite/posted_starts.ts";
+import type {
+  PostedOutput,
+  PostedResults,
+  PostedStart,
+} from "../../front_door/suite/posted_suite.ts";
+import { idInLab } from "../../labs/parts/suite.ts";
+import type { FormPart } from "./multipart.ts";
+
+/** Reads a form with a part for each case: `A=@A.bin`, `B=HASH`, `A:digests=@A.txt`. */
+
+export interface FormSuite {
+  /** The lab's id. */
+  readonly id: string;
+  readonly names: readonly string[];
+  /** Whether programs print a hash. Otherwise a file that has only a hash is a dump like any other. */
+  readonly printsHash: boolean;
+}
+
+const DECODER = new TextDecoder();
+const NOTHING = new Uint8Array();
+
+export async function readSuiteForm(
+  parts: readonly FormPart[],
+  suite: FormSuite,
+): Promise<PostedResults> {
+  const starts = new Map<string, PostedStart>();
+  for (const [index, fields] of groupByCase(parts, suite)) {
+    const exit = fields.get("exit");
+    const stderr = DECODER.decode(fields.get("stderr")?.bytes);
+    for (const [field, part] of fields) {
+      if (field === "exit" || field === "stderr") continue;
+      starts.set(startName(index, field), {
+        code: 0,
+        stderr: "",
+        output: await outputOf(field, part, suite),
+      });
+    }
+    if (exit === undefined && stderr === "") continue;
+    const name = startName(index, fields.has("hash") && !fields.has("dump") ? "hash" : "dump");
+    const code = exit === undefined ? 0 : exitCodeOf(exit);
+    const output = starts.get(name)?.output ?? null;
+    if (output !== null || code !== 0) starts.set(name, { code, stderr, output });
+  }
+  return { program: null, starts, files: new Map(), notes: new Map() };
+}
+
+/** The parts of each case by field. Throws a Problem that names unknown and doubled parts. */
+function groupByCase(
+  parts: readonly FormPart[],
+  suite: FormSuite,
+): Map<number, Map<string, FormPart>> {
+  const indexes = new Map(suite.names.map((name, index) => [name, index]));
+  const indexOf = (name: string) => indexes.get(name) ?? indexes.get(idInLab(suite, name));
+  const suffix = suite.printsHash
+    ? /^(.*):(hash|digests|events|exit|stderr)$/s
+    : /^(.*):(digests|exit|stderr)$/s;
+  const cases = new Map<number, Map<string, FormPart>>();
+  const problems: ProblemItem[] = [];
+  for (const part of parts) {
+    const [, name = part.name, field = "dump"] =
+      (indexOf(part.name) === undefined && suffix.exec(part.name)) || [];
+    const index = indexOf(name);
+    if (index === undefined) {
+      problems.push({ detail: describeUnknown(name, problems.length === 0 ? suite.names : null) });
+      continue;
+    }
+    const fields = cases.get(index) ?? new Map<string, FormPart>();
+    if (fields.has(field))
+      problems.push({ detail: `${part.name} is given twice; expected it once` });
+    cases.set(index, fields.set(field, part));
+  }
+  if (problems.length > 0) throw new Problem("invalid-body", problems);
+  if (suite.printsHash) for (const fields of cases.values()) moveBareHash(fields);
+  return cases;
+}
+
+/** A hash in place of a dump counts as the printed hash, whatever its line end. */
+function moveBareHash(fields: Map<string, FormPart>): void {
+  const dump = fields.get("dump");
+  const hash = dump && hashInFile(dump.bytes);
+  if (!dump || !hash || fields.has("hash")) return;
+  fields.set("hash", { ...dump, bytes: utf8Bytes(hash) }).delete("dump");
+}
+
+function describeUnknown(name: string, names: readonly string[] | null): string {
+  const shown = name.slice(0, 80);
+  const unknown = `the suite has no case ${JSON.stringify(shown)}`;
+  if (names === null) return unknown;
+  const listed = `${names.slice(0, 12).join(", ")}${names.length > 12 ? ", …" : ""}`;
+  return `${unknown}; ${didYouMean(shown, names, `expected one of ${listed}`)}`;
+}
+
+async function outputOf(
+  field: string,
+  part: FormPart,
+  { printsHash }: FormSuite,
+): Promise<PostedOutput> {
+  const { bytes, filename } = part;
+  const mayBeHash = field !== "hash" && (filename === null || (printsHash && field === "dump"));
+  const sha256 = mayBeHash ? hashInFile(bytes) : null;
+  return sha256 === null
+    ? { sha256: await sha256Hex(bytes), size: bytes.length, head: bytes }
+    : { sha256, size: null, head: NOTHING };
+}
+
+function exitCodeOf({ name, bytes }: FormPart): number {
+  const text = DECODER.decode(bytes).trim();
+  if (/^\d{1,3}$/.test(text)) return Number(text);
+  const detail = `${name} is ${JSON.stringify(text.slice(0, 80))}; expected an exit code`;
+  throw new Problem("invalid-body", [{ detail }]);
+}

@@ -1,0 +1,112 @@
+import { LIMITS } from "../../base/limits.ts";
+import { PostedSuite } from "../../front_door/suite/posted_suite.ts";
+import { verifySimulatedSuite } from "../../front_door/suite/simulated_suite.ts";
+import type { SuiteContext } from "../../front_door/suite/suite_exam.ts";
+import { suiteOutcome } from "../../front_door/verdict/decide_suite.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { renderBriefExam } from "../../report/exam/brief_text.ts";
+import type { Exam } from "../../report/exam/exam.ts";
+import { expectedOf } from "../http/expected_store.ts";
+import { isJobForm, readJobForm } from "../http/job_form.ts";
+import { readParts } from "../http/multipart.ts";
+import { originOf } from "../http/origin.ts";
+import type { SWITCH } from "../http/query.ts";
+import { textResponse, verdictStatus } from "../http/respond.ts";
+import { readSuiteForm } from "../http/suite_form.ts";
+import { readWholeBody } from "../http/whole_body.ts";
+import { findSuite } from "./documents.ts";
+import type { Call } from "./endpoint.ts";
+import { examResponse, type REPORT_QUERY } from "./report_response.ts";
+import { renderInstructions } from "./suite_job.ts";
+
+type SuiteCall = Call<
+  "lab",
+  typeof REPORT_QUERY & { diagnosis: { type: typeof SWITCH; description: string } },
+  true
+>;
+
+/** A suite of either kind of lab. */
+interface OfferedSuite {
+  readonly names: readonly string[];
+  verify(context: SuiteContext): Promise<Exam | null>;
+}
+
+const VERDICTS = { passed: "match", failed: "mismatch", trouble: "trouble" } as const;
+/** A dump, a hash, digests, events, an exit code and error output. */
+const PARTS_PER_CASE = 6;
+
+/** Answers a posted suite with its report, or with instructions for the job. */
+export async function suiteResponse(call: SuiteCall): Promise<Response> {
+  const { c, lab, query, runContext } = call;
+  const id = c.req.param("suite") ?? "";
+  const { names, verify } = lab.simulation
+    ? simulatedSuite(call, lab.simulation, id)
+    : await recordedSuite(call, id);
+  const remedy = "send hashes instead of dumps, and less error output";
+  const body = await readWholeBody(c.req.raw, LIMITS.suite_body_bytes, runContext, remedy);
+  const parts = readParts(
+    c.req.header("Content-Type"),
+    body,
+    PARTS_PER_CASE * names.length + LIMITS.suite_part,
+  );
+  const results = isJobForm(parts)
+    ? readJobForm(parts)
+    : await readSuiteForm(parts, {
+        id: lab.id,
+        names,
+        printsHash: lab.simulation !== null || lab.printsHash === true,
+      });
+
+  const hasSmallBudget = runContext.diagnosis_work !== undefined;
+  const posted = new PostedSuite(results, hasSmallBudget);
+  const showsMore = query.details === true || (query.format !== "text" && !hasSmallBudget);
+  const exam = await verify({
+    posted,
+    located: showsMore ? LIMITS.located_cases : 1,
+    diagnoses: query.diagnosis !== false,
+    origin: originOf(c.req.url),
+    runContext,
+  });
+  if (exam === null) {
+    const { status, headers } = verdictStatus({ verdict: "pending" }, query.fail);
+    return textResponse(
+      renderInstructions(lab.id, posted.instructions),
+      query.fail ? status : 202,
+      headers,
+    );
+  }
+  const { status, headers } = verdictStatus(
+    { verdict: VERDICTS[suiteOutcome(exam.totals)] },
+    query.fail,
+  );
+  return query.format === "text"
+    ? textResponse(renderBriefExam(exam, query.details), status, headers)
+    : examResponse(exam, query.format, status, headers);
+}
+
+function simulatedSuite(
+  { c, registry, runContext }: SuiteCall,
+  lab: Lab,
+  id: string,
+): OfferedSuite {
+  const suite = findSuite(lab, id);
+  const cached = async (scenario: Scenario) => (await expectedOf(c, scenario, runContext)).expected;
+  return {
+    names: suite.scenarios.map((one) => one.id),
+    verify: (context) =>
+      verifySimulatedSuite(lab, suite, { ...context, registry, expectedOf: cached }),
+  };
+}
+
+async function recordedSuite({ lab }: SuiteCall, id: string): Promise<OfferedSuite> {
+  const { recorded } = lab;
+  if (recorded === undefined) throw new Error(`${lab.id} is neither simulated nor recorded`);
+  const known = new Map((await lab.suite(id)).scenarios.map((one) => [one.id, one]));
+  const { verifyRecordedSuite } = await import("../../front_door/suite/recorded_suite.ts");
+  const { withLabFileErrors } = await import("./offer_recorded.ts");
+  return {
+    names: recorded.cases.map(({ name }) => name),
+    verify: (context) =>
+      withLabFileErrors(lab.id, verifyRecordedSuite(recorded, id, known, context)),
+  };
+}

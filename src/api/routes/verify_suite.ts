@@ -1,0 +1,56 @@
+import { LIMITS } from "../../base/limits.ts";
+import { examSchema } from "../../report/exam/exam.ts";
+import { builtDocument } from "../http/page.ts";
+import { SWITCH } from "../http/query.ts";
+import { BODY_HEADERS, json, plain, verdictResponses } from "./declarations.ts";
+import { defineEndpoint } from "./endpoint.ts";
+import { REPORT_QUERY } from "./report_response.ts";
+
+export const verifySuite = defineEndpoint({
+  method: "POST",
+  path: "/v1/labs/:lab/suites/:suite/verify",
+  operationId: "verifySuite",
+  summary: "Check a program's dumps or hashes for a whole suite",
+  description:
+    "Answers with an exam's report: the outcome of each case, a first divergence, and the cause that fits all results. " +
+    "A missing case never passes.",
+  query: {
+    ...REPORT_QUERY,
+    diagnosis: { type: SWITCH, description: "With 0, the cause isn't looked for" },
+  },
+  takes: "lab",
+  isForAnyLab: true,
+  requestBody: {
+    description:
+      "A part for each case, named like it, with the dump or its hash. Optional parts are CASE:exit, CASE:stderr and CASE:digests, " +
+      `and in a built-in lab CASE:hash and CASE:events. At most ${LIMITS.suite_body_bytes} bytes.`,
+    content: { "multipart/form-data": { example: null, is: "as by curl -F A=@A.bin -F B=@B.bin" } },
+  },
+  headers: BODY_HEADERS,
+  responses: {
+    ...verdictResponses(
+      json(examSchema, "text/plain", "text/markdown", "application/xml", "application/sarif+json"),
+      "match, mismatch or trouble",
+    ),
+    202: {
+      description: "Only for post_dumps.sh: what to run and send next",
+      content: plain("text/plain"),
+    },
+  },
+  handle: async (call) => (await import("./suite_response.ts")).suiteResponse(call),
+});
+
+/** The path of the CI job, for the endpoint and the built file. */
+export const JOB_SCRIPT = "/post_dumps.sh";
+
+export const getJobScript = defineEndpoint({
+  method: "GET",
+  path: JOB_SCRIPT,
+  operationId: "getJobScript",
+  summary: "The CI job, a bash script",
+  description: "It runs PROGRAM on the suite SUITE of LAB, and prints the report of ORACLE.",
+  query: {},
+  takes: "nothing",
+  responses: { 200: { description: "The script", content: plain("text/plain") } },
+  handle: ({ c }) => builtDocument(c, JOB_SCRIPT, "text/plain; charset=utf-8"),
+});

@@ -1,0 +1,46 @@
+import { errorSummary } from "../../front_door/verdict/ending.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { ExplainReport } from "../../report/explain/explain_schema.ts";
+import { runProgram } from "../program/program.ts";
+import type { FailedRun, ProgramObserver } from "../program/program_observer.ts";
+import { commandOf, type Examination } from "./examine_scenario.ts";
+import { shrink } from "./shrink.ts";
+
+/**
+ * Describes the crashes of a program; null if there were none. Looks for the smallest command that crashes as long as `mayTry`
+ * allows.
+ */
+export async function summariseCrashes(
+  examination: Examination,
+  { trouble, run }: Pick<ProgramObserver, "trouble" | "run">,
+  mayTry: () => boolean,
+): Promise<ExplainReport["crash"]> {
+  const crashes = trouble.filter(isCrash);
+  const [first] = crashes.toSorted((a, b) => a.scenario.steps - b.scenario.steps);
+  if (first === undefined) return null;
+  // The output flag, if the program only crashed with one.
+  const output = first.flags.slice(first.scenario.flags.length);
+  let smallest = first;
+  await shrink(first.scenario, async (scenario: Scenario) => {
+    if (!mayTry()) return false;
+    const flags = `${scenario.flags}${output}`;
+    const result = await runProgram(examination, flags);
+    // A different exit code or signal may come from a different bug.
+    if (result.kind === "output" || result.trouble.message !== first.trouble.message) return false;
+    smallest = { scenario, flags, trouble: result.trouble };
+    return true;
+  });
+  const { message, stderr } = smallest.trouble;
+  return {
+    scenarios: new Set(crashes.map(({ scenario }) => scenario.flags)).size,
+    of: run.size,
+    message,
+    last_words: errorSummary(stderr),
+    stderr,
+    command: `${commandOf(examination.program, smallest.scenario)}${output}`,
+  };
+}
+
+export function isCrash({ trouble }: FailedRun): boolean {
+  return trouble.kind === "crashed";
+}

@@ -1,0 +1,38 @@
+import type { RunContext } from "../../base/run_context.ts";
+import type { CaseEvidence, Evidence } from "../evidence.ts";
+import type { Hypothesis } from "../hypotheses.ts";
+import { numberingOf } from "./numbering.ts";
+import { digestsTablePath, dumpTablePath, type TableQuery, tableMatcher } from "./suite_table.ts";
+
+/**
+ * The hypotheses that give all final dumps of a suite, in search order. Known bugs must give the digests too. Null if the index is
+ * missing or stale, or doesn't cover the evidence.
+ */
+export async function lookUpSuite(
+  { lab, cases }: Evidence,
+  runContext: RunContext | undefined,
+): Promise<Hypothesis[] | null> {
+  const isCovered = cases.every(
+    ({ scenario, states }) => scenario.listed && scenario.after === null && states.length === 0,
+  );
+  const digests = isCovered && (await runContext?.readIndex?.(digestsTablePath(lab.id)));
+  if (!digests) return null;
+  const numbering = await numberingOf(lab);
+  if (!digests.endsWith(`\n${numbering.sha256}\n`)) return null;
+  const dumps = (await runContext?.readIndex?.(dumpTablePath(lab.id))) ?? "";
+  const givesDumps = tableMatcher(dumps, queriesOf(cases, "final"));
+  const givesDigests = tableMatcher(digests, queriesOf(cases, "digestsHash"));
+  if (givesDumps === null || givesDigests === null) return null;
+  const found = new Set(
+    numbering.hypotheses.filter(
+      (one, number) => givesDumps(number) && (one.changes > 0 || givesDigests(number)),
+    ),
+  );
+  return numbering.searched.filter((one) => found.has(one));
+}
+
+function queriesOf(cases: readonly CaseEvidence[], output: "final" | "digestsHash"): TableQuery[] {
+  return cases.flatMap(({ scenario, [output]: hash }) =>
+    hash === null ? [] : { ...hash, scenario: scenario.listed?.id ?? "" },
+  );
+}

@@ -1,0 +1,49 @@
+import { offeredScenarios, scenarioOfSuite } from "../../labs/define.ts";
+import { digestListSha256, StateHashes } from "../../labs/digests/state_hashes.ts";
+import type { Lab, Scenario } from "../../labs/lab.ts";
+import { isRunAborted } from "../../labs/mutations/run.ts";
+import { HIGH_PATIENCE, scaledLimits } from "../changed_runs.ts";
+import type { Hypothesis } from "../hypotheses.ts";
+import { workOfCorrectRun } from "../reproduction.ts";
+import { numberingOf } from "./numbering.ts";
+import { formatTable } from "./suite_table.ts";
+
+/** The cell of a run that doesn't end. No hash begins like it. */
+const ABORTED = "-";
+
+/** The table of the digests that each known bug gives in each scenario. */
+export async function makeDigestsTable(lab: Lab): Promise<string> {
+  const { hypotheses, sha256: fingerprint } = await numberingOf(lab);
+  const columns = new Map<string, Map<number, string>>();
+  for (const listed of offeredScenarios(lab)) {
+    const scenario = scenarioOfSuite(lab, listed);
+    const column = new Map<number, string>();
+    for (const [number, one] of hypotheses.entries()) {
+      const sha256 = one.changes === 0 ? await digestsSha256(one, scenario) : null;
+      if (sha256 !== null && sha256 !== listed.digests_sha256) column.set(number, sha256);
+    }
+    columns.set(listed.id, column);
+  }
+  return `${formatTable(columns)}${fingerprint}\n`;
+}
+
+/** Null if the bug has no effect in the scenario. */
+async function digestsSha256(bug: Hypothesis, scenario: Scenario): Promise<string | null> {
+  const run = bug.start(
+    scenario,
+    scaledLimits(await workOfCorrectRun(scenario, undefined), HIGH_PATIENCE),
+  );
+  if (run === null) return null;
+  const hashes = new StateHashes(run, {
+    runContext: undefined,
+    bytesOf: (state) => state.digestInput(),
+  });
+  try {
+    return await digestListSha256(await hashes.between(0, run.steps));
+  } catch (error) {
+    if (isRunAborted(error)) return ABORTED;
+    throw error;
+  } finally {
+    hashes.end();
+  }
+}

@@ -1,0 +1,174 @@
+import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
+import type { Stage } from "../../diagnose/check/check_submission.ts";
+import type { CaseEvidence } from "../../diagnose/evidence.ts";
+import { isKnownBug, isReproducing } from "../../diagnose/findings.ts";
+import { WRONG_LAB, WRONG_SCENARIO, WRONG_STEP } from "../../diagnose/transports.ts";
+import type { Lab } from "../../labs/lab.ts";
+import { isRuledOut } from "../../labs/parts/suite.ts";
+import { conclusionOf } from "../../report/exam/conclusion.ts";
+import type { Case, Exam, OutputName } from "../../report/exam/exam.ts";
+import { isDigestsFailure } from "../../report/exam/summary.ts";
+import type { FindingDocument } from "../../report/schema.ts";
+import { programLines } from "../../report/words/local_commands.ts";
+import { givenOutput } from "../verdict/decide_case.ts";
+import { findIgnoredFlags } from "../verdict/missing_flags.ts";
+import type { CaseOutputs } from "../verdict/outputs.ts";
+import { verify } from "../verify.ts";
+import { dumpRequest, findDifferingRuns, requestFor } from "./posted_starts.ts";
+import { byLength, decidingDump, hashRequest, type ScenarioCase } from "./scenario_outputs.ts";
+import { isWorthRepeating, type SimulatedContext } from "./suite_exam.ts";
+
+/** Finds where and why a posted suite fails. It adds to the reports of the cases, and never changes an outcome. */
+
+export interface ScenarioResult extends ScenarioCase {
+  readonly outputs: CaseOutputs;
+  readonly shownBy: OutputName | null;
+  readonly result: Case;
+}
+
+type Explanation = Partial<Pick<Exam, "conclusion" | "differing_runs" | "ignored_flags">>;
+
+/** A job's note that no known bug fits, so that the search isn't repeated while the job collects more. */
+const UNEXPLAINED = "unexplained";
+
+export async function explainSuite(
+  lab: Lab,
+  results: readonly ScenarioResult[],
+  context: SimulatedContext,
+): Promise<Explanation> {
+  const { posted, located, diagnoses } = context;
+  const sorted = results.toSorted(byLength);
+  const failed = sorted.filter(({ result }) => result.outcome === "failed");
+  const wrong = failed.filter(({ result }) => !isDigestsFailure(result)).slice(0, located);
+  const shown = wrong[0] ?? failed[0];
+  // Ask for everything at once, and before any work that the next request would repeat.
+  for (const one of wrong) dumpOf(one, context);
+  const differing = diagnoses ? repeatSuspect(sorted, context) : {};
+  if (posted.isPending || shown === undefined) return differing;
+
+  const found =
+    diagnoses && !differing.differing_runs ? await findCause(lab, results, shown, context) : null;
+  if (posted.isPending) return {};
+  const cause = found?.diagnosis?.findings.find(isReproducing);
+  const isOfProtocol = cause?.bugs[0]?.kind === "protocol";
+  for (const one of wrong) {
+    // Damage in transport and patterns in the bytes only show in a dump's own diagnosis.
+    const needsOwnCause = diagnoses && cause === undefined && one === shown;
+    await locate(
+      one,
+      needsOwnCause ? "bugs" : isOfProtocol || !diagnoses ? "place" : "alignment",
+      context,
+    );
+    const own = one.result.report?.diagnosis;
+    if (own) own.findings = own.findings.filter((finding) => fitsSuite(lab, finding, results));
+  }
+  if (found === null) return differing;
+  const cases = results.map(({ result }) => result);
+  // The further observations that it suggests are those of a proof, which only `assay exam` makes.
+  const diagnosis = found.diagnosis && { ...found.diagnosis, next: null };
+  return {
+    ...found.ignored,
+    conclusion: conclusionOf(lab, cases, diagnosis, found.divergence),
+  };
+}
+
+/** The cause that fits all results. Unless that is a known bug, also the first wrong event or state of the case `shown`. */
+async function findCause(
+  lab: Lab,
+  results: readonly ScenarioResult[],
+  shown: ScenarioResult,
+  context: SimulatedContext,
+) {
+  const { posted, runContext } = context;
+  const cases = [shown, ...results.filter((one) => one !== shown)].flatMap(evidenceOf);
+  const isNew = posted.note(UNEXPLAINED) === undefined;
+  const first = isNew ? await diagnoseSuite({ lab, cases }, { runContext }) : null;
+  if (isNew && !isKnownBug(first)) {
+    const hashes = cases.map(({ scenario, final }) => ({
+      scenario,
+      sha256: final.sha256,
+      isExpected: final.agrees,
+    }));
+    const ignored = await findIgnoredFlags(lab, hashes);
+    // A first wrong event, or a mutation with the same effect, would only lead away from the flag.
+    if (ignored.ignored_flags) return { ignored, diagnosis: first && { ...first, findings: [] } };
+  }
+  const isKnown = first?.findings.some((one) => isReproducing(one) && one.bugs.length > 0);
+  if (isKnown && !isDigestsFailure(shown.result)) return { diagnosis: first };
+
+  posted.keepNote(UNEXPLAINED, "1");
+  const { findDivergence } = await import("./posted_divergence.ts");
+  const { divergences, timer_fits } = await findDivergence(shown, shown.result, context);
+  if (posted.isPending) return null;
+  const isSettled = isNew && timer_fits.length === 0;
+  const diagnosis = isSettled
+    ? first
+    : await diagnoseSuite({ lab, cases, timer_fits }, { runContext });
+  return { diagnosis, divergence: isKnownBug(diagnosis) ? null : divergences[0] };
+}
+
+function evidenceOf({ scenario, result: { report, listing } }: ScenarioResult) {
+  if (report === null) return [];
+  const final = { sha256: report.actual.sha256, agrees: report.verdict === "match" };
+  const digestsHash = listing
+    ? { sha256: listing.actual_sha256, agrees: listing.verdict === "match" }
+    : null;
+  return [{ scenario, final, digestsHash, states: [] } satisfies CaseEvidence];
+}
+
+function dumpOf(one: ScenarioResult, { posted }: SimulatedContext): Uint8Array | null {
+  return one.shownBy === "dump" ? decidingDump(posted, one) : null;
+}
+
+/** Replaces the report on a hash with one that has the first wrong field. */
+async function locate(one: ScenarioResult, until: Stage, context: SimulatedContext): Promise<void> {
+  const { scenario, result } = one;
+  const given =
+    dumpOf(one, context) ?? (until === "bugs" ? result.report?.actual.sha256 : undefined);
+  if (given === undefined) return;
+  const report = await verify(await context.expectedOf(scenario), given, { ...context, until });
+  result.report = {
+    ...report,
+    reproduce: { ...report.reproduce, ...programLines(result.command, null) },
+  };
+}
+
+/** Repeats the shortest bad case in which no two starts are known to agree. */
+function repeatSuspect(
+  sorted: readonly ScenarioResult[],
+  { posted }: SimulatedContext,
+): Explanation {
+  for (const one of sorted) {
+    const [hash, dump] = [givenOutput(one.outputs, "hash"), givenOutput(one.outputs, "dump")];
+    const isConfirmed = hash !== undefined && hash.sha256 === dump?.sha256;
+    if (one.shownBy === null) continue;
+    if (isConfirmed && one.shownBy !== "digests") continue;
+    const requests = {
+      hash: hashRequest(one),
+      dump: dumpRequest(posted, one),
+      digests: requestFor(one, "digests"),
+    };
+    const request = requests[one.shownBy];
+    if (isWorthRepeating(posted, one.result, request)) return findDifferingRuns(posted, request);
+  }
+  return {};
+}
+
+/** Whether a finding about one dump may hold for the suite. The suite's diagnosis has already excluded single bugs and mutations. */
+function fitsSuite(
+  lab: Lab,
+  finding: FindingDocument,
+  results: readonly ScenarioResult[],
+): boolean {
+  if (finding.certainty === "likely") return true;
+  if (!isReproducing(finding) || (finding.with === null && finding.kind !== "transport"))
+    return false;
+  const correct = results.filter(({ result }) => result.report?.verdict === "match");
+  const passed = new Set(correct.map(({ listed }) => listed.id));
+  // One dump may be that of another run or tick by chance.
+  if ([WRONG_LAB, WRONG_SCENARIO, WRONG_STEP].some(({ id }) => id === finding.bug))
+    return passed.size === 0;
+  return lab.bugs
+    .filter(({ id }) => id === finding.bug || id === finding.with)
+    .every((bug) => !lab.suites.some((suite) => isRuledOut(suite, bug, passed)));
+}

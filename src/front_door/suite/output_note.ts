@@ -1,0 +1,58 @@
+import { Problem } from "../../base/errors.ts";
+import { SHA256_DIGITS } from "../../base/hash_text.ts";
+import { checkedDigests, failedOutput, type Output } from "../verdict/outputs.ts";
+
+/** A compared output as one word, which a job sends back. A client can only mislead itself by changing it. */
+
+export function formatNote(output: Output | undefined): string {
+  return fieldsOf(output)
+    .map((field) => encodeURIComponent(String(field ?? "").toWellFormed()))
+    .join();
+}
+
+function fieldsOf(output: Output | undefined): unknown[] {
+  if (output === undefined) return ["none"];
+  if (output.kind === "skipped") return ["skipped", output.why];
+  if (output.kind === "failed")
+    return [output.failure.kind, output.failure.message, output.isDeclined];
+  const { sha256, isExpected, check } = output;
+  if (check === undefined) return ["dump", sha256, isExpected];
+  const { expected_sha256, first_step, agrees_again, extra_lines } = check;
+  return ["digests", sha256, isExpected, expected_sha256, first_step, agrees_again, extra_lines];
+}
+
+export function parseNote(word: string): Output | undefined {
+  const [kind, text = "", flag, expected = "", ...numbers] = word.split(",").map(decoded);
+  const isSet = flag === "true";
+  if (kind === "none") return undefined;
+  if (kind === "skipped") return { kind, why: text };
+  if (kind === "bad-output" || kind === "oracle")
+    return failedOutput({ kind, message: text, stderr: "" }, isSet);
+  if (!SHA256_DIGITS.test(text)) throw damagedNote();
+  if (kind === "dump") return { kind: "given", sha256: text, isExpected: isSet };
+  if (kind !== "digests" || !SHA256_DIGITS.test(expected)) throw damagedNote();
+  const [first_step = null, agrees_again = null, extra_lines] = numbers.map((digits) =>
+    /^-?\d{1,15}$/.test(digits) ? Number(digits) : null,
+  );
+  return checkedDigests({
+    verdict: isSet ? "match" : "mismatch",
+    expected_sha256: expected,
+    actual_sha256: text,
+    first_step,
+    agrees_again,
+    extra_lines: extra_lines ?? 0,
+  });
+}
+
+function decoded(field: string): string {
+  try {
+    return decodeURIComponent(field);
+  } catch {
+    throw damagedNote();
+  }
+}
+
+function damagedNote(): Problem {
+  const detail = "a note is damaged; expected it as the oracle gave it";
+  return new Problem("invalid-body", [{ detail }]);
+}

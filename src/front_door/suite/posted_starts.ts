@@ -1,0 +1,84 @@
+import { copyName } from "../../diagnose/recorded/input_cases.ts";
+import type { Exam } from "../../report/exam/exam.ts";
+import { type CaseKind, failureOf } from "../verdict/ending.ts";
+import { badOutput, type Output, type Start, UNKNOWN_FLAG } from "../verdict/outputs.ts";
+import { SWITCHES, uninitialisedMemory } from "../verdict/perturbation.ts";
+import { readDump } from "../verdict/read_outputs.ts";
+import type { PostedStart, PostedSuite, StartRequest } from "./posted_suite.ts";
+
+/** The starts that exams in all kinds of lab ask for, and how to read them. */
+
+const DUMP_PLACEHOLDER = "{dump}";
+const INPUT_PLACEHOLDER = "{input}";
+
+/** A case by its position in the suite. */
+export interface NumberedCase extends Pick<StartRequest, "flags" | "input"> {
+  readonly index: number;
+}
+
+export function startName(index: number, output: string): string {
+  return `${index}.${output}`;
+}
+
+export function requestFor(one: NumberedCase, output: string, flag = `--${output}`): StartRequest {
+  const { index, flags, input } = one;
+  return { name: startName(index, output), flags: `${flags} ${flag}`.trim(), input };
+}
+
+/** `--dump` is implied if the command has `{dump}` or the case has an input. */
+export function dumpRequest({ program }: PostedSuite, one: NumberedCase): StartRequest {
+  const readsFile = program.includes(DUMP_PLACEHOLDER);
+  return { ...requestFor(one, "dump", readsFile || one.input ? "" : "--dump"), readsFile };
+}
+
+/** A command that the user can paste to repeat a start. */
+export function commandOf({ program }: PostedSuite, request: Omit<StartRequest, "name">): string {
+  const command = `${program.replaceAll(DUMP_PLACEHOLDER, "dump.bin")} ${request.flags}`.trim();
+  if (request.input === undefined) return command;
+  const file = copyName(request.input);
+  return command.includes(INPUT_PLACEHOLDER)
+    ? command.replaceAll(INPUT_PLACEHOLDER, file)
+    : `${command} < ${file}`;
+}
+
+/** `stdout` may be only the beginning of the output. */
+export function asStart({ code, stderr, output }: PostedStart, one: CaseKind = {}): Start {
+  const ending = { code, signal: null };
+  const trouble = failureOf(ending, stderr, one);
+  if (trouble !== null) return { kind: "trouble", trouble, ending };
+  if (output === null && !one.isRejected) {
+    const message = `the program wrote no file at ${DUMP_PLACEHOLDER}; expected its dump there. Only assay exam reads a folder`;
+    return { kind: "trouble", trouble: badOutput(message, stderr) };
+  }
+  const stdout = output?.head ?? new Uint8Array();
+  const isWhole = output === null || output.size === stdout.length;
+  return { kind: "output", stdout, stderr, sha256: output?.sha256, isCut: !isWhole };
+}
+
+/** The answer to an unknown flag. One start stands for all cases. */
+export async function readUnknownFlag(
+  posted: PostedSuite,
+  one: NumberedCase | undefined,
+): Promise<Output | undefined> {
+  const start = one && posted.start(requestFor(one, "unknown", UNKNOWN_FLAG));
+  return start && readDump(asStart(start));
+}
+
+/** Has a job repeat a start with and without perturbed memory. The result is a part of a report, and empty if all runs agree. */
+export function findDifferingRuns(
+  posted: PostedSuite,
+  request: StartRequest,
+): Pick<Exam, "differing_runs"> {
+  const settings = [true, false, ...SWITCHES];
+  const answers = settings.map((isPerturbed, i) => {
+    const start = posted.start({ ...request, name: `${request.name}.${i}`, isPerturbed });
+    return start?.code === 0 ? start.output?.sha256 : undefined;
+  });
+  if (new Set(answers).size === 1) return {};
+  const command = commandOf(posted, request);
+  const [perturbed, plain] = answers;
+  if (settings.every((isPerturbed, i) => answers[i] === (isPerturbed ? perturbed : plain)))
+    return { differing_runs: uninitialisedMemory(command) };
+  const message = "the program is nondeterministic: runs of the same command give different output";
+  return { differing_runs: { message, command } };
+}

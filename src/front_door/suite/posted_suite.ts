@@ -1,0 +1,158 @@
+import { Problem } from "../../base/errors.ts";
+import { LIMITS } from "../../base/limits.ts";
+import type { CaseInput } from "../../diagnose/recorded/read_cases.ts";
+import { type Output, uncheckedOutput } from "../verdict/outputs.ts";
+import { formatNote, parseNote } from "./output_note.ts";
+
+/** A start of the program that the exam needs. */
+export interface StartRequest {
+  /** Unique in the suite, and usable as a file name: `3.dump`. */
+  readonly name: string;
+  readonly flags: string;
+  readonly input?: CaseInput | undefined;
+  readonly isPerturbed?: boolean;
+  /** Whether the output is the file at `{dump}`, not standard output. */
+  readonly readsFile?: boolean;
+}
+
+/** What one start gave. `output` is null if the program wrote no file. */
+export interface PostedStart {
+  readonly code: number;
+  readonly stderr: string;
+  readonly output: PostedOutput | null;
+}
+
+export interface PostedOutput {
+  readonly sha256: string;
+  /** null if the client gave only the hash. */
+  readonly size: number | null;
+  /** The first bytes, or all of them. */
+  readonly head: Uint8Array;
+}
+
+export interface PostedResults {
+  /** The command of a job that follows instructions; null if the client sends all that it has at once. */
+  readonly program: string | null;
+  readonly starts: ReadonlyMap<string, PostedStart>;
+  /** The whole outputs that the job sent on request. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** What earlier answers gave the job to keep. */
+  readonly notes: ReadonlyMap<string, string>;
+}
+
+/** What a job must do before it asks again. */
+export interface Instructions {
+  readonly runs: Map<string, StartRequest>;
+  readonly sends: Set<string>;
+  readonly notes: Map<string, string>;
+}
+
+/** Stands in for an output until a later request brings it. It can't pass. */
+const PENDING = uncheckedOutput("the output hasn't been compared");
+
+/**
+ * A program's results in one request. The oracle remembers nothing, so it conducts the whole exam in every request. Whatever the exam
+ * misses becomes an instruction, and comparisons that are done travel with the job as notes.
+ */
+export class PostedSuite {
+  readonly instructions: Instructions = { runs: new Map(), sends: new Set(), notes: new Map() };
+  /** Whether the exam needs another request. */
+  isPending = false;
+  readonly isJob: boolean;
+  readonly program: string;
+  private readonly results: PostedResults;
+  private readonly maxComparisons: number;
+  private comparisons = 0;
+  private wantedBytes = 0;
+
+  constructor(results: PostedResults, hasSmallBudget: boolean) {
+    this.results = results;
+    this.isJob = results.program !== null;
+    this.program = results.program ?? "PROGRAM";
+    this.maxComparisons = hasSmallBudget ? LIMITS.small_suite_part : LIMITS.suite_part;
+  }
+
+  has({ name }: StartRequest): boolean {
+    return this.results.starts.has(name);
+  }
+
+  isAsked(request: StartRequest): boolean {
+    return this.has(request) || this.instructions.runs.has(request.name);
+  }
+
+  /** The result of a start. If it is missing, a job is asked for it. */
+  start(request: StartRequest): PostedStart | undefined {
+    const start = this.results.starts.get(request.name);
+    if (start === undefined && this.isJob) {
+      this.instructions.runs.set(request.name, request);
+      this.isPending = true;
+    }
+    return start;
+  }
+
+  /** A whole output. If it is missing, a job is asked for it, unless the request would get too large. */
+  bytes(request: StartRequest): Uint8Array | null {
+    const output = this.start(request)?.output;
+    if (output && output.head.length === output.size) return output.head;
+    if (output === null || !this.isJob) return null;
+    const { sends } = this.instructions;
+    const total = this.wantedBytes + (sends.has(request.name) ? 0 : (output?.size ?? 0));
+    if (total > LIMITS.recorded_body_bytes) return null;
+    this.wantedBytes = total;
+    sends.add(request.name);
+    const file = this.results.files.get(request.name) ?? null;
+    this.isPending ||= file === null;
+    return file;
+  }
+
+  note(name: string): string | undefined {
+    return this.results.notes.get(name) ?? this.instructions.notes.get(name);
+  }
+
+  keepNote(name: string, word: string): void {
+    if (this.note(name) === undefined) this.instructions.notes.set(name, word);
+  }
+
+  /** Makes a costly comparison only once in a job. Those beyond the limit of one request wait for the next. */
+  async once(
+    request: StartRequest,
+    compare: () => Promise<Output | undefined>,
+  ): Promise<Output | undefined> {
+    const note = this.note(request.name);
+    if (note !== undefined) return parseNote(note);
+    if (++this.comparisons > this.maxComparisons) return this.postpone(request);
+    const output = await compare();
+    if (output !== PENDING) this.keepNote(request.name, formatNote(output));
+    return output;
+  }
+
+  /** For a comparison in {@link once} that needs a start that may be missing. */
+  async withStart(request: StartRequest, read: (start: PostedStart) => Promise<Output>) {
+    const start = this.start(request);
+    return start === undefined ? PENDING : read(start);
+  }
+
+  /** For a comparison in {@link once} that needs the whole output. */
+  async withBytes(request: StartRequest, compare: (bytes: Uint8Array) => Promise<Output>) {
+    const size = this.start(request)?.output?.size ?? null;
+    const max = LIMITS.recorded_body_bytes;
+    if (size === null)
+      return uncheckedOutput("the hash alone can't decide; send the output itself");
+    if (size > max) return uncheckedOutput(`the output has more than ${max} bytes; use assay exam`);
+    const bytes = this.results.files.get(request.name) ?? this.bytes(request);
+    this.isPending ||= bytes === null;
+    return bytes === null ? PENDING : compare(bytes);
+  }
+
+  private postpone(request: StartRequest): Output {
+    if (!this.isJob) {
+      const detail = `more than ${this.maxComparisons} outputs must be compared in full; use /post_dumps.sh, which sends them in parts`;
+      throw new Problem("work-limit-exceeded", [{ detail }]);
+    }
+    // If this request needed files, the next one likely does too.
+    const hasRoom = this.instructions.sends.size < this.maxComparisons;
+    if (this.results.files.size > 0 && hasRoom && this.has(request)) this.bytes(request);
+    this.isPending = true;
+    return PENDING;
+  }
+}

@@ -1,0 +1,253 @@
+import { textSha256 } from "../../base/sha256.ts";
+import { digestText } from "../../diagnose/recorded/digest_list.ts";
+import { copyName, inputHref, queryValue } from "../../diagnose/recorded/input_cases.ts";
+import type { RecordedCase } from "../../diagnose/recorded/read_cases.ts";
+import {
+  type RecordedLab,
+  readGoldenDigests,
+  readGoldenDump,
+} from "../../diagnose/recorded/recorded_lab.ts";
+import type { CompareSettings } from "../../diff/files/files_findings.ts";
+import type { Case, Exam } from "../../report/exam/exam.ts";
+import { examOf, leftOutOf } from "../../report/exam/exam_of.ts";
+import type { Report } from "../../report/schema.ts";
+import { BYTE_UNKNOWN, checkRecorded, recordedVersions } from "../check_recorded.ts";
+import { ignoresNothing, labSettings } from "../lab_settings.ts";
+import type { CaseVerdict } from "../verdict/decide_case.ts";
+import { decideSuite, findingsOf } from "../verdict/decide_suite.ts";
+import type { CaseOutputs, Output } from "../verdict/outputs.ts";
+import {
+  checkDigestList,
+  digestsByHash,
+  readDigestList,
+  readDump,
+  readFailedStart,
+  readHash,
+  requireDump,
+} from "../verdict/read_outputs.ts";
+import { hashReport, type KnownDump } from "./hash_report.ts";
+import {
+  asStart,
+  commandOf,
+  dumpRequest,
+  findDifferingRuns,
+  type NumberedCase,
+  readUnknownFlag,
+  requestFor,
+} from "./posted_starts.ts";
+import type { StartRequest } from "./posted_suite.ts";
+import { caseOf, isWorthRepeating, requireSameSuite, type SuiteContext } from "./suite_exam.ts";
+
+type SuiteCase = RecordedCase & NumberedCase;
+
+/** The exam of a posted suite in a user's own lab; null if it needs another request. `known` has the expected dumps by name. */
+export async function verifyRecordedSuite(
+  lab: RecordedLab,
+  suite: string,
+  known: ReadonlyMap<string, KnownDump>,
+  context: SuiteContext,
+): Promise<Exam | null> {
+  const { posted, located, diagnoses, runContext } = context;
+  requireSameSuite(posted, lab.sha256);
+  const reader = new CaseReader(lab, known, await labSettings(lab, runContext), context);
+  const all = lab.cases.map((one, index) => ({ ...one, index }));
+  const outputs = await reader.readAll(all);
+  if (posted.isPending) return null;
+
+  const { verdicts, tally } = decideSuite(outputs);
+  const results = all.map((one) => ({
+    one,
+    result: reader.caseOf(one, verdicts[one.index] as CaseVerdict),
+  }));
+  const wrong = results.filter(({ result }) => result.report?.verdict === "mismatch");
+  for (const { one, result } of lab.printsHash ? [] : wrong.slice(0, located)) {
+    const dump = posted.bytes(reader.stateRequest(one));
+    if (dump !== null) result.report = await reader.compare(one, dump);
+  }
+  const suspect = results.find(({ one, result }) =>
+    isWorthRepeating(posted, result, reader.stateRequest(one)),
+  );
+  // Runs may differ in ignored fields.
+  const repeats = suspect !== undefined && diagnoses && lab.ignored.length === 0;
+  const differing = repeats && findDifferingRuns(posted, reader.stateRequest(suspect.one));
+  if (posted.isPending) return null;
+  const facts = { program: "", lab: lab.id, suite, versions: recordedVersions(lab) };
+  const folder = { path: lab.id, flags: null, reference: null, recorded_by: null };
+  const cases = results.map(({ result }) => result);
+  return examOf(facts, cases, [], {
+    ...findingsOf(tally),
+    ...leftOutOf(lab),
+    ...differing,
+    folder,
+  });
+}
+
+/** Reads posted outputs, and compares them with the recorded ones. Reading a lab's file is a subrequest, so hashes go first. */
+class CaseReader {
+  private readonly lab: RecordedLab;
+  private readonly known: ReadonlyMap<string, KnownDump>;
+  private readonly settings: CompareSettings;
+  private readonly context: SuiteContext;
+
+  constructor(
+    lab: RecordedLab,
+    known: ReadonlyMap<string, KnownDump>,
+    settings: CompareSettings,
+    context: SuiteContext,
+  ) {
+    this.lab = lab;
+    this.known = known;
+    this.settings = settings;
+    this.context = context;
+  }
+
+  async readAll(all: readonly SuiteCase[]): Promise<CaseOutputs[]> {
+    const { posted } = this.context;
+    const mayHaveDigests = !this.lab.hasInputs && ignoresNothing(this.settings);
+    const outputs: CaseOutputs[] = [];
+    for (const one of all) {
+      const input = one.input && (one.isRejected ? "invalid" : "valid");
+      const dump = await this.readState(one);
+      const digests = mayHaveDigests ? await this.readDigests(one, dump) : undefined;
+      const required = this.readsHash(one) ? "hash" : "dump";
+      outputs.push({ required, input, [required]: dump, digests });
+    }
+    const withDigests = all.find((one) => posted.isAsked(requestFor(one, "digests")));
+    const unknownFlag = await readUnknownFlag(posted, withDigests);
+    return outputs.map((one) => ({ ...one, unknownFlag }));
+  }
+
+  /** The start that gives the final state. */
+  stateRequest(one: SuiteCase): StartRequest {
+    const request = this.readsHash(one)
+      ? requestFor(one, "hash", "")
+      : dumpRequest(this.context.posted, one);
+    return { ...request, isPerturbed: true };
+  }
+
+  /** A lab that has only hashes also takes a dump that is posted by hand. */
+  private readsHash(one: SuiteCase): boolean {
+    return this.lab.printsHash && !this.context.posted.has(requestFor(one, "dump"));
+  }
+
+  caseOf(one: SuiteCase, verdict: CaseVerdict): Case {
+    const request =
+      verdict.shownBy === "digests" ? requestFor(one, "digests") : this.stateRequest(one);
+    return caseOf(`${this.lab.id}/${one.name}`, this.commandOf(request), verdict);
+  }
+
+  async compare(one: SuiteCase, dump: Uint8Array): Promise<Report> {
+    const { lab, settings } = this;
+    const { runContext } = this.context;
+    await runContext.queue?.();
+    const expected = await readGoldenDump(lab, one);
+    return checkRecorded(
+      lab,
+      one,
+      expected,
+      dump,
+      "dump.bin",
+      this.reproduce(one),
+      runContext,
+      settings,
+    );
+  }
+
+  private async readState(one: SuiteCase): Promise<Output | undefined> {
+    const { posted } = this.context;
+    const request = this.stateRequest(one);
+    const start = posted.start(request);
+    if (start === undefined) return undefined;
+    const dump = this.readsHash(one)
+      ? await readHash(asStart(start), null)
+      : await readDump(requireDump(asStart(start, one), one, request.readsFile ? null : "--dump"));
+    const expected = this.known.get(one.name);
+    if (dump?.kind !== "given" || expected === undefined) return dump;
+    let isExpected = dump.sha256 === expected.sha256;
+    if (!isExpected && this.lab.ignored.length > 0 && !one.printsHash) {
+      const compare = async (bytes: Uint8Array) => ({
+        ...dump,
+        isExpected: (await this.compare(one, bytes)).verdict === "match",
+      });
+      const compared = await posted.once(request, () => posted.withBytes(request, compare));
+      if (compared?.kind !== "given") return compared;
+      isExpected = compared.isExpected === true;
+    }
+    const { lab } = this;
+    const subject = {
+      lab: lab.id,
+      scenario: one.name,
+      parameters: {},
+      provenance: "recorded",
+      versions: recordedVersions(lab),
+      reproduce: this.reproduce(one),
+    } as const;
+    const files = {
+      expected: one.name,
+      actual: "the hash",
+      read_as: "bytes" as const,
+      doc: null,
+      other_order: null,
+      ignored: [],
+      notes: one.printsHash && !isExpected ? [BYTE_UNKNOWN] : [],
+    };
+    return {
+      ...dump,
+      isExpected,
+      report: { ...hashReport(subject, expected, dump.sha256, isExpected), files },
+    };
+  }
+
+  private async readDigests(one: SuiteCase, dump: Output | undefined): Promise<Output | undefined> {
+    const { posted } = this.context;
+    const request = requestFor(one, "digests");
+    // An older manifest doesn't say whether a case has digests.
+    const listed = this.lab.manifest?.cases.get(one.name)?.digests_sha256;
+    if (listed === null) return undefined;
+    const given = listed || posted.has(request) ? posted.start(request) : undefined;
+    if (listed && given === undefined) return undefined;
+    if (dump?.kind === "failed" || (given === undefined && !posted.isJob)) return undefined;
+    const start = given && asStart(given);
+    if (start?.kind === "trouble") return readFailedStart(start, "--digests");
+    if (listed && start?.sha256 === listed) return digestsByHash(listed, listed);
+    return posted.once(request, async () => {
+      const expected = await readGoldenDigests(this.lab, one);
+      if (expected === null) return undefined;
+      return posted.withStart(request, async ({ output, stderr }) => {
+        const sha256 = await textSha256(digestText(expected));
+        if (output?.sha256 === sha256) return digestsByHash(sha256, sha256);
+        return posted.withBytes(request, async (stdout) => {
+          const isDump = dump?.kind === "given" && output?.sha256 === dump.sha256;
+          const read = await readDigestList(
+            { kind: "output", stdout, stderr },
+            isDump ? stdout : null,
+            expected.words.length,
+          );
+          return read.list === null ? read.output : checkDigestList(expected, read.list);
+        });
+      });
+    });
+  }
+
+  private commandOf(request: StartRequest): string {
+    const { posted, origin } = this.context;
+    const { input } = request;
+    const download =
+      input && `curl -fsS -o ${copyName(input)} '${origin}${inputHref(this.lab.id, input)}' && `;
+    return `${download ?? ""}${commandOf(posted, request)}`;
+  }
+
+  private reproduce(one: SuiteCase): Report["reproduce"] {
+    const request = this.stateRequest(one);
+    const urlOf = (path: string, format: string): string =>
+      `'${this.context.origin}/v1/labs/${this.lab.id}/${path}?scenario=${queryValue(one.name)}&format=${format}'`;
+    return {
+      program: `${this.commandOf(request)}${request.readsFile ? "" : " > dump.bin"}`,
+      curl: `curl -sS --data-binary @dump.bin ${urlOf("verify", "text")}`,
+      expected_dump: one.printsHash
+        ? null
+        : `curl -sS -o expected.bin ${urlOf("expected", "dump")}`,
+      page: null,
+    };
+  }
+}

@@ -1,0 +1,128 @@
+import { LIMITS } from "../../base/limits.ts";
+import { type RunContext, runInSlices } from "../../base/run_context.ts";
+import { diagnoseSuite } from "../../diagnose/check/check_program.ts";
+import { checkSubmission, type Findings } from "../../diagnose/check/check_submission.ts";
+import {
+  type ScenarioVerdict,
+  type SuiteScore,
+  scoreOf,
+} from "../../diagnose/check/check_suite.ts";
+import type { Evidence } from "../../diagnose/evidence.ts";
+import type { Diagnosis } from "../../diagnose/findings.ts";
+import { scenarioOfSuite } from "../../labs/define.ts";
+import { simulateInSlices, toExpected } from "../../labs/expected.ts";
+import type { Lab } from "../../labs/lab.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import type { Suite, SuiteScenario } from "../../labs/parts/suite.ts";
+import { decideCase } from "../verdict/decide_case.ts";
+import { digestsByHash } from "../verdict/read_outputs.ts";
+
+/** A program's hashes for a scenario, in lower case: of the dump, and of the output of --digests if it is known. */
+export interface SubmittedHashes {
+  readonly sha256: string;
+  readonly digests_sha256: string | null;
+}
+
+/** A scenario of a suite with a program's hashes. */
+export interface ScoredScenario {
+  readonly scenario: SuiteScenario;
+  readonly verdict: Exclude<ScenarioVerdict, "not-asked">;
+  /** The submitted hash of the dump; null if there is none. */
+  readonly actual: string | null;
+  /** The submitted hash of the digests; null if there is none. */
+  readonly actual_digests: string | null;
+  /** The findings about a wrong dump; null if it is correct, or after LIMITS.diagnosed_cases. */
+  readonly findings: Findings | null;
+}
+
+export interface CheckedSuite {
+  readonly scenarios: readonly ScoredScenario[];
+  readonly score: SuiteScore;
+  /** The bugs that explain all hashes, including correct ones; null if none is wrong. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+/** A program's hashes by the scenarios' ids; null where it gave none. */
+export type HashesOfSuite = ReadonlyMap<string, SubmittedHashes | null>;
+
+/** Checks a program's hashes for a suite. */
+export async function checkHashes(
+  lab: Lab,
+  suite: Suite,
+  hashes: HashesOfSuite,
+  registry: Registry,
+  runContext?: RunContext,
+): Promise<CheckedSuite> {
+  const scenarios: ScoredScenario[] = [];
+  let diagnosed = 0;
+  // Each diagnosis may use the whole budget. If the platform sets a smaller one, it is for the whole request, so only diagnose one.
+  const max = runContext?.diagnosis_work === undefined ? LIMITS.diagnosed_cases : 1;
+  for (const scenario of suite.scenarios) {
+    const given = hashes.get(scenario.id) ?? null;
+    const actual = given?.sha256 ?? null;
+    const verdict = verdictOf(scenario, given);
+    const isWrong = actual !== null && actual !== scenario.sha256;
+    const shouldDiagnose = isWrong && diagnosed++ < max;
+    const findings = shouldDiagnose
+      ? await findingsOfHash(lab, scenario, actual, registry, runContext)
+      : null;
+    const actual_digests = given?.digests_sha256 ?? null;
+    scenarios.push({ scenario, verdict, actual, actual_digests, findings });
+  }
+  const verdicts = new Map(scenarios.map(({ scenario: { id }, verdict }) => [id, verdict]));
+  // With a small budget, the index would remove diagnoses of single scenarios that clients of `score` read.
+  const diagnosis = await diagnoseSuite(scoredEvidence(lab, scenarios), {
+    runContext,
+    usesIndex: false,
+  });
+  return { scenarios, score: scoreOf(suite, lab.bugs, verdicts), diagnosis };
+}
+
+/** The hashes for all scenarios as evidence. */
+function scoredEvidence(lab: Lab, scored: readonly ScoredScenario[]): Evidence {
+  const cases = scored.flatMap(({ scenario, actual, actual_digests }) => {
+    if (actual === null) return [];
+    const final = { sha256: actual, agrees: actual === scenario.sha256 };
+    const digestsHash =
+      actual_digests === null
+        ? null
+        : {
+            sha256: actual_digests,
+            agrees: actual_digests === scenario.digests_sha256,
+          };
+    return [{ scenario: scenarioOfSuite(lab, scenario), final, digestsHash, states: [] }];
+  });
+  return { lab, cases };
+}
+
+/** If the hash of the digests is known, a program also fails if its run is wrong for a while but ends in the correct state. */
+function verdictOf(
+  { sha256, digests_sha256 }: SuiteScenario,
+  given: SubmittedHashes | null,
+): ScoredScenario["verdict"] {
+  if (given === null) return "missing";
+  const { outcome } = decideCase({
+    required: "hash",
+    hash: { kind: "given", sha256: given.sha256, isExpected: given.sha256 === sha256 },
+    digests:
+      given.digests_sha256 === null
+        ? undefined
+        : digestsByHash(digests_sha256, given.digests_sha256),
+  });
+  return outcome === "passed" ? "passed" : "failed";
+}
+
+async function findingsOfHash(
+  lab: Lab,
+  of: SuiteScenario,
+  sha256: string,
+  registry: Registry,
+  runContext: RunContext | undefined,
+): Promise<Findings> {
+  const scenario = scenarioOfSuite(lab, of);
+  const expected = await toExpected(
+    scenario,
+    await runInSlices(simulateInSlices(scenario), runContext),
+  );
+  return checkSubmission(expected, { kind: "hash", sha256 }, "bugs", registry, runContext);
+}

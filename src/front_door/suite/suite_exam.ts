@@ -1,0 +1,44 @@
+import { Problem } from "../../base/errors.ts";
+import type { RunContext } from "../../base/run_context.ts";
+import type { Expected } from "../../labs/expected.ts";
+import type { Scenario } from "../../labs/lab.ts";
+import type { Registry } from "../../labs/lab_entry.ts";
+import type { Case } from "../../report/exam/exam.ts";
+import type { CaseVerdict } from "../verdict/decide_case.ts";
+import { SHELL } from "../verdict/ending.ts";
+import { mayBeUninitialised } from "../verdict/perturbation.ts";
+import type { PostedSuite, StartRequest } from "./posted_suite.ts";
+
+/** What the exams of posted suites have in common. */
+
+export interface SuiteContext {
+  readonly posted: PostedSuite;
+  /** How many failures get their first wrong field. */
+  readonly located: number;
+  /** Whether to look for the cause. */
+  readonly diagnoses: boolean;
+  readonly origin: string;
+  readonly runContext: RunContext;
+}
+
+export interface SimulatedContext extends SuiteContext {
+  readonly registry: Registry;
+  expectedOf(scenario: Scenario): Promise<Expected>;
+}
+
+/** Starts are named by position, so those of another version of the suite would be taken for other cases. */
+export function requireSameSuite(posted: PostedSuite, version: string): void {
+  posted.keepNote("suite", version);
+  if (posted.note("suite") === version) return;
+  throw new Problem("invalid-body", [{ detail: "the suite changed during the job; run it again" }]);
+}
+
+export function caseOf(name: string, command: string, verdict: CaseVerdict): Case {
+  const { shownBy: _, outcome, ...findings } = verdict;
+  return { name, outcome, command, ...findings, seconds: null };
+}
+
+/** Whether a case is worth the starts that look for differing runs. */
+export function isWorthRepeating(posted: PostedSuite, one: Case, request: StartRequest): boolean {
+  return mayBeUninitialised(one) && posted.start(request)?.code !== SHELL.timedOut;
+}

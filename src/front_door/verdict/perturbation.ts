@@ -1,0 +1,25 @@
+import type { Case, Exam } from "../../report/exam/exam.ts";
+
+/** With this variable, glibc fills allocated and freed memory, which is otherwise often zero by chance. */
+export const PERTURBATION = { name: "MALLOC_PERTURB_", value: "165" };
+
+/** The settings of the confirming starts. They are irregular, so that a program that counts its starts doesn't follow them. */
+export const SWITCHES = [false, true, true, true, false, true, false, false];
+
+/** The finding for a command whose output follows the switches. */
+export function uninitialisedMemory(command: string): NonNullable<Exam["differing_runs"]> {
+  const { name, value } = PERTURBATION;
+  return {
+    message: `the program likely reads uninitialised or freed memory: its output changes with ${name}, which fills that memory`,
+    command: `${command}; (export ${name}=${value}; ${command})`,
+    is_uninitialised: true,
+  };
+}
+
+/** Whether a result is worth the starts that look for uninitialised memory. Timeouts would take too long. */
+export function mayBeUninitialised({
+  outcome,
+  trouble,
+}: Pick<Case, "outcome" | "trouble">): boolean {
+  return outcome === "failed" || outcome === "known-failing" || trouble?.kind === "crashed";
+}

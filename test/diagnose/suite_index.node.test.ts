@@ -1,0 +1,63 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { beforeAll, describe, expect, test } from "vitest";
+import { sha256Hex } from "../../src/base/sha256.ts";
+import { YieldCounter } from "../../src/base/work.ts";
+import { copyCauseIndex } from "../../src/build/build_cause_index.ts";
+import { LOCAL_BUDGET } from "../../src/cli/oracles/explain_oracle.ts";
+import { lookUpSuite } from "../../src/diagnose/cause_index/look_up_suite.ts";
+import { checkProgram, diagnoseSuite } from "../../src/diagnose/check/check_program.ts";
+import type { CaseEvidence } from "../../src/diagnose/evidence.ts";
+import type { Diagnosis } from "../../src/diagnose/findings.ts";
+import { type Hypothesis, hypothesesOf } from "../../src/diagnose/hypotheses.ts";
+import { casesOfSuite, type ScenarioCase } from "../../src/front_door/suite/scenario_outputs.ts";
+import { digestListSha256, StateHashes } from "../../src/labs/digests/state_hashes.ts";
+import { findLab, LABS } from "../../src/labs/index.ts";
+import { suiteById } from "../../src/labs/parts/suite.ts";
+import { temporaryFolder } from "../cli/support.ts";
+
+const assets = temporaryFolder();
+beforeAll(() => copyCauseIndex(assets));
+
+function served(diagnosis_work?: number) {
+  const readIndex = async (path: string) => readFileSync(join(assets, path), "utf8");
+  return { counter: new YieldCounter(), pause: async () => undefined, readIndex, diagnosis_work };
+}
+
+async function observe(bug: Hypothesis, { scenario, listed }: ScenarioCase): Promise<CaseEvidence> {
+  const run = bug.start(scenario, { patience: Number.POSITIVE_INFINITY }) ?? scenario.start();
+  const hashes = new StateHashes(run, { bytesOf: (state) => state.digestInput() });
+  const digests = await digestListSha256(await hashes.between(0, run.steps));
+  const sha256 = await sha256Hex(run.dump());
+  return {
+    scenario,
+    final: { sha256, agrees: sha256 === listed.sha256 },
+    digestsHash: { sha256: digests, agrees: digests === listed.digests_sha256 },
+    states: [],
+  };
+}
+
+const bugsIn = (diagnosis: Diagnosis | null) =>
+  diagnosis?.findings.flatMap(({ bugs }) => bugs.map(({ id }) => id));
+
+test.each(LABS)("the tables of $id are fresh; else run node scripts/causes.ts", async (lab) => {
+  expect(await lookUpSuite({ lab, cases: [] }, served())).not.toBeNull();
+});
+
+describe.each([
+  ["kv", "thorough"],
+  ["zab", "published"],
+  ["zab", "thorough"],
+])("in %s's suite %s, an oracle with either budget names an exam's cause", (id, suite) => {
+  const lab = findLab(id);
+  const all = casesOfSuite(lab, suiteById(lab.suites, suite));
+  test.each(lab.bugs.filter((bug) => bug.is_observable))("$id", { tags: "deep" }, async (bug) => {
+    const variant = (await hypothesesOf(lab)).bugs.find(({ bugs }) => bugs[0] === bug);
+    const evidence = { lab, cases: [] };
+    for (const one of all) evidence.cases.push(await observe(variant, one));
+    const expected = bugsIn(await checkProgram(evidence, LOCAL_BUDGET));
+    if (suite === "thorough") expect(expected).toContain(bug.id);
+    for (const runContext of [served(8_000), served()])
+      expect(bugsIn(await diagnoseSuite(evidence, { runContext }))).toEqual(expected);
+  });
+});

@@ -1,0 +1,55 @@
+import { expect, test } from "vitest";
+import { kv } from "../../src/labs/kv/index.ts";
+import { examSchema } from "../../src/report/exam/exam.ts";
+import { dumpOf, type ProblemBody, post } from "./client.ts";
+
+/** A suite that is posted by hand. test/cli/post_dumps.node.test.ts has the job. */
+
+type Parts = [string, string | Blob][];
+
+const [A, B] = kv.suites[0].scenarios;
+const ZERO = "0".repeat(64);
+
+function postSuite(parts: Parts): Promise<Response> {
+  const form = new FormData();
+  for (const [name, value] of parts) form.append(name, value);
+  return post("/v1/labs/kv/suites/published/verify?fail=1&diagnosis=0", form);
+}
+
+test.each<[string, Record<string, string>, string]>([
+  ["its hash", { B: B.sha256 }, "passed"],
+  ["sha256sum's line", { "kv/B": `${B.sha256}  -\n`, "B:digests": B.digests_sha256 }, "passed"],
+  ["a wrong hash", { B: ZERO }, "failed"],
+  ["wrong digests", { B: B.sha256, "B:digests": ZERO }, "failed"],
+  ["nothing", {}, "trouble"],
+  ["an empty part", { B: "" }, "trouble"],
+  ["only digests", { "B:digests": B.digests_sha256 }, "trouble"],
+  ["a newline after the printed hash", { "B:hash": `${B.sha256}\n` }, "trouble"],
+  ["an error exit", { B: B.sha256, "B:exit": "1" }, "trouble"],
+  ["a sanitizer's report", { B: B.sha256, "B:stderr": "ERROR: AddressSanitizer" }, "trouble"],
+])("the outcome of a case with %s", async (_, parts, outcome) => {
+  const response = await postSuite([["A", A.sha256], ...Object.entries(parts)]);
+  const { cases } = examSchema.parse(await response.json());
+  expect(cases.map((one) => one.outcome)).toEqual(["passed", outcome]);
+  expect(response.status).toBe(outcome === "passed" ? 200 : 422);
+});
+
+test("a wrong dump gets its first divergence", async () => {
+  const [a, b] = [await dumpOf("kv", "scenario=A"), await dumpOf("kv", "scenario=B")];
+  b[9] ^= 1;
+  const response = await postSuite(Object.entries({ A: new Blob([a]), B: new Blob([b]) }));
+  const { cases } = examSchema.parse(await response.json());
+  expect(response.headers.get("Assay-Verdict")).toBe("mismatch");
+  expect([cases[0].outcome, cases[1].report.first_divergence.offset]).toEqual(["passed", 9]);
+});
+
+test.each<[Record<string, string>, string]>([
+  [{ Z: ZERO }, 'no case "Z"'],
+  [{ A: ZERO, "kv/A": A.sha256 }, "kv/A is given twice"],
+  [{ "A:exit": "no" }, "A:exit"],
+  [{ ":program": "p", ":starts": "0.hash\0" }, "breaks off"],
+  [{ ":program": "p", ":notes": "suite older" }, "the suite changed"],
+])("%j is refused", async (parts, words) => {
+  const problem = await (await postSuite(Object.entries(parts))).json<ProblemBody>();
+  expect(problem).toMatchObject({ code: "invalid-body", detail: expect.stringContaining(words) });
+});
